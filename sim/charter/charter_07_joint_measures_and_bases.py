@@ -21,8 +21,6 @@ from sim.world.luck import occasion_of
 from sim.world.pools import open_proposal
 from sim.world.questions import in_force, is_member
 
-BASE_OPEN, BASE_REFUSED = 1, 3
-
 
 @rule
 def council_over_base(world, base):
@@ -74,7 +72,7 @@ def answer_base(world, base, consents):
 def settle_base(world, base, organisation, granted):
     """Open a base, or write down that it was refused. Clause 7.3."""
     record = world.bases[base]
-    record.status = BASE_OPEN if granted else BASE_REFUSED
+    record.status = kinds.BASE_OPEN if granted else kinds.BASE_REFUSED
     event = kinds.E_BASE_OPENED if granted else kinds.E_BASE_REFUSED
     reason = kinds.NO_REASON if granted else kinds.NOT_ALL_CONSENT
     tell(

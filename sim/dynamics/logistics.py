@@ -14,9 +14,6 @@ from sim.world.chronicle import tell, wake_by
 from sim.world.forces import order_home
 from sim.world.pools import free_deployment
 
-BASE_OPEN = 1
-"""`bases.status` of an open base."""
-
 
 @rule
 def way_to(world, setting, force, state, troops):
@@ -44,7 +41,7 @@ def garrison(world, host, state):
     total = 0.0
     for base in range(world.bases.shape[0]):
         record = world.bases[base]
-        if record.host == host and record.holder == state and record.status == BASE_OPEN:
+        if record.host == host and record.holder == state and record.status == kinds.BASE_OPEN:
             total += record.personnel
     return total
 

@@ -99,7 +99,7 @@ def stands_by(world, organisation, state):
     garrison = 0.0
     for base in range(world.bases.shape[0]):
         record = world.bases[base]
-        if record.host == state and record.holder == leading and record.status == 1:
+        if record.host == state and record.holder == leading and record.status == kinds.BASE_OPEN:
             garrison += record.personnel
     return ratio(garrison, garrison + world.states[state].active_military)
 

@@ -42,7 +42,7 @@ def has_base(world, state, holder):
     """True when the leading power has an open base on the state's land."""
     for base in range(world.bases.shape[0]):
         record = world.bases[base]
-        if record.host == state and record.holder == holder and record.status == 1:
+        if record.host == state and record.holder == holder and record.status == kinds.BASE_OPEN:
             return True
     return False
 

@@ -36,6 +36,7 @@ REFERS = {
     ("units", "home"): "states",
     ("bases", "host"): "states",
     ("bases", "holder"): "states",
+    ("bases", "piece"): "pieces",
 }
 """The table that an index in an editable table refers to."""
 
@@ -46,8 +47,9 @@ MAY_BE_NOBODY = {
     ("charters", "arbiter"),
     ("procedures", "veto"),
     ("units", "home"),
+    ("bases", "piece"),
 }
-"""Where -1 has a meaning: nobody leads, nobody has a veto, a unit stands at home. Elsewhere something would be missing."""
+"""Where -1 has a meaning: nobody leads or has a veto, a unit is at home, a base on no named piece. Elsewhere it is a gap."""
 
 SIDES = {
     ("disputes", "first"): "second",

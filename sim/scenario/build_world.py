@@ -14,8 +14,6 @@ from sim.world.luck import number_of
 
 MIDDLING = 0.5
 """A share of which nothing is known: halfway."""
-NOT_YET, OPEN, CLOSED = 0, 1, 2
-"""The status of a base."""
 AS_DATED = -2
 """The owner of a piece of the map that no event of the run has handed over."""
 
@@ -141,13 +139,13 @@ def _fill_bases(world: World, setting: Setting, scenario: Scenario, names: Names
     """
     steps = setting.instructions
     are_set = steps["op"] == SET_BASE
-    opened = steps["a"][(are_set & (steps["b"] == OPEN)) | (steps["op"] == ASK_BASE)]
-    closed = steps["a"][are_set & (steps["b"] == CLOSED)]
+    opened = steps["a"][(are_set & (steps["b"] == kinds.BASE_OPEN)) | (steps["op"] == ASK_BASE)]
+    closed = steps["a"][are_set & (steps["b"] == kinds.BASE_CLOSED)]
     first_day = scenario.span.first.toordinal()
     table = world.bases
-    table["host"] = table["holder"] = NOBODY
+    table["host"] = table["holder"] = table["piece"] = NOBODY
     table["since"] = table["until"] = NEVER
-    table["status"] = CLOSED
+    table["status"] = kinds.BASE_CLOSED
     for index, (name, base) in enumerate(scenario.bases.items()):
         row = table[index]
         row.number = number_of(name)
@@ -156,7 +154,10 @@ def _fill_bases(world: World, setting: Setting, scenario: Scenario, names: Names
         row.holder = names.state(base.holder) if held_by_state else -2 - names.organisation(base.holder)
         row.since, row.until = base.since.toordinal(), ordinal(base.until, NEVER)
         row.personnel = base.personnel
-        row.status = NOT_YET if row.since > first_day else CLOSED if row.until <= first_day else OPEN
+        row.piece = NOBODY if base.piece is None else names.place("pieces", base.piece)
+        row.status = (
+            kinds.BASE_NOT_YET if row.since > first_day else kinds.BASE_CLOSED if row.until <= first_day else kinds.BASE_OPEN
+        )
         row.since = NEVER if index in opened else row.since
         row.until = NEVER if index in closed else row.until
 

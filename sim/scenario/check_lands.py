@@ -4,6 +4,7 @@ from datetime import date
 from typing import Any
 
 from sim.scenario.document import KeyPath
+from sim.scenario.faults import did_you_mean, quote
 from sim.scenario.parts import Series, first_day_of
 from sim.scenario.review import Review
 from sim.scenario.series import MAX_KNOTS, numbers_in
@@ -92,13 +93,16 @@ def check_disputes(review: Review) -> None:
 
 
 def check_bases(review: Review) -> None:
-    """A base lies on foreign land and is opened before it is closed."""
+    """A base lies on foreign land, on a piece of the map that is declared if on any, and is opened before it is closed."""
     for name, base in review.scenario.bases.items():
         path: KeyPath = ("bases", name)
         if base.host == base.holder:
             review.error("base-at-home", (*path, "holder"), f"{base.holder} holds no foreign base on its own land")
         if base.holder in review.scenario.states and base.holder in review.scenario.organisations:
             review.error("ambiguous-holder", (*path, "holder"), f"{base.holder} is a state and an organisation")
+        if base.piece is not None and base.piece not in review.scenario.map.pieces:
+            remedy = did_you_mean(base.piece, review.scenario.map.pieces) or "declare it under `map.pieces`"
+            review.error("unknown-piece", (*path, "piece"), f"there is no piece {quote(base.piece)}", remedy)
         check_period(review, path, base.since, base.until)
 
 

@@ -16,12 +16,11 @@ from sim.script.opcodes import (
 from sim.words import kinds
 from sim.words.arithmetic import share
 from sim.words.calendar import NEVER
+from sim.world.bases import set_base
 from sim.world.chronicle import tell
 from sim.world.luck import occasion_of
 from sim.world.pools import open_decision, open_proposal
 from sim.world.questions import in_force
-
-NOT_YET, OPEN, CLOSED = range(3)
 
 
 @rule
@@ -58,30 +57,16 @@ def change_leader(world, step, event):
 
 
 @rule
-def set_base(world, base, status):
-    """base: opened (1) or closed (2) as a documented fact."""
-    record = world.bases[base]
-    if record.status == status:
-        return
-    record.status = status
-    told = kinds.E_BASE_OPENED if status == OPEN else kinds.E_BASE_CLOSED
-    holder, organisation = record.holder, -1
-    if holder < -1:
-        holder, organisation = -1, -2 - holder
-    tell(world, told, who=record.host, whom=holder, organisation=organisation, subject=base, value=record.personnel)
-
-
-@rule
 def keep_dates_of_bases(world):
     """A base opens and closes on its own dates; one that an event opens or closes has no date for it (`scenario.build`)."""
     today = world.now[0].day
     for base in range(world.bases.shape[0]):
         record = world.bases[base]
-        if record.until == today and record.status == OPEN:
-            set_base(world, base, CLOSED)
-        elif record.since == today and record.status == NOT_YET and world.states[record.host].present == 1:
+        if record.until == today and record.status == kinds.BASE_OPEN:
+            set_base(world, base, kinds.BASE_CLOSED)
+        elif record.since == today and record.status == kinds.BASE_NOT_YET and world.states[record.host].present == 1:
             if record.holder < 0 or world.states[record.holder].present == 1:
-                set_base(world, base, OPEN)
+                set_base(world, base, kinds.BASE_OPEN)
 
 
 @rule
@@ -101,7 +86,7 @@ def next_date_of_base(world):
 def ask_for_base(world, base):
     """ask_base: the host decides by tomorrow; where its charter demands it, the law then asks its council."""
     record = world.bases[base]
-    if record.status != OPEN:
+    if record.status != kinds.BASE_OPEN:
         question = open_decision(
             world, record.host, kind=kinds.CONSENT, subject=base, organisation=-1, deadline=world.now[0].day + 1, legal=YES_OR_NO
         )

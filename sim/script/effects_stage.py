@@ -4,6 +4,7 @@ from sim.compiler import rule
 from sim.script.opcodes import APPEAR, CANCEL, END_GAME, LAND, SET_UNIT
 from sim.words import kinds
 from sim.words.calendar import NEVER
+from sim.world.bases import clear_bases
 from sim.world.chronicle import tell
 
 FORMED, MOVED, DISBANDED = range(3)
@@ -61,6 +62,8 @@ def hand_over(world, step, event):
         piece.control = step.c
         piece.held_since = today
     tell(world, kinds.E_LAND, who=step.c, subject=step.a, detail=step.b, value=float(event))
+    if step.b == kinds.CONTROL:
+        clear_bases(world, step.a, step.c)
 
 
 @rule

@@ -13,9 +13,6 @@ from sim.words.arithmetic import ratio
 from sim.words.calendar import NEVER, civil
 from sim.world.questions import allied, at_war_with, in_force, is_member, member_count
 
-OPEN = 1
-"""The status of a base that is open."""
-
 
 @rule
 def truth(world, setting, first):
@@ -156,7 +153,7 @@ def holds(world, op, a, b):
     if op == opcodes.CRISIS_OPEN:
         return open_crisis_of(world, a, 0) >= 0
     if op == opcodes.BASE_OPEN:
-        return world.bases[a].status == OPEN
+        return world.bases[a].status == kinds.BASE_OPEN
     unit = world.units[a]
     return unit.since <= world.now[0].day and world.now[0].day < unit.until
 

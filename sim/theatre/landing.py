@@ -30,7 +30,7 @@ def comes_by_road(world, setting, state, host):
         return True
     for base in range(world.bases.shape[0]):
         record = world.bases[base]
-        if record.host == host and record.holder == state and record.status == 1 and record.personnel > 0.0:
+        if record.host == host and record.holder == state and record.status == kinds.BASE_OPEN and record.personnel > 0.0:
             return True
     return False
 

@@ -1,4 +1,4 @@
-"""What a crisis leaves behind, by its outcome: land, disputes, leaders, friendships, the alliance's name, people who fled.
+"""What a crisis leaves behind, by its outcome: land, bases, disputes, leaders, friendships, the alliance's name, people who fled.
 
 Sizes are judgements (`mark_...` among the parameters). An outcome that the scenario records has its leaders in the scenario too.
 """
@@ -9,6 +9,7 @@ from sim.words import kinds
 from sim.words import theatre as words
 from sim.words.arithmetic import ratio, share
 from sim.words.calendar import NEVER
+from sim.world.bases import clear_bases
 from sim.world.chronicle import tell
 from sim.world.luck import L_COURSE, key_of, luck_of, occasion_of
 from sim.world.seats import let_fade, move_affinity, move_credibility, raise_grievance
@@ -67,6 +68,7 @@ def take_land(world, setting, theatre, ground):
     against the record keeps his land beyond the day on which he lost it in history.
     """
     target, winner = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
+    group = world.theatre_sides[theatre, 1].actor
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
         if place.kind == words.NO_PLACE or place.piece < 0:  # rows may be empty
@@ -74,8 +76,10 @@ def take_land(world, setting, theatre, ground):
         was_lost, status = setting.ground_places[ground, index].status == words.LOST, left_as(world, theatre, index)
         if status == words.LOST and (winner >= 0 or not was_lost):
             hold_piece(world, place.piece, winner, True)
+            clear_bases(world, place.piece, world.actors[group].sponsor if winner < 0 and group >= 0 else winner)
         elif was_lost and status == words.HELD:
             hold_piece(world, place.piece, target, True)
+            clear_bases(world, place.piece, target)
         elif not was_lost and world.theatres[theatre].ends == words.RUNNING:
             hold_piece(world, place.piece, target, False)
 

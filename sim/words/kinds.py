@@ -201,6 +201,9 @@ IN = (MEMBER, LEAVING, FROZEN)
 """Who is a member: the seats with a member's duties, also under notice and frozen (which a charter need not know)."""
 IS_IN = tuple(int(status in IN) for status in range(len(SEAT_STATUSES)))
 """The same as a 1 or 0 for each status, for arrays of seats."""
+
+BASE_NOT_YET, BASE_OPEN, BASE_CLOSED, BASE_REFUSED = range(4)
+"""How a base on foreign land stands."""
 IN_BITS = sum(1 << status for status in IN)
 """The same as the bits of a number, for `sim.world.questions.is_member`, which is asked more often than anything else."""
 BELONGING = (*IN, SUSPENDED)

@@ -410,6 +410,7 @@ BASES = Table(
         identity("number", "stable number from its id"),
         index("host", "on whose land"),
         index("holder", "whose base; -2 - o for organisation o"),
+        index("piece", "the piece of the map that it stands on; -1 where none is named"),
         day("since", "day on which it opens, unless an event opens it"),
         day("until", "day on which it closes, unless an event closes it"),
         real("personnel", "persons", "0..", "strength"),

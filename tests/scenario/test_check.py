@@ -213,6 +213,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
     defines |= {("bookmarks", "*", "seats", "*", "aims", KEY), ("cards", "*", "answers", KEY), ("cards", "*", "leave", "answer")}
     defines |= {path for path in found if {"answered", "follows"} & {*path}}  # `sim.scenario.deck` looks these up
     defines |= {path for path in found if {"fallen", "stands"} & {*path}}  # these name places of crises: `place_faults`
+    defines |= {("bases", "*", "piece")}  # `check_bases` looks it up: tests/bad/base_on_undeclared_land.yaml
     assert found - known <= defines | {path for path in found if "do" in path}
     assert not {pattern for pattern in known if pattern not in found}
 

@@ -297,6 +297,24 @@ def test_land_changes_hands_and_conditions_see_it():
     assert (play.world.pieces[0].owner, play.world.pieces[0].control) == (play.start.names.state("BOR"), -1)
 
 
+@pytest.mark.parametrize(
+    ("effect", "stays"),
+    [
+        ("occupy: {piece: hills, by: BOR}", False),
+        ("occupy: {piece: hills, by: null}", False),
+        ("occupy: {piece: hills, by: FEN}", True),
+        ("occupy: {piece: hills, by: CEL}", True),
+        ("cede: {piece: hills, to: BOR}", True),
+    ],
+)
+def test_a_base_closes_when_a_third_party_takes_the_land_that_it_stands_on(effect, stays):
+    text = BASE.replace("holder: FEN, since: 2001-12-01", "holder: FEN, piece: hills, since: 1999-12-01")
+    run = Run(build(load_text(f"{text}  act: {{at: 2000-01-02, do: [{{{effect}}}]}}\n", "test.yaml")), 1)
+    for _ in run.live(TODAY + 1):
+        pass
+    assert run.space.world.bases["status"][:2].tolist() == [kinds.BASE_OPEN if stays else kinds.BASE_CLOSED, kinds.BASE_OPEN]
+
+
 def test_a_cancelled_event_does_not_happen():
     play = do("{cancel: {event: drill}}", f"  drill: {{at: 2000-01-05, {COUNT}}}\n")
     play.fire(TODAY + 10)

@@ -93,6 +93,28 @@ def test_rebels_who_keep_what_they_had_change_nothing_and_land_won_back_is_told(
     assert told(small, kinds.E_LAND) == [ARM] * (holder == ARM)
 
 
+@pytest.mark.parametrize(
+    ("outcome", "winner", "sponsor", "piece", "stays"),
+    [
+        (words.TERRITORY_LOST, AZE, -1, 0, False),
+        (words.TERRITORY_LOST, AZE, -1, -1, True),
+        (words.TERRITORY_LOST, RUS, -1, 0, True),
+        (words.HELD_OUT, AZE, -1, 0, True),
+        (words.FROZEN_LINE, -1, RUS, 0, True),
+        (words.FROZEN_LINE, -1, AZE, 0, False),
+        (words.FROZEN_LINE, -1, -1, 0, False),
+    ],
+)
+def test_a_base_on_land_that_is_lost_stays_if_its_holder_has_the_say_there(outcome, winner, sponsor, piece, stays):
+    small = fought(outcome, winner=winner)
+    world = small.world
+    world.bases["piece"], world.theatre_sides["actor"][0, 1], world.actors["sponsor"][0] = -1, 0 if winner < 0 else -1, sponsor
+    base = world.bases[0]
+    base.host, base.holder, base.piece, base.status = ARM, RUS, piece, kinds.BASE_OPEN
+    assert (marked(small).world.bases["status"][0] == kinds.BASE_OPEN) == stays
+    assert told(small, kinds.E_BASE_CLOSED) == [ARM] * (not stays)
+
+
 @pytest.mark.parametrize("declared", [None, -1000, 1000], ids=["none", "over", "to come"])
 def test_land_taken_by_force_leaves_one_open_dispute(declared):
     small = fought(words.FROZEN_LINE)

@@ -19,7 +19,6 @@ from sim.report.names import sentence_case
 from sim.words import kinds
 from sim.words.figures import percent
 
-BASE_OPEN = 1
 WAYS = (kinds.MOBILISING, kinds.MOVING, kinds.WITHDRAWING)
 
 
@@ -68,7 +67,7 @@ def _bases(snapshot: Snapshot, territory: Territory, capitals: dict):
     for place, row in enumerate(snapshot.world.bases):
         host, holder = int(row["host"]), int(row["holder"])
         there = host >= 0 and bool(snapshot.world.states["present"][host])
-        if row["status"] != BASE_OPEN or not there or names.states[host] not in capitals:
+        if row["status"] != kinds.BASE_OPEN or not there or names.states[host] not in capitals:
             continue
         code = names.states[host]
         name = names.text("bases", place)

@@ -24,7 +24,6 @@ from sim.words.figures import percent
 Row = tuple[str, float, Callable[[Ui, Box, Hit], None], Callable[[], None], str]
 """Id, height, how it is drawn, what a click does, and its words."""
 
-BASE_OPEN = 1
 SECTIONS = ("forces", "crises", "motions", "units", "forecasts", "members", "bases")
 UNITS_SHOWN = 6
 """Units that are listed; the rest is counted, and listed in the organisation's panel."""
@@ -323,7 +322,7 @@ def more_units(view: View, count: int) -> Row:
 def bases(view: View) -> list[Row]:
     """Bases that are open."""
     rows = view.snapshot.world.bases
-    places = np.flatnonzero(rows["status"] == BASE_OPEN)
+    places = np.flatnonzero(rows["status"] == kinds.BASE_OPEN)
     return [base_row(view, int(place)) for place in places]
 
 
