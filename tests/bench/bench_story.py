@@ -20,6 +20,7 @@ sys.path[:0] = [str(ROOT)]
 
 from sim.scenario.load import load  # noqa: E402
 from sim.scenario.schema import Scenario  # noqa: E402
+from sim.scenario.validate import FORMAT  # noqa: E402
 
 ANY = -1e15
 """A bound that every result keeps: here nothing is judged."""
@@ -52,7 +53,7 @@ def lived(parent: str, scenario: Scenario, asked: dict[str, dict]) -> dict[str, 
         for name, one in scenario.measures.items()
     }
     while True:
-        world = {"format": 1, "id": "shares", "title": "Shares", "extends": parent, "replace": ["expect", "measures"]}
+        world = {"format": FORMAT, "id": "shares", "title": "Shares", "extends": parent, "replace": ["expect", "measures"]}
         world |= {"measures": measures, "expect": asked}
         with tempfile.TemporaryDirectory() as folder:
             file = Path(folder) / "shares.yaml"
