@@ -35,4 +35,4 @@ expect:
   a_looser_company: {measure: cohesion_2005, at_most: 0.66}                                            # 0.64 (0.68)
   georgia_gone_in_the_end: {share: "member(GEO, CSTO)", at_most: 0.20}                                 # 0.06 (0.03)
   azerbaijan_mostly_gone_in_the_end: {share: "member(AZE, CSTO)", at_most: 0.42}                       # 0.24 (0.05)
-  less_for_armenia: {share: "granted(armenia_sept_2022) >= \"mission\"", at_most: 0.58}               # 0.44 (0.58): where the attacker sits in the same council
+  less_for_armenia: {share: "granted(armenia_sept_2022) >= \"mission\"", given: "member(AZE, CSTO)", at_most: 0.20}  # 0.00 (0.66 without it): where the attacker sits in the same council

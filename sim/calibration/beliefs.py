@@ -1,4 +1,8 @@
-"""What is believed of each weight before any record is looked at: its default, and how far the reason for it reaches."""
+"""What is believed of each weight before any record is looked at: its default, and how far the reason for it reaches.
+
+Of some weights reason gives the sign and a range, but no size (`sim.world.parameter.FITTED`). Their defaults come from the
+record, so a fit that began there would hear the record twice: it begins in the middle of the range.
+"""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -6,11 +10,11 @@ from typing import NamedTuple
 import numpy as np
 from scipy.stats import qmc, truncnorm
 
-from sim.world.parameter import Parameter
+from sim.world.parameter import FITTED, Parameter
 
 WIDE, NARROW = 4.0, 8.0
 """Spreads in the stated range: of a weight that rests on judgement, and of one that was read from a record."""
-REASONED = ("judgement", "tuned")
+REASONED = ("judgement", FITTED)
 """How the source begins of a number that nobody measured."""
 
 
@@ -25,6 +29,11 @@ class Belief(NamedTuple):
     def name(self) -> str:
         """The name of the parameter."""
         return self.parameter.name
+
+    @property
+    def is_open(self) -> bool:
+        """Whether its size is left to the record."""
+        return self.parameter.source.startswith(FITTED)
 
     @property
     def ends(self) -> tuple[float, float]:
@@ -43,7 +52,8 @@ class Belief(NamedTuple):
 def belief(parameter: Parameter, value: float) -> Belief:
     """What is believed of a parameter that a world has at a value."""
     parts = WIDE if parameter.source.startswith(REASONED) else NARROW
-    return Belief(parameter, value, (parameter.high - parameter.low) / parts)
+    middle = (parameter.low + parameter.high) / 2.0 if parameter.source.startswith(FITTED) else value
+    return Belief(parameter, middle, (parameter.high - parameter.low) / parts)
 
 
 def drawn(beliefs: Sequence[Belief], points: int, seed: int, around: np.ndarray | None = None, width: float = 1.0) -> np.ndarray:

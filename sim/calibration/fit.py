@@ -13,7 +13,7 @@ import numpy as np
 from scipy.optimize import minimize
 
 from sim.calibration.beliefs import Belief
-from sim.calibration.trials import Trial
+from sim.calibration.subject import Question
 
 HABITS = ("vote_habit", "appeal_habit")
 """The weights that each organisation has a habit of its own beside."""
@@ -25,13 +25,15 @@ LIKELY = 1.92
 """Logits by which the record may be less likely at the ends of a profile's 95 % interval: half the 95 % point of chi-square."""
 GRID = 7
 """Values at which a profile is taken."""
+STILL = (0.0, 0.0)
+"""The bounds of what a fit may not move."""
 
 
 class Restraint(NamedTuple):
     """How far a fit may go from what was believed, and whom it listens to."""
 
     reach: float = 1.0
-    """Part of the spread of a belief that the records may use; at 0 all weights stay as they are."""
+    """Part of the spread of a belief that the records may use; at 0 only weights move whose size is open."""
     others: float = 1.0
     """What an occasion of another organisation counts beside one of the own (a power prior: Ibrahim and Chen, 2000)."""
 
@@ -70,7 +72,7 @@ class Record:
     """The chances of what happened, as a function of the weights."""
 
     def __init__(
-        self, beliefs: Sequence[Belief], trials: Sequence[Trial], answers: np.ndarray, appeals: np.ndarray, own: str = ""
+        self, beliefs: Sequence[Belief], trials: Sequence[Question], answers: np.ndarray, appeals: np.ndarray, own: str = ""
     ) -> None:
         """`answers` and `appeals` are the emulators' weights for the trials; `own` is whose weights the believed ones are."""
         self.beliefs, self.own = beliefs, own
@@ -98,13 +100,14 @@ class Record:
     def firmness(self, reach: float = 1.0) -> np.ndarray:
         """How firmly each weight and habit is held to zero (one by the square of its spread).
 
-        The believed weights were set with a look at the own organisation, so its habits have no more room than they.
+        The believed weights were set with a look at the own organisation, so its habits have no more room than they. A weight
+        whose size is open has no belief to be held back to, and always has all its room.
         """
         habits = np.full((len(self.organisations), len(HABITS)), 1.0 / HABIT_SPREAD**2)
         for group, name in enumerate(self.organisations):
             if name == self.own:
                 habits[group] /= reach**2
-        return np.concatenate([np.full(len(self.beliefs), 1.0 / reach**2), habits.ravel()])
+        return np.concatenate([[1.0 if one.is_open else 1.0 / reach**2 for one in self.beliefs], habits.ravel()])
 
     def loss(self, x: np.ndarray, parts: Sequence[Part], firmness: np.ndarray) -> tuple[float, np.ndarray]:
         """Minus the logarithm of the posterior, with its gradient. `firmness` is 0 for a weight whose belief is left out."""
@@ -156,15 +159,14 @@ class Record:
     ) -> Fitted:
         """The likeliest weights and habits, from the trials seen; `held` keeps a weight at a value and leaves its belief out."""
         count, groups = len(self.beliefs), len(self.organisations)
-        if restraint.reach <= 0.0:
-            return Fitted(np.zeros(count), np.zeros((groups, len(HABITS))), 0.0)
+        is_free = restraint.reach > 0.0
         x = np.zeros(count + groups * len(HABITS)) if start is None else np.concatenate([start.weights, start.habits.ravel()])
-        bounds: list[tuple[float | None, float | None]] = [one.ends for one in self.beliefs]
-        firmness = self.firmness(restraint.reach)
+        bounds: list[tuple[float | None, float | None]] = [one.ends if is_free or one.is_open else STILL for one in self.beliefs]
+        firmness = self.firmness(restraint.reach if is_free else 1.0)
         if held is not None:
             place, value = held
             bounds[place], firmness[place], x[place] = (value, value), 0.0, value
-        bounds += [(None, None)] * (groups * len(HABITS))
+        bounds += [(None, None) if is_free else STILL] * (groups * len(HABITS))
         given = self.parts(seen, restraint.others), firmness
         found = minimize(self.loss, x, given, jac=True, method="L-BFGS-B", bounds=bounds)
         return Fitted(found.x[:count], found.x[count:].reshape(groups, len(HABITS)), float(found.fun))

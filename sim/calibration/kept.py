@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy as np
 
 from sim.batch.trouble import Trouble
-from sim.calibration.trials import COLUMNS, Trial, lived
+from sim.calibration.subject import Subject
 from sim.compiler.sources import rules_digest
 from sim.hindcast.eves import Progress
 from sim.system.files import write_whole
@@ -35,13 +35,14 @@ class Options:
 class Kept:
     """A folder with the results of runs, by stage."""
 
-    def __init__(self, folder: Path, trials: Sequence[Trial], options: Options, fresh: bool) -> None:
+    def __init__(self, folder: Path, subjects: Sequence[Subject], parameters: np.ndarray, options: Options, fresh: bool) -> None:
         """Open or begin a folder. Raises Trouble when it holds another calibration."""
-        worlds = hashlib.sha256()
-        for trial in trials:
-            worlds.update(trial.eve.space.buffer.data)
+        worlds = hashlib.sha256(parameters.tobytes())
+        for world in (world for subject in subjects for world in subject.worlds()):
+            worlds.update(world.data)
+        questions = sum(len(subject.trials) for subject in subjects)
         asked = {"points": options.points, "runs": options.runs, "seed": options.seed}
-        card = json.dumps({**asked, "rules": rules_digest(), "questions": len(trials), "worlds": worlds.hexdigest()}, indent=1)
+        card = json.dumps({**asked, "rules": rules_digest(), "questions": questions, "worlds": worlds.hexdigest()}, indent=1)
         folder.mkdir(parents=True, exist_ok=True)
         path = folder / CARD
         if path.exists() and path.read_text(encoding="utf-8") != card:
@@ -50,19 +51,16 @@ class Kept:
             for old in folder.glob("*.npy"):
                 old.unlink()
         write_whole(path, card.encode())
-        self._folder, self._trials = folder, trials
+        self._folder, self._options = folder, options
 
-    def lived(self, stage: str, rows: np.ndarray, options: Options, progress: Progress) -> np.ndarray:
+    def lived(self, subject: Subject, stage: str, rows: np.ndarray, progress: Progress) -> np.ndarray:
         """What every trial says at each row of parameters; what an earlier call has lived is read."""
-        path = self._folder / f"{stage.replace(' ', '-')}.npy"
-        told = np.load(path) if path.exists() else np.empty((len(self._trials), 0, COLUMNS))
-        while told.shape[1] < len(rows):
-            done = told.shape[1]
-            told = np.concatenate(
-                [told, lived(self._trials, rows[done : done + STRIDE], options.runs, options.seed, options.jobs)], axis=1
-            )
+        path, options = self._folder / f"{subject.name}-{stage.replace(' ', '-')}.npy", self._options
+        told = [np.load(path)] if path.exists() else []
+        for done in range(told[0].shape[1] if told else 0, len(rows), STRIDE):
+            told.append(subject.lived(rows[done : done + STRIDE], range(options.seed, options.seed + options.runs), options.jobs))
             content = io.BytesIO()
-            np.save(content, told)
+            np.save(content, np.concatenate(told, axis=1))
             write_whole(path, content.getvalue())
-            progress(told.shape[1], len(rows), f"points, {stage}")
-        return told
+            progress(min(done + STRIDE, len(rows)), len(rows), f"points, {subject.name}, {stage}")
+        return np.concatenate(told, axis=1)

@@ -2,7 +2,8 @@
 
 The weights that a world has are what was believed, and whoever set them knew its record. A fit to a few dozen crises of its own
 and some hundred occasions of others is soon worse than they are. So each way of holding it back is tried on years and
-organisations that it has not seen; at its strictest nothing moves, and no way is taken that forecasts the own organisation worse.
+organisations that it has not seen; at its strictest only weights move whose size is open, and no way is taken that forecasts the
+own organisation worse.
 """
 
 from collections.abc import Sequence
@@ -16,7 +17,7 @@ from sim.calibration.fit import Record, Restraint
 REACHES, COUNTS = (0.125, 0.25, 0.5, 1.0), (0.05, 0.2, 1.0)
 """Parts of the beliefs' spreads that a fit may use, and what an occasion of another organisation may count."""
 WAYS = (Restraint(0.0, 0.0), *(Restraint(reach, others) for others, reach in product(COUNTS, REACHES)))
-"""Every way of holding a fit back; the first keeps all weights."""
+"""Every way of holding a fit back; the first keeps all weights that are believed."""
 AS_GOOD = 0.02
 """Difference in surprise (-ln of a chance) within which two ways count as equally good at home: a judgement."""
 

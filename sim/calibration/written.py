@@ -1,7 +1,7 @@
 """A calibration as files: weights that a world includes, and a page that tells what they are worth."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 from pathlib import Path
 
@@ -9,46 +9,62 @@ from sim.batch.render import Block, as_markdown
 from sim.calibration.beliefs import Belief
 from sim.calibration.habits import Habits
 from sim.calibration.perform import Calibration, Weight
+from sim.calibration.restraint import COUNTS
+from sim.calibration.seats import LOOKS
+from sim.hindcast.scores import Scores
 from sim.hindcast.tables import scores_block
 from sim.system.files import write_whole
+from sim.words.figures import percent
 
 REPORT = "calibration.md"
+DOUBTS = 8
+"""Questions that the page names as the least foreseen."""
 
 
-def parameter_file(found: Calibration, day: date) -> str:
+def parameter_file(answers: Calibration, seats: Calibration | None, day: date) -> str:
     """The fitted weights as a part of a scenario: `include` it, and `--uncertain` draws them from their ranges."""
-    own, others = found.own, found.others
-    head = [
-        f"# Weights of the judgement: `article4 calibrate`, {day}, on {own[0].log.n} crises of the world's own record",
-        f"# and {others[0].log.n if others else 0} occasions of other organisations. On what was left out the log score is",
-        f"# {own[0].log.value:.2f} (before: {own[1].log.value:.2f}) on the own record"
-        + (f", {others[0].log.value:.2f} ({others[1].log.value:.2f}) on the others." if others else "."),
-        *(() if is_moved(found) else KEPT),
+    own, others = answers.own, answers.others
+    lines = [
+        f"# Weights of the judgement: `article4 calibrate`, {day}.",
         "# A range is one standard deviation to each side; `--uncertain parameters` draws from it.",
         "# What is missing here keeps its default: no forecast hangs on it.",
         "",
         "parameters:",
+        f"  # Answers: {own[0].log.n} crises of the world's own record, {others[0].log.n if others else 0} occasions of others.",
+        f"  # On what was left out the log score is {worth(own)}" + (f", on the others {worth(others)}." if others else "."),
+        *weight_lines(answers, day),
     ]
-    return "\n".join([*head, *(f"  {line(found, weight, day)}" for weight in found.weights), ""])
+    if seats is not None:
+        lines += [
+            f"  # Membership: how a state stood after {LOOKS[0]} and {LOOKS[1]} years, {seats.own[0].log.n} times.",
+            f"  # On what was left out the log score is {worth(seats.own)}.",
+            *weight_lines(seats, day),
+        ]
+    return "\n".join([*lines, ""])
 
 
 KEPT = (
-    "# No fit forecast what it had not seen better than the values that the world had, on both records: they stay.",
-    "# What the records add is how far each may lie from its value.",
+    "  # No fit forecast what it had not seen better than the believed values: they stay, and the record adds how far each may",
+    "  # lie from its value. Only where reason gives no size is the value the record's.",
 )
 
 
-def is_moved(found: Calibration) -> bool:
-    """Whether the records have moved any weight, and to some purpose."""
-    return found.restraint.reach > 0.0 and found.is_worth_it
+def worth(scores: Sequence[Scores]) -> str:
+    """The log scores of the fitted weights and of the believed ones."""
+    return f"{scores[0].log.value:#.3g} (as believed: {scores[1].log.value:#.3g})"
+
+
+def weight_lines(found: Calibration, day: date) -> list[str]:
+    """The weights of one subject as a scenario writes them."""
+    return [*(() if found.is_moved else KEPT), *(f"  {line(found, weight, day)}" for weight in found.weights)]
 
 
 def line(found: Calibration, weight: Weight, day: date) -> str:
-    """A weight with its range and its source; where the fit is not worth it, around the value of before."""
-    says = f"the record alone says {told(weight)}" if weight.profile.tells else "the record cannot tell"
-    before = f"; before {weight.belief.middle:g}" if is_moved(found) else ""
-    source = f"{'calibrated' if is_moved(found) else 'judgement, kept'} {day}: {says}{before}"
-    return entry(weight.belief, weight.value if is_moved(found) else weight.belief.middle, weight.spread, source)
+    """A weight with its range and its source; where the fit is not worth it, around the believed value."""
+    says = f"the record alone says {told(weight)}" if weight.profile.tells else "the record alone cannot tell"
+    before = f"; before {weight.belief.middle:g}" if found.is_moved and not weight.belief.is_open else ""
+    source = f"{'calibrated' if found.is_moved or weight.belief.is_open else 'judgement, kept'} {day}: {says}{before}"
+    return entry(weight.belief, found.taken(weight), weight.spread, source)
 
 
 def entry(belief: Belief, value: float, spread: float, source: str) -> str:
@@ -62,29 +78,52 @@ def told(weight: Weight) -> str:
     return f"{weight.told(weight.profile.low):.3g} to {weight.told(weight.profile.high):.3g}"
 
 
-def blocks(found: Calibration) -> Iterable[Block]:
+def blocks(answers: Calibration, seats: Calibration | None) -> Iterable[Block]:
     """What is worth knowing of a calibration, as tables."""
-    yield scores_block("On crises left out of the fit, year by year", found.own)
-    if found.others:
-        yield scores_block("On other organisations, each left out of the fit", found.others, "Scores as above.")
+    yield scores_block("On crises left out of the fit, year by year", answers.own)
+    if answers.others:
+        yield scores_block("On other organisations, each left out of the fit", answers.others, "Scores as above.")
+    yield restraint_block("How far the records move the weights of answers", answers)
+    yield weights_block("The weights of answers", answers)
+    if answers.habits is not None:
+        yield habits_block(answers.habits)
+    if seats is not None:
+        note = (
+            f"Whether a state is outside, a member, or one that has frozen its part, {LOOKS[0]} and {LOOKS[1]} years after "
+            "history was last as recorded. The base rate is what became of states that stood as it did."
+        )
+        yield scores_block("On membership, in years left out of the fit", seats.own, note)
+        yield doubts_block(seats)
+        yield restraint_block("How far the record moves the weights of membership", seats)
+        yield weights_block("The weights of membership", seats)
+
+
+def doubts_block(found: Calibration) -> Block:
+    """The questions that were foreseen least: most are so plain that a mean says little."""
+    least = sorted(found.foreseen, key=lambda one: min(one[1:]))[:DOUBTS]
+    rows = [(name, *(percent(chance) for chance in chances)) for name, *chances in least]
+    note = "The chance that was given to what happened, with weights that had not seen its years."
+    return Block("What was foreseen least", note, ("what happened", "fitted", "as believed"), rows)
+
+
+def weights_block(title: str, found: Calibration) -> Block:
+    """A row a weight."""
     rows = [
         (
             weight.belief.name,
-            f"{weight.belief.middle:g}",
+            "open" if weight.belief.is_open else f"{weight.belief.middle:g}",
             "{:.3g} [{:.3g}, {:.3g}]".format(weight.value, *weight.within(1.96)),
             told(weight) if weight.profile.tells else "nothing",
+            f"{found.taken(weight):.4g}",
             weight.belief.parameter.meaning,
         )
         for weight in found.weights
     ]
     note = (
-        "The fitted value with its 95 % interval, record and belief taken together; then what the record alone rules in. "
-        f"{len(found.unmoved)} further weights change no forecast enough to be fitted."
+        "What was believed (open: only a range); the fitted value with its 95 % interval, record and belief taken together; what "
+        f"the record alone rules in; what a world gets. {len(found.unmoved)} further weights move too little to be fitted."
     )
-    yield restraint_block(found)
-    yield Block("The weights", note, ("weight", "before", "fitted", "the record says", "meaning"), rows, texts=(0, 4))
-    if found.habits is not None:
-        yield habits_block(found.habits)
+    return Block(title, note, ("weight", "believed", "fitted", "the record says", "taken", "meaning"), rows, texts=(0, 5))
 
 
 def habits_block(habits: Habits) -> Block:
@@ -121,7 +160,7 @@ def habit_file(habits: Habits, organisation: str, day: date) -> str:
     return "\n".join([*head, *(f"  {one}" for one in lines), ""])
 
 
-def restraint_block(found: Calibration) -> Block:
+def restraint_block(title: str, found: Calibration) -> Block:
     """How each way of holding the fit back did on what it had not seen."""
     rows = [
         (
@@ -131,12 +170,16 @@ def restraint_block(found: Calibration) -> Block:
         )
         for way, own, others in found.tried
     ]
+    if not found.others:
+        alone = [(reach, own) for (reach, _, own, _), (way, *_) in zip(rows, found.tried, strict=True) if way.others <= COUNTS[0]]
+        note = "Part of its spread that a belief may be moved; how surprising what had been left out was then (by the emulator)."
+        return Block(title, note, ("reach", "surprise"), alone)
     note = (
         "Part of its spread that a belief may be moved, and what an occasion of another organisation counts beside one of the "
         "own; then how surprising answers and appeals were that had been left out (-ln of their chance, by the emulator). Taken "
-        "is what is best on the others among all that is as good at home as any, and not worse than the weights as they are (0)."
+        "is what is best on the others among all that is as good at home as any, and not worse than the believed weights (0)."
     )
-    return Block("How far the records move the weights", note, ("reach", "others count", "at home", "others"), rows)
+    return Block(title, note, ("reach", "others count", "at home", "others"), rows)
 
 
 def write_habits(habits: Habits, folder: Path, day: date) -> None:
@@ -147,11 +190,11 @@ def write_habits(habits: Habits, folder: Path, day: date) -> None:
             write_whole(file, habit_file(habits, name, day).encode())
 
 
-def write(found: Calibration, folder: Path, day: date) -> Path:
+def write(answers: Calibration, seats: Calibration | None, folder: Path, day: date) -> Path:
     """Write the page, the habits of other organisations, and the file of the weights, whose path is returned."""
-    write_whole(folder / REPORT, as_markdown(blocks(found), f"Calibration of {day}").encode())
-    if found.habits is not None:
-        write_habits(found.habits, folder, day)
+    write_whole(folder / REPORT, as_markdown(blocks(answers, seats), f"Calibration of {day}").encode())
+    if answers.habits is not None:
+        write_habits(answers.habits, folder, day)
     path = folder / f"weights-{day}.yaml"
-    write_whole(path, parameter_file(found, day).encode())
+    write_whole(path, parameter_file(answers, seats, day).encode())
     return path

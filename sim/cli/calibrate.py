@@ -36,17 +36,20 @@ def command(
 ) -> int:
     """Fit the weights of the judgement to what is on record, within their stated ranges.
 
-    What they are worth is told on years and organisations that were left out of the fit; unless they do as well there as those
-    that the world has, these stay, and only their ranges are new. The habits of another organisation go into a file of their own,
-    for a world about it. It can be interrupted at any moment: the same command goes on where it stopped.
+    Those of answers are fitted to crises, then those of membership to who was a member when. What they are worth is told on years
+    and organisations that were left out of the fit; unless they do as well there as those that the world has, these stay, and
+    only their ranges are new. A weight whose size no reason gives is always the record's. The habits of another organisation go
+    into a file of their own, for a world about it. After an interruption the same command goes on where it stopped.
     """
     from sim.calibration.kept import Kept, Options
-    from sim.calibration.perform import calibrate
-    from sim.calibration.trials import other_trials, own_trials
-    from sim.calibration.written import REPORT, blocks, is_moved, write
+    from sim.calibration.perform import FEWEST, calibrate
+    from sim.calibration.seats import Seats
+    from sim.calibration.trials import Answers, other_trials, own_trials
+    from sim.calibration.written import REPORT, blocks, write
     from sim.cli.hindcast import print_blocks
     from sim.hindcast.cases import read_cases
     from sim.hindcast.questions import ALLIANCES, FURTHER, record_of, world_with
+    from sim.history.occasions import read_occasions
     from sim.scenario.build import build
 
     def progress(done: int, of: int, what: str) -> None:
@@ -64,11 +67,18 @@ def command(
         trials += own_trials(scenario, build(world_with(scenario, more / "events.yaml", changes)), more / "record.yaml")
     trials += other_trials(cases, parameters, progress)
     options = Options(points, runs, seed, jobs or usable_cores())
-    found = calibrate(trials, own, parameters, Kept(out, trials, options, fresh), options, progress)
-    weights = write(found, out, date.today())
+    crises, states = Answers(trials), Seats(start, read_occasions(file))
+    kept = Kept(out, (crises, states), parameters, options, fresh)
+    answers, seats = calibrate(crises, own, parameters, kept, options, progress), None
+    if len(states.trials) >= FEWEST:  # after the answers, since who is let down leaves
+        seats = calibrate(states, own, answers.row(parameters), kept, options, progress)
+    weights = write(answers, seats, out, date.today())
     if not quiet:
-        print_blocks(blocks(found))
-    if not is_moved(found):
-        say("on what they had not seen the fitted weights do no better than those of the world: these stay, each with a range")
+        print_blocks(blocks(answers, seats))
+    if seats is None:
+        say(f"{file} tells too little of who joined and left: the weights of membership are not fitted")
+    for subject, found in ((crises, answers), (states, seats)):
+        if found is not None and not found.is_moved:
+            say(f"{subject.name}: on what was left out no fit beat the believed weights: these stay, each with a range")
     say(f"{weights}: `include` it in a scenario; {out / REPORT} tells what it is worth")
     return DONE

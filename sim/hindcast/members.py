@@ -44,10 +44,15 @@ class Membership(NamedTuple):
         return float(np.abs(shares - self.recorded)[:, states].mean()) if len(states) else 0.0
 
 
+def years_asked(start: Start) -> list[int]:
+    """The years at whose end membership is asked for, in order: every `STEP` years back from the last."""
+    span = start.scenario.span
+    return list(range(span.last.year, span.first.year + STEP - 1, -STEP))[::-1]
+
+
 def membership(start: Start, occasions: Sequence[Occasion], free: np.ndarray, seeds: range) -> Membership:
     """Compare membership every `STEP` years back from the end; `free` is the share of whole runs by year and state."""
-    span = start.scenario.span
-    years = [year for year in range(span.last.year, span.first.year + STEP - 1, -STEP)][::-1]
+    span, years = start.scenario.span, years_asked(start)
     past, recorded, ahead = Past(start, occasions), [], []
     for year in years:
         past.live_to(max(date(year - STEP, 12, 31), span.first).toordinal())

@@ -2,6 +2,9 @@
 
 from typing import NamedTuple
 
+FITTED = "fitted"
+"""How the source begins of a weight whose size no reason gives: its default is what `article4 calibrate` has found."""
+
 
 class Parameter(NamedTuple):
     """A named number."""

@@ -1,7 +1,7 @@
 """The named numbers of all rules, floor by floor. A scenario may set any of them under `parameters:`.
 
-A number that nobody measured says so: "judgement" is the source of what was set by reasoning, "tuned" of what was moved
-inside its range so that the real timeline's headline outcomes become likely (never a single outcome set by hand).
+A number that nobody measured says so: "judgement" is the source of what was set by reasoning, "fitted" of what reason gives
+only a sign and a range, so that `article4 calibrate` finds it in the record; after the colon stands what there speaks of it.
 """
 
 from sim.world.fields import Field, real

@@ -53,12 +53,12 @@ VOTE_WEIGHTS: tuple[Parameter, ...] = (
     ),
     judged(
         "vote_ties_to_aggressor",
-        6.0,
+        3.629,
         0.0,
         8.0,
         "logit",
         "per unit of affinity with the aggressor and weight of the rung",
-        "tuned: September 2022, when partners of Azerbaijan would not arm Armenia",
+        "fitted: September 2022, when partners of Azerbaijan would not arm Armenia",
     ),
     judged(
         "vote_ties_unweighed",
@@ -139,12 +139,12 @@ VOTE_WEIGHTS: tuple[Parameter, ...] = (
     ),
     judged(
         "vote_overstretch",
-        5.0,
+        3.277,
         0.0,
         6.0,
         "logit",
         "per unit of forces bound elsewhere and weight",
-        "tuned: the same, with the leading power bound in Ukraine",
+        "fitted: September 2022, with the leading power bound in Ukraine",
     ),
     judged("vote_opinion", 1.5, 0.0, 4.0, "logit", "per unit of support at home above one half", ORDER),
     judged(
@@ -154,12 +154,12 @@ VOTE_WEIGHTS: tuple[Parameter, ...] = (
     judged("legality_off_territory", 1.0, 0.0, 2.0, "index", "loss of legal quality off treaty territory"),
     judged(
         "legality_undelimited",
-        1.0,
+        0.9948,
         0.0,
         2.0,
         "index",
         "loss of legal quality on a border that is not agreed",
-        "tuned: May 2021 and September 2022 were read as border incidents",
+        "fitted: May 2021 and September 2022 were read as border incidents",
     ),
     judged("legality_self_inflicted", 1.0, 0.0, 2.0, "index", "loss of legal quality when the target began the war itself"),
     judged(
@@ -436,7 +436,9 @@ ESCALATION_WEIGHTS: tuple[Parameter, ...] = (
 )
 
 MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
-    judged("renew_habit", -1.7, -3.0, 4.0, "logit", "leaning towards signing again", "tuned: three of nine did not sign in 1999"),
+    judged(
+        "renew_habit", -0.8817, -3.0, 4.0, "logit", "leaning towards signing again", "fitted: three of nine did not sign in 1999"
+    ),
     judged(
         "renew_resolve",
         1.0,
@@ -449,12 +451,12 @@ MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
     judged("tie_dependence", 3.2, 0.0, 8.0, "logit", "per unit of dependence on the leading power: what holds members in", ORDER),
     judged(
         "tie_affinity",
-        4.5,
+        4.009,
         0.0,
         8.0,
         "logit",
         "per unit of affinity with the leading power",
-        "tuned: parts those who signed in 1999 from those who did not",
+        "fitted: parts those who signed in 1999 from those who did not",
     ),
     judged("tie_threat", 1.5, 0.0, 6.0, "logit", "per unit of the strongest fear of a power outside the alliance", ORDER),
     judged("tie_opinion", 1.5, 0.0, 6.0, "logit", "per unit of support at home above one half", ORDER),
@@ -465,12 +467,12 @@ MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
     ),
     judged(
         "tie_enemy_within",
-        5.0,
+        5.379,
         0.0,
         10.0,
         "logit",
         "per unit of fear of a fellow member whom the leading power does not hold back",
-        "tuned: Azerbaijan in 1999; Georgia too left an alliance that held those whom it feared",
+        "fitted: Azerbaijan in 1999; Georgia too left an alliance that held those whom it feared",
     ),
     judged(
         "tie_grievance",
@@ -494,12 +496,12 @@ MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
     ),
     judged(
         "tie_size",
-        2.2,
+        2.601,
         0.0,
         5.0,
         "logit",
         "per unit of the state's standing as a regional power: it can stand alone",
-        "tuned: Uzbekistan, the second in population, kept leaving",
+        "fitted: Uzbekistan, the second in population, kept leaving",
     ),
     judged("tie_credibility", 1.0, 0.0, 4.0, "logit", "per unit of credibility above one half", ORDER),
     judged(
@@ -513,12 +515,12 @@ MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
     ),
     judged(
         "exit_slope",
-        0.6,
+        1.601,
         0.3,
         3.0,
         "per logit",
         "how fast that rate falls as the tie grows",
-        "tuned: leaving is rare but not unheard of among the well tied",
+        "fitted: between renewals no member that was well tied has left",
     ),
     judged(
         "occasion_days",
@@ -533,21 +535,21 @@ MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
     judged("outvoted_own_case", 3.0, 1.0, 10.0, "factor", "how much more where the motion was about itself"),
     judged(
         "freeze_grievance",
-        0.3,
+        0.4417,
         0.1,
         0.95,
         "index",
         "disappointment from which a member rather freezes its part than leaves",
-        "tuned: Armenia froze its part in February 2024",
+        "fitted: Armenia froze its part in February 2024",
     ),
     judged(
         "freeze_rate",
-        28.0,
+        41.77,
         2.0,
         80.0,
         "per year",
         "rate of freezing per unit of disappointment beyond that, where nobody at home supports the organisation",
-        "tuned: Armenia froze 17 months after September 2022; Kyrgyzstan, let down in 2010, never did",
+        "fitted: Armenia froze 17 months after September 2022; Kyrgyzstan, let down in 2010, never did",
     ),
     judged("thaw_rate", 0.4, 0.0, 3.0, "per year", "rate of coming back from a freeze at no disappointment"),
     judged(
@@ -575,12 +577,12 @@ MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
     judged("invite_threshold", 1.0, -2.0, 6.0, "logit", "tie at which an invited state without trouble is undecided", ORDER),
     judged(
         "invite_need",
-        2.5,
+        3.461,
         0.0,
         6.0,
         "logit",
         "an invited state in trouble at home joins more readily, per unit of instability",
-        "tuned: Azerbaijan and Georgia acceded in 1993 after lost wars",
+        "fitted: Azerbaijan and Georgia acceded in 1993 after lost wars",
     ),
     judged(
         "move_pause_days",

@@ -1,19 +1,23 @@
 """`article4 calibrate`: it goes on where it was stopped, and keeps no weights that do worse on what they have not seen."""
 
+import re
 from datetime import date
 from types import SimpleNamespace
 
 import numpy as np
 import pytest
+import yaml
 
 from sim.batch.intervals import Estimate
 from sim.batch.trouble import Trouble
-from sim.calibration import kept, perform
+from sim.calibration import kept, perform, seats
 from sim.calibration.beliefs import belief
 from sim.calibration.fit import HABITS, Profile
 from sim.calibration.habits import Habit, Habits
 from sim.calibration.perform import Calibration, Weight
 from sim.calibration.restraint import WAYS
+from sim.calibration.seats import Seats
+from sim.calibration.trials import Answers
 from sim.calibration.written import parameter_file, write, write_habits
 from sim.cli.app import carry_out
 from sim.hindcast.questions import ALLIANCES, FURTHER, RECORD
@@ -22,21 +26,28 @@ from sim.scenario.build import build
 from sim.scenario.find import find
 from sim.scenario.load import load_text
 from sim.scenario.validate import FORMAT
+from sim.world.parameter import FITTED
+from sim.world.parameters import PARAMETERS
 from sim.world.parameters_judgement import JUDGEMENT_PARAMETERS
 
 FOLDER = find("real-timeline").parent / RECORD.parent
-FEW = ("vote_habit", "vote_sovereignty", "vote_cost", "appeal_habit", "appeal_need", "exit_rate")
+FEW = ("vote_habit", "vote_sovereignty", "vote_cost", "appeal_habit", "appeal_need", "vote_overstretch", "mediate_rate")
+
+
+def rows_of(file):
+    """The text of a record: its head, then each row."""
+    head, _, rows = file.read_text(encoding="utf-8").partition("records:\n")
+    return [head + "records:\n", *("- id:" + row for row in rows.split("- id:")[1:])]
 
 
 @pytest.fixture
 def few(tmp_path, monkeypatch):
-    """A calibration of six weights on four crises and eighteen occasions of others; returns its arguments."""
-    monkeypatch.setattr(perform, "JUDGEMENT_PARAMETERS", [one for one in JUDGEMENT_PARAMETERS if one.name in FEW])
+    """A calibration of seven weights on four crises and eighteen occasions of others; returns its arguments."""
+    monkeypatch.setattr(Answers, "weights", [one for one in Answers.weights if one.name in FEW])
     for name, file, ids in (("record.yaml", FOLDER / "decisions.yaml", 0), ("others.yaml", FOLDER / ALLIANCES, 18)):
-        head, _, rows = file.read_text(encoding="utf-8").partition("records:\n")
-        every = ["- id:" + row for row in rows.split("- id:")[1:]]
+        head, *every = rows_of(file)
         chosen = every[:ids] or [row for row in every if row.split()[2] in OWN]
-        (tmp_path / name).write_text(head + "records:\n" + "".join(chosen), encoding="utf-8")
+        (tmp_path / name).write_text(head + "".join(chosen), encoding="utf-8")
     files = ["--record", str(tmp_path / "record.yaml"), "--alliances", str(tmp_path / "others.yaml")]
     return ["calibrate", "real-timeline", "--quiet", "--points", "16", "--runs", "4", "--out", str(tmp_path / "out"), *files]
 
@@ -44,18 +55,20 @@ def few(tmp_path, monkeypatch):
 OWN = ("kyrgyz_june_2010", "rasht_2010", "kazakhstan_2022", "armenia_sept_2022")
 
 
-def test_a_calibration_fits_what_matters_and_tells_what_it_is_worth(few, tmp_path):
+def test_a_calibration_fits_what_matters_and_tells_what_it_is_worth(few, tmp_path, capsys):
     assert carry_out(few) == 0
+    assert "the weights of membership are not fitted" in capsys.readouterr().err, "this record tells of no seat"
     page = (tmp_path / "out" / "calibration.md").read_text(encoding="utf-8")
     assert "| vote_habit" in page
-    assert "| exit_rate" not in page, "no forecast asks who leaves"
-    assert "| fitted weights, left out |         4 |" in page
+    assert "| mediate_rate" not in page, "no forecast of an answer hangs on it"
+    assert re.search(r"\| vote_overstretch +\| +open ", page), "it has no size but the record's, however little it moves"
+    assert re.search(r"\| fitted weights, left out +\| +4 \|", page)
     assert "| Arab League " in page.partition("## Habits")[2]
 
 
 def test_further_crises_are_fitted_too_and_a_folder_without_them_is_named(few, tmp_path, capsys, monkeypatch):
-    def refuse(trials, *_):
-        own = {trial.id for trial in trials if trial.organisation == "CSTO"}
+    def refuse(subject, *_):
+        own = {trial.id for trial in subject.trials if trial.organisation == "CSTO"}
         assert own > {*OWN, "tulip_2005_crisis"} and len(own) == 4 + 29
         assert "beslan_2004" not in own, "the other half is kept for a test"
         raise Trouble("seen")
@@ -67,25 +80,40 @@ def test_further_crises_are_fitted_too_and_a_folder_without_them_is_named(few, t
     assert "events.yaml: No such file" in capsys.readouterr().err
 
 
-def test_a_calibration_goes_on_where_it_was(tmp_path, monkeypatch):
+def test_a_calibration_goes_on_where_it_was(tmp_path):
     """The third call for points is interrupted; what the first two have lived is read, not lived again."""
-    trial = SimpleNamespace(eve=SimpleNamespace(space=SimpleNamespace(buffer=np.zeros(8, np.uint8))))
     options, rows, calls = kept.Options(16, 4, 1, 1), np.arange(14.0), []
 
-    def lived(trials, some, *_):
+    def lived(some, *_):
         calls.append(some.tolist())
         if len(calls) == 3:
             raise KeyboardInterrupt
-        return np.repeat(some[None, :, None], kept.COLUMNS, axis=2)
+        return np.repeat(some[None, :, None], 6, axis=2)
 
-    monkeypatch.setattr(kept, "lived", lived)
+    subject = SimpleNamespace(name="answers", trials=[None], worlds=lambda: [np.zeros(8, np.uint8)], lived=lived)
     with pytest.raises(KeyboardInterrupt):
-        kept.Kept(tmp_path, [trial], options, fresh=False).lived("look", rows, options, lambda *_: None)
-    told = kept.Kept(tmp_path, [trial], options, fresh=False).lived("look", rows, options, lambda *_: None)
+        kept.Kept(tmp_path, [subject], rows, options, fresh=False).lived(subject, "look", rows, lambda *_: None)
+    told = kept.Kept(tmp_path, [subject], rows, options, fresh=False).lived(subject, "look", rows, lambda *_: None)
     assert told[0, :, 0].tolist() == rows.tolist()
     assert calls[2] == calls[3] == [8.0, 9.0, 10.0, 11.0]
-    with pytest.raises(Trouble, match="use --fresh"):
-        kept.Kept(tmp_path, [trial], kept.Options(16, 5, 1, 1), fresh=False)
+    for parameters, other in ((rows, kept.Options(16, 5, 1, 1)), (rows + 1.0, options)):
+        with pytest.raises(Trouble, match="use --fresh"):
+            kept.Kept(tmp_path, [subject], parameters, other, fresh=False)
+
+
+def test_the_weights_of_membership_are_fitted_to_who_joined_and_left(few, tmp_path, monkeypatch):
+    """In the middle of its range the leaning to sign again keeps Uzbekistan and Georgia in; the record has them leave."""
+    monkeypatch.setattr(Seats, "weights", [one for one in Seats.weights if one.name == "renew_habit"])
+    monkeypatch.setattr(seats, "years_asked", lambda _: [2000, 2012])
+    rows = rows_of(FOLDER / "decisions.yaml")
+    kept_rows = [row for row in rows[1:] if row.split()[2] in OWN or "type: membership" in row]
+    (tmp_path / "record.yaml").write_text(rows[0] + "".join(kept_rows), encoding="utf-8")
+    assert carry_out(few) == 0
+    (file,) = (tmp_path / "out").glob("weights-*.yaml")
+    fitted = yaml.safe_load(file.read_text(encoding="utf-8"))["parameters"]["renew_habit"]
+    assert -3.0 < fitted["value"] < 0.0 and fitted["source"].startswith("calibrated")
+    doubts = (tmp_path / "out" / "calibration.md").read_text(encoding="utf-8").partition("## What was foreseen least")[2]
+    assert "GEO outside at the end of 2000" in doubts
 
 
 def test_too_few_questions_are_refused(few, tmp_path, capsys):
@@ -98,26 +126,26 @@ def test_too_few_questions_are_refused(few, tmp_path, capsys):
 def found(fitted, default):
     """A calibration of one weight, with a log score for the fitted weights and for the defaults."""
     parameter = next(one for one in JUDGEMENT_PARAMETERS if one.name == "vote_habit")
-    weight = Weight(belief(parameter, parameter.default), 2.5, 0.5, Profile(-1.0, 1.0, tells=True))
+    weight = Weight(belief(parameter, parameter.default), 2.5, 0.5, Profile(-1.0, 1.0, tells=True), parameter.default)
     nothing = Estimate(9, 0.5, 0.4, 0.6)
     own = [Scores("", Estimate(9, log, log, log), nothing, nothing, nothing) for log in (fitted, default, 1.4)]
-    return Calibration((weight,), (), WAYS[1], ((WAYS[1], 0.7, None),), None, tuple(own), ())
+    return Calibration((weight,), (), WAYS[1], ((WAYS[1], 0.7, None),), None, tuple(own), (), ())
 
 
 def test_weights_are_kept_only_if_they_forecast_no_worse(tmp_path):
     day = date(2026, 12, 23)
-    assert write(found(1.1, 1.2), tmp_path, day) == tmp_path / "weights-2026-12-23.yaml"
+    assert write(found(1.1, 1.2), None, tmp_path, day) == tmp_path / "weights-2026-12-23.yaml"
     assert "vote_habit: {value: 2.5, range: [2, 3]" in (tmp_path / "weights-2026-12-23.yaml").read_text(encoding="utf-8")
-    worse = write(found(1.3, 1.2), tmp_path, day).read_text(encoding="utf-8")
+    worse = write(found(1.3, 1.2), None, tmp_path, day).read_text(encoding="utf-8")
     assert 'vote_habit: {value: 0.5, range: [0, 1], source: "judgement, kept' in worse
 
 
 def test_a_world_can_use_a_file_of_weights():
-    text = parameter_file(found(1.1, 1.2), date(2026, 12, 23))
+    text = parameter_file(found(1.1, 1.2), None, date(2026, 12, 23))
     loaded = load_text(f"{text}\nformat: {FORMAT}\nid: fitted\ntitle: Fitted\nextends: tutorial\n")
     start = build(loaded)
     assert start.setting.parameters["vote_habit"].tolist() == [2.5, 0.5, 0.5], "the value, and how uncertain it is to each side"
-    assert "log score is\n# 1.10 (before: 1.20)" in text
+    assert "log score is 1.10 (as believed: 1.20)" in text
 
 
 def test_a_world_gets_the_habits_that_the_record_tells_of_its_organisation(tmp_path):
@@ -129,3 +157,11 @@ def test_a_world_gets_the_habits_that_the_record_tells_of_its_organisation(tmp_p
     start = build(load_text(f"{file.read_text(encoding='utf-8')}format: {FORMAT}\nid: a\ntitle: A\nextends: tutorial\n"))
     assert start.setting.parameters["appeal_habit"].tolist() == pytest.approx([-0.2, 0.5, 0.5])
     assert start.setting.parameters["vote_habit"][0] == vote.middle
+
+
+def test_every_weight_whose_size_is_open_has_the_value_that_the_shipped_calibration_found():
+    (file,) = FOLDER.parent.glob("weights-*.yaml")
+    shipped = yaml.safe_load(file.read_text(encoding="utf-8"))["parameters"]
+    defaults = {one.name: one.default for one in PARAMETERS if one.source.startswith(FITTED)}
+    assert defaults == {name: one["value"] for name, one in shipped.items() if one["source"].startswith("calibrated")}
+    assert not [one.name for one in PARAMETERS if "tuned" in one.source]

@@ -1,5 +1,6 @@
 """Emulator, fit and profiles on records whose true weights are known, without a world."""
 
+from copy import copy
 from types import SimpleNamespace
 
 import numpy as np
@@ -10,7 +11,7 @@ from sim.calibration.emulator import chances, joined
 from sim.calibration.fit import Record, Restraint
 from sim.calibration.habits import habits_beside
 from sim.calibration.restraint import WAYS, Fold, chosen, surprises
-from sim.world.parameter import judged
+from sim.world.parameter import FITTED, judged
 from sim.world.parameters import PARAMETERS
 
 NAMES = ("vote_habit", "appeal_habit", "vote_cost")
@@ -74,6 +75,18 @@ def test_a_fit_that_is_held_back_stays_near_what_was_believed(record, fitted):
     near = record.fit(everything, restraint=Restraint(0.2))
     assert 0.0 < np.abs(near.weights).sum() < 0.7 * np.abs(fitted.weights).sum()
     assert not record.fit(everything, restraint=WAYS[0]).weights.any()
+
+
+def test_a_weight_whose_size_is_open_is_the_records_whatever_a_world_has_and_however_the_fit_is_held_back(record):
+    ranged = BELIEFS[0].parameter._replace(source=f"{FITTED}: nothing gives a size")
+    assert belief(ranged, ranged.low) == belief(ranged, ranged.high)
+    assert belief(ranged, ranged.low).middle == (ranged.low + ranged.high) / 2.0
+    opened = copy(record)
+    opened.beliefs = [BELIEFS[0]._replace(parameter=ranged), *BELIEFS[1:]]
+    still, near = (opened.fit(np.ones(200, bool), restraint=Restraint(reach)) for reach in (0.0, 0.01))
+    assert not still.weights[1:].any() and not still.habits.any()
+    assert still.weights[0] == pytest.approx(TRUE[0], abs=0.3)
+    assert near.weights[0] > 0.3
 
 
 def test_how_far_a_fit_goes_is_chosen_on_what_it_has_not_seen(record):

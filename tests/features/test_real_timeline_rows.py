@@ -356,7 +356,7 @@ def test_r7_the_same_votes_end_otherwise_by_ballot_and_in_the_limited_format() -
 
 def test_r7_paired_runs_by_consensus_and_by_ballot() -> None:
     changed, rungs = 0, ([], [])
-    for consensus, ballot in branches("2022-09-01", [FULL_CONSENSUS, BALLOT], "2022-11-01", seeds=2 * PAIRED_SEEDS):
+    for consensus, ballot in branches("2022-09-01", [FULL_CONSENSUS, BALLOT], "2022-11-01", seeds=4 * PAIRED_SEEDS):
         first, second = (life.ruled("armenia_sept_2022") for life in (consensus, ballot))
         for one, other in zip(first, second, strict=False):
             if int(one.ruling.instrument) != int(other.ruling.instrument) or int(one.ruling.verdict) == kinds.NO_VERDICT:

@@ -18,7 +18,7 @@ def test_answers_are_forecast_and_few_governments_ask(half, most):
     """The log scores are 0.53 and 0.79. They were 1.00 and 1.31 while four governments in ten asked, where one in eight did."""
     start = build(world_with(WORLD, FOLDER / half / "events.yaml", ()))
     trials = own_trials(WORLD, start, FOLDER / half / "record.yaml")
-    told = np.array([trial.live(start.setting.parameters[:1], RUNS, 1)[0] for trial in trials])
+    told = np.array([trial.live(start.setting.parameters[:1], range(1, RUNS + 1))[0] for trial in trials])
     answers = np.array([trial.answer for trial in trials])
     assert len(trials) == 29
     assert scored(half, told[:, :-1], answers, (), [trial.id for trial in trials], ranks=False).log.value < most
