@@ -47,7 +47,7 @@ def flip_of(terms: tuple[tuple[str, float], ...], utility: float) -> str:
     if not same_way:
         return "no single motive decides"
     name, value = same_way[0]
-    return f"even odds with {name} at {value - utility:+.2f} instead of {value:+.2f}"
+    return f"even odds with {name} at {value - utility:+z.2f} instead of {value:+.2f}"
 
 
 def reasons(ruling: Ruling, names: Names) -> list[VoteReason]:
