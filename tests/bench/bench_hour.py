@@ -104,10 +104,11 @@ class Player:
         start = self.stage.app.top
         self.wait(lambda: len(start.worlds.loaded) == len(start.worlds.ids))
         for id in (*start.worlds.ids[1:], start.worlds.ids[0]):
+            notch = 1 if id == start.worlds.ids[0] else -1  # down the list, and back up to the first
             while not self.click(f"start.world.{id}"):  # the list is scrolled to it
                 at = self.stage.ui.place_of("start.worlds") or self.stage.ui.place_of(f"start.world.{start.worlds.ids[0]}")
                 self.point(*at.centre)
-                self.frame(pygame.event.Event(pygame.MOUSEWHEEL, x=0, y=-1, precise_y=-1.0, flipped=False))
+                self.frame(pygame.event.Event(pygame.MOUSEWHEEL, x=0, y=notch, precise_y=float(notch), flipped=False))
             self.wait(lambda: self.stage.note("start.map").state == "drawn")
         self.click("start.seat.KAZ")
         self.click("start.begin")

@@ -35,9 +35,9 @@ from sim.game.lean import Act, LeanGame
 from sim.game.objectives import scores_of
 from sim.game.seats import JUDGEMENT, LOOK_AHEAD, OBJECTIVES, PERSON
 from sim.game.setup import Beginning, Setup, start_of
-from sim.game.snapshot import MEMBERS
 from sim.orders.order import Order
 from sim.orders.prices import affordable_reward, free_influence, free_money
+from sim.words import kinds
 
 WORLDS = Path(__file__).resolve().parents[1] / "worlds"
 YES = {
@@ -86,7 +86,7 @@ def arm(game: LeanGame, state: str) -> None:
 def pay(game: LeanGame, state: str) -> None:
     """Rewards the member that likes it least, with all it can pay each month."""
     own, world = game.names.state(state), game.space.world
-    members = np.isin(world.seats["status"][int(world.now["focus"][0])], MEMBERS)
+    members = np.isin(world.seats["status"][int(world.now["focus"][0])], kinds.IN)
     members[own] = False
     if not members.any():
         return
