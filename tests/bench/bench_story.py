@@ -75,6 +75,8 @@ def missing_in(file: Path) -> set[str]:
         fault = json.loads(line) if line.startswith("{") else {}
         if fault.get("severity") == "error":
             own = [text for text in lines[: fault["line"]] if text.startswith("  ") and not text.startswith("   ")]
+            if not own:
+                raise SystemExit(f"the world that this script writes does not load: {fault['message']}")
             found.add(own[-1].strip().rstrip(":"))
     return found
 
