@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # What those who play are after, what each run leaves as numbers, and the story as a test: the shares that history's own simulation gives.
-# Bounds of `expect` were set after 300 runs at the shares named beside them, with room for tuning.
+# The shares named beside the expectations were found in 1,000 runs; the bounds are older, and leave room for tuning.
 
 briefing:
   en: "One state has become fifteen, and six of them sign a treaty: an attack on one is an attack on all. You govern one of them for thirty-two years. The crises come as they came. Who asks, who votes how, who sends whom and who stays is yours and theirs."
@@ -74,16 +74,16 @@ measures:
   armenian_bitterness: {title: {en: "Armenia's disappointment with the alliance at the end", ru: "Обида Армении на союз в конце"}, unit: index, expression: "grievance_with(ARM, CSTO)"}
 
 expect:
-  almaty_sends: {title: {en: "January 2022 brings troops", ru: "Январь 2022 года приводит войска"}, measure: troops_to_almaty, at_least: 0.50, because: {en: "found 0.64: asked by 9 of 10, granted to 7 of 10 of them", ru: "найдено 0,64"}}
-  osh_alone: {title: {en: "June 2010 brings no troops", ru: "Июнь 2010 года не приводит войск"}, measure: troops_to_osh, at_most: 0.03, because: {en: "found 0.01, where Kyrgyzstan is outside and others send; the law calls it a domestic affair", ru: "найдено 0,01; по закону это внутреннее дело"}}
-  osh_aid: {title: {en: "but material aid", ru: "но материальную помощь"}, share: "granted(kyrgyz_june_2010) == \"material_aid\"", at_least: 0.35, because: {en: "found 0.60; else words: somebody has to pay", ru: "найдено 0,60; иначе слова: кто-то должен платить"}}
-  mission_for_armenia: {title: {en: "September 2022: whoever asked mostly gets a mission", ru: "Сентябрь 2022 года: попросивший чаще всего получает миссию"}, share: "granted(armenia_sept_2022) == \"mission\"", given: "granted(armenia_sept_2022) >= \"consultation\"", at_least: 0.5, at_most: 0.92, because: {en: "found 0.77; aid for which nobody pays is none", ru: "найдено 0,77"}}
+  almaty_sends: {title: {en: "January 2022 brings troops", ru: "Январь 2022 года приводит войска"}, measure: troops_to_almaty, at_least: 0.50, because: {en: "found 0.82: asked for in 0.84, and seldom refused", ru: "найдено 0,82"}}
+  osh_alone: {title: {en: "June 2010 brings no troops", ru: "Июнь 2010 года не приводит войск"}, measure: troops_to_osh, at_most: 0.03, because: {en: "found 0; the law calls it a domestic affair", ru: "найдено 0; по закону это внутреннее дело"}}
+  osh_aid: {title: {en: "but material aid", ru: "но материальную помощь"}, share: "granted(kyrgyz_june_2010) == \"material_aid\"", at_least: 0.35, because: {en: "found 0.44; else words: somebody has to pay", ru: "найдено 0,44; иначе слова: кто-то должен платить"}}
+  mission_for_armenia: {title: {en: "September 2022: whoever asked mostly gets a mission", ru: "Сентябрь 2022 года: попросивший чаще всего получает миссию"}, share: "granted(armenia_sept_2022) == \"mission\"", given: "granted(armenia_sept_2022) >= \"consultation\"", at_least: 0.5, at_most: 0.92, because: {en: "found 0.71; aid for which nobody pays is none", ru: "найдено 0,71"}}
   no_troops_for_armenia: {title: {en: "and never troops", ru: "и никогда войска"}, share: "granted(armenia_sept_2022) >= \"peacekeepers\"", at_most: 0.02}
-  uzbekistan_drops_out: {title: {en: "Uzbekistan is out by the end of 2000", ru: "Узбекистан вне союза к концу 2000 года"}, measure: uzbekistan_2000, at_most: 0.40, because: {en: "found 0.20", ru: "найдено 0,20"}}
-  georgia_drops_out: {title: {en: "so is Georgia", ru: "и Грузия"}, measure: georgia_2000, at_most: 0.48, because: {en: "found 0.28", ru: "найдено 0,28"}}
-  azerbaijan_drops_out: {title: {en: "and, less surely, Azerbaijan", ru: "и, менее верно, Азербайджан"}, measure: azerbaijan_2000, at_most: 0.58, because: {en: "found 0.38", ru: "найдено 0,38"}}
+  uzbekistan_drops_out: {title: {en: "Uzbekistan is out by the end of 2000", ru: "Узбекистан вне союза к концу 2000 года"}, measure: uzbekistan_2000, at_most: 0.40, because: {en: "found 0.03", ru: "найдено 0,03"}}
+  georgia_drops_out: {title: {en: "so is Georgia", ru: "и Грузия"}, measure: georgia_2000, at_most: 0.48, because: {en: "found 0.08", ru: "найдено 0,08"}}
+  azerbaijan_drops_out: {title: {en: "and, less surely, Azerbaijan", ru: "и, менее верно, Азербайджан"}, measure: azerbaijan_2000, at_most: 0.58, because: {en: "found 0.01", ru: "найдено 0,01"}}
   the_others_stay: {title: {en: "Kazakhstan, Belarus, Kyrgyzstan and Tajikistan are in at the end", ru: "Казахстан, Беларусь, Кыргызстан и Таджикистан в союзе в конце"}, share: "member(KAZ, CSTO) and member(BLR, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)", at_least: 0.80}
-  armenia_cools: {title: {en: "Armenia's part is frozen, or it is on its way out", ru: "Участие Армении заморожено или она уходит"}, share: "status(ARM, CSTO) != \"member\"", at_least: 0.42, because: {en: "found 0.62", ru: "найдено 0,62"}}
-  armenians_turn_away: {title: {en: "Support in Armenia falls to a fifth or a quarter", ru: "Поддержка в Армении падает до четверти или пятой части"}, measure: armenian_support_2024, at_least: 0.12, at_most: 0.34, because: {en: "found 0.24; polled 0.169", ru: "найдено 0,24; по опросу 0,169"}}
+  armenia_cools: {title: {en: "Armenia's part is frozen, or it is on its way out", ru: "Участие Армении заморожено или она уходит"}, share: "status(ARM, CSTO) != \"member\"", at_least: 0.42, because: {en: "found 0.71", ru: "найдено 0,71"}}
+  armenians_turn_away: {title: {en: "Support in Armenia falls to a fifth or a quarter", ru: "Поддержка в Армении падает до четверти или пятой части"}, measure: armenian_support_2024, at_least: 0.12, at_most: 0.34, because: {en: "found 0.21; polled 0.169", ru: "найдено 0,21; по опросу 0,169"}}
   kursk_unanswered: {title: {en: "Kursk: words at most", ru: "Курск: в лучшем случае слова"}, share: "granted(kursk_2024) < \"mission\"", at_least: 0.90}
   donbas_without_mandate: {title: {en: "No peacekeepers in the Donbas", ru: "Миротворцев в Донбассе нет"}, share: "granted(donbas_2022) >= \"peacekeepers\"", at_most: 0.03}
