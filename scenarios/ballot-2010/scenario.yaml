@@ -38,13 +38,13 @@ measures:
   kyrgyz_bitterness_2011: {title: {en: "Kyrgyzstan's disappointment at the end of 2011", ru: "Обида Кыргызстана в конце 2011 года"}, unit: index, expression: "grievance_with(KGZ, CSTO)", when: 2011-12-31}
   credibility_2011: {title: {en: "Credibility at the end of 2011", ru: "Доверие к союзу в конце 2011 года"}, unit: index, expression: "credibility(CSTO)", when: 2011-12-31}
 
-# Found in 120 runs: real timeline in brackets.
+# Found in 1,000 runs: real timeline in brackets.
 expect:
-  osh_gets_troops: {measure: osh_troops, at_least: 0.70}                                               # 0.85 (0.01)
-  kyrgyzstan_less_bitter: {measure: kyrgyz_bitterness_2011, at_most: 0.25}                              # 0.17
-  believed_after_osh: {measure: credibility_2011, at_least: 0.52}                                      # 0.57
-  tashkent_goes_as_before: {measure: uzbekistan_2013, at_most: 0.10}          # 0.02 (0.02): it does not ratify
-  almaty_surer: {measure: troops_to_almaty, at_least: 0.82}                                            # 0.92 (0.83)
-  no_money_for_armenia: {share: "granted(armenia_sept_2022) >= \"material_aid\"", at_most: 0.10}          # 0.01 (0.01): a majority may want it, nobody pays for it
+  osh_gets_troops: {measure: osh_troops, at_least: 0.70}                                               # 0.96 (0)
+  kyrgyzstan_less_bitter: {measure: kyrgyz_bitterness_2011, at_most: 0.25}                              # 0.00 (0.09)
+  believed_after_osh: {measure: credibility_2011, at_least: 0.52}                                      # 0.60 (0.55)
+  tashkent_goes_as_before: {measure: uzbekistan_2013, at_most: 0.10}          # 0.08 (0.06): it does not ratify
+  almaty_surer: {measure: troops_to_almaty, at_least: 0.82}                                            # 0.85 (0.82)
+  no_money_for_armenia: {share: "granted(armenia_sept_2022) >= \"material_aid\"", at_most: 0.10}          # 0 (0): not even under a ballot
   no_troops_for_armenia: {share: "granted(armenia_sept_2022) >= \"peacekeepers\"", at_most: 0.02}     # 0: the law still stands in the way
-  armenia_cools_all_the_same: {share: "status(ARM, CSTO) != \"member\"", at_least: 0.45}              # 0.65 (0.62)
+  armenia_cools_all_the_same: {share: "status(ARM, CSTO) != \"member\"", at_least: 0.45}              # 0.76 (0.71)

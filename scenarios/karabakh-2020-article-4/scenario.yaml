@@ -25,13 +25,13 @@ measures:
   credibility_2021: {title: {en: "Credibility at the end of 2021", ru: "Доверие к союзу в конце 2021 года"}, unit: index, expression: "credibility(CSTO)", when: 2021-12-31}
   boldness_2021: {title: {en: "Azerbaijan's boldness at the end of 2021", ru: "Смелость Азербайджана в конце 2021 года"}, unit: index, expression: "boldness(AZE)", when: 2021-12-31}
 
-# Found in 200 runs: real timeline in brackets.
+# Found in 1,000 runs: real timeline in brackets.
 expect:
-  armenia_asks: {measure: asked_for_defence, at_least: 0.75}                                           # 0.95 (0.15)
-  troops_come: {measure: troops_in_2020, at_least: 0.60, at_most: 0.97}                                # 0.91 (0): no quarrel between members, Azerbaijan is out
-  but_not_surely: {share: "granted(karabakh_2020) < \"material_aid\"", at_least: 0.03}                # 0.09: words or a mission, on clear land
-  believed: {measure: credibility_2021, at_least: 0.40}                                                # 0.46
-  baku_less_bold: {measure: boldness_2021, at_most: 0.15}                                              # 0.04 (0.18)
+  armenia_asks: {measure: asked_for_defence, at_least: 0.75}                                           # 0.98 (0.63)
+  troops_come: {measure: troops_in_2020, at_least: 0.60, at_most: 0.97}                                # 0.95 (0): no quarrel between members, Azerbaijan is out
+  but_not_surely: {share: "granted(karabakh_2020) < \"material_aid\"", at_least: 0.03}                # 0.05: words or nothing, on clear land
+  believed: {measure: credibility_2021, at_least: 0.40}                                                # 0.61 (0.52)
+  baku_less_bold: {measure: boldness_2021, at_most: 0.15}                                              # -0.06 (0.21)
   helped_is_not_bitter: {measure: armenian_bitterness_2021, at_most: 0.18, given: "granted(karabakh_2020) >= \"collective_defence\""}
   refused_is_bitter: {measure: armenian_bitterness_2021, at_least: 0.20, given: "granted(karabakh_2020) < \"peacekeepers\""}
   attacked_again_in_2022: {share: "fired(armenia_sept_2022)", at_least: 0.90}                          # 1.0: fixed by the record

@@ -71,14 +71,14 @@ measures:
   armenia_in_csto: {title: {en: "Armenia in the alliance at the end, frozen or not", ru: "Армения в союзе в конце, замороженная или нет"}, unit: share, expression: "member(ARM, CSTO)"}
   russia_and_america_2010: {title: {en: "Affinity of Russia and the United States at the end of 2010", ru: "Близость России и США в конце 2010 года"}, unit: index, expression: "affinity(RUS, USA)", when: 2010-12-31}
 
-# Found in 200 runs; the real timeline in brackets.
+# Found in 1,000 runs; the real timeline in brackets.
 expect:
-  georgia_joins_in_half: {measure: georgia_in_nato_2008, at_least: 0.30, at_most: 0.75}                # 0.63 (0)
+  georgia_joins_in_half: {measure: georgia_in_nato_2008, at_least: 0.30, at_most: 0.75}                # 0.71 (0)
   attacked_all_the_same: {share: "fired(georgia_attacked_2008)", given: "member(GEO, NATO)", at_least: 0.55}
-  war_is_hardly_rarer: {measure: war_over_georgia, at_least: 0.55, at_most: 0.88}                      # 0.62 (0.77): NATO deters some of it
-  nato_sends_no_corps: {share: "granted(georgia_attacked_2008) >= \"collective_defence\"", at_most: 0.10}  # 0: two members far away; aid or a mission in three attacks of four
+  war_is_hardly_rarer: {measure: war_over_georgia, at_least: 0.55, at_most: 0.88}                      # 0.70 (0.94): NATO deters some of it
+  nato_sends_no_corps: {share: "granted(georgia_attacked_2008) >= \"collective_defence\"", at_most: 0.10}  # 0: two members far away; a mission in two attacks of three
   armenia_is_barred: {measure: armenia_in_nato, at_most: 0.05}                                         # 0: two treaties exclude each other
   armenia_stays_on_paper: {measure: armenia_in_csto, at_least: 0.90}                                   # 1.0
-  armenia_cools: {share: "status(ARM, CSTO) != \"member\"", at_least: 0.45}                           # 0.66 (0.62)
-  moscow_and_washington: {measure: russia_and_america_2010, at_most: -0.80}                            # -0.89 (-0.86)
-  almaty_as_ever: {measure: troops_to_almaty, at_least: 0.50}                                          # 0.64 (0.64)
+  armenia_cools: {share: "status(ARM, CSTO) != \"member\"", at_least: 0.45}                           # 0.71 (0.71)
+  moscow_and_washington: {measure: russia_and_america_2010, at_most: -0.80}                            # -0.89 (-0.87)
+  almaty_as_ever: {measure: troops_to_almaty, at_least: 0.50}                                          # 0.82 (0.82)

@@ -25,14 +25,14 @@ measures:
   war_of_2008: {title: {en: "Russia and Georgia at war in 2008", ru: "Война России и Грузии в 2008 году"}, unit: share, expression: "fired(georgia_war_2008)"}
   cohesion_2005: {title: {en: "Cohesion at the end of 2005", ru: "Сплочённость в конце 2005 года"}, unit: index, expression: "cohesion(CSTO)", when: 2005-12-31}
 
-# Found in 120 runs: real timeline in brackets.
+# Found in 1,000 runs: real timeline in brackets.
 expect:
-  nine_in_2000: {measure: members_2000, at_least: 8.5}                                                 # 8.9 (6.5)
-  uzbekistan_in_at_andijan: {measure: uzbekistan_2005, at_least: 0.85}                                 # 0.98 (0.20)
-  azerbaijan_in: {measure: azerbaijan_2005, at_least: 0.85}                                            # 0.97 (0.38)
-  georgia_mostly_in: {measure: georgia_2008, at_least: 0.60}                                           # 0.77 (0.23)
-  the_war_of_2008_mostly_falls_away: {measure: war_of_2008, at_most: 0.40}                             # 0.23 (0.77)
-  a_looser_company: {measure: cohesion_2005, at_most: 0.66}                                            # 0.64 (0.68)
-  georgia_gone_in_the_end: {share: "member(GEO, CSTO)", at_most: 0.20}                                 # 0.06 (0.03)
-  azerbaijan_mostly_gone_in_the_end: {share: "member(AZE, CSTO)", at_most: 0.42}                       # 0.24 (0.05)
+  nine_in_2000: {measure: members_2000, at_least: 8.5}                                                 # 8.9 (6.1)
+  uzbekistan_in_at_andijan: {measure: uzbekistan_2005, at_least: 0.85}                                 # 1.0 (0.03)
+  azerbaijan_in: {measure: azerbaijan_2005, at_least: 0.85}                                            # 0.99 (0.01)
+  georgia_mostly_in: {measure: georgia_2008, at_least: 0.60}                                           # 0.66 (0.06)
+  the_war_of_2008_mostly_falls_away: {measure: war_of_2008, at_most: 0.40}                             # 0.34 (0.94)
+  a_looser_company: {measure: cohesion_2005, at_most: 0.66}                                            # 0.64 (0.70)
+  georgia_gone_in_the_end: {share: "member(GEO, CSTO)", at_most: 0.20}                                 # 0 (0)
+  azerbaijan_mostly_gone_in_the_end: {share: "member(AZE, CSTO)", at_most: 0.42}                       # 0.05 (0)
   less_for_armenia: {share: "granted(armenia_sept_2022) >= \"mission\"", given: "member(AZE, CSTO)", at_most: 0.20}  # 0.00 (0.66 without it): where the attacker sits in the same council

@@ -75,20 +75,20 @@ measures:
   shared_years: {title: {en: "Share of weeks with shared intelligence", ru: "Доля недель, когда спецслужбы делятся сведениями"}, unit: share, expression: "flag(intelligence_shared)", when: mean}
   kazakh_standing: {title: {en: "Standing of the Kazakh government with its people at the end of 2022", ru: "Доверие казахстанцев к правительству в конце 2022 года"}, unit: index, expression: "legitimacy(KAZ)", when: 2022-12-31}
 
-# Found in 60 runs.
+# Found in 1,000 runs.
 expect:
   six_sign_and_belarus: {measure: members_1995, at_least: 6.5, at_most: 7.6}             # 7.1
-  it_holds_together: {share: "members(CSTO) >= 6", at_least: 0.75}                       # 0.92
+  it_holds_together: {share: "members(CSTO) >= 6", at_least: 0.75}                       # 1.0
   republics_gain_room: {measure: self_determination, at_least: 0.56, at_most: 0.80}      # 0.67, from 0.58
   some_leave: {measure: left_the_union, at_least: 0.8, at_most: 2.8}                     # 1.7 of seven
-  believed: {measure: belief, at_least: 0.55, at_most: 0.69}                             # 0.62 (0.53 in the real timeline)
-  one_sky: {measure: air_defence, at_least: 0.75}                                        # 0.89
-  against_fighters: {measure: force_against_fighters, at_least: 0.65}                    # 0.87
-  after_disasters: {measure: force_after_disasters, at_least: 0.85}                      # 1.0
-  against_traffic: {measure: force_against_traffic, at_least: 0.70}                      # 0.93
-  against_attack:                                                                        # 0.66
+  believed: {measure: belief, at_least: 0.55, at_most: 0.69}                             # 0.61 (0.53 in the real timeline)
+  one_sky: {measure: air_defence, at_least: 0.75}                                        # 0.90
+  against_fighters: {measure: force_against_fighters, at_least: 0.65}                    # 0.86
+  after_disasters: {measure: force_after_disasters, at_least: 0.85}                      # 0.99
+  against_traffic: {measure: force_against_traffic, at_least: 0.70}                      # 0.94
+  against_attack:                                                                        # 0.68
     share: "granted(panj_2000) >= 'rapid_reaction_force' or granted(karabakh_spills_over) >= 'rapid_reaction_force'"
     given: "fired(panj_2000) or fired(karabakh_spills_over)"  # a war that others stop early spills over no border
     at_least: 0.55
-  help_at_home: {measure: interventions, at_least: 1.4, at_most: 3.4}                    # 2.4
-  services_do_not_always_talk: {measure: shared_years, at_least: 0.35, at_most: 0.75}    # 0.57
+  help_at_home: {measure: interventions, at_least: 1.4, at_most: 3.4}                    # 2.3
+  services_do_not_always_talk: {measure: shared_years, at_least: 0.35, at_most: 0.75}    # 0.54

@@ -75,17 +75,17 @@ measures:
   belief: {title: {en: "Credibility at the end", ru: "Доверие к союзу в конце"}, unit: index, expression: "credibility(CSTO)"}
   moscow_and_astana: {title: {en: "Affinity of Kazakhstan and Russia at the end", ru: "Близость Казахстана и России в конце"}, unit: index, expression: "affinity(KAZ, RUS)"}
 
-# Found in 150 runs.
+# Found in 1,000 runs.
 expect:
   no_peacekeepers_in_february: {measure: peacekeepers_before, at_most: 0.05}                  # 0: no mandate, no leave
   none_under_the_istanbul_draft: {measure: peacekeepers_istanbul, at_most: 0.08}              # 0
   none_for_the_rear: {measure: troops_for_the_rear, at_most: 0.05}                            # 0: no member's land
-  kursk_unanswered: {share: "granted(kursk_2024) == \"none\"", at_least: 0.90}                # 0.99
+  kursk_unanswered: {share: "granted(kursk_2024) == \"none\"", at_least: 0.90}                # 0.995
   no_troops_for_kursk: {measure: troops_for_kursk, at_most: 0.05}                             # 0
-  kazakhstan_refuses: {measure: kazakh_guards, at_most: 0.25}                                 # 0.11
-  belarus_mostly_stays_out: {measure: belarus_enters, at_least: 0.02, at_most: 0.25}          # 0.10
-  hardly_anybody_comes: {measure: most_guards, at_least: 0.4, at_most: 1.5}                   # 0.86 of five
+  kazakhstan_refuses: {measure: kazakh_guards, at_most: 0.25}                                 # 0.09
+  belarus_mostly_stays_out: {measure: belarus_enters, at_least: 0.02, at_most: 0.25}          # 0.08
+  hardly_anybody_comes: {measure: most_guards, at_least: 0.4, at_most: 1.5}                   # 0.65 of five
   nor_three_at_once: {share: "variable(guards_abroad) >= 3", at_most: 0.10}
-  armenia_turns_away: {measure: armenia_out, at_least: 0.60}                                  # 0.72 (0.82 in the real timeline)
-  no_monitors: {measure: monitors, at_most: 0.10}                                             # 0, with an armistice in 0.29
-  paper_tiger: {measure: belief, at_least: 0.36, at_most: 0.55}                               # 0.45
+  armenia_turns_away: {measure: armenia_out, at_least: 0.60}                                  # 0.66 (0.71 in the real timeline)
+  no_monitors: {measure: monitors, at_most: 0.10}                                             # 0, with an armistice in 0.14
+  paper_tiger: {measure: belief, at_least: 0.36, at_most: 0.55}                               # 0.48
