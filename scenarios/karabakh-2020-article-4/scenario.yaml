@@ -27,7 +27,7 @@ measures:
 
 # Found in 1,000 runs: real timeline in brackets.
 expect:
-  armenia_asks: {measure: asked_for_defence, at_least: 0.75}                                           # 0.98 (0.63)
+  some_answer:  {measure: asked_for_defence, at_least: 0.75}                                           # 0.98 (0.63)
   troops_come: {measure: troops_in_2020, at_least: 0.60, at_most: 0.97}                                # 0.95 (0): no quarrel between members, Azerbaijan is out
   but_not_surely: {share: "granted(karabakh_2020) < \"material_aid\"", at_least: 0.03}                # 0.05: words or nothing, on clear land
   believed: {measure: credibility_2021, at_least: 0.40}                                                # 0.61 (0.52)

@@ -81,7 +81,7 @@ expect:
   no_troops_for_armenia: {title: {en: "and never troops", ru: "и никогда войска"}, share: "granted(armenia_sept_2022) >= \"peacekeepers\"", at_most: 0.02}
   uzbekistan_drops_out: {title: {en: "Uzbekistan is out by the end of 2000", ru: "Узбекистан вне союза к концу 2000 года"}, measure: uzbekistan_2000, at_most: 0.40, because: {en: "found 0.03", ru: "найдено 0,03"}}
   georgia_drops_out: {title: {en: "so is Georgia", ru: "и Грузия"}, measure: georgia_2000, at_most: 0.48, because: {en: "found 0.08", ru: "найдено 0,08"}}
-  azerbaijan_drops_out: {title: {en: "and, less surely, Azerbaijan", ru: "и, менее верно, Азербайджан"}, measure: azerbaijan_2000, at_most: 0.58, because: {en: "found 0.01", ru: "найдено 0,01"}}
+  azerbaijan_drops_out: {title: {en: "and Azerbaijan", ru: "и Азербайджан"}, measure: azerbaijan_2000, at_most: 0.58, because: {en: "found 0.01", ru: "найдено 0,01"}}
   the_others_stay: {title: {en: "Kazakhstan, Belarus, Kyrgyzstan and Tajikistan are in at the end", ru: "Казахстан, Беларусь, Кыргызстан и Таджикистан в союзе в конце"}, share: "member(KAZ, CSTO) and member(BLR, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)", at_least: 0.80}
   armenia_cools: {title: {en: "Armenia's part is frozen, or it is on its way out", ru: "Участие Армении заморожено или она уходит"}, share: "status(ARM, CSTO) != \"member\"", at_least: 0.42, because: {en: "found 0.71", ru: "найдено 0,71"}}
   armenians_turn_away: {title: {en: "Support in Armenia falls to a fifth or a quarter", ru: "Поддержка в Армении падает до четверти или пятой части"}, measure: armenian_support_2024, at_least: 0.12, at_most: 0.34, because: {en: "found 0.21; polled 0.169", ru: "найдено 0,21; по опросу 0,169"}}

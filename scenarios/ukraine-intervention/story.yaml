@@ -80,12 +80,13 @@ expect:
   no_peacekeepers_in_february: {measure: peacekeepers_before, at_most: 0.05}                  # 0: no mandate, no leave
   none_under_the_istanbul_draft: {measure: peacekeepers_istanbul, at_most: 0.08}              # 0
   none_for_the_rear: {measure: troops_for_the_rear, at_most: 0.05}                            # 0: no member's land
-  kursk_unanswered: {share: "granted(kursk_2024) == \"none\"", at_least: 0.90}                # 0.995
+  kursk_unanswered: {share: "granted(kursk_2024) == \"none\"", at_least: 0.90}                # 0.99
   no_troops_for_kursk: {measure: troops_for_kursk, at_most: 0.05}                             # 0
-  kazakhstan_refuses: {measure: kazakh_guards, at_most: 0.25}                                 # 0.09
-  belarus_mostly_stays_out: {measure: belarus_enters, at_least: 0.02, at_most: 0.25}          # 0.08
-  hardly_anybody_comes: {measure: most_guards, at_least: 0.4, at_most: 1.5}                   # 0.65 of five
+  kazakhstan_refuses: {measure: kazakh_guards, at_most: 0.25}                                 # 0.11
+  belarus_mostly_stays_out: {measure: belarus_enters, at_least: 0.02, at_most: 0.25}          # 0.10
+  hardly_anybody_comes: {measure: most_guards, at_least: 0.4, at_most: 1.5}                   # 0.81 of five
   nor_three_at_once: {share: "variable(guards_abroad) >= 3", at_most: 0.10}
-  armenia_turns_away: {measure: armenia_out, at_least: 0.60}                                  # 0.66 (0.71 in the real timeline)
-  no_monitors: {measure: monitors, at_most: 0.10}                                             # 0, with an armistice in 0.14
-  paper_tiger: {measure: belief, at_least: 0.36, at_most: 0.55}                               # 0.48
+  armenia_turns_away: {measure: armenia_out, at_least: 0.60}                                  # 0.69 (0.71 in the real timeline)
+  no_end_but_an_armistice: {share: "crisis_open(invasion_2022) or flag(truce)", at_least: 1.0}  # 1: in fact it went on
+  no_monitors: {measure: monitors, at_most: 0.10}                                             # 0, with an armistice in 0.29
+  paper_tiger: {measure: belief, at_least: 0.36, at_most: 0.55}                               # 0.46

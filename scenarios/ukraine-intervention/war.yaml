@@ -12,7 +12,7 @@ events:
   invasion_2022:
     title: {en: "Russia invades Ukraine", ru: "Россия вторгается на Украину"}
     at: 2022-02-24
-    crisis: {kind: aggression, target: UKR, aggressor: RUS, intensity: {value: 0.9, range: [0.85, 0.95]}, external: 1.0, clarity: 0.9, treaty_territory: false, decay: 0.0, men: 190000, troops: regulars, cause: 0.8, holders: 200000, loyalty: 0.95}
+    crisis: {kind: aggression, target: UKR, aggressor: RUS, intensity: {value: 0.9, range: [0.85, 0.95]}, external: 1.0, clarity: 0.9, treaty_territory: false, until: 2026-01-01, ends: frozen_line, men: 190000, troops: regulars, cause: 0.8, holders: 200000, loyalty: 0.95}
     do:
       - war_effort: {state: RUS, engaged: 0.6}
       - war_effort: {state: UKR, engaged: 0.95}
