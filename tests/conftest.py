@@ -8,6 +8,8 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
+from sim.system.stack import with_room
+
 TESTS = Path(__file__).parent
 
 # Hundreds of tests begin a program of their own. Where Python is told to keep no bytecode, each would translate every source
@@ -24,7 +26,10 @@ settings.register_profile("article4", deadline=None)
 settings.load_profile("article4")
 
 # Python looks for cyclic garbage after every 700 new objects: with all the tests in memory that took a fifteenth of the time.
-gc.set_threshold(50_000, 20, 20)
+# It is looked for between the tests (`pytest_runtest_logfinish`), and within one only where that makes very many objects.
+gc.set_threshold(1_000_000, 20, 20)
+NEW_OBJECTS = 30_000
+"""After how many new objects garbage is looked for between two tests."""
 
 LONGEST = (
     "test_readme.py",
@@ -58,6 +63,13 @@ LEFT_OUT = tuple(f"{TESTS / name}{os.sep}" for name in NOT_QUICK)
 
 
 @pytest.hookimpl(tryfirst=True)
+def pytest_cmdline_main(config):
+    """Carry all of it out with room on Python's stack, as the program does for a command."""
+    others = config.pluginmanager.subset_hook_caller("pytest_cmdline_main", [config.pluginmanager.get_plugin(__file__)])
+    return with_room(others, config=config)
+
+
+@pytest.hookimpl(tryfirst=True)
 def pytest_collection(session):
     """Let each process begin to read the tests elsewhere: what one has translated the others find on disk.
 
@@ -80,6 +92,13 @@ def pytest_collection_finish():
     kept.KEPT_WORLDS, kept.KEPT_NODES = 24, 400_000
     gc.collect()
     gc.freeze()
+
+
+def pytest_runtest_logfinish():
+    """Look for garbage when a test has let go of all that it made. What is left is kept for others: once is enough for that."""
+    if gc.get_count()[0] > NEW_OBJECTS:
+        gc.collect()
+        gc.freeze()
 
 
 def pytest_sessionfinish():
