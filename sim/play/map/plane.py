@@ -52,7 +52,7 @@ def plane_of(held: Atlas, kind: Projection) -> Plane:
     return Plane(
         kind,
         rings_of(held, kind),
-        _figures([(line, part) for line in range(len(held.lines)) for part in _runs(held.lines.line(line), kind.domain)], kind),
+        _figures(_of(held.lines, kind, _runs), kind),
         _figures(_of(held.lakes, kind, _clipped), kind),
         _figures(_of(held.rivers, kind, _runs), kind),
         _figures([(place, line) for place, line in enumerate(_graticule(kind.domain))], kind),
@@ -69,7 +69,18 @@ def rings_of(held: Atlas, kind: Projection) -> Figures:
 
 def _of(courses: Courses, kind: Projection, cut) -> list:
     """All parts of all lines that lie in the domain."""
-    return [(place, part) for place in range(len(courses)) for part in cut(courses.line(place), kind.domain)]
+    inside = np.add.reduceat(_inside(courses.points, kind.domain), courses.start[:-1], dtype=np.int64)
+    found = []
+    for place, (count, (begin, end)) in enumerate(zip(inside.tolist(), pairwise(courses.start.tolist()), strict=True)):
+        line = courses.points[begin:end]
+        # Of thousands only a few meet an edge; a ring needs four points.
+        found += [(place, part) for part in ([line] if 4 <= count == len(line) else cut(line, kind.domain))]
+    return found
+
+
+def _inside(points: np.ndarray, domain: Domain) -> np.ndarray:
+    """Which points lie in a domain."""
+    return (points[:, 0] >= domain.west) & (points[:, 0] <= domain.east) & (points[:, 1] >= domain.south)
 
 
 def _figures(parts: list[tuple[int, np.ndarray]], kind: Projection) -> Figures:
@@ -97,9 +108,11 @@ def _largest_first(rings: Figures) -> Figures:
 
 def _runs(points: np.ndarray, domain: Domain) -> list[np.ndarray]:
     """The stretches of a line that lie in a domain."""
-    inside = (points[:, 0] >= domain.west) & (points[:, 0] <= domain.east) & (points[:, 1] >= domain.south)
+    inside = _inside(points, domain)
     if inside.all():
         return [points]
+    if not inside.any():
+        return []
     cuts = np.flatnonzero(np.diff(inside)) + 1
     parts = np.split(np.arange(len(points)), cuts)
     return [points[part] for part in parts if inside[part[0]] and len(part) > 1]
@@ -116,20 +129,22 @@ def _clipped(ring: np.ndarray, domain: Domain) -> list[np.ndarray]:
 
 def cut_off(ring: np.ndarray, axis: int, bound: float, sign: float) -> np.ndarray:
     """The part of a closed ring on one side of a line (Sutherland and Hodgman): `sign` 1 keeps what is above the bound."""
-    height = (ring[:, axis] - bound) * sign
-    inside = height >= 0
+    along = ring[:, axis]
+    inside = along >= bound if sign > 0 else along <= bound
+    within = np.count_nonzero(inside)
+    if within in (0, len(ring)):
+        return ring[:within]
     (crossing,) = (inside[:-1] != inside[1:]).nonzero()
-    if not len(crossing):
-        return ring if inside.all() else ring[:0]
-    share = height[crossing] / (height[crossing] - height[crossing + 1])
-    crossed = ring[crossing] + (ring[crossing + 1] - ring[crossing]) * share[:, None]
+    before, after = ring.take(crossing, axis=0), ring.take(crossing + 1, axis=0)
+    height = before[:, axis] - bound
+    crossed = before + (after - before) * (height / (height - (after[:, axis] - bound)))[:, None]
     parts = []
     for number, (begin, end) in enumerate(pairwise([0, *(crossing + 1).tolist(), len(ring)])):
         if inside[begin]:
             parts.append(ring[begin:end])
         parts.append(crossed[number : number + 1])
     joined = np.concatenate(parts)
-    return joined if (joined[0] == joined[-1]).all() else np.concatenate([joined, joined[:1]])
+    return joined if joined[0].tolist() == joined[-1].tolist() else np.concatenate([joined, joined[:1]])
 
 
 def _graticule(domain: Domain) -> list[np.ndarray]:

@@ -92,7 +92,8 @@ class Relief:
 def _grey(tones: np.ndarray) -> pygame.Surface:
     """Tones by column and row as a picture."""
     surface = pygame.Surface(tones.shape, 0, 32)
-    pygame.surfarray.pixels2d(surface)[:] = tones * np.uint32(0x010101)
+    rows = np.ascontiguousarray(tones.T)  # a surface lies row by row: single bytes are turned in a fraction of the time
+    np.multiply(rows, np.uint32(0x010101), out=pygame.surfarray.pixels2d(surface).T)
     return surface
 
 

@@ -38,10 +38,14 @@ def traced(
     far = np.logical_or.reduceat(outside, begin[:-1])
     rounded, fresh = _rounded(pixels)
     fresh[begin[:-1]] = True
-    for label, (first, end), is_far in zip(figures.label[seen].tolist(), pairwise(begin.tolist()), far.tolist(), strict=True):
+    near = fresh & np.repeat(~far, length)  # thousands of small figures are listed at once, and each takes its part
+    listed = _listed(rounded, near)
+    counted = pairwise([0, *np.add.reduceat(near, begin[:-1], dtype=np.int64).cumsum().tolist()])
+    labels = figures.label[seen].tolist()
+    for label, (first, end), (start, stop), is_far in zip(labels, pairwise(begin.tolist()), counted, far.tolist(), strict=True):
         part = slice(first, end)
         if not is_far:
-            yield label, _listed(rounded[part], fresh[part])
+            yield label, listed[start:stop]
         elif filled:
             yield label, _cut(pixels[part], wide, high, finer)
         else:

@@ -26,18 +26,20 @@ def eurasia():
 
 
 @pytest.fixture(scope="module")
-def polygons() -> dict[str, list[np.ndarray]]:
-    """The rings of each piece in degrees."""
+def polygons() -> dict[str, list[tuple[float, float, np.ndarray]]]:
+    """The rings of each piece in degrees, each after its lowest and highest latitude."""
     held = atlas()
-    return {
-        piece: [held.lines.points[held.rings.line(ring)] for ring in np.flatnonzero(held.ring_piece == number)]
-        for number, piece in enumerate(held.pieces)
-    }
+    found = {piece: [] for piece in held.pieces}
+    for number, piece in enumerate(held.ring_piece):
+        ring = held.lines.points[held.rings.line(number)]
+        found[held.pieces[piece]].append((float(ring[:, 1].min()), float(ring[:, 1].max()), ring))
+    return found
 
 
-def piece_by_polygons(polygons: dict[str, list[np.ndarray]], longitude: float, latitude: float) -> str:
-    """The piece at a place by ray casting."""
-    return next((piece for piece, rings in polygons.items() if bases.inside(rings, longitude, latitude)), "")
+def piece_by_polygons(polygons: dict[str, list[tuple[float, float, np.ndarray]]], longitude: float, latitude: float) -> str:
+    """The piece at a place by ray casting. The ray runs along a parallel: it meets no ring that lies north or south of it."""
+    met = {piece: [ring for south, north, ring in rings if south <= latitude <= north] for piece, rings in polygons.items()}
+    return next((piece for piece, rings in met.items() if bases.inside(rings, longitude, latitude)), "")
 
 
 def test_picking_agrees_with_the_polygons(eurasia, polygons):
