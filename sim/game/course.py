@@ -2,11 +2,13 @@
 
 Why keyframes are thinned: a month is lived in a fraction of a millisecond, so going back costs little from any of them; the
 last two years are kept month by month, older ones by the year. They are packed, because a world is a dozen times smaller so.
+To pack one takes ten times as long as to live its month: a month that will give way is kept as what has changed since January.
 """
 
 import zlib
 from bisect import bisect_left, bisect_right
 from datetime import date
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -31,14 +33,33 @@ class Keyframe(NamedTuple):
     rulings: int
     samples: int
     is_packed: bool = False
+    since: "Keyframe | None" = None
+    """The earlier keyframe from which it differs, where its bytes are only the words that have changed, and their places."""
 
     def packed(self) -> "Keyframe":
         """The same with its bytes packed, to be kept for long."""
         return self if self.is_packed else self._replace(content=zlib.compress(self.content, PACKING), is_packed=True)
 
+    def changes(self, since: "Keyframe", earlier: bytes) -> "Keyframe":
+        """The same packed as what has changed since another keyframe, whose bytes are `earlier`."""
+        words = np.frombuffer(self.unpacked(), np.uint64)
+        places = np.flatnonzero(words != np.frombuffer(earlier, np.uint64))
+        return self._replace(content=words[places].tobytes() + places.astype(np.uint32).tobytes(), is_packed=True, since=since)
+
     def unpacked(self) -> bytes:
         """The bytes of the world."""
+        if self.since is not None:
+            count = len(self.content) // 12  # eight bytes a word, four its place
+            words = np.frombuffer(self.since.unpacked(), np.uint64).copy()
+            words[np.frombuffer(self.content, np.uint32, offset=8 * count)] = np.frombuffer(self.content, np.uint64, count)
+            return words.tobytes()
         return zlib.decompress(self.content) if self.is_packed else self.content
+
+
+@lru_cache(maxsize=1)
+def bytes_of(frame: Keyframe) -> bytes:
+    """The bytes of the keyframe with which the months of a year are compared, unpacked once for all of them."""
+    return frame.unpacked()
 
 
 class Course:
@@ -64,7 +85,11 @@ class Course:
         """Keep the bytes of a month's first morning, once; older months give way to years."""
         if self.keyframes and self.keyframes[-1].day >= frame.day:
             return
-        self.keyframes.append(frame.packed())
+        whole = next((kept for kept in reversed(self.keyframes) if kept.since is None), None)
+        if whole is None or date.fromordinal(frame.day).month == 1:
+            self.keyframes.append(frame.packed())
+        else:
+            self.keyframes.append(frame.changes(whole, bytes_of(whole)))
         self.keyframes = [kept for kept in self.keyframes if self.is_kept(kept.day, frame.day)]
 
     def is_kept(self, day: int, today: int) -> bool:
