@@ -7,7 +7,7 @@ shares of sound runs unless a table says otherwise; a run that ended in a fault 
 import math
 from array import array
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -24,6 +24,9 @@ from sim.batch.tally import QUANTITIES, Tally
 from sim.words import kinds
 
 Data = dict[str, Any]
+
+AT_ONCE = 1_000_000
+"""Values of the table of runs that are read at a time, in whole columns: to open the file takes longer than to read a column."""
 
 
 class Affair(NamedTuple):
@@ -71,7 +74,7 @@ class Sizes:
 
 
 class Findings:
-    """Counts gathered from the tables of a batch, shard by shard, in the order of the runs."""
+    """Counts gathered from the tables of a batch, part by part, in the order of the runs."""
 
     def __init__(self) -> None:
         """Nothing found yet."""
@@ -151,6 +154,7 @@ class Findings:
         runs = asked["seeds"]["runs"]
         sound = runs - sum(self.faults.values())
         drawn = "parameters" in asked["uncertain"]
+        columns = _columns(runs_file, [*(one.name for one in STATISTICS), *(one.column for one in measures)], runs)
         return {
             "scenario": asked["scenario"],
             "overrides": asked["overrides"],
@@ -158,8 +162,8 @@ class Findings:
             "uncertain": asked["uncertain"],
             "seeds": asked["seeds"],
             **self.counts(runs),
-            "statistics": [_row(statistic, runs_file, statistic.name, drawn) for statistic in STATISTICS],
-            "measures": [_row(measure, runs_file, measure.column, drawn) for measure in measures],
+            "statistics": [_row(statistic, next(columns), drawn) for statistic in STATISTICS],
+            "measures": [_row(measure, next(columns), drawn) for measure in measures],
             "membership": _membership(sums, states),
             "years": _years(sums),
             "appeals": self._appeals(sound),
@@ -211,10 +215,20 @@ class Findings:
         return found
 
 
-def _row(told_of: Statistic | Measured, runs_file: Path, column: str, weights_drawn: bool) -> Data:
-    """A statistic or measure over all sound runs that have it, read as one column."""
-    known = pl.read_parquet(runs_file, columns=["seed", column]).drop_nulls()
-    values = known[column].to_numpy()
+def _columns(runs_file: Path, names: Sequence[str], runs: int) -> Iterator[tuple[np.ndarray, np.ndarray]]:
+    """For one column after the other, the seeds of the runs that have a value in it, and these values."""
+    together = max(1, AT_ONCE // runs)
+    for start in range(0, len(names), together):
+        some = names[start : start + together]
+        frame = pl.read_parquet(runs_file, columns=["seed", *some])
+        for name in some:
+            known = frame[name].is_not_null().to_numpy()
+            yield frame["seed"].to_numpy()[known], frame[name].drop_nulls().to_numpy()
+
+
+def _row(told_of: Statistic | Measured, column: tuple[np.ndarray, np.ndarray], weights_drawn: bool) -> Data:
+    """A statistic or measure over all sound runs that have it."""
+    seeds, values = column
     estimate = share(int(np.count_nonzero(values)), len(values)) if told_of.sort == "share" else mean(values)
     return {
         "name": told_of.name,
@@ -222,7 +236,7 @@ def _row(told_of: Statistic | Measured, runs_file: Path, column: str, weights_dr
         "sort": told_of.sort,
         "meaning": told_of.meaning,
         **told(estimate),
-        **({"ignorance": spread(known["seed"].to_numpy(), values)} if weights_drawn else {}),
+        **({"ignorance": spread(seeds, values)} if weights_drawn else {}),
     }
 
 

@@ -254,14 +254,12 @@ class Folder:
             for shard in present:
                 if not go_on.is_set():
                     raise Stopped
-                frame = shard.table(name)
-                take(name, frame)
-                gathered.append(frame)
-                if sum(map(len, gathered)) >= rows:
-                    yield pl.concat(gathered)
+                gathered.append(shard.table(name))
+                if sum(map(len, gathered)) >= rows or shard is present[-1]:
+                    frame = pl.concat(gathered)
                     gathered.clear()
-            if gathered:
-                yield pl.concat(gathered)
+                    take(name, frame)
+                    yield frame
 
         try:
             told = metadata(name, schema, self.measures)
