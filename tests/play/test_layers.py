@@ -166,6 +166,15 @@ def test_a_heavy_frame_lets_what_follows_the_days_wait(stage):
     assert sum(counted(stage, stage.step).values()) == 1
 
 
+def test_what_is_remembered_draws_only_the_part_that_has_looked_at_it(stage):
+    stage.ui.memory["list.scroll"] = 200.0
+    assert counted(stage, lambda: stage.step(count=3)) == {"ground": 0, "left": 0, "right": 1}
+    assert stage.has("row 12") and not stage.has("row 0")
+    stage.ui.memory.clear()
+    stage.step()
+    assert stage.has("row 0")
+
+
 def test_a_beat_draws_at_its_steps(stage):
     screen = stage.app.top
     screen.beating, screen.key = True, 5

@@ -1,7 +1,7 @@
 """What stays on the screen: parts that are drawn once, kept with what they said, and repeated until something changes.
 
 The screens are written as if everything were drawn anew in every frame. A part that is handed to `Layers.retain` with a key (all
-that it shows) is drawn again only when the key, the input, or the memory of the widgets changes something about it; else its
+that it shows) is drawn again only when the key, the input, or what its widgets remember changes something about it; else its
 strokes, targets, notes and offers of tooltips are repeated. What is drawn outside of any part is drawn in every frame. In either
 case only strokes that are new reach the screen, and only their rectangles the window (`painted`).
 """
@@ -49,6 +49,8 @@ class Block:
         self.unfolded: dict[str, int] = {}
         """How many pieces of what unfolds in it were drawn (`Ui.unfold`)."""
         self.memory = -1
+        self.remembered: set[object] = set()
+        """What of the memory of the widgets it has used: a letter written into a dialog is nothing to the parts below."""
         self.mouse: tuple[float, float] | None = None
         self.until = -math.inf
         self.since = -math.inf
@@ -168,7 +170,7 @@ class Layers:
             return True
         if block.mouse is not None and block.mouse != ui.place:
             return True
-        if (block.tick, block.memory, block.top_level) != (tick, ui.memory.version, ui.top_level):
+        if (block.tick, block.top_level) != (tick, ui.top_level) or ui.memory.has_changed(block.remembered, block.memory):
             block.is_late = True
             return block is self.next or not patient
         return ui.instant - block.since > OLDEST + 0.11 * block.turn
@@ -204,11 +206,12 @@ class Layers:
         room = 2 * ui.px(SPREAD)
         block.opened(ui)
         ui.strokes, ui.recording = [], block
+        block.remembered = ui.memory.used = set()
         try:
             with ui.only(ui.device(block.box).inflate(room, room).clip(ui.surface.get_rect())):
                 draw()
         finally:
-            ui.recording = None
+            ui.recording, ui.memory.used = None, set()
         block.sheet = Sheet(ui.strokes)
         block.targets, block.notes = ui.targets[targets:], ui.notes[notes:]
         block.ids = frozenset([target.id for target in block.targets])
