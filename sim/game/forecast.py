@@ -159,7 +159,7 @@ class Ticket:
     @property
     def progress(self) -> float:
         """The share of branches that have been lived."""
-        return float(self.done.mean())
+        return np.count_nonzero(self.done) / len(self.done)
 
     @property
     def is_done(self) -> bool:

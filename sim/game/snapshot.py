@@ -24,6 +24,8 @@ class Snapshot:
         self.names = names
         self.day = int(kept.world.now["day"][0])
         self.focus = int(kept.world.now["focus"][0])
+        self._members: dict[int, tuple[str, ...]] = {}
+        self._open_rows: dict[str, np.ndarray] = {}
 
     @property
     def date(self) -> date:
@@ -50,11 +52,15 @@ class Snapshot:
     def members(self, organisation: str | None = None) -> tuple[str, ...]:
         """The ids of the members of an organisation, the one in focus when none is named."""
         place = self.focus if organisation is None else self.names.organisation(organisation)
-        found = np.flatnonzero(are_in(self.world.seats["status"][place]))
-        return tuple(self.names.states[state] for state in found)
+        if place not in self._members:
+            found = np.flatnonzero(are_in(self.world.seats["status"][place]))
+            self._members[place] = tuple(self.names.states[state] for state in found)
+        return self._members[place]
 
     def open_rows(self, table: str) -> np.ndarray:
         """The places of the open crises, proposals or deployments, in the order of their serials."""
+        if table in self._open_rows:  # screens ask several times in every frame
+            return self._open_rows[table]
         rows = getattr(self.world, table)
         if table == "crises":
             found = np.flatnonzero(rows["stage"] == kinds.CRISIS_OPEN)
@@ -62,7 +68,9 @@ class Snapshot:
             found = np.flatnonzero((rows["serial"] > 0) & (rows["stage"] == kinds.PROPOSAL_OPEN))
         else:
             found = np.flatnonzero(rows["serial"] > 0)
-        return found[np.argsort(rows["serial"][found], kind="stable")]
+        found = self._open_rows[table] = found[np.argsort(rows["serial"][found], kind="stable")]
+        found.flags.writeable = False
+        return found
 
     def units_away(self) -> dict[int, int]:
         """Where the units of the organisation in focus are that are not at home: their places, each with its deployment's.

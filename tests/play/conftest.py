@@ -4,14 +4,15 @@ Maps are drawn when a test waits for them (`on_demand.py`). And no game looks fo
 worlds of all other tests that takes a second, and what it then leaves out would never be given back.
 
 A player's program keeps what one game needs. Here hundreds begin one after the other, in windows of many sizes: what they have
-in common is kept for all of them.
+in common is kept for all of them, the worlds that were read too (a game in a real window lets them go: `test_window.py`).
 """
 
-from functools import lru_cache
+from functools import cache, lru_cache
 
 from play.on_demand import OnDemand
 from play.window import display
 
+from sim.play.kit import scenes
 from sim.play.kit.cache import kept_pictures
 from sim.play.kit.core import Ui
 from sim.play.map import minimap, render, view
@@ -19,10 +20,11 @@ from sim.play.screens import loading
 
 Ui.strict = True
 minimap.Worker = view.Worker = OnDemand
-loading.keep_loaded = lambda: None
+loading.keep_loaded = loading.forget = loading.give_back = lambda: None
 
 kept_pictures()[0].usual = 64 << 20
 render.scene_of = loading.scene_of = lru_cache(maxsize=8)(render.scene_of.__wrapped__)
+scenes.picture = cache(scenes.picture)
 view.coarse_picture = lru_cache(maxsize=8)(view.coarse_picture)
 
 __all__ = ["display"]

@@ -38,7 +38,8 @@ class Box(NamedTuple):
     def common(self, other: "Box") -> "Box":
         """What two boxes share; without width or height where they do not meet."""
         x, y = max(self.x, other.x), max(self.y, other.y)
-        return Box(x, y, max(0.0, min(self.right, other.right) - x), max(0.0, min(self.bottom, other.bottom) - y))
+        right, bottom = min(self.x + self.w, other.x + other.w), min(self.y + self.h, other.y + other.h)
+        return Box(x, y, max(0.0, right - x), max(0.0, bottom - y))
 
     def columns(self, count: int, gap: float = 0.0) -> list["Box"]:
         """The box cut into equal columns."""

@@ -178,9 +178,9 @@ class Ui(Input):
 
     def check(self) -> None:
         """Raise Unsound where an input would mean two things: one id for two widgets, Enter for two buttons of a level."""
-        ids = Counter(target.id for target in self.targets)
-        twice = [id for id, count in ids.items() if count > 1]
-        if twice:
+        ids = [target.id for target in self.targets]
+        if len(set(ids)) < len(ids):
+            twice = [id for id, count in Counter(ids).items() if count > 1]
             raise Unsound(f"a press on one of these would press all of its name: {', '.join(twice)}")
         for level, count in Counter(target.level for target in self.targets if target.default).items():
             if count > 1:

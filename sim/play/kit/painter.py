@@ -7,6 +7,7 @@ text dump is made.
 import math
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import contextmanager
+from functools import lru_cache
 from typing import NamedTuple
 
 import pygame
@@ -98,7 +99,9 @@ class Painter:
     ) -> None:
         """Put a surface with its corner at pixels of the screen."""
         corner = (at[0], at[1])
-        self.stroke(pygame.Rect(corner, image.get_size()), pygame.Surface.blit, image, corner, None, flags, solid=solid)
+        cut = self.cut.clip(corner, image.get_size())
+        if cut:  # as `stroke` does: nearly all strokes come this way
+            self.strokes.append(Stroke((cut.x, cut.y, cut.w, cut.h), pygame.Surface.blit, (image, corner, None, flags), solid))
 
     def stamp(self, image: pygame.Surface, x: float, y: float, flags: int = 0) -> None:
         """Put a surface with its corner at a logical place."""
@@ -165,13 +168,14 @@ class Painter:
         """
         if not text:
             return 0.0
-        y -= self.growth(size)
         theme = self.theme
-        tint = colour or self.colours.text
+        if theme.text_factor != 1.0:
+            y -= self.growth(size)
+        tint = colour or theme.colours.text
         key = ("text", text, size, weight, tint, spacing, most, theme.scale, theme.text_factor)
         image = self.cache.get(key, lambda: self.written(text, size, tint, weight, spacing, most))
         s = theme.scale
-        wide, high = image.get_width() / s, image.get_height() / s
+        wide, high = image.width / s, image.height / s
         left = x if align == "left" else x - wide if align == "right" else x - wide / 2
         area = self.clips[-1] if self.clips else self.whole
         if left >= area.x + area.w or area.x >= left + wide or y >= area.y + area.h or area.y >= y + high:
@@ -307,15 +311,12 @@ class Painter:
     def polygon(self, points: Sequence[Point], colour: Tint) -> None:
         """A filled antialiased polygon, kept by its shape."""
         s = self.theme.scale
-        across, down = zip(*points, strict=True)
-        left, top = math.floor(min(across) * s) - 1, math.floor(min(down) * s) - 1
-        local = tuple([(round(x * s - left, 1), round(y * s - top, 1)) for x, y in points])
-        size = (math.ceil(round(max(across) * s - left, 1)) + 1, math.ceil(round(max(down) * s - top, 1)) + 1)
+        corner, local, size = outline(tuple(points), s)
         if size[0] * size[1] > 4_000_000:
             return
         cache = self.curves if size[0] * size[1] > shapes.LARGE else self.cache
         image = cache.get(("polygon", local, colour), lambda: shapes.polygon(local, size, colour))
-        self.blit(image, (left, top))
+        self.blit(image, corner)
 
     def circle(self, x: float, y: float, radius: float, colour: Tint, thick: float = 0.0) -> None:
         """A disc, or a ring of a thickness, around a point."""
@@ -358,6 +359,16 @@ class Painter:
             return surface
 
         return self.cache.get(("picture", key, size, self.theme.scale, self.theme.palette_name, self.theme.text_factor), make)
+
+
+@lru_cache(maxsize=128)
+def outline(points: tuple[Point, ...], scale: float) -> tuple[tuple[int, int], tuple[Point, ...], tuple[int, int]]:
+    """The corner of a polygon's picture on the screen, its points from there, and its size, all in pixels of the screen."""
+    across, down = zip(*points, strict=True)
+    left, top = math.floor(min(across) * scale) - 1, math.floor(min(down) * scale) - 1
+    local = tuple([(round(x * scale - left, 1), round(y * scale - top, 1)) for x, y in points])
+    size = (math.ceil(round(max(across) * scale - left, 1)) + 1, math.ceil(round(max(down) * scale - top, 1)) + 1)
+    return (left, top), local, size
 
 
 def overlap(a: Box, b: Box) -> bool:

@@ -71,7 +71,7 @@ def toned(name: str, size: tuple[int, int], fade: float, ground: Colour, dim: fl
 
     To read the picture takes longest. Who knows that one will be wanted asks for this beforehand.
     """
-    art = pygame.image.load(str(asset("scenes", f"{name}.png")))
+    art = picture(name)
     seen = strip(name, art.get_size(), size)
     small = pygame.Surface(seen.size)
     small.blit(art, (0, 0), seen)
@@ -82,6 +82,11 @@ def toned(name: str, size: tuple[int, int], fade: float, ground: Colour, dim: fl
         share = (row - begins) / max(1, seen.h - 1 - begins)
         shapes.lay(small, pygame.Rect(0, row, seen.w, 1), (*ground, round(255 * share**0.8)))
     return small
+
+
+def picture(name: str) -> pygame.Surface:
+    """A picture as it is in its file."""
+    return pygame.image.load(str(asset("scenes", f"{name}.png")))
 
 
 def strip(name: str, art: tuple[int, int], size: tuple[int, int]) -> pygame.Rect:

@@ -110,7 +110,8 @@ def covered(cut: Area) -> tuple[slice, slice]:
 
 def rectangles(squares: np.ndarray, size: tuple[int, int]) -> list[pygame.Rect]:
     """The squares that are set, as few rectangles: equal runs in rows that follow one another are one."""
-    edged = np.pad(squares, ((0, 0), (1, 1)))
+    edged = np.zeros((squares.shape[0], squares.shape[1] + 2), bool)
+    edged[:, 1:-1] = squares
     rows, edges = np.nonzero(edged[:, 1:] != edged[:, :-1])
     found: list[list[int]] = []
     last: dict[tuple[int, int], list[int]] = {}

@@ -1,5 +1,7 @@
 """What a measure may bring that a government takes on no card, told before it is ordered: its chance and its effect."""
 
+from functools import partial
+
 from sim.game.actions import Action
 from sim.game.seat import feared_by, what_parts, who_comes
 from sim.game.theatres import chances_if_heard
@@ -80,8 +82,9 @@ def membership(view: View, action: Action) -> str:
         return told
     today, status = int(game.space.world.seats["status"][place, game.names.state(order.state)]), AFTERWARDS[order.option]
     whose = str(order.organisation)
-    now, then = view.read(
-        ("seat", order.option, whose), lambda: [who_comes(game, order.state, whose, seat) for seat in (today, status)]
+    now, then = (
+        view.read(("seat", order.state, whose, seat), partial(who_comes, game, order.state, whose, seat))
+        for seat in (today, status)
     )
     enemy = view.state_name(game.names.states[feared_by(game, game.names.state(order.state))])
     parts, share = what_parts(now, then), f"{100 * now.attacked:.0f}"
