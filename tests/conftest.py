@@ -3,6 +3,7 @@
 import gc
 import os
 import sys
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -27,7 +28,7 @@ settings.load_profile("article4")
 
 # Python looks for cyclic garbage after every 700 new objects: with all the tests in memory that took a fifteenth of the time.
 # It is looked for between the tests (`pytest_runtest_logfinish`), and within one only where that makes very many objects.
-gc.set_threshold(1_000_000, 20, 20)
+gc.set_threshold(5_000_000, 20, 20)
 NEW_OBJECTS = 30_000
 """After how many new objects garbage is looked for between two tests."""
 
@@ -89,13 +90,32 @@ def pytest_collection_finish():
     """
     from sim.scenario import kept
 
-    kept.KEPT_WORLDS, kept.KEPT_NODES = 24, 400_000
+    kept.KEPT_WORLDS, kept.KEPT_NODES = 40, 400_000
     gc.collect()
     gc.freeze()
 
 
+@cache
+def is_of_the_source(name: str) -> bool:
+    """Whether a file belongs to the project."""
+    path = TESTS.parent / name
+    return path.is_relative_to(TESTS.parent) and path.is_file()
+
+
+def forget_own_worlds():
+    """Let go of the files that a test has written for itself, and their worlds: thousands would push the shipped ones out."""
+    kept = sys.modules.get("sim.scenario.kept")
+    if kept is None:
+        return
+    with kept._turn:
+        own = {id(kept._memory.pop(key)) for key in [*kept._memory] if not is_of_the_source(key[0])}
+        for key in [key for key in kept._worlds if own & key[1]]:
+            del kept._worlds[key]
+
+
 def pytest_runtest_logfinish():
     """Look for garbage when a test has let go of all that it made. What is left is kept for others: once is enough for that."""
+    forget_own_worlds()
     if gc.get_count()[0] > NEW_OBJECTS:
         gc.collect()
         gc.freeze()

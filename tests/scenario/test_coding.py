@@ -58,11 +58,12 @@ def before(record: Record, knot: date) -> Record:
 
 @pytest.mark.slow
 def test_no_knot_after_the_beginning_uses_what_came_later(record: Record) -> None:
-    for knot in record.knots("pairs")[2:]:
-        past = before(record, knot)
-        for pair in record.dyads:
-            assert affinity(past, pair)[knot] == affinity(record, pair)[knot], (pair, knot)
-            assert dependence(past, *pair)[knot] == dependence(record, *pair)[knot], (pair, knot)
+    pasts = {knot: before(record, knot) for knot in record.knots("pairs")[2:]}
+    for pair in record.dyads:
+        affinities, dependences = affinity(record, pair), dependence(record, *pair)
+        for knot, past in pasts.items():
+            assert affinity(past, pair)[knot] == affinities[knot], (pair, knot)
+            assert dependence(past, *pair)[knot] == dependences[knot], (pair, knot)
 
 
 def test_values_are_held_after_the_cut_off(record: Record) -> None:

@@ -2,6 +2,7 @@
 
 import os
 import sys
+from collections import OrderedDict
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -21,11 +22,11 @@ FILES = sorted(path for path in (ROOT / "scenarios").glob("*/*.yaml") if path.st
 
 @pytest.fixture
 def cache(tmp_path, monkeypatch):
-    """An empty cache folder and an empty memory."""
+    """An empty cache folder and an empty memory; what other tests have read is theirs again afterwards."""
     monkeypatch.setenv("ARTICLE4_CACHE", str(tmp_path / "cache"))
-    kept._memory.clear()
-    yield tmp_path / "cache" / "documents"
-    kept._memory.clear()
+    monkeypatch.setattr(kept, "_memory", OrderedDict())
+    monkeypatch.setattr(kept, "_worlds", OrderedDict())
+    return tmp_path / "cache" / "documents"
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.name)

@@ -1,6 +1,7 @@
 """A small scenario for tests of the script: states, an alliance, one that appears later, an arbiter; events are given."""
 
 from datetime import date
+from functools import lru_cache
 from typing import Any
 
 import numpy as np
@@ -9,7 +10,7 @@ from sim.charter.appeals import conclude
 from sim.compiler import call
 from sim.scenario.build import Start, build
 from sim.scenario.faults import ScenarioError
-from sim.scenario.load import load_text
+from sim.scenario.load import Loaded, load_text
 from sim.words import kinds
 from sim.world.buffer import Space
 from sim.world.layout import Setting, World
@@ -83,11 +84,17 @@ events:
 """
 
 
+@lru_cache(maxsize=32)
+def loaded(events: str) -> Loaded:
+    """The scenario with some events, read once for many seeds. Each play builds it anew: some tests write into the setting."""
+    return load_text(BASE + events, "test.yaml")
+
+
 class Play:
     """A built world with the ways to look at it that tests need."""
 
     def __init__(self, events: str, crises: str = "scripted", uncertain: bool = False, seed: int = 1):
-        self.start: Start = build(load_text(BASE + events, "test.yaml"), crises=crises, uncertain=uncertain)
+        self.start: Start = build(loaded(events), crises=crises, uncertain=uncertain)
         self.space: Space = self.start.world(seed)
         self.world: World = self.space.world
         self.setting: Setting = self.start.setting

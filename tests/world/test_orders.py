@@ -2,6 +2,7 @@
 
 import math
 from datetime import date
+from functools import cache
 from types import SimpleNamespace
 
 import numpy as np
@@ -394,6 +395,7 @@ AMOUNTS = st.one_of(st.floats(-2.0, 2.0), ANY_FLOAT, st.sampled_from([5.0, 50.0,
 WILD = st.tuples(NUMBERS, st.integers(-1, 16), NUMBERS, st.integers(-2, 12), AMOUNTS, NUMBERS, NUMBERS)
 
 
+@cache
 def likely(kind):
     """Orders of a kind that are often lawful in the scene."""
     return st.tuples(
