@@ -29,6 +29,7 @@ class Lived:
         self.names, self.setting, self.scenario = beginning.names, beginning.setting, beginning.scenario
         run = Run(beginning, beginning.setup.seed)
         self.space = run.space
+        self._day = run.space.world.now["day"]  # a view: the day is asked for hundreds of times a frame
         self.first_day, self.last_day = run.day, run.last_day
         self.courses = [Course(0, "main", None, run.day)]
         self.course = self.courses[0]
@@ -47,7 +48,7 @@ class Lived:
     @property
     def day(self) -> int:
         """Today as an ordinal: the next day that will be lived."""
-        return int(self.space.world.now["day"][0])
+        return self._day.item(0)
 
     @property
     def today(self) -> date:

@@ -17,9 +17,7 @@ class Snapshot:
 
     def __init__(self, space: Space, names: Names) -> None:
         """Copy the bytes of a world once."""
-        kept = space.fork()
-        for table in kept.world:
-            table.flags.writeable = False
+        kept = space.fork().read_only()
         self.world: World = kept.world
         self.names = names
         self.day = int(kept.world.now["day"][0])

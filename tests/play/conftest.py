@@ -25,6 +25,6 @@ loading.keep_loaded = loading.forget = loading.give_back = lambda: None
 kept_pictures()[0].usual = 64 << 20
 render.scene_of = loading.scene_of = lru_cache(maxsize=8)(render.scene_of.__wrapped__)
 scenes.picture = cache(scenes.picture)
-view.coarse_picture = lru_cache(maxsize=8)(view.coarse_picture)
+view.coarse_picture = lru_cache(maxsize=24)(view.coarse_picture)
 
 __all__ = ["display"]

@@ -1,12 +1,13 @@
 """What the game does to hold little memory: nothing of it may change what is seen or known."""
 
 import sys
+from datetime import date
 
 import numpy as np
 import pygame
 import pytest
 
-from sim.game.course import Keyframe
+from sim.game.course import Course, Keyframe
 from sim.game.forecast import LANES, Ticket
 from sim.play.heap import COMPILER, give_back, untouched
 from sim.play.kit.cache import MOST, USUAL, SurfaceCache
@@ -24,6 +25,17 @@ def test_a_keyframe_is_a_tenth_when_packed_and_comes_back_whole():
     content = game.space.content()
     bare = Keyframe(game.day, content, 0, 0, 0)
     assert bare.packed().unpacked() == content == bare.unpacked() and bare.packed().packed() == bare.packed()
+
+
+def test_months_that_are_kept_as_changes_come_back_whole():
+    course, words, whole = Course(0, "main", None, 0), np.zeros(500, np.uint64), {}
+    for month in range(2, 42):
+        words[np.random.default_rng(month).integers(0, 500, month % 5)] = 2**63 + month
+        day = date(2000 + month // 12, month % 12 + 1, 1).toordinal()
+        whole[day] = words.tobytes()
+        course.keep(Keyframe(day, whole[day], 0, 0, 0))
+    assert sum(frame.since is not None for frame in course.keyframes) > 20
+    assert all(frame.unpacked() == whole[frame.day] for frame in course.keyframes)
 
 
 @pytest.mark.parametrize("step", [2, 3, 4])

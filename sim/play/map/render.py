@@ -70,8 +70,8 @@ def picture(scene: Scene, ground: Ground, camera: Camera, density: float = 1.0, 
     size = (camera.wide, camera.high)
     finer = min(finest, 2 if size[0] * size[1] <= FINER_UP_TO else 1)
     colours = land_colours(ground)
-    surface = _filled(scene, colours, camera, finer)
     pieces = _pieces(scene, camera)
+    surface = _filled(scene, colours, pieces, camera, finer)
     for band, part in bands(surface, camera):
         band.blit(scene.relief.seen(part), (0, 0), special_flags=pygame.BLEND_RGB_MULT)
     light.add_glow(surface, pieces, ground, colours, density)
@@ -89,18 +89,23 @@ def land_colours(ground: Ground) -> np.ndarray:
     return np.clip(np.array(rows), 0, 255)
 
 
-def _filled(scene: Scene, colours: np.ndarray, camera: Camera, finer: int) -> pygame.Surface:
+def _filled(scene: Scene, colours: np.ndarray, pieces: np.ndarray, camera: Camera, finer: int) -> pygame.Surface:
     """Sea, land and lakes in flat colours, brighter by what the hill-shade takes."""
     lift = 255.0 / LEVEL
     sea = tuple(min(255, round(part * lift)) for part in SEA)
     land = np.clip(colours * INSIDE * lift, 0, 255).astype(int).tolist()
     surface = pygame.Surface((camera.wide, camera.high), 0, 32)
-    for band, part in bands(surface, camera):
-        large = band if finer == 1 else pygame.Surface((part.wide * finer, part.high * finer), 0, 32)
-        large.fill(sea)
-        for piece, points in traced(scene.plane.rings, part, finer, filled=True):
-            if len(points) > 2:
-                pygame.draw.polygon(large, land[piece], points)
+    pixels = np.array([surface.map_rgb(colour) for colour in (*land, sea)], np.uint32)  # the last is that of `NOWHERE`
+    for place, (band, part) in enumerate(bands(surface, camera)):
+        if finer == 1:  # the same polygons were filled for the pieces
+            large = band
+            pygame.surfarray.pixels2d(band).T[:] = pixels.take(pieces.T[place * BAND : place * BAND + part.high])
+        else:
+            large = pygame.Surface((part.wide * finer, part.high * finer), 0, 32)
+            large.fill(sea)
+            for piece, points in traced(scene.plane.rings, part, finer, filled=True):
+                if len(points) > 2:
+                    pygame.draw.polygon(large, land[piece], points)
         for _, points in traced(scene.plane.lakes, part, finer, filled=True):
             if len(points) > 2:
                 pygame.draw.polygon(large, [tone + 7 for tone in sea], points)
