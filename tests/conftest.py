@@ -36,20 +36,29 @@ LONGEST = (
     "test_readme.py",
     "play/test_screens.py",
     "test_contracts.py",
-    "play/test_circumstances.py",
-    "play/test_monkey.py",
-    "play/test_tutorial.py",
-    "game/test_intentions.py",
+    "play/test_window.py",
+    "test_docs.py",
     "batch/test_batch_interruption.py",
-    "promises/test_determinism.py",
-    "play/test_keyboards.py",
+    "play/test_dialogs.py",
+    "hindcast/test_other_fights.py",
+    "play/test_table.py",
+    "study/test_page_in_a_browser.py",
+    "game/test_intentions.py",
     "play/test_keyboard.py",
-    "play/test_shots.py",
+    "play/test_keyboards.py",
     "compiler/test_program.py",
+    "compiler/test_edits.py",
+    "play/test_circumstances.py",
+    "promises/test_no_row_before_the_first.py",
+    "promises/test_determinism.py",
+    "scenario/test_strict.py",
+    "script/test_effects.py",
+    "world/test_orders.py",
 )
 """The files that take longest: begun first, none of them is left over for one process at the end.
 
 The first compiles the rules of an installed copy while the second compiles those of this source, which all other files need.
+Those that mostly wait for a window or a browser stand apart: while two processes wait, a core is idle.
 """
 
 NOT_QUICK = (
