@@ -3,10 +3,13 @@
 import gc
 import os
 import sys
+from functools import cache
 from pathlib import Path
 
 import pytest
 from hypothesis import settings
+
+from sim.system.stack import with_room
 
 TESTS = Path(__file__).parent
 
@@ -24,26 +27,38 @@ settings.register_profile("article4", deadline=None)
 settings.load_profile("article4")
 
 # Python looks for cyclic garbage after every 700 new objects: with all the tests in memory that took a fifteenth of the time.
-gc.set_threshold(50_000, 20, 20)
+# It is looked for between the tests (`pytest_runtest_logfinish`), and within one only where that makes very many objects.
+gc.set_threshold(5_000_000, 20, 20)
+NEW_OBJECTS = 30_000
+"""After how many new objects garbage is looked for between two tests."""
 
 LONGEST = (
     "test_readme.py",
     "play/test_screens.py",
     "test_contracts.py",
-    "play/test_circumstances.py",
-    "play/test_monkey.py",
-    "play/test_tutorial.py",
-    "game/test_intentions.py",
+    "play/test_window.py",
+    "test_docs.py",
     "batch/test_batch_interruption.py",
-    "promises/test_determinism.py",
-    "play/test_keyboards.py",
+    "play/test_dialogs.py",
+    "hindcast/test_other_fights.py",
+    "play/test_table.py",
+    "study/test_page_in_a_browser.py",
+    "game/test_intentions.py",
     "play/test_keyboard.py",
-    "play/test_shots.py",
+    "play/test_keyboards.py",
     "compiler/test_program.py",
+    "compiler/test_edits.py",
+    "play/test_circumstances.py",
+    "promises/test_no_row_before_the_first.py",
+    "promises/test_determinism.py",
+    "scenario/test_strict.py",
+    "script/test_effects.py",
+    "world/test_orders.py",
 )
 """The files that take longest: begun first, none of them is left over for one process at the end.
 
 The first compiles the rules of an installed copy while the second compiles those of this source, which all other files need.
+Those that mostly wait for a window or a browser stand apart: while two processes wait, a core is idle.
 """
 
 NOT_QUICK = (
@@ -55,6 +70,13 @@ NOT_QUICK = (
 All others are `quick`, but for their `slow` tests: rules and law, worlds and their files, and how a run is told.
 """
 LEFT_OUT = tuple(f"{TESTS / name}{os.sep}" for name in NOT_QUICK)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_cmdline_main(config):
+    """Carry all of it out with room on Python's stack, as the program does for a command."""
+    others = config.pluginmanager.subset_hook_caller("pytest_cmdline_main", [config.pluginmanager.get_plugin(__file__)])
+    return with_room(others, config=config)
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -77,9 +99,35 @@ def pytest_collection_finish():
     """
     from sim.scenario import kept
 
-    kept.KEPT_WORLDS, kept.KEPT_NODES = 24, 400_000
+    kept.KEPT_WORLDS, kept.KEPT_NODES = 40, 400_000
     gc.collect()
     gc.freeze()
+
+
+@cache
+def is_of_the_source(name: str) -> bool:
+    """Whether a file belongs to the project."""
+    path = TESTS.parent / name
+    return path.is_relative_to(TESTS.parent) and path.is_file()
+
+
+def forget_own_worlds():
+    """Let go of the files that a test has written for itself, and their worlds: thousands would push the shipped ones out."""
+    kept = sys.modules.get("sim.scenario.kept")
+    if kept is None:
+        return
+    with kept._turn:
+        own = {id(kept._memory.pop(key)) for key in [*kept._memory] if not is_of_the_source(key[0])}
+        for key in [key for key in kept._worlds if own & key[1]]:
+            del kept._worlds[key]
+
+
+def pytest_runtest_logfinish():
+    """Look for garbage when a test has let go of all that it made. What is left is kept for others: once is enough for that."""
+    forget_own_worlds()
+    if gc.get_count()[0] > NEW_OBJECTS:
+        gc.collect()
+        gc.freeze()
 
 
 def pytest_sessionfinish():
