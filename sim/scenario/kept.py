@@ -15,7 +15,7 @@ from pathlib import Path
 from threading import Lock
 from typing import Any, TypeVar
 
-from sim.scenario import document, strict, text_files, yaml_scalars, yaml_syntax, yaml_tree
+from sim.scenario import document, strict, text_files, yaml_plain, yaml_scalars, yaml_syntax, yaml_tree
 from sim.scenario.document import Document, FileDocument, Packed
 from sim.scenario.strict import read_text
 from sim.scenario.text_files import bytes_of, decoded
@@ -31,7 +31,7 @@ KEPT_NODES = 120_000
 """Keys and values kept in memory at most."""
 KEPT_WORLDS = 4
 """Worlds kept in memory at most: some 13 MB each."""
-_READ_BY = (document, strict, text_files, yaml_scalars, yaml_syntax, yaml_tree)
+_READ_BY = (document, strict, text_files, yaml_plain, yaml_scalars, yaml_syntax, yaml_tree)
 _SOURCES = b"".join(Path(str(file)).read_bytes() for file in (__file__, *(part.__file__ for part in _READ_BY)))
 """What says how a file is read, and how it is kept: another version neither finds nor disturbs what this one has kept."""
 _READER = hashlib.sha256(_SOURCES + f"{sys.version_info[:2]}{marshal.version}{sys.byteorder}".encode()).digest()

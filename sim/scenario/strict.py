@@ -16,9 +16,10 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from sim.scenario.document import FileDocument, pack
-from sim.scenario.faults import Place, ScenarioError
+from sim.scenario.document import FileDocument, Packed, pack
+from sim.scenario.faults import Place, ScenarioError, Source
 from sim.scenario.text_files import bytes_of, decoded, refuse_forbidden_characters, source_of
+from sim.scenario.yaml_plain import plainly_read
 from sim.scenario.yaml_tree import Composer
 from sim.system.fast_yaml import LOADER
 
@@ -62,13 +63,19 @@ def read_text(text: str, name: str) -> FileDocument:
     """The document in a text; `name` stands for the file in places. Raises ScenarioError with every fault found."""
     source = source_of(name, text)
     refuse_forbidden_characters(source)
+    whole = _with_whole_letters(text)
+    return FileDocument(name, text.encode(), plainly_read(source, _events(whole)) or _composed(source, _events(whole)))
+
+
+def _composed(source: Source, events: Iterator[Any]) -> Packed:
+    """What the events of any text say. Raises ScenarioError with every fault found."""
     composer = Composer(source)
-    data = composer.compose(_events(_with_whole_letters(text)))
+    data = composer.compose(events)
     if composer.faults:
         raise ScenarioError(composer.faults)
     if data is None:
         raise ScenarioError([source.fault("empty-file", Place(source.name, 1, 1), "the file holds no data")])
-    return FileDocument(name, text.encode(), pack(data, composer.marks, composer.keys, composer.has_numbered_keys))
+    return pack(data, composer.marks, composer.keys, composer.has_numbered_keys)
 
 
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
