@@ -9,14 +9,13 @@ import re
 import shutil
 from datetime import date
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
-from sim.lint.pack import texts_of
-from sim.scenario.faults import Fault, ScenarioError, quote
+from sim.scenario.faults import ID_RULE, Fault, ScenarioError, quote
 from sim.scenario.find import MAIN_FILE, SCHEMA_FILE, find, scenario_folder
-from sim.scenario.load import examine, load
-from sim.scenario.schema import Scenario
-from sim.scenario.validate import ID_RULE
+
+if TYPE_CHECKING:
+    from sim.scenario.schema import Scenario
 
 _ID = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
 
@@ -88,6 +87,9 @@ def _within_reach(parent: str) -> tuple[str, dict[Path, Path]]:
 
     Raises ScenarioError for a parent that does not load.
     """
+    from sim.lint.pack import texts_of
+    from sim.scenario.load import examine  # the schema takes longer to load than all else, and a world of its own needs none
+
     main, home = find(parent).resolve(), scenario_folder().resolve()
     if main.is_relative_to(home):
         return (main.parent.name if main.name == MAIN_FILE else main.stem), {}
@@ -111,7 +113,9 @@ def _alone(name: str) -> str:
 
 def _extending(name: str, parent: str, given: str) -> str:
     """A world that changes another in one thing; `given` is what `extends` says of that."""
-    scenario = load(parent).scenario
+    from sim.scenario.load import without_cards
+
+    scenario = without_cards(parent)
     focus = scenario.organisations[scenario.focus]
     leading = focus.leading or next(iter(focus.members), next(iter(scenario.states)))
     words = {
@@ -130,7 +134,7 @@ def _extending(name: str, parent: str, given: str) -> str:
     return text
 
 
-def _middle(scenario: Scenario) -> date:
+def _middle(scenario: "Scenario") -> date:
     """A day halfway through."""
     first, last = scenario.span.first.toordinal(), scenario.span.last.toordinal()
     return date.fromordinal((first + last) // 2)

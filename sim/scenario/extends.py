@@ -5,7 +5,7 @@ them: entries merge by id, key by key; a number with its dates, a text, a list i
 Each layer is kept, so that `resolve` can say where a value came from and what it was before.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -13,7 +13,7 @@ from sim.scenario.document import KeyPath
 from sim.scenario.faults import Fault, ScenarioError, did_you_mean, quote
 from sim.scenario.find import MAIN_FILE, find_beside, find_shipped, unknown
 from sim.scenario.left_out import events_outside, settle, with_followers
-from sim.scenario.written import MAX_NODES_IN_ALL, Written, read_scenario, read_scenario_text
+from sim.scenario.written import MAX_NODES_IN_ALL, Wanted, Written, read_scenario, read_scenario_text
 
 MAX_LAYERS = 20
 """Files (with what they include) that may lie over one another."""
@@ -41,23 +41,23 @@ Resolved = tuple[Written, tuple[Layer, ...]]
 class Reading:
     """Scenarios that are read together: what several of them extend is read once.
 
-    Who asks for a few `sections` (keys of a scenario) alone gets these, in a fraction of the time.
+    Who wants some sections (keys of a scenario) alone gets these, in a fraction of the time.
     """
 
-    def __init__(self, sections: Collection[str] | None = None) -> None:
-        self.sections = sections
+    def __init__(self, is_wanted: Wanted | None = None) -> None:
+        self.is_wanted = is_wanted
         self.parents: dict[Path, Resolved] = {}
 
     def written(self, path: Path) -> Written:
         """What the scenario of a main file says itself, of the sections that are asked for."""
-        whole = read_scenario(path)
-        if self.sections is None:
+        whole = read_scenario(path, self.is_wanted)
+        if self.is_wanted is None:
             return whole
-        wanted = {key: value for key, value in whole.data.items() if key in self.sections or key == "extends"}
+        wanted = {key: value for key, value in whole.data.items() if self.is_wanted(key) or key == "extends"}
         for key in TAKEN_OUT:
             listed = whole.data.get(key)
             if isinstance(listed, list):
-                wanted[key] = [text for text in listed if str(text).partition(".")[0] in self.sections]
+                wanted[key] = [text for text in listed if self.is_wanted(str(text).partition(".")[0])]
         return Written(wanted, whole.origins, whole.never)
 
 

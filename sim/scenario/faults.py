@@ -31,6 +31,7 @@ NEAR = 0.55
 """Closeness (0 to 1) from which a name counts as near."""
 AS_NEAR = 0.12
 """A second name is suggested beside the best one when it is less near by this much at most."""
+ID_RULE = "an id begins with a letter and has up to 64 letters, digits, `_` and `-`"
 
 
 class Place(NamedTuple):

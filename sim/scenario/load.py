@@ -6,6 +6,7 @@ sound, since a fault of structure would make others out of nothing.
 
 import os
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -79,9 +80,22 @@ class Outline(BaseModel):
 @without_collections()
 def outlines(names: Iterable[str]) -> list[Outline]:
     """What scenarios are about, for who only tells of them: read, neither checked nor compiled. Raises ScenarioError."""
-    together = Reading(Outline.model_fields)
+    together = Reading(lambda section: section in Outline.model_fields)
     found = [read_with_parents(find(name), together)[0] for name in names]
     return [Outline.model_validate(written.data) for written in found]
+
+
+@without_collections()
+def without_cards(name_or_path: str | os.PathLike[str]) -> Scenario:
+    """A sound scenario but for its cards and bookmarks, which are most of its text and which no other inherits.
+
+    Files that hold nothing else are not read. Raises ScenarioError as `load` does, where the rest has a fault.
+    """
+    with suppress(ScenarioError):
+        file = find(name_or_path)
+        written, layers = read_with_parents(file, Reading(lambda section: section not in ("cards", "bookmarks")))
+        return _sound(_examined(written, layers, file, ())).scenario
+    return load(name_or_path).scenario
 
 
 def load_text(text: str, name: str = "scenario", overrides: Iterable[str] = ()) -> Loaded:

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from pydantic import ValidationError
 
 from sim.scenario.document import KeyPath
-from sim.scenario.faults import Fault, did_you_mean, nearest, quote
+from sim.scenario.faults import ID_RULE, Fault, did_you_mean, nearest, quote
 from sim.scenario.find import MAIN_FILE
 from sim.scenario.parts import UNKNOWN_WORD
 from sim.scenario.remedies import (
@@ -208,9 +208,6 @@ def _bad_key(written: Written, complaint: Complaint, shape: Shape | None) -> Fau
         return written.fault("unknown-name", path, f"{dotted(path[:-1])}: {complaint.words}", complaint.hint, at_key=True)
     hint = remedy_for_day(key) if "by a year or a date" in complaint.words else None
     return written.fault("bad-key", path, f"{quote(key)} cannot stand here: {complaint.words}", hint, at_key=True)
-
-
-ID_RULE = "an id begins with a letter and has up to 64 letters, digits, `_` and `-`"
 
 
 def _bad_value(written: Written, complaint: Complaint) -> Fault:

@@ -4,7 +4,8 @@ Why places survive the merge: a fault is shown in the file and line where its au
 """
 
 import marshal
-from collections.abc import Iterator
+import re
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Literal
@@ -13,6 +14,7 @@ from sim.scenario.document import Document, KeyPath
 from sim.scenario.faults import Fault, ScenarioError, did_you_mean, quote
 from sim.scenario.kept import read
 from sim.scenario.strict import read_text
+from sim.scenario.text_files import bytes_of
 
 MERGED = (
     "groups",
@@ -49,6 +51,8 @@ OWN_KEYS = ("format", "id", "title", "extends", "include", "remove", "replace", 
 MAX_FILES = 40
 MAX_NODES_IN_ALL = 400_000
 """Keys, values and collections of all files of a scenario."""
+Wanted = Callable[[str], bool]
+"""Whether a section (a key of a scenario) is asked for."""
 
 
 @dataclass
@@ -132,9 +136,12 @@ def _inside(document: Document, path: KeyPath) -> KeyPath:
     return inside
 
 
-def read_scenario(path: Path) -> Written:
-    """The scenario whose main file is given, with the files that it includes. Raises ScenarioError with every fault."""
-    return _gathered(read(path), path.parent)
+def read_scenario(path: Path, is_wanted: Wanted | None = None) -> Written:
+    """The scenario whose main file is given, with the files that it includes. Raises ScenarioError with every fault.
+
+    With `is_wanted`, an included file that plainly holds other sections only is passed over, and its faults with it.
+    """
+    return _gathered(read(path), path.parent, is_wanted)
 
 
 def read_scenario_text(text: str, name: str) -> Written:
@@ -142,7 +149,7 @@ def read_scenario_text(text: str, name: str) -> Written:
     return _gathered(read_text(text, name), None)
 
 
-def _gathered(main: Document, folder: Path | None) -> Written:
+def _gathered(main: Document, folder: Path | None, is_wanted: Wanted | None = None) -> Written:
     """The main document and those that it includes, merged."""
     if not isinstance(main.data, dict):
         raise ScenarioError([main.fault("wrong-type", (), "a scenario is a mapping, such as `id: my-world`")])
@@ -158,8 +165,11 @@ def _gathered(main: Document, folder: Path | None) -> Written:
         if fault is not None:
             faults.append(fault)
             continue
+        assert folder is not None
         try:
-            document = read(folder / name)  # type: ignore[operator]
+            if is_wanted is not None and not _may_hold(folder / name, is_wanted):
+                continue
+            document = read(folder / name)
         except ScenarioError as error:
             faults += error.faults
             continue
@@ -171,6 +181,24 @@ def _gathered(main: Document, folder: Path | None) -> Written:
     if faults:
         raise ScenarioError(faults)
     return written
+
+
+_INDENT = re.compile(rb"\n( *)[^ \n#]")
+"""The blanks before a line that is neither empty nor a comment."""
+_AT_THE_MARGIN = re.compile(rb"\n(?=[^ \n#])(?:([a-z]+):(?=\s))?")
+"""Such a line without any; with its key, if it begins with a plain one."""
+
+
+def _may_hold(path: Path, is_wanted: Wanted) -> bool:
+    """False for a file whose sections can be seen without parsing it, if none of them is wanted.
+
+    Where the first key of a file stands at the left margin, all its sections do. Whatever else stands there may be one.
+    """
+    content = b"\n" + bytes_of(path, str(path)).replace(b"\r", b"\n")
+    first = _INDENT.search(content)
+    if first is None or first[1]:
+        return True
+    return any(key not in MERGED or is_wanted(key) for key in map(bytes.decode, _AT_THE_MARGIN.findall(content)))
 
 
 def _included(main: Document) -> list[str]:

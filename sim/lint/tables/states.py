@@ -11,8 +11,7 @@ from sim.lint.tables.known import KnownState, ids_by, known_states
 from sim.lint.tables.notes import Notes
 from sim.lint.tables.reading import Row, Table
 from sim.lint.tables.series import series_of
-from sim.scenario.faults import Fault, ScenarioError, did_you_mean, quote
-from sim.scenario.validate import ID_RULE
+from sim.scenario.faults import ID_RULE, Fault, ScenarioError, did_you_mean, quote
 
 CODES = (
     "ccode", "cowcode", "cow_code", "cown", "cow", "ccodecow", "gwcode", "gwno", "gwn",
