@@ -18,8 +18,8 @@ from sim.scenario.names import Names
 from sim.scenario.readings import readings_of
 from sim.scenario.schema import Scenario
 from sim.script.opcodes import A_TRUTH
-from sim.script.readings import AT_DAY, AT_END, FIRST, NOT_YET
 from sim.words import kinds
+from sim.words.readings import AT_DAY, AT_END, FIRST, NOT_YET
 
 COLUMN = "measure_"
 """How the columns of `runs.parquet` begin that hold a measure."""

@@ -11,8 +11,6 @@ import warnings
 from collections.abc import Callable
 from typing import Any, NoReturn, TypeVar
 
-import numpy
-
 Function = TypeVar("Function", bound=Callable)
 
 PLAIN = os.environ.get("NUMBA_DISABLE_JIT", "0") not in ("", "0")
@@ -22,6 +20,8 @@ USUAL = not PLAIN and os.environ.get("ARTICLE4_COMPILER", "") == "numba"
 """True when numba's own compiler does the work (`sim.compiler.usual`)."""
 
 if PLAIN:
+    import numpy
+
     # Keyed luck multiplies modulo 2**64 on purpose; plain NumPy scalars would warn at every draw, in each thread anew.
     numpy.seterr(over="ignore")
     warnings.filterwarnings("ignore", "overflow encountered in scalar (add|multiply)", RuntimeWarning)
@@ -118,7 +118,9 @@ def call(a_rule: Callable, *arguments: object) -> Any:
     A whole number of 2**63 and more (an occasion of luck) goes in without a sign.
     """
     if not isinstance(a_rule, Rule):
-        return a_rule(*(numpy.uint64(value) if type(value) is int and value >= 2**63 else value for value in arguments))
+        from numpy import uint64  # who only marks rules, or reads the numbers beside them, loads no NumPy
+
+        return a_rule(*(uint64(value) if type(value) is int and value >= 2**63 else value for value in arguments))
     from sim.compiler.doors import kind_of
     from sim.compiler.program import door
 

@@ -15,9 +15,9 @@ from sim.engine.day import OF_NOBODY, TO_BE_DRAINED, begin, live_until
 from sim.script.readings import readings_now
 from sim.words import kinds
 from sim.world.buffer import Space
-from sim.world.fields import record
 from sim.world.layout import Setting, World
 from sim.world.layout_log import RULINGS, YEAR_SEATS, YEARS
+from sim.world.records import record
 
 DEPLOYMENT_ROW = np.dtype(
     (

@@ -18,8 +18,8 @@ from sim.game.plans import LEAVE, Plan, is_day_of_plans, plans_on, plans_unasked
 from sim.game.played import Played
 from sim.game.seats import LOOK_AHEAD, OBJECTIVES
 from sim.orders.desk import Desk, Orders
-from sim.script.readings import AT_DAY, AT_END
 from sim.words.calendar import DAYS_IN_YEAR
+from sim.words.readings import AT_DAY, AT_END
 from sim.world.buffer import Space
 
 

@@ -1,20 +1,23 @@
 """What lands there are to be drawn: the ids and names of the pieces of the shipped map.
 
-Their shapes are read only where a capital must be looked for, so that a check stays quick. How the map is drawn is the business
-of `sim.play`.
+Their shapes are read only where a capital must be looked for, so that a check stays quick; and without NumPy, which takes longer
+to load than all passes take. How the map is drawn is the business of `sim.play`.
 """
 
 import zipfile
+from collections import defaultdict
+from collections.abc import Sequence
 from functools import cache
+from itertools import accumulate, pairwise
+from pathlib import Path
 from typing import NamedTuple
 
-import numpy as np
-
 from sim.scenario.find import scenario_folder
-from sim.scenario.map_lines import courses
+from sim.system.arrays import arrays_in
 
 MAP = ("assets", "map", "world.npz")
 """Where the map lies beside the scenarios."""
+UNREADABLE = (OSError, ValueError, KeyError, EOFError, zipfile.BadZipFile)
 
 
 class Lands(NamedTuple):
@@ -39,21 +42,42 @@ class Lands(NamedTuple):
 
 
 class Borders(NamedTuple):
-    """All borders and coasts as straight pieces: where each begins and ends (longitude, latitude), and its two sides."""
+    """All borders and coasts as lines, as the map's file has them (`sim.scenario.map_lines`): on a grid of `step` degrees."""
 
-    begin: np.ndarray
-    end: np.ndarray
-    sides: np.ndarray
-    """The places in `Lands.pieces` of the land on either side; -1 for the sea."""
+    step: float
+    firsts: Sequence[int]
+    """Where each line begins: east, north, east, north."""
+    moves: Sequence[int]
+    """How they go on from point to point, in the same order."""
+    starts: list[int]
+    """Where the moves of each line begin, and where the last end."""
+    around: dict[int, set[int]]
+    """The lines around each piece, by its place in `Lands.pieces`."""
 
     def enclose(self, pieces: list[int], latitude: float, longitude: float) -> bool:
         """Whether a point lies on the land of some pieces: a line from it to the east leaves that land an odd number of times."""
         longitude += 360.0 if longitude < WEST_END else 0.0
-        (crossed,) = np.nonzero((self.begin[:, 1] > latitude) != (self.end[:, 1] > latitude))
-        crossed = crossed[np.isin(self.sides[crossed], pieces).sum(axis=1) == 1]
-        begin, end = self.begin[crossed], self.end[crossed]
-        at = begin[:, 0] + (latitude - begin[:, 1]) / (end[:, 1] - begin[:, 1]) * (end[:, 0] - begin[:, 0])
-        return bool(np.count_nonzero(at > longitude) % 2)
+        outline: set[int] = set()
+        for piece in set(pieces):
+            outline ^= self.around.get(piece, set())
+        return bool(sum(at > longitude for line in outline for at in self._crossings(line, latitude)) % 2)
+
+    def _crossings(self, line: int, latitude: float) -> list[float]:
+        """The longitudes at which a line crosses a latitude."""
+        norths = self._course(line, 1)
+        if not min(norths) * self.step <= latitude < max(norths) * self.step:
+            return []
+        points = [(east * self.step, north * self.step) for east, north in zip(self._course(line, 0), norths, strict=True)]
+        return [
+            east + (latitude - north) / (to_north - north) * (to_east - east)
+            for (east, north), (to_east, to_north) in pairwise(points)
+            if (north > latitude) != (to_north > latitude)
+        ]
+
+    def _course(self, line: int, axis: int) -> list[int]:
+        """How far to the east (0) or to the north (1) each point of a line lies."""
+        moves = self.moves[self.starts[line] + axis : self.starts[line + 1] : 2]
+        return [*accumulate(moves, initial=self.firsts[2 * line + axis])]
 
 
 WEST_END = -169.0
@@ -64,21 +88,26 @@ WEST_END = -169.0
 def borders() -> Borders | None:
     """The borders of the shipped map; None when the installation has no map that can be read."""
     try:
-        with np.load(scenario_folder().parent.joinpath(*MAP), allow_pickle=False) as held:
-            lines, sides = courses(held, "line", float(held["step"])), held["side"]
-    except (OSError, ValueError, KeyError, EOFError, zipfile.BadZipFile):
+        (step,), lengths, firsts, moves, sides = arrays_in(_file(), "step", "line_length", "line_first", "line_step", "side")
+    except UNREADABLE:
         return None
-    from_each = np.repeat(sides, np.diff(lines.start), axis=0)
-    from_each[lines.start[1:] - 1] = -1  # from the last point of a line no piece of it goes on: no land lies beside that
-    return Borders(lines.points[:-1], lines.points[1:], from_each[:-1])
+    around: dict[int, set[int]] = defaultdict(set)
+    for line, (left, right) in enumerate(zip(sides[::2], sides[1::2], strict=True)):
+        if left != right:
+            around[left].add(line)
+            around[right].add(line)
+    return Borders(step, firsts, moves, [*accumulate((2 * (points - 1) for points in lengths), initial=0)], around)
 
 
 @cache
 def lands() -> Lands | None:
     """The lands of the shipped map; None when the installation has no map that can be read."""
     try:
-        with np.load(scenario_folder().parent.joinpath(*MAP), allow_pickle=False) as held:
-            pieces, names, owners = (tuple(held[key].tolist()) for key in ("piece", "name", "owner"))
-    except (OSError, ValueError, KeyError, EOFError, zipfile.BadZipFile):
+        return Lands(*map(tuple, arrays_in(_file(), "piece", "name", "owner")))
+    except UNREADABLE:
         return None
-    return Lands(pieces, names, owners)
+
+
+def _file() -> Path:
+    """The file of the shipped map."""
+    return scenario_folder().parent.joinpath(*MAP)

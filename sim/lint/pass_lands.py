@@ -8,7 +8,6 @@ from typing import Any
 from sim.lint.finding import CERTAIN, POSSIBLE
 from sim.lint.lands import Lands, borders, lands
 from sim.lint.view import View
-from sim.scenario.build import great_circle
 from sim.scenario.document import KeyPath
 from sim.scenario.faults import did_you_mean, nearest, quote
 
@@ -83,7 +82,7 @@ def swapped_capitals(view: View) -> None:
         latitude, longitude = state.capital.latitude, state.capital.longitude
         if not pieces or abs(longitude) > NORTH_POLE or (outlines := borders()) is None:
             continue
-        is_swapped = not outlines.enclose(pieces, latitude, longitude) and outlines.enclose(pieces, longitude, latitude)
+        is_swapped = outlines.enclose(pieces, longitude, latitude) and not outlines.enclose(pieces, latitude, longitude)
         if is_swapped and (name in held.known() or _is_nearer(view, name, longitude, latitude)):
             message = f"{latitude:g} north, {longitude:g} east is not on the land of {name}, but would be with the two swapped"
             hint = f"write latitude: {longitude:g}, longitude: {latitude:g}"
@@ -96,6 +95,8 @@ NORTH_POLE = 90.0
 
 def _is_nearer(view: View, name: str, latitude: float, longitude: float) -> bool:
     """Whether a place is nearer to the other capitals than a state's own, which may lie beside the land of an invented state."""
+    from sim.scenario.build import great_circle  # with it comes all that builds a world, and hardly a check gets here
+
     here = view.scenario.states[name].capital
     others = [state.capital for other, state in view.scenario.states.items() if other != name]
     now, then = (

@@ -23,9 +23,9 @@ from sim.scenario.find import scenario_folder
 from sim.scenario.parts import Strict
 from sim.scenario.shape import Shape, fields_of
 from sim.scenario.triggers import narrowed_by
-from sim.script.hooks import HOOKS
 from sim.script.opcodes import A_NUMBER, OPCODES
 from sim.words import kinds
+from sim.words.hooks import HOOKS
 
 BEGIN, END = "<!-- reference: written by `python -m sim.lint.reference` -->", "<!-- reference: end -->"
 SERIES = "a number, a number with its range and source or numbers by year or date"

@@ -31,11 +31,11 @@ from sim.script.opcodes import BY_EVENT, OPCODES, TODAY
 from sim.words import kinds
 from sim.words.calendar import NEVER
 from sim.world.buffer import Space, empty_setting, empty_world
-from sim.world.fields import record
 from sim.world.layout import WORLD, Setting
 from sim.world.layout_setting import T_SUPPORT, TREND_NAMES
 from sim.world.luck import number_of
 from sim.world.parameters import PARAMETERS, SETTING
+from sim.world.records import record
 from sim.world.register import locate, rows_of
 from sim.world.uncertain import room_of
 

@@ -13,11 +13,11 @@ from sim.scenario.schema import OrganisationEntry, Scenario, SeatEntry
 from sim.scenario.series import knots, ordinal, value_on
 from sim.words import kinds, law
 from sim.words.calendar import NEVER
-from sim.world.fields import record
 from sim.world.law import CLAUSE, NUMBER
 from sim.world.layout import World
 from sim.world.layout_polity import CHARTERS, POWERS, PROCEDURES, RUNGS
 from sim.world.luck import number_of
+from sim.world.records import record
 
 NOBODY = -1
 LONG_AGO = 1

@@ -6,9 +6,9 @@ from sim.scenario.references import split_pair
 from sim.scenario.schema import PairEntry, Scenario
 from sim.scenario.series import knots, ordinal, value_on
 from sim.script.opcodes import ASK_BASE, SET_BASE
-from sim.script.readings import AT_DAY
 from sim.words import kinds, theatre
 from sim.words.calendar import NEVER
+from sim.words.readings import AT_DAY
 from sim.world.layout import Setting, World
 from sim.world.luck import number_of
 

@@ -23,7 +23,7 @@ from sim.scenario.document import KeyPath
 from sim.scenario.faults import Fault
 from sim.scenario.review import Review
 from sim.scenario.sizes import MAX_BYTES, bytes_needed
-from sim.world.luck import number_of
+from sim.world.luck_keys import number_of
 
 NUMBERED = (("states", "organisations"), ("events",), ("disputes",), ("units",), ("bases",), ("hazards",))
 """Sections whose ids become keys of luck; ids of one group must not share a number."""

@@ -22,13 +22,12 @@ from sim.scenario.triggers import HOOK, RateEntry
 from sim.scenario.watches import CheckRow, LevelRow, Subject, levels_of
 from sim.scenario.written import Written
 from sim.script import opcodes
-from sim.script.fire import HIGHEST_RATE, YEARS_IN_WEEK
 from sim.script.opcodes import A_NUMBER, A_TRUTH
-from sim.script.readings import OVER_WEEKS, TRUTHS
 from sim.words import kinds
-from sim.words.calendar import NEVER
+from sim.words.calendar import HIGHEST_RATE, NEVER, YEARS_IN_WEEK
+from sim.words.readings import OVER_WEEKS, TRUTHS
 from sim.world.layout_script import DRAWS, INSTRUCTIONS, SCRIPT
-from sim.world.luck import highest_word, number_of, part_of_key
+from sim.world.luck_keys import highest_word, number_of, part_of_key
 
 STORY_SORTS = {"share": (A_TRUTH,), "mean": (A_NUMBER, A_TRUTH), "given": (A_TRUTH,)}
 """The expressions of a sentence of the story, and the sorts of value that they may give."""

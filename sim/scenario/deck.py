@@ -6,9 +6,7 @@ Why not among the instructions of the script: cards are dealt in games only, and
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from types import MappingProxyType
-from typing import NamedTuple
-
-import numpy as np
+from typing import TYPE_CHECKING, NamedTuple
 
 from sim.scenario.cards import CardEntry
 from sim.scenario.compile_script import fault_of
@@ -23,7 +21,9 @@ from sim.scenario.written import Written
 from sim.script import opcodes
 from sim.script.opcodes import A_TRUTH
 from sim.words.cards import ANSWERED, ASKED, CAPITAL, EDGE, LEFT, asked_kind
-from sim.world.layout import Setting
+
+if TYPE_CHECKING:
+    from sim.world.layout import Setting
 
 ALLOWED = (
     "shift", "set", "pressure", "intensify", "enlist", "end_crisis", "open_end", "ceasefire", "base", "guests",
@@ -51,12 +51,14 @@ class Deck:
     """By card, answer and `works` or `fails`, where its effects begin."""
     spots: dict[str, Spot] = field(default_factory=dict)
 
-    def setting(self, of: Setting) -> Setting:
+    def setting(self, of: "Setting") -> "Setting":
         """A setting whose instructions are those of the cards."""
+        import numpy as np  # cards are checked without it
+
         instructions = np.zeros(len(self.rows), of.instructions.dtype)
         for index, row in enumerate(self.rows):
             instructions[index] = row
-        return Setting(*(instructions if name == "instructions" else getattr(of, name) for name in of._fields))
+        return type(of)(*(instructions if name == "instructions" else getattr(of, name) for name in of._fields))
 
 
 def compile_cards(

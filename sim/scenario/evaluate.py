@@ -14,7 +14,8 @@ from sim.scenario.names import Names
 from sim.scenario.readings import readings_of
 from sim.scenario.schema import Scenario
 from sim.script.opcodes import A_NUMBER, A_TRUTH, END
-from sim.script.readings import FIRST, NOT_YET, readings_now, value_now
+from sim.script.readings import readings_now, value_now
+from sim.words.readings import FIRST, NOT_YET
 from sim.world.buffer import empty_setting
 from sim.world.layout import Setting, World
 from sim.world.parameters import SETTING

@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sim.scenario.crisis_parts import At, CrisisEffect, PlaceEntry
 from sim.words import theatre as words
-from sim.world.layout import Setting
-from sim.world.luck import number_of
+from sim.world.luck_keys import number_of
 
 if TYPE_CHECKING:
     from sim.scenario.names import Names
     from sim.scenario.schema import Scenario, StateEntry
+    from sim.world.layout import Setting
 
 BORDER, CAPITAL, REMOTE, LARGEST = range(4)
 """Where the places of a layout lie: at the towns nearest to the enemy, in the capital, far from it, or at the largest town."""
@@ -249,7 +249,7 @@ def aim_of(crisis: CrisisEffect) -> int:
     return 0 if crisis.aim is None else words.AIMS.index(crisis.aim)
 
 
-def fill_grounds(setting: Setting, scenario: "Scenario", names: "Names", scripted: tuple[CrisisEffect, ...]) -> None:
+def fill_grounds(setting: "Setting", scenario: "Scenario", names: "Names", scripted: tuple[CrisisEffect, ...]) -> None:
     """The grounds of scripted crises in the order of the script, then those of each layout in each state."""
     for row, crisis in enumerate(scripted):
         setting.grounds[row] = (
@@ -279,7 +279,7 @@ def fill_grounds(setting: Setting, scenario: "Scenario", names: "Names", scripte
             row += 1
 
 
-def write_sites(setting: Setting, names: "Names", row: int, sites: tuple[Site, ...]) -> None:
+def write_sites(setting: "Setting", names: "Names", row: int, sites: tuple[Site, ...]) -> None:
     """The places of a ground."""
     setting.ground_places["behind"][row] = -1
     for index, site in enumerate(sites):

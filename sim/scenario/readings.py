@@ -7,8 +7,8 @@ from typing import NamedTuple
 from sim.scenario.document import KeyPath
 from sim.scenario.schema import Scenario
 from sim.scenario.story import END, MeasureEntry, ObjectiveEntry
-from sim.script import readings
 from sim.script.opcodes import A_NUMBER, A_TRUTH
+from sim.words import readings
 from sim.words.calendar import NEVER
 from sim.world.layout_script import ASKED
 

@@ -9,9 +9,8 @@ from sim.scenario.schema import Scenario
 from sim.script.opcodes import OPCODES
 from sim.words import kinds
 from sim.words.theatre import LAYOUTS
-from sim.world.buffer import plan
-from sim.world.layout import WORLD
 from sim.world.layout_setting import TREND_NAMES
+from sim.world.layout_tables import WORLD
 from sim.world.parameters import SETTING
 
 MAX_BYTES = 400_000_000
@@ -80,7 +79,7 @@ def longest_series(entries: Iterable[BaseModel]) -> int:
 def bytes_needed(scenario: Scenario) -> int:
     """Bytes of world and setting, the script left out."""
     lengths = sizes(scenario)
-    return plan(WORLD, lengths).bytes + plan(SETTING, lengths).bytes
+    return sum(table.bytes(lengths) for table in (*WORLD, *SETTING))
 
 
 def crises_of(scenario: Scenario) -> list[str]:

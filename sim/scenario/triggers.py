@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 from pydantic import BeforeValidator, Discriminator, Field, Tag, model_validator
 
 from sim.scenario.parts import CrisisKind, Identifier, Instrument, Matter, Strict, unknown_word
-from sim.script.hooks import HOOKS, Hook
 from sim.words.events import TARGET
+from sim.words.hooks import HOOKS, Hook
 
 Rate = Annotated[float, Field(ge=0, le=365)]
 

@@ -21,15 +21,11 @@ from sim.script.readings import take_dated, take_weekly
 from sim.script.watch import find_due_checks
 from sim.words import kinds
 from sim.words.arithmetic import hazard_probability, log, logistic
-from sim.words.calendar import DAYS_IN_YEAR, NEVER, WEEK, is_week_start, week_of
+from sim.words.calendar import HIGHEST_RATE, NEVER, YEARS_IN_WEEK, is_week_start, week_of
 from sim.world.chronicle import fail, tell, wake_by
 from sim.world.layout import Setting
 from sim.world.luck import L_ESCALATION, L_SCRIPT, key_of, luck, luck_of, mixed, occasion_of
 from sim.world.questions import appeal_organisation
-
-YEARS_IN_WEEK = WEEK / DAYS_IN_YEAR
-HIGHEST_RATE = 365.0
-"""A year: once a day; what a multiplier makes of a rate goes no higher."""
 
 
 @rule

@@ -8,17 +8,9 @@ from sim.compiler import entry, rule
 from sim.compiler.doors import Reals
 from sim.script.machine import value
 from sim.words.calendar import NEVER
+from sim.words.readings import ALWAYS, AT_DAY, BY_DAY, FIRST, HIGHEST, LOWEST, MEAN, NOT_YET
+from sim.words.readings import WAYS as WAYS
 from sim.world.layout import Setting, World
-
-AT_END, AT_DAY, MEAN, LOWEST, HIGHEST, FIRST, BY_DAY, ALWAYS = range(8)
-"""How a reading is taken (`setting.asked.way`)."""
-WAYS = ("at the end", "at a date", "mean", "lowest", "highest", "days until it first holds", "by a date", "always")
-TRUTHS = (FIRST, BY_DAY, ALWAYS)
-"""Those that ask whether, or when, something holds."""
-OVER_WEEKS = (MEAN, LOWEST, HIGHEST, *TRUTHS)
-"""Those that are taken on Mondays."""
-NOT_YET = -1.0
-"""What `FIRST` gives where the condition never held."""
 
 
 @rule

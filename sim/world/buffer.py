@@ -2,15 +2,15 @@
 
 import functools
 import hashlib
-import math
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, TypeVar
 
 import numpy as np
 
 from sim.compiler.tables import Place, Tables, directory_of, with_words
-from sim.world.fields import Table, record
+from sim.world.fields import Table
 from sim.world.layout import Setting, World
+from sim.world.records import record
 
 Family = TypeVar("Family", bound=Tables)
 
@@ -53,9 +53,7 @@ def _planned(tables: tuple[Table, ...], sizes: tuple[tuple[str, int], ...]) -> P
         if size < 1:
             raise ValueError(f"dimension {letter} has size {size}; every table needs at least one row")
     for table in tables:
-        dtype = record(table)
-        shape = tuple(int(letter) if letter.isdigit() else lengths[letter] for letter in table.shape)
-        parts.append(Place(at, at + math.prod(shape) * dtype.itemsize, dtype, shape))
+        parts.append(Place(at, at + table.bytes(lengths), record(table), table.lengths(lengths)))
         at = parts[-1].end
     places = with_words(dict(zip((table.name for table in tables), parts, strict=True)), at)
     return Plan(tables, sizes, tuple(parts), places, directory_of(places))

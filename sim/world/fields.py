@@ -1,9 +1,8 @@
 """What the tables of the layout are made of: fields of 8 bytes, each with its unit, its range and its meaning."""
 
 import math
-from typing import Any, NamedTuple
-
-import numpy as np
+from collections.abc import Mapping
+from typing import NamedTuple
 
 
 class Field(NamedTuple):
@@ -29,6 +28,14 @@ class Table(NamedTuple):
     shape: tuple[str, ...]
     meaning: str
     fields: tuple[Field, ...]
+
+    def lengths(self, sizes: Mapping[str, int]) -> tuple[int, ...]:
+        """How long its dimensions are, given the length of each letter."""
+        return tuple(int(letter) if letter.isdigit() else sizes[letter] for letter in self.shape)
+
+    def bytes(self, sizes: Mapping[str, int]) -> int:
+        """How much of a buffer it takes."""
+        return 8 * len(self.fields) * math.prod(self.lengths(sizes))
 
 
 def real(name: str, unit: str, span: str, meaning: str) -> Field:
@@ -67,34 +74,3 @@ def place(name: str, meaning: str) -> Field:
 
 
 UNIT = "0..1"
-
-
-class Row(np.record):
-    """A row whose fields answer to attribute names, five times as quickly as those of numpy's own, which expects rows in rows.
-
-    Rules that run as plain Python do little else than read and write them.
-    """
-
-    __getattribute__ = np.void.__getattribute__
-    __getitem__ = np.void.__getitem__  # type: ignore[assignment]  # several fields at once are a plain row in both
-
-    def __getattr__(self, name: str) -> Any:
-        """A field."""
-        try:
-            return self[name]
-        except (IndexError, ValueError):
-            raise AttributeError(f"the row has no field {name!r}") from None
-
-    def __setattr__(self, name: str, value: Any) -> None:
-        """Write a field."""
-        if name not in (self.dtype.fields or ()):
-            raise AttributeError(f"the row has no field {name!r}")
-        self[name] = value
-
-
-def record(table: Table) -> np.dtype:
-    """The dtype of a table: 8-byte fields without padding, whose scalars answer to attribute names."""
-    plain = np.dtype([(field.name, field.kind) for field in table.fields])
-    if plain.itemsize != 8 * len(table.fields):
-        raise AssertionError(f"table {table.name} has padding: equal worlds would differ in their bytes")
-    return np.dtype((Row, plain))

@@ -8,121 +8,10 @@ An index of -1 means "nobody". A day is an ordinal, see `sim.words.calendar`.
 import numpy as np
 
 from sim.compiler.tables import Tables
-from sim.world.fields import Field, Table, record
-from sim.world.layout_log import CHRONICLE, RULING_VOTES, RULINGS, YEAR_SEATS, YEARS
-from sim.world.layout_polity import (
-    BASES,
-    CHARTERS,
-    CONTINGENTS,
-    CRISES,
-    DECISIONS,
-    DEPLOYMENTS,
-    DISPUTES,
-    FADING,
-    NOW,
-    ORGANISATIONS,
-    ORGANS,
-    PAIR_STRETCHES,
-    PAIRS,
-    PIECES,
-    POWERS,
-    PROCEDURES,
-    PROPOSALS,
-    RETENTION,
-    RUNGS,
-    SEATS,
-    STATES,
-    STRETCHES,
-    UNITS,
-    VOTES,
-)
-from sim.world.layout_script import (
-    ASKED,
-    BANDS,
-    CHECKS,
-    COMPUTATIONS,
-    COMPUTED,
-    DRAWS,
-    DUE_CHECKS,
-    DUE_DAYS,
-    EVENTS,
-    FOLLOWS,
-    GRANTS,
-    INSTRUCTIONS,
-    LEVELS,
-    LISTENERS,
-    READINGS,
-    SCRATCH,
-    SCRIPT,
-    SCRIPT_PARTS,
-    VARIABLES,
-    WATCHED,
-)
-from sim.world.layout_setting import HAZARDS, PAIR_COURSES, PAIR_PLACES, PAIR_TRENDS, QUANTITIES, ROADS, TRAITS, TRENDS
-from sim.world.layout_theatre import (
-    ACTORS,
-    FORMATIONS,
-    GROUND_PLACES,
-    GROUNDS,
-    THEATRE_PLACES,
-    THEATRE_SIDES,
-    THEATRES,
-)
-
-WORLD: tuple[Table, ...] = (
-    NOW,
-    STATES,
-    SEATS,
-    ORGANISATIONS,
-    CHARTERS,
-    PROCEDURES,
-    POWERS,
-    RUNGS,
-    ORGANS,
-    DISPUTES,
-    CRISES,
-    ACTORS,
-    THEATRES,
-    THEATRE_SIDES,
-    THEATRE_PLACES,
-    FORMATIONS,
-    PROPOSALS,
-    VOTES,
-    DECISIONS,
-    DEPLOYMENTS,
-    CONTINGENTS,
-    UNITS,
-    BASES,
-    YEARS,
-    YEAR_SEATS,
-    RULINGS,
-    RULING_VOTES,
-    CHRONICLE,
-    EVENTS,
-    DUE_DAYS,
-    PAIRS,
-    STRETCHES,
-    PAIR_STRETCHES,
-    VARIABLES,
-    PIECES,
-    READINGS,
-    FADING,
-    RETENTION,
-    DUE_CHECKS,
-    BANDS,
-    COMPUTED,
-    GRANTS,
-    SCRATCH,
-)
-
-
-def setting_tables(parameters: tuple[Field, ...]) -> tuple[Table, ...]:
-    """The tables of the setting; `parameters` come from `sim.world.parameters`."""
-    meaning = "The named numbers of the rules; then how far each may truly lie below that, and how far above."
-    named = Table("parameters", ("3",), meaning, parameters)
-    dated = (TRAITS, TRENDS, PAIR_COURSES, PAIR_TRENDS, PAIR_PLACES, HAZARDS)
-    script = (SCRIPT, SCRIPT_PARTS, FOLLOWS, INSTRUCTIONS, ASKED, CHECKS, WATCHED, COMPUTATIONS, LEVELS, DRAWS, LISTENERS)
-    return (named, *dated, *script, GROUNDS, GROUND_PLACES, ROADS, QUANTITIES)
+from sim.world.fields import Table
+from sim.world.layout_tables import WORLD
+from sim.world.parameters import SETTING
+from sim.world.records import record
 
 
 class World(Tables):
@@ -179,7 +68,7 @@ class World(Tables):
 class Setting(Tables):
     """Everything that cannot change in a run, as views of one buffer."""
 
-    _fields = tuple(table.name for table in setting_tables(()))
+    _fields = tuple(table.name for table in SETTING)
     parameters: np.ndarray
     traits: np.ndarray
     trends: np.ndarray
@@ -210,3 +99,4 @@ def dtypes_of(tables: tuple[Table, ...]) -> dict[str, tuple[np.dtype, int]]:
 
 
 World.register(dtypes_of(WORLD))
+Setting.register(dtypes_of(SETTING))

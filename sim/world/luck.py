@@ -13,6 +13,8 @@ import numpy as np
 
 from sim.compiler import rule
 from sim.words.arithmetic import log
+from sim.world.luck_keys import GOLDEN_STEP
+from sim.world.luck_keys import number_of as number_of
 
 SCHEME = "splitmix64-keyed-1"
 
@@ -79,7 +81,7 @@ LUCK_KINDS = (
 
 FIRST_MIX = np.uint64(0xBF58476D1CE4E5B9)
 SECOND_MIX = np.uint64(0x94D049BB133111EB)
-GOLDEN = np.uint64(0x9E3779B97F4A7C15)
+GOLDEN = np.uint64(GOLDEN_STEP)
 SHIFT_30, SHIFT_27, SHIFT_31, SHIFT_32, SHIFT_11 = (np.uint64(n) for n in (30, 27, 31, 32, 11))
 
 
@@ -169,23 +171,3 @@ def _tail(q):
     bottom = bottom * q + 3.754408661907416e00
     bottom = bottom * q + 1.0
     return top / bottom
-
-
-def part_of_key(who: int) -> int:
-    """What `word_of` adds to a common key for one who draws alone."""
-    return (int(GOLDEN) * (who << 32)) % 2**64
-
-
-def highest_word(probability: float) -> int:
-    """A word above which no luck lies below a probability (0 or more); a few words under it may lie no lower either."""
-    return min(((math.ceil(probability * 2.0**53) + 1) << 11) | 0x7FF, 2**64 - 1)
-
-
-def number_of(identifier: str) -> int:
-    """The stable 32-bit number of an id (FNV-1a, finished by SplitMix). Collisions are refused when a scenario is built."""
-    value = 0xCBF29CE484222325
-    for byte in identifier.encode():
-        value = ((value ^ byte) * 0x100000001B3) & 0xFFFFFFFFFFFFFFFF
-    value = ((value ^ (value >> 30)) * 0xBF58476D1CE4E5B9) & 0xFFFFFFFFFFFFFFFF
-    value = ((value ^ (value >> 27)) * 0x94D049BB133111EB) & 0xFFFFFFFFFFFFFFFF
-    return (value ^ (value >> 31)) & 0xFFFFFFFF

@@ -5,7 +5,7 @@ inside its range so that the real timeline's headline outcomes become likely (ne
 """
 
 from sim.world.fields import Field, real
-from sim.world.layout import Setting, dtypes_of, setting_tables
+from sim.world.layout_tables import setting_tables
 from sim.world.parameter import Parameter
 from sim.world.parameters_charter import CHARTER_PARAMETERS
 from sim.world.parameters_diplomacy import DIPLOMACY_PARAMETERS
@@ -31,5 +31,3 @@ def parameter_fields() -> tuple[Field, ...]:
 
 SETTING = setting_tables(parameter_fields())
 """The tables of the setting, the parameters among them."""
-
-Setting.register(dtypes_of(SETTING))

@@ -10,8 +10,8 @@ from sim.report.decided import decided
 from sim.report.motions import asked, motion_words
 from sim.report.sentences import sentence
 from sim.words import kinds
-from sim.world.fields import record
 from sim.world.layout_log import CHRONICLE, RULING_VOTES, RULINGS
+from sim.world.records import record
 
 ASKED = {
     "Suspension of Russia": (kinds.MEMBERSHIP, 0, kinds.SUSPENDED),

@@ -13,9 +13,9 @@ from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.script.fire import earliest_due, first_of
 from sim.script.opcodes import BY_HOOK
-from sim.script.readings import AT_DAY
 from sim.words import kinds
 from sim.words.calendar import NEVER, month_start_from
+from sim.words.readings import AT_DAY
 
 STEP = 5
 """Days between two looks: all weekdays come up in turn."""

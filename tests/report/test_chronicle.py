@@ -12,8 +12,8 @@ from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.words import kinds
 from sim.words.events import EVENTS, LANES
-from sim.world.fields import record
 from sim.world.layout_log import CHRONICLE, RULING_VOTES
+from sim.world.records import record
 
 
 @pytest.fixture(scope="module")

@@ -9,10 +9,10 @@ from sim.report.rulings import headline
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.words import kinds
-from sim.world.fields import record
 from sim.world.law import CLAUSES
 from sim.world.layout_log import RULING_VOTES, RULINGS
 from sim.world.layout_polity import PROPOSALS
+from sim.world.records import record
 
 
 @pytest.fixture(scope="module")

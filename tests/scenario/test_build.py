@@ -20,9 +20,10 @@ from sim.scenario.series import knots, value_on
 from sim.scenario.sizes import NEW_DISPUTES, bytes_needed, sizes
 from sim.words import kinds
 from sim.words.calendar import NEVER, add_months
-from sim.world.layout import WORLD, setting_tables
+from sim.world.layout import WORLD
 from sim.world.layout_polity import CHARTERS
 from sim.world.layout_setting import T_GDP, T_STABILITY, T_SUPPORT
+from sim.world.layout_tables import setting_tables
 from sim.world.luck import number_of
 from sim.world.parameters import PARAMETERS, parameter_fields
 

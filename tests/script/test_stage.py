@@ -10,8 +10,8 @@ from sim.engine.run import Run
 from sim.orders.door import open_decisions, option_names
 from sim.scenario.build import build
 from sim.scenario.load import load_text
-from sim.script.hooks import HOOKS
 from sim.words import kinds
+from sim.words.hooks import HOOKS
 from sim.world.chronicle import tell
 
 TODAY = FIRST + 1

@@ -8,18 +8,16 @@ import pytest
 
 from sim.world import layout
 from sim.world.buffer import empty_setting, empty_world, plan
-from sim.world.fields import record
+from sim.world.layout_tables import setting_tables
 from sim.world.parameters import PARAMETERS, parameter_fields
+from sim.world.records import record
 
 SIZES = {
-    letter: 3
-    for table in (*layout.WORLD, *layout.setting_tables(parameter_fields()))
-    for letter in table.shape
-    if not letter.isdigit()
+    letter: 3 for table in (*layout.WORLD, *setting_tables(parameter_fields())) for letter in table.shape if not letter.isdigit()
 }
 
 
-@pytest.mark.parametrize("table", [*layout.WORLD, *layout.setting_tables(parameter_fields())], ids=lambda table: table.name)
+@pytest.mark.parametrize("table", [*layout.WORLD, *setting_tables(parameter_fields())], ids=lambda table: table.name)
 def test_records_have_no_padding_and_every_field_is_documented(table):
     dtype = record(table)
     assert dtype.itemsize == 8 * len(table.fields)
@@ -29,7 +27,7 @@ def test_records_have_no_padding_and_every_field_is_documented(table):
 
 def test_the_named_tuples_list_the_tables_in_order():
     assert tuple(table.name for table in layout.WORLD) == layout.World._fields
-    assert tuple(table.name for table in layout.setting_tables(parameter_fields())) == layout.Setting._fields
+    assert tuple(table.name for table in setting_tables(parameter_fields())) == layout.Setting._fields
 
 
 def test_a_fork_is_independent_and_equal_at_first():
@@ -73,7 +71,7 @@ def test_a_dimension_of_nothing_is_refused():
 
 
 def test_the_setting_holds_every_parameter():
-    _, setting = empty_setting(layout.setting_tables(parameter_fields()), SIZES)
+    _, setting = empty_setting(setting_tables(parameter_fields()), SIZES)
     assert setting.parameters.dtype.names == tuple(p.name for p in PARAMETERS)
 
 

@@ -1,0 +1,117 @@
+"""All tables of the world and of the setting, in the order in which they lie in their buffers (`sim.world.layout`)."""
+
+from sim.world.fields import Field, Table
+from sim.world.layout_log import CHRONICLE, RULING_VOTES, RULINGS, YEAR_SEATS, YEARS
+from sim.world.layout_polity import (
+    BASES,
+    CHARTERS,
+    CONTINGENTS,
+    CRISES,
+    DECISIONS,
+    DEPLOYMENTS,
+    DISPUTES,
+    FADING,
+    NOW,
+    ORGANISATIONS,
+    ORGANS,
+    PAIR_STRETCHES,
+    PAIRS,
+    PIECES,
+    POWERS,
+    PROCEDURES,
+    PROPOSALS,
+    RETENTION,
+    RUNGS,
+    SEATS,
+    STATES,
+    STRETCHES,
+    UNITS,
+    VOTES,
+)
+from sim.world.layout_script import (
+    ASKED,
+    BANDS,
+    CHECKS,
+    COMPUTATIONS,
+    COMPUTED,
+    DRAWS,
+    DUE_CHECKS,
+    DUE_DAYS,
+    EVENTS,
+    FOLLOWS,
+    GRANTS,
+    INSTRUCTIONS,
+    LEVELS,
+    LISTENERS,
+    READINGS,
+    SCRATCH,
+    SCRIPT,
+    SCRIPT_PARTS,
+    VARIABLES,
+    WATCHED,
+)
+from sim.world.layout_setting import HAZARDS, PAIR_COURSES, PAIR_PLACES, PAIR_TRENDS, QUANTITIES, ROADS, TRAITS, TRENDS
+from sim.world.layout_theatre import (
+    ACTORS,
+    FORMATIONS,
+    GROUND_PLACES,
+    GROUNDS,
+    THEATRE_PLACES,
+    THEATRE_SIDES,
+    THEATRES,
+)
+
+WORLD: tuple[Table, ...] = (
+    NOW,
+    STATES,
+    SEATS,
+    ORGANISATIONS,
+    CHARTERS,
+    PROCEDURES,
+    POWERS,
+    RUNGS,
+    ORGANS,
+    DISPUTES,
+    CRISES,
+    ACTORS,
+    THEATRES,
+    THEATRE_SIDES,
+    THEATRE_PLACES,
+    FORMATIONS,
+    PROPOSALS,
+    VOTES,
+    DECISIONS,
+    DEPLOYMENTS,
+    CONTINGENTS,
+    UNITS,
+    BASES,
+    YEARS,
+    YEAR_SEATS,
+    RULINGS,
+    RULING_VOTES,
+    CHRONICLE,
+    EVENTS,
+    DUE_DAYS,
+    PAIRS,
+    STRETCHES,
+    PAIR_STRETCHES,
+    VARIABLES,
+    PIECES,
+    READINGS,
+    FADING,
+    RETENTION,
+    DUE_CHECKS,
+    BANDS,
+    COMPUTED,
+    GRANTS,
+    SCRATCH,
+)
+
+
+def setting_tables(parameters: tuple[Field, ...]) -> tuple[Table, ...]:
+    """The tables of the setting; `parameters` come from `sim.world.parameters`."""
+    meaning = "The named numbers of the rules; then how far each may truly lie below that, and how far above."
+    named = Table("parameters", ("3",), meaning, parameters)
+    dated = (TRAITS, TRENDS, PAIR_COURSES, PAIR_TRENDS, PAIR_PLACES, HAZARDS)
+    script = (SCRIPT, SCRIPT_PARTS, FOLLOWS, INSTRUCTIONS, ASKED, CHECKS, WATCHED, COMPUTATIONS, LEVELS, DRAWS, LISTENERS)
+    return (named, *dated, *script, GROUNDS, GROUND_PLACES, ROADS, QUANTITIES)
