@@ -3,6 +3,7 @@
 Why so little here: whatever happens while a command loads, Ctrl-C must end it in one line, not in a traceback.
 """
 
+import atexit
 import gc
 import os
 import signal
@@ -16,6 +17,9 @@ from typing import NoReturn
 from sim.system.stack import with_room
 
 INTERRUPTED = 130
+SHORT = ("check", "new", "resolve", "scenarios", "schema")
+"""Commands that are over within a second and leave no file open, unless they are given one of the options `LONG`."""
+LONG = ("--runs", "--watch", "--states")
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -23,6 +27,9 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
     Without arguments it is the command line of the process, and Ctrl-C ends the process.
     """
+    is_short = arguments is None and _is_short(sys.argv[1:])
+    if is_short:
+        gc.disable()  # nearly all that it makes lives to its end
     if arguments is None:
         signal.signal(signal.SIGINT, _interrupted)
         # Pydantic would look through all that is installed for plugins of others: a twentieth of a short command.
@@ -38,12 +45,21 @@ def main(arguments: Sequence[str] | None = None) -> int:
             code = 1
         # The interpreter gives up our handler while it is taken down: a late Ctrl-C would end a finished command by signal.
         signal.signal(signal.SIGINT, signal.SIG_IGN)
+        if is_short:
+            # The interpreter would give back a world object by object. Who has asked to be called at the end still is.
+            atexit._run_exitfuncs()
+            _leave(code)
         if threading.active_count() > 1:
             # A thread that still lives a run would have to be waited for, or dies while the interpreter is taken down.
             _leave(code)
         # The last search for cyclic garbage would look through all that is given back a moment later: a tenth of a second.
         gc.freeze()
     return code
+
+
+def _is_short(arguments: Sequence[str]) -> bool:
+    """Whether a command line is over so soon that its memory needs no care."""
+    return bool(arguments) and arguments[0] in SHORT and not any(argument.startswith(LONG) for argument in arguments)
 
 
 def _carried_out(arguments: Sequence[str] | None) -> int:
@@ -77,7 +93,8 @@ def _interrupted(_signal: int, _frame: FrameType | None) -> NoReturn:
 
 def _leave(code: int) -> NoReturn:
     """End the process at once."""
-    with suppress(OSError, RuntimeError, ValueError):
-        sys.stdout.flush()
-        sys.stderr.flush()
+    for stream in (sys.stdout, sys.stderr):
+        if stream is not None:  # closed by who called
+            with suppress(OSError, RuntimeError, ValueError):
+                stream.flush()
     os._exit(code)

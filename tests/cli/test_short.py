@@ -29,3 +29,18 @@ def test_nothing_is_loaded_that_the_answer_does_not_need(command, needless, tmp_
     loaded = set(done.stderr.split())
     assert done.returncode == 0 and "sim.cli.app" in loaded
     assert not needless & loaded
+
+
+@pytest.mark.parametrize(
+    ("command", "code", "collects"),
+    [("check nowhere", 1, False), ("check", 2, False), ("check --runs=x tutorial", 2, True), ("--version", 0, True)],
+)
+def test_a_short_command_collects_no_garbage_and_ends_like_any_other(command, code, collects, tmp_path):
+    done = carried_out(tmp_path, command, f"{TELL}; atexit.register(print, 'at the end', end='')")
+    assert done.returncode == code and done.stdout.endswith("at the end")
+    assert done.stderr.splitlines()[-1].split()[0] == str(collects)
+
+
+def test_a_short_command_ends_well_where_it_has_nothing_to_print_on(tmp_path):
+    done = carried_out(tmp_path, "new mine", "import sys; sys.stdout = None")
+    assert (done.returncode, done.stderr) == (0, "")
