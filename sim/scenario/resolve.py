@@ -123,6 +123,12 @@ def _add_events(node: Any, steps: list[yaml.Event]) -> None:
 
 def _scalar(value: Any) -> yaml.Event:
     """The event of a number, truth value or null."""
+    return _scalar_like(repr(value), value)
+
+
+@lru_cache(maxsize=20_000)
+def _scalar_like(_shown: str, value: Any) -> yaml.Event:
+    """The same, made once for all that are shown alike: to Python 1 is 1.0 and true, and 0.0 is -0.0."""
     return events.ScalarEvent(None, None, (True, False), _REPRESENTER.represent_data(value).value)
 
 
@@ -130,7 +136,8 @@ def _scalar(value: Any) -> yaml.Event:
 def _text(text: str) -> yaml.Event:
     """The event of a text; in quotes where it would be read as something else, and in double quotes where it holds what is to
     be written as an escape, for only there YAML reads escapes."""
-    is_plain = _RESOLVER.resolve(yaml.ScalarNode, text, (True, False)) == _TEXT
+    may_be_other = text[:1] in _RESOLVER.yaml_implicit_resolvers
+    is_plain = not may_be_other or _RESOLVER.resolve(yaml.ScalarNode, text, (True, False)) == _TEXT
     return events.ScalarEvent(None, None, (is_plain, True), text, style=None if for_terminal(text) == text else '"')
 
 

@@ -11,7 +11,9 @@ from sim.lint.check import report
 from sim.scenario.build import build
 from sim.scenario.faults import ScenarioError
 from sim.scenario.load import load, load_text
-from sim.scenario.resolve import resolve
+from sim.scenario.resolve import Resolved, resolve
+from sim.scenario.strict import read_text
+from sim.scenario.written import Written
 
 WORLDS = Path(__file__).resolve().parents[1] / "worlds"
 BASE = (WORLDS / "minimal.yaml").read_text(encoding="utf-8")
@@ -265,3 +267,9 @@ def test_a_world_that_extends_none_is_made_flat_without_loading_the_schema():
     asked = "from sim.scenario.resolve import resolve; import sys; resolve('tutorial').text(); print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", asked], capture_output=True, text=True, check=True).stdout.split()
     assert not {"sim.scenario.schema", "numpy"} & set(loaded)
+
+
+def test_values_that_python_takes_for_one_are_each_written_as_they_are():
+    alike = [1, 1.0, True, "1", "true", 0, 0.0, -0.0, False, None, "", "null", "one"]
+    text = Resolved(Written({"all": alike}), (), ()).text()
+    assert repr(read_text(text, "flat.yaml").data["all"]) == repr(alike)
