@@ -39,8 +39,8 @@ def begin(name: str, parent: str | None, folder: Path) -> Begun:
     if parent is None:
         text = _alone(target.name)
     else:
-        given, copies = _within_reach(parent)
-        text = _extending(target.name, parent, given)
+        given, copies, scenario = _within_reach(parent)
+        text = _extending(target.name, scenario, given)
     files = {target / MAIN_FILE: text, target / SCHEMA_FILE: _schema()}
     target.mkdir(parents=True)
     for path, content in files.items():
@@ -82,23 +82,23 @@ def _new_folder(name: str, folder: Path) -> Path:
     return target
 
 
-def _within_reach(parent: str) -> tuple[str, dict[Path, Path]]:
-    """What `extends` says of a parent, and the files to be copied for it: where to in the new folder, and where from.
+def _within_reach(parent: str) -> tuple[str, dict[Path, Path], "Scenario"]:
+    """What `extends` says of a parent, the files to be copied for it (where to in the new folder, and where from), and itself.
 
     Raises ScenarioError for a parent that does not load.
     """
     from sim.lint.pack import texts_of
-    from sim.scenario.load import examine  # the schema takes longer to load than all else, and a world of its own needs none
+    from sim.scenario.load import examine, without_cards  # the schema takes long to load, and a world of its own needs none
 
     main, home = find(parent).resolve(), scenario_folder().resolve()
     if main.is_relative_to(home):
-        return (main.parent.name if main.name == MAIN_FILE else main.stem), {}
+        return (main.parent.name if main.name == MAIN_FILE else main.stem), {}, without_cards(parent)
     examined = examine(parent)
     if examined.loaded is None:
         raise ScenarioError(examined.faults)
     folder = Path(examined.loaded.scenario.id)
     copies = {folder / place: path for place, path in texts_of(examined, main).items()}
-    return str(folder if main.name == MAIN_FILE else folder / main.name), copies
+    return str(folder if main.name == MAIN_FILE else folder / main.name), copies, examined.loaded.scenario
 
 
 def _template(name: str) -> str:
@@ -111,11 +111,8 @@ def _alone(name: str) -> str:
     return _template("alone.yaml").replace("NAME", name)
 
 
-def _extending(name: str, parent: str, given: str) -> str:
+def _extending(name: str, scenario: "Scenario", given: str) -> str:
     """A world that changes another in one thing; `given` is what `extends` says of that."""
-    from sim.scenario.load import without_cards
-
-    scenario = without_cards(parent)
     focus = scenario.organisations[scenario.focus]
     leading = focus.leading or next(iter(focus.members), next(iter(scenario.states)))
     words = {
