@@ -47,9 +47,12 @@ def command(
 
 def flat(scenario: str, overrides: list[str] | None, as_json: bool) -> str:
     """The flat scenario as YAML or JSON."""
-    from sim.scenario.resolve import resolve
+    from sim.scenario.ahead import read_ahead
 
-    resolved = resolve(scenario, tuple(overrides or ()))
+    with read_ahead(scenario):
+        from sim.scenario.resolve import resolve
+
+        resolved = resolve(scenario, tuple(overrides or ()))
     return line_of(resolved.data) if as_json else resolved.text()
 
 

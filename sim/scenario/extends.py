@@ -6,14 +6,16 @@ Each layer is kept, so that `resolve` can say where a value came from and what i
 """
 
 from collections.abc import Iterator
+from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
 from sim.scenario.document import KeyPath
 from sim.scenario.faults import Fault, ScenarioError, did_you_mean, quote
 from sim.scenario.find import MAIN_FILE, find_beside, find_shipped, unknown
+from sim.scenario.kept import read
 from sim.scenario.left_out import events_outside, settle, with_followers
-from sim.scenario.written import MAX_NODES_IN_ALL, Wanted, Written, read_scenario, read_scenario_text
+from sim.scenario.written import MAX_NODES_IN_ALL, Wanted, Written, included_files, read_scenario, read_scenario_text
 
 MAX_LAYERS = 20
 """Files (with what they include) that may lie over one another."""
@@ -72,6 +74,17 @@ def read_with_parents(path: Path, together: Reading | None = None) -> Resolved:
 def read_text_with_parents(text: str, name: str) -> Resolved:
     """The same of a text, which may extend shipped scenarios only. Raises ScenarioError with every fault."""
     return _resolved(read_scenario_text(text, name), None, (), Reading())
+
+
+def files_of(path: Path) -> list[Path]:
+    """The files of a scenario and of all that it extends, found without reading what they include. Raises ScenarioError."""
+    mains, files = [path], []
+    for main in islice(mains, MAX_LAYERS):
+        document = read(main)
+        files += (main, *included_files(main))
+        own = Written(document.data if isinstance(document.data, dict) else {}, {(): (document, ())})
+        mains += [parent for _, name in _parents(own) if (parent := _find(name, main)) not in mains]
+    return files
 
 
 def is_inherited(fault: Fault, layers: tuple[Layer, ...]) -> bool:

@@ -45,7 +45,7 @@ def read(path: str | os.PathLike[str]) -> Document:
     """The document in a file, as `strict.read` gives it. What is handed out must not be changed."""
     name = os.fspath(path)
     content = bytes_of(Path(path), name)
-    digest = hashlib.sha256(_READER + content).digest()
+    digest = _digest_of(content)
     with _turn:
         kept = _memory.get((name, digest))
         if kept is not None:
@@ -59,6 +59,25 @@ def read(path: str | os.PathLike[str]) -> Document:
             _to_disk(document.packed, digest)
     _remember((name, digest), document)
     return document
+
+
+def keep(path: Path) -> None:
+    """Have what is in a file on disk for whoever reads it next, if it is worth that. Raises ScenarioError as `read` does."""
+    content = bytes_of(path, str(path))
+    if len(content) >= WORTH_KEEPING and not (folder() / _digest_of(content).hex()).exists():
+        read(path)
+
+
+def folder() -> Path:
+    """Where documents are kept on disk."""
+    return usable_folder("documents")
+
+
+def _digest_of(content: bytes) -> bytes:
+    """What the document of some bytes is found by."""
+    digest = hashlib.sha256(_READER)
+    digest.update(content)
+    return digest.digest()
 
 
 def _remember(key: tuple[str, bytes], document: Document) -> None:
@@ -97,12 +116,12 @@ def forget() -> None:
 
 def _from_disk(name: str, digest: bytes, content: bytes) -> FileDocument | None:
     """The kept document of some bytes; None where there is none, or a damaged one."""
-    kept = read_sealed(usable_folder("documents") / digest.hex())
+    kept = read_sealed(folder() / digest.hex())
     return None if kept is None else FileDocument(name, content, Packed(*marshal.loads(kept)))
 
 
 def _to_disk(packed: Packed, digest: bytes) -> None:
     """Keep what was read from a file. A disk that is full or read-only only costs time."""
-    folder = usable_folder("documents")
-    if write_sealed(folder / digest.hex(), marshal.dumps(tuple(packed))):
-        keep_newest(folder, KEPT_FILES)
+    path = folder() / digest.hex()
+    if write_sealed(path, marshal.dumps(tuple(packed))):
+        keep_newest(path.parent, KEPT_FILES)
