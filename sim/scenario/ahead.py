@@ -1,4 +1,4 @@
-"""The files of a world parsed on a second core, while a command is busy with loading the schema or with other files.
+"""The files of a large world that is new to the cache, parsed on a second core while a command is busy with other things.
 
 Why so loosely: the second process only fills the cache folder, beginning with the file that is read last, and the first reads as
 it always does. Nobody waits and nothing is handed over, so whatever becomes of the second can only cost time.
@@ -17,14 +17,18 @@ from sim.scenario.extends import files_of
 from sim.scenario.faults import ScenarioError
 from sim.scenario.find import find
 
+WORTH_A_PROCESS = 500_000
+"""Bytes from which a second process saves clearly more than it costs."""
+
 
 @contextmanager
 def read_ahead(name_or_path: str) -> Iterator[None]:
-    """Within it, another process reads the files of a scenario that are not kept yet, where that can be done."""
+    """Within it, another process reads the files of a scenario, where that can be done and is worth it."""
     helper = None
     if _may_fork():
         with suppress(ScenarioError, OSError):  # what is wrong with the scenario is told by who reads it
-            helper = _begun(find(name_or_path))
+            files = _all_new(find(name_or_path))
+            helper = _begun(files) if sum(file.stat().st_size for file in files) >= WORTH_A_PROCESS else None
     try:
         yield
     finally:
@@ -41,9 +45,18 @@ def _may_fork() -> bool:
     return len(os.sched_getaffinity(0)) > 1 and threading.active_count() == 1 and "numpy" not in sys.modules
 
 
-def _begun(main: Path) -> int:
-    """The id of a new process that keeps the files of a scenario. Raises OSError where there can be none."""
-    kept.folder()  # where it is one for this process alone, both must mean the same
+def _all_new(main: Path) -> list[Path]:
+    """The included files of a scenario; none if one is kept. After an edit both processes would only parse the same file."""
+    files = []
+    for file in files_of(main):
+        if kept.is_on_disk(file):
+            return []
+        files.append(file)
+    return files
+
+
+def _begun(files: list[Path]) -> int:
+    """The id of a new process that keeps some files. Raises OSError where there can be none."""
     heard = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})  # Ctrl-C is answered once, by the first process
     try:
         helper = os.fork()
@@ -51,8 +64,8 @@ def _begun(main: Path) -> int:
             try:
                 signal.signal(signal.SIGINT, signal.SIG_DFL)
                 signal.pthread_sigmask(signal.SIG_SETMASK, heard)
-                for file in reversed(files_of(main)):
-                    kept.keep(file)
+                for file in reversed(files):
+                    kept.read(file)
             finally:
                 os._exit(0)
     finally:

@@ -76,15 +76,14 @@ def read_text_with_parents(text: str, name: str) -> Resolved:
     return _resolved(read_scenario_text(text, name), None, (), Reading())
 
 
-def files_of(path: Path) -> list[Path]:
-    """The files of a scenario and of all that it extends, found without reading what they include. Raises ScenarioError."""
-    mains, files = [path], []
+def files_of(path: Path) -> Iterator[Path]:
+    """The files that a scenario includes, and all that it extends do; none of them is read. Raises ScenarioError."""
+    mains = [path]
     for main in islice(mains, MAX_LAYERS):
+        yield from included_files(main)
         document = read(main)
-        files += (main, *included_files(main))
         own = Written(document.data if isinstance(document.data, dict) else {}, {(): (document, ())})
         mains += [parent for _, name in _parents(own) if (parent := _find(name, main)) not in mains]
-    return files
 
 
 def is_inherited(fault: Fault, layers: tuple[Layer, ...]) -> bool:

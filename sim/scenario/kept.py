@@ -61,14 +61,12 @@ def read(path: str | os.PathLike[str]) -> Document:
     return document
 
 
-def keep(path: Path) -> None:
-    """Have what is in a file on disk for whoever reads it next, if it is worth that. Raises ScenarioError as `read` does."""
-    content = bytes_of(path, str(path))
-    if len(content) >= WORTH_KEEPING and not (folder() / _digest_of(content).hex()).exists():
-        read(path)
+def is_on_disk(path: Path) -> bool:
+    """Whether what is in a file now has been kept. Raises ScenarioError for one that cannot be opened."""
+    return (_folder() / _digest_of(bytes_of(path, str(path))).hex()).exists()
 
 
-def folder() -> Path:
+def _folder() -> Path:
     """Where documents are kept on disk."""
     return usable_folder("documents")
 
@@ -116,12 +114,12 @@ def forget() -> None:
 
 def _from_disk(name: str, digest: bytes, content: bytes) -> FileDocument | None:
     """The kept document of some bytes; None where there is none, or a damaged one."""
-    kept = read_sealed(folder() / digest.hex())
+    kept = read_sealed(_folder() / digest.hex())
     return None if kept is None else FileDocument(name, content, Packed(*marshal.loads(kept)))
 
 
 def _to_disk(packed: Packed, digest: bytes) -> None:
     """Keep what was read from a file. A disk that is full or read-only only costs time."""
-    path = folder() / digest.hex()
+    path = _folder() / digest.hex()
     if write_sealed(path, marshal.dumps(tuple(packed))):
         keep_newest(path.parent, KEPT_FILES)

@@ -149,11 +149,11 @@ def read_scenario_text(text: str, name: str) -> Written:
     return _gathered(read_text(text, name), None)
 
 
-def included_files(path: Path) -> list[Path]:
+def included_files(path: Path) -> Iterator[Path]:
     """The files that a main file includes and may include, in its order. Raises ScenarioError where it cannot be read."""
     main = read(path)
     names = _included(main)[:MAX_FILES] if isinstance(main.data, dict) else []
-    return [path.parent / name for index, name in enumerate(names) if _include_fault(main, index, path.parent) is None]
+    return (path.parent / name for index, name in enumerate(names) if _include_fault(main, index, path.parent) is None)
 
 
 def _gathered(main: Document, folder: Path | None, is_wanted: Wanted | None = None) -> Written:

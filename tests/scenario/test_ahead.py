@@ -15,6 +15,7 @@ START = """
 import os, signal, sys, time
 from sim.scenario import ahead, kept
 os.sched_getaffinity = lambda _: {0, 1}
+ahead.WORTH_A_PROCESS = 10_000
 def ended():
     os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOWAIT)
 """
@@ -48,7 +49,7 @@ def after(text, world):
 
 def test_the_files_are_those_that_a_reader_would_open(world):
     (world / "base.yaml").write_text("include: [inherited.yaml]\nextends: scenario\n")  # in a circle
-    assert [file.name for file in files_of(find(world))] == ["scenario.yaml", "own.yaml", "base.yaml", "inherited.yaml"]
+    assert [file.name for file in files_of(find(world))] == ["own.yaml", "inherited.yaml"]
 
 
 @on_linux
@@ -63,11 +64,11 @@ def test_the_second_process_keeps_what_the_first_will_read(world):
     [
         "with ahead.read_ahead('nowhere'): pass",
         "open('inherited.yaml', 'a').write('[')\nwith ahead.read_ahead('.'): ended()",
-        "kept.keep = lambda _: 1 / 0\nwith ahead.read_ahead('.'): ended()",
-        "kept.keep = lambda _: time.sleep(600)\nwith ahead.read_ahead('.'): pass",
+        "kept.read = lambda _: 1 / 0\nwith ahead.read_ahead('.'): ended()",
+        "kept.read = lambda _: time.sleep(600)\nwith ahead.read_ahead('.'): pass",
         "os.fork = lambda: os.close(-1)\nwith ahead.read_ahead('.'): assert not signal.pthread_sigmask(signal.SIG_BLOCK, ())",
         "signal.signal(signal.SIGINT, lambda *_: os.write(2, b'interrupted'))\n"
-        "kept.keep = lambda _: signal.raise_signal(signal.SIGINT)\nwith ahead.read_ahead('.'): ended()",
+        "kept.read = lambda _: signal.raise_signal(signal.SIGINT)\nwith ahead.read_ahead('.'): ended()",
     ],
     ids=["no such world", "a fault in a file", "it breaks down", "it hangs", "no process is to be had", "Ctrl-C"],
 )
@@ -75,9 +76,15 @@ def test_what_goes_wrong_there_is_not_seen_here(text, world):
     assert after(text, world) == 0
 
 
+@on_linux
+@pytest.mark.parametrize(("text", "files"), [("kept.read('inherited.yaml')", 1), ("ahead.WORTH_A_PROCESS = 20_000", 0)])
+def test_a_world_that_was_read_before_or_is_small_is_not_read_ahead(text, files, world):
+    assert after(f"{text}\nos.fork = None\nwith ahead.read_ahead('.'): pass", world) == files
+
+
 def test_a_process_that_may_have_other_threads_is_not_forked(world, monkeypatch):
     import numpy  # noqa: F401
 
-    monkeypatch.setattr(ahead, "_begun", lambda _: pytest.fail("forked"))
+    monkeypatch.setattr(ahead, "_all_new", lambda _: pytest.fail("forked"))
     with ahead.read_ahead(str(world)):
         pass
