@@ -9,14 +9,13 @@ import re
 import shutil
 from datetime import date
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
-from sim.lint.pack import texts_of
-from sim.scenario.faults import Fault, ScenarioError, quote
+from sim.scenario.faults import ID_RULE, Fault, ScenarioError, quote
 from sim.scenario.find import MAIN_FILE, SCHEMA_FILE, find, scenario_folder
-from sim.scenario.load import examine, load
-from sim.scenario.schema import Scenario
-from sim.scenario.validate import ID_RULE
+
+if TYPE_CHECKING:
+    from sim.scenario.schema import Scenario
 
 _ID = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
 
@@ -40,8 +39,8 @@ def begin(name: str, parent: str | None, folder: Path) -> Begun:
     if parent is None:
         text = _alone(target.name)
     else:
-        given, copies = _within_reach(parent)
-        text = _extending(target.name, parent, given)
+        given, copies, scenario = _within_reach(parent)
+        text = _extending(target.name, scenario, given)
     files = {target / MAIN_FILE: text, target / SCHEMA_FILE: _schema()}
     target.mkdir(parents=True)
     for path, content in files.items():
@@ -83,20 +82,23 @@ def _new_folder(name: str, folder: Path) -> Path:
     return target
 
 
-def _within_reach(parent: str) -> tuple[str, dict[Path, Path]]:
-    """What `extends` says of a parent, and the files to be copied for it: where to in the new folder, and where from.
+def _within_reach(parent: str) -> tuple[str, dict[Path, Path], "Scenario"]:
+    """What `extends` says of a parent, the files to be copied for it (where to in the new folder, and where from), and itself.
 
     Raises ScenarioError for a parent that does not load.
     """
+    from sim.lint.pack import texts_of
+    from sim.scenario.load import examine, without_cards  # the schema takes long to load, and a world of its own needs none
+
     main, home = find(parent).resolve(), scenario_folder().resolve()
     if main.is_relative_to(home):
-        return (main.parent.name if main.name == MAIN_FILE else main.stem), {}
+        return (main.parent.name if main.name == MAIN_FILE else main.stem), {}, without_cards(parent)
     examined = examine(parent)
     if examined.loaded is None:
         raise ScenarioError(examined.faults)
     folder = Path(examined.loaded.scenario.id)
     copies = {folder / place: path for place, path in texts_of(examined, main).items()}
-    return str(folder if main.name == MAIN_FILE else folder / main.name), copies
+    return str(folder if main.name == MAIN_FILE else folder / main.name), copies, examined.loaded.scenario
 
 
 def _template(name: str) -> str:
@@ -109,9 +111,8 @@ def _alone(name: str) -> str:
     return _template("alone.yaml").replace("NAME", name)
 
 
-def _extending(name: str, parent: str, given: str) -> str:
+def _extending(name: str, scenario: "Scenario", given: str) -> str:
     """A world that changes another in one thing; `given` is what `extends` says of that."""
-    scenario = load(parent).scenario
     focus = scenario.organisations[scenario.focus]
     leading = focus.leading or next(iter(focus.members), next(iter(scenario.states)))
     words = {
@@ -130,7 +131,7 @@ def _extending(name: str, parent: str, given: str) -> str:
     return text
 
 
-def _middle(scenario: Scenario) -> date:
+def _middle(scenario: "Scenario") -> date:
     """A day halfway through."""
     first, last = scenario.span.first.toordinal(), scenario.span.last.toordinal()
     return date.fromordinal((first + last) // 2)

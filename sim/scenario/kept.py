@@ -15,7 +15,7 @@ from pathlib import Path
 from threading import Lock
 from typing import Any, TypeVar
 
-from sim.scenario import document, strict, text_files, yaml_scalars, yaml_syntax, yaml_tree
+from sim.scenario import document, strict, text_files, yaml_plain, yaml_scalars, yaml_syntax, yaml_tree
 from sim.scenario.document import Document, FileDocument, Packed
 from sim.scenario.strict import read_text
 from sim.scenario.text_files import bytes_of, decoded
@@ -31,7 +31,7 @@ KEPT_NODES = 120_000
 """Keys and values kept in memory at most."""
 KEPT_WORLDS = 4
 """Worlds kept in memory at most: some 13 MB each."""
-_READ_BY = (document, strict, text_files, yaml_scalars, yaml_syntax, yaml_tree)
+_READ_BY = (document, strict, text_files, yaml_plain, yaml_scalars, yaml_syntax, yaml_tree)
 _SOURCES = b"".join(Path(str(file)).read_bytes() for file in (__file__, *(part.__file__ for part in _READ_BY)))
 """What says how a file is read, and how it is kept: another version neither finds nor disturbs what this one has kept."""
 _READER = hashlib.sha256(_SOURCES + f"{sys.version_info[:2]}{marshal.version}{sys.byteorder}".encode()).digest()
@@ -45,7 +45,7 @@ def read(path: str | os.PathLike[str]) -> Document:
     """The document in a file, as `strict.read` gives it. What is handed out must not be changed."""
     name = os.fspath(path)
     content = bytes_of(Path(path), name)
-    digest = hashlib.sha256(_READER + content).digest()
+    digest = _digest_of(content)
     with _turn:
         kept = _memory.get((name, digest))
         if kept is not None:
@@ -59,6 +59,23 @@ def read(path: str | os.PathLike[str]) -> Document:
             _to_disk(document.packed, digest)
     _remember((name, digest), document)
     return document
+
+
+def is_on_disk(path: Path) -> bool:
+    """Whether what is in a file now has been kept. Raises ScenarioError for one that cannot be opened."""
+    return (_folder() / _digest_of(bytes_of(path, str(path))).hex()).exists()
+
+
+def _folder() -> Path:
+    """Where documents are kept on disk."""
+    return usable_folder("documents")
+
+
+def _digest_of(content: bytes) -> bytes:
+    """What the document of some bytes is found by."""
+    digest = hashlib.sha256(_READER)
+    digest.update(content)
+    return digest.digest()
 
 
 def _remember(key: tuple[str, bytes], document: Document) -> None:
@@ -97,12 +114,12 @@ def forget() -> None:
 
 def _from_disk(name: str, digest: bytes, content: bytes) -> FileDocument | None:
     """The kept document of some bytes; None where there is none, or a damaged one."""
-    kept = read_sealed(usable_folder("documents") / digest.hex())
+    kept = read_sealed(_folder() / digest.hex())
     return None if kept is None else FileDocument(name, content, Packed(*marshal.loads(kept)))
 
 
 def _to_disk(packed: Packed, digest: bytes) -> None:
     """Keep what was read from a file. A disk that is full or read-only only costs time."""
-    folder = usable_folder("documents")
-    if write_sealed(folder / digest.hex(), marshal.dumps(tuple(packed))):
-        keep_newest(folder, KEPT_FILES)
+    path = _folder() / digest.hex()
+    if write_sealed(path, marshal.dumps(tuple(packed))):
+        keep_newest(path.parent, KEPT_FILES)
