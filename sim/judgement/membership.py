@@ -12,8 +12,8 @@ from sim.world.questions import is_member
 
 MONTH = 1.0 / 12.0
 WEEK_OF_A_YEAR = 7.0 / DAYS_IN_YEAR
-WEAKEST_TIE, STRONGEST_TIE = -4.0, 12.0
-"""Ties in logits beyond which the rate of leaving does not change: it stays finite."""
+WEAKEST_TIE, STRONGEST_TIE = -2.0, 12.0
+"""Ties in logits beyond which the rate of leaving does not change: even who has none takes a year or so to go. A judgement."""
 FAINTEST_WISH, STRONGEST_WISH = -12.0, 4.0
 """The same for the rate of applying."""
 

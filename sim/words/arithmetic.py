@@ -1,7 +1,7 @@
 """Arithmetic that gives the same bits compiled and plain, on every machine.
 
 Why: `math.exp` and `math.log` come from the platform's library and NumPy's own versions differ from it in the last bit, so
-a world would drift apart between compiled and plain runs. These use only `+ - * /`, `ldexp` and `frexp`, which
+a world would drift apart between compiled and plain runs. These use only `+ - * /`, `sqrt`, `ldexp` and `frexp`, which
 IEEE 754 fixes to the bit. The accuracy is about one unit in the last place.
 """
 
@@ -103,8 +103,8 @@ def ratio(x, y):
 
 @rule
 def square_root(x):
-    """The square root of a number above 0."""
-    return exp(0.5 * log(x))
+    """The square root of a number that is not below 0."""
+    return math.sqrt(x)
 
 
 @rule

@@ -18,6 +18,8 @@ from sim.words import kinds
 from sim.world.layout_log import YEARS
 
 RUNS = 40
+RESTLESS = ("parameters.exit_rate=0.2", "parameters.exit_slope=0.3")
+"""So that somebody leaves in these few runs."""
 NEVER_HERE = ("interoperability_end",)
 """Nothing in this world moves it: no exercises are held."""
 
@@ -26,13 +28,13 @@ NEVER_HERE = ("interoperability_end",)
 def results(tmp_path_factory):
     """A batch of six states with documented and drawn crises, and its summary."""
     path = tmp_path_factory.mktemp("six")
-    return path, perform(start_of(SIX, crises="both"), path, RUNS, series=True)
+    return path, perform(start_of(SIX, crises="both", overrides=RESTLESS), path, RUNS, series=True)
 
 
 @pytest.fixture(scope="module")
 def lives(results):
     """The rows of each run."""
-    return [Tables(results[0], start_of(SIX, crises="both"), seed) for seed in range(1, RUNS + 1)]
+    return [Tables(results[0], start_of(SIX, crises="both", overrides=RESTLESS), seed) for seed in range(1, RUNS + 1)]
 
 
 def test_every_statistic_is_named_once_and_defined():
