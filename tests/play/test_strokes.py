@@ -2,12 +2,14 @@
 
 import math
 import random
+from pathlib import Path
 
+import numpy as np
 import pygame
 import pytest
 
 from sim.play.kit.painter import extent
-from sim.play.kit.shapes import lay
+from sim.play.kit.shapes import lay, smooth_line
 from sim.play.kit.strokes import Sheet, Stroke, changed, paint
 from sim.play.map import arcs
 
@@ -70,7 +72,7 @@ def test_frame_after_frame_the_screen_is_as_painted_whole(seed):
         for area in changed(before, after, SIZE):
             paint(screen, [*after.values()], area)
         paint(whole, [*after.values()], whole.get_rect())
-        assert pygame.image.tobytes(screen, "RGB") == pygame.image.tobytes(whole, "RGB")
+        assert np.array_equal(pygame.surfarray.array3d(screen), pygame.surfarray.array3d(whole))
         before = after
 
 
@@ -86,4 +88,14 @@ def test_dashes_look_alike_painted_whole_and_in_parts():
         paint(whole, [sheet], whole.get_rect())
         for left in range(0, SIZE[0], 16):
             paint(parts, [sheet], pygame.Rect(left, 0, 16, SIZE[1]).clip(parts.get_rect()))
-        assert whole.get_buffer().raw == parts.get_buffer().raw
+        assert np.array_equal(pygame.surfarray.array3d(whole), pygame.surfarray.array3d(parts))
+
+
+def test_a_line_of_two_points_is_never_given_to_what_reads_a_third(monkeypatch):
+    """What it read made the test above fail in one process of some."""
+    monkeypatch.delattr(pygame.draw, "aalines")
+    surface = pygame.Surface(SIZE)
+    smooth_line(surface, (255, 255, 255), [(3.0, 4.0), (20.0, 4.0)])
+    assert surface.get_at((10, 4))[:3] == (255, 255, 255)
+    package = Path(arcs.__file__).parents[1]
+    assert [file.name for file in package.rglob("*.py") if "draw.aalines" in file.read_text(encoding="utf-8")] == ["shapes.py"]

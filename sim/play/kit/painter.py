@@ -306,7 +306,7 @@ class Painter:
         if wide:
             self.stroke(extent(points, wide), pygame.draw.lines, colour[:3], False, tuple(points), wide)
         else:
-            self.stroke(extent(points), pygame.draw.aalines, colour[:3], False, tuple(points))
+            self.stroke(extent(points), shapes.smooth_line, colour[:3], tuple(points))
 
     def polygon(self, points: Sequence[Point], colour: Tint) -> None:
         """A filled antialiased polygon, kept by its shape."""

@@ -225,3 +225,14 @@ def shield(letters: str, size: tuple[int, int]) -> pygame.Surface:
         words = font(max(6, round(high * 0.62)), "bold").render(letters[:2].upper(), True, (236, 240, 244))
         image.blit(words, ((wide - words.get_width()) / 2, high * 0.4 - words.get_height() / 2))
     return image
+
+
+def smooth_line(surface: pygame.Surface, colour: Sequence[int], points: Sequence[tuple[float, float]]) -> None:
+    """Paint a thin antialiased line through two points or more.
+
+    Given only two, pygame's `aalines` reads a third from whatever lies behind them, and the ends look otherwise from day to day.
+    """
+    if len(points) == 2:
+        pygame.draw.aaline(surface, colour, *points)
+    else:
+        pygame.draw.aalines(surface, colour, False, points)

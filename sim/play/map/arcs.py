@@ -9,6 +9,7 @@ import pygame
 from sim.play.kit.boxes import Box
 from sim.play.kit.core import Ui
 from sim.play.kit.painter import extent
+from sim.play.kit.shapes import smooth_line
 from sim.play.kit.strokes import around
 from sim.play.map.marks import Deployment, Place
 from sim.play.map.projections import Projection
@@ -100,7 +101,7 @@ def _inked(surface: pygame.Surface, points: tuple[tuple[float, float], ...], col
     pygame.draw.lines(surface, (10, 16, 24), False, points, edge)
     for line in range(lines):
         shift = line - (lines - 1) / 2
-        pygame.draw.aalines(surface, colour, False, [(x, y + shift) for x, y in points])
+        smooth_line(surface, colour, [(x, y + shift) for x, y in points])
 
 
 def _dashes(ui: Ui, box: Box, points: np.ndarray) -> None:
