@@ -15,7 +15,7 @@ SEED = 1
 @pytest.fixture(scope="module")
 def settled():
     """A game on a morning on which the aims of a state are about to settle its vote against its other reasons."""
-    for seed in range(2, 13):
+    for seed in range(14, 25):  # it happens in one game of fifteen
         game = game_by_computer("tutorial", seed, LOOK_AHEAD)
         while not game.is_over:
             for serial in game.motions():

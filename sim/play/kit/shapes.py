@@ -233,6 +233,6 @@ def smooth_line(surface: pygame.Surface, colour: Sequence[int], points: Sequence
     Given only two, pygame's `aalines` reads a third from whatever lies behind them, and the ends look otherwise from day to day.
     """
     if len(points) == 2:
-        pygame.draw.aaline(surface, colour, *points)
+        pygame.draw.aaline(surface, colour, points[0], points[1])
     else:
         pygame.draw.aalines(surface, colour, False, points)
