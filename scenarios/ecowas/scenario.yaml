@@ -18,5 +18,5 @@ flags: {soldiers-in-bamako: false, soldiers-in-ouagadougou: false, soldiers-in-n
 variables: {early-suspensions: 0, late-suspensions: 0}
 parameters:
   exit_rate: {value: 0.002, source: "in 34 years nobody but Mauritania and the three of the Sahel ever left"}
-  vote_ties_to_aggressor: {value: 6, range: [4, 8], source: "judgement: a friend here is a sponsor; Abidjan and Ouagadougou armed Taylor, and spoke against the force of 1990"}
+  vote_ties_to_aggressor: {value: 4.2, range: [2.4, 6.0], source: "fitted to the stands of 1990, when Abidjan and Ouagadougou armed Taylor (tests/bench/bench_own_weights.py)"}
   tie_patron: {value: 0, source: "judgement: a friend of France is no enemy of the Community"}
