@@ -1,7 +1,7 @@
 """Membership as questions for a fit: how each state stands some years after history was last as recorded.
 
-The days up to which it is are those of a hindcast. Nearer ones would ask too little: with every refusal given as it was, weights
-that wait for all of them fit best, and in free history, where fewer come, hardly anybody would move.
+Runs begin on the days on which those of a hindcast do. Begun every second year they asked too little: with every refusal given as
+it was, weights that wait for all of them fitted best, and in free history, where fewer come, Armenia seldom froze its part.
 """
 
 from collections.abc import Iterator, Sequence
@@ -69,10 +69,10 @@ class Seats:
     def __init__(self, start: Start, occasions: Sequence[Occasion]) -> None:
         """Live history as recorded. A record that tells of no change of membership gives no trials: its silence is no evidence.
 
-        Raises RecordFault when the world cannot be lived so.
+        Nor does a span so short that no years could be left out. Raises RecordFault when the world cannot be lived so.
         """
         self._setting, self._stretches, self.trials = start.setting, list[Stretch](), list[SeatTrial]()
-        if not seat_changes(occasions, start.names):
+        if not seat_changes(occasions, start.names) or len(years_asked(start)) < 2:
             return
         past, span = Past(start, occasions), start.scenario.span
         for last in years_asked(start):

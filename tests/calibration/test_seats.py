@@ -63,3 +63,8 @@ def test_the_rival_goes_by_what_became_of_states_that_stood_alike(seats):
 def test_a_record_that_tells_of_no_seat_asks_nothing(start):
     crises = [one for one in read_occasions(record_of("real-timeline")) if one.type != "membership"]
     assert not Seats(start, crises).trials
+
+
+def test_nor_does_a_span_of_which_no_years_could_be_left_out(start, monkeypatch):
+    monkeypatch.setattr("sim.calibration.seats.years_asked", lambda _: [2000])
+    assert not Seats(start, read_occasions(record_of("real-timeline"))).trials
