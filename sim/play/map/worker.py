@@ -7,6 +7,9 @@ import threading
 from collections.abc import Callable
 from typing import Any
 
+# pygame loads this part when it is first used, and a second thread finds it empty meanwhile: it is loaded before there is one.
+from pygame.surfarray import pixels2d  # noqa: F401
+
 PATIENCE = 0.3
 """Seconds for which closing waits for the thread: longer takes only what never asks whether it should go on."""
 mine = threading.local()

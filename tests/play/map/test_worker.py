@@ -1,5 +1,7 @@
 """The worker that draws the map: the newest wish counts, a fault is handed over, and what nobody wants any more is given up."""
 
+import subprocess
+import sys
 import threading
 
 import pytest
@@ -64,3 +66,9 @@ def test_a_closed_worker_leaves_no_thread_and_takes_nothing_more():
     worker.close()
     worker.want(lambda: pytest.fail("it is closed"))
     assert threading.active_count() == before and worker.idle
+
+
+def test_what_pygame_loads_late_is_there_before_two_threads_can_ask_for_it():
+    """The map and the small map began at the same moment, and the game ended: `surfarray` had no `pixels2d` yet."""
+    asked = "import sim.play.map.worker, pygame, types; assert type(pygame.surfarray) is types.ModuleType"
+    assert subprocess.run([sys.executable, "-c", asked], capture_output=True, check=False).returncode == 0
