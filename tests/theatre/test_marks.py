@@ -115,6 +115,15 @@ def test_a_base_on_land_that_is_lost_stays_if_its_holder_has_the_say_there(outco
     assert told(small, kinds.E_BASE_CLOSED) == [ARM] * (not stays)
 
 
+@pytest.mark.parametrize(("host", "stays"), [(AZE, False), (ARM, True)])
+def test_who_wins_land_back_closes_the_bases_that_others_have_let_in(host, stays):
+    small = fought(words.HELD_OUT)
+    small.setting.ground_places["status"], small.world.bases["piece"] = words.LOST, -1
+    base = small.world.bases[0]
+    base.host, base.holder, base.piece, base.status = host, RUS, 0, kinds.BASE_OPEN
+    assert (marked(small).world.bases["status"][0] == kinds.BASE_OPEN) == stays
+
+
 @pytest.mark.parametrize("declared", [None, -1000, 1000], ids=["none", "over", "to come"])
 def test_land_taken_by_force_leaves_one_open_dispute(declared):
     small = fought(words.FROZEN_LINE)
