@@ -4,14 +4,13 @@ from sim.compiler import entry, rule
 from sim.judgement.terms import is_war, outside_fear
 from sim.words import kinds
 from sim.words.arithmetic import clamp, exp, hazard_probability, log, logistic
-from sim.words.calendar import DAYS_IN_YEAR, week_of
+from sim.words.calendar import YEARS_IN_WEEK, week_of
 from sim.world.layout import Setting, World
 from sim.world.luck import L_MEMBERSHIP, L_RENEWAL, key_of, luck, luck_of, occasion_of
 from sim.world.pools import open_decision
 from sim.world.questions import is_member
 
 MONTH = 1.0 / 12.0
-WEEK_OF_A_YEAR = 7.0 / DAYS_IN_YEAR
 WEAKEST_TIE, STRONGEST_TIE = -2.0, 12.0
 """Ties in logits beyond which the rate of leaving does not change: even who has none takes a year or so to go. A judgement."""
 FAINTEST_WISH, STRONGEST_WISH = -12.0, 4.0
@@ -291,7 +290,7 @@ def consider_boycotts(world, setting):
                     organisation=focus,
                     state=state,
                     move=kinds.BOYCOTT,
-                    years=WEEK_OF_A_YEAR,
+                    years=YEARS_IN_WEEK,
                     highest=1.0,
                     key=key,
                 )
