@@ -19,7 +19,7 @@ from sim.cli.options import (
     compile_first,
 )
 from sim.cli.output import say, show_line, write_json
-from sim.words.calendar import NEVER
+from sim.words.calendar import NEVER, YEARS_IN_WEEK
 from sim.words.figures import percent
 
 if TYPE_CHECKING:
@@ -161,7 +161,7 @@ def conclusion(story: "Story") -> list[str]:
         return [f"  its conditions held; {entry.decider} did not go through with it (boldness drives, credibility deters)"]
     rate = rate_of(entry)
     if rate is not None:
-        years = story.looks * 7 / 365.2425
+        years = story.looks * YEARS_IN_WEEK
         chance = math.exp(-rate * years)
         return [f"  it was left to luck: at this rate nothing in {years:.1f} years has the probability {percent(chance)}"]
     return ["  its conditions held on the morning and not when the event was due: something on that day changed them"]

@@ -7,10 +7,9 @@ unless a rate itself differs.
 from sim.compiler import rule
 from sim.words import kinds
 from sim.words.arithmetic import clamp, hazard_probability
-from sim.words.calendar import DAYS_IN_YEAR, WEEK
+from sim.words.calendar import YEARS_IN_WEEK
 from sim.world.luck import L_HAZARD, L_RATE, luck
 
-WEEK_IN_YEARS = WEEK / DAYS_IN_YEAR
 WHO_BEGINS, HOW_HARD = 1, 2
 """Steps of an outbreak that have luck of their own."""
 
@@ -31,13 +30,13 @@ def drawn_rate(world, setting, hazard):
 @rule
 def may_come_up(u, rate):
     """False when a uniform number is too high for a yearly rate this week. A chance is never above rate times time."""
-    return u < rate * WEEK_IN_YEARS
+    return u < rate * YEARS_IN_WEEK
 
 
 @rule
 def comes_up(u, rate):
     """True when a uniform number says that a yearly rate strikes this week; most weeks are told without an exponential."""
-    return may_come_up(u, rate) and u < hazard_probability(rate, WEEK_IN_YEARS)
+    return may_come_up(u, rate) and u < hazard_probability(rate, YEARS_IN_WEEK)
 
 
 @rule

@@ -202,7 +202,7 @@ def test_an_uncertain_rate_is_drawn_once_from_its_range(seed):
 @settings(deadline=None)
 @given(st.floats(0, 1), st.floats(0, 1e4))
 def test_most_weeks_are_told_without_an_exponential(u, rate):
-    chance = 1.0 - math.exp(-min(50.0, rate * hazards.WEEK_IN_YEARS))
+    chance = 1.0 - math.exp(-min(50.0, rate * 7 / 365.2425))
     if abs(u - chance) > 1e-12:
         assert call(hazards.comes_up, u, rate) == (u < chance)
 
