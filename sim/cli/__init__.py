@@ -14,12 +14,15 @@ from contextlib import suppress
 from types import FrameType
 from typing import NoReturn
 
+from sim.scenario.ahead import read_ahead
 from sim.system.stack import with_room
 
 INTERRUPTED = 130
 SHORT = ("check", "new", "resolve", "scenarios", "schema")
 """Commands that are over within a second and leave no file open, unless they are given one of the options `LONG`."""
 LONG = ("--runs", "--watch", "--states")
+READING = ("check", "resolve")
+"""Commands for which reading the worlds that they are given is much of the work."""
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -39,7 +42,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
             stream.reconfigure(errors="replace")  # a terminal that knows few letters still gets the numbers
-    code = with_room(_carried_out, arguments)
+    with read_ahead(_read_by(sys.argv[1:]) if arguments is None else ()):
+        code = with_room(_carried_out, arguments)
     if arguments is None:
         if not _all_printed() and code == 0:
             code = 1
@@ -60,6 +64,11 @@ def main(arguments: Sequence[str] | None = None) -> int:
 def _is_short(arguments: Sequence[str]) -> bool:
     """Whether a command line is over so soon that its memory needs no care."""
     return bool(arguments) and arguments[0] in SHORT and not any(argument.startswith(LONG) for argument in arguments)
+
+
+def _read_by(arguments: Sequence[str]) -> Sequence[str]:
+    """The words of a command line among which are the worlds that are worth reading ahead."""
+    return arguments[1:] if arguments and arguments[0] in READING else ()
 
 
 def _carried_out(arguments: Sequence[str] | None) -> int:

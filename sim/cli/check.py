@@ -96,13 +96,13 @@ def told(name: str, overrides: list[str], trial: "Trial | None", as_json: bool, 
 
 def examined(name: str, overrides: list[str], trial: "Trial | None", as_json: bool) -> Told:
     """Check one scenario."""
-    from sim.scenario.ahead import read_ahead
+    with without_collections():
+        from sim.lint.check import report
+        from sim.scenario.schema import Scenario
 
-    with read_ahead(name):
-        with without_collections():
-            from sim.lint.check import report
+        Scenario.model_rebuild()  # before the files are read, not after: meanwhile they are read ahead
 
-        found = report(name, overrides, trial)
+    found = report(name, overrides, trial)
     texts = [line_of(finding.as_values(name)) if as_json else finding.render() for finding in found.findings]
     return Told(texts, found.errors, found.warnings, list(found.layers), list(found.files))
 

@@ -47,12 +47,9 @@ def command(
 
 def flat(scenario: str, overrides: list[str] | None, as_json: bool) -> str:
     """The flat scenario as YAML or JSON."""
-    from sim.scenario.ahead import read_ahead
+    from sim.scenario.resolve import resolve
 
-    with read_ahead(scenario):
-        from sim.scenario.resolve import resolve
-
-        resolved = resolve(scenario, tuple(overrides or ()))
+    resolved = resolve(scenario, tuple(overrides or ()))
     return line_of(resolved.data) if as_json else resolved.text()
 
 

@@ -16,6 +16,7 @@ import json
 import unicodedata
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Literal, NamedTuple
 
 from sim.scenario.synonyms import meant_word
@@ -100,7 +101,12 @@ class Source:
     def __init__(self, name: str, text: str):
         self.name = name
         self.text = text
-        self.lines = lines_of(text)
+        self.breaks = line_breaks(text)
+
+    @cached_property
+    def lines(self) -> tuple[str, ...]:
+        """The lines without their ends. A sound file is read without them."""
+        return lines_of(self.text)
 
     def place_at(self, offset: int) -> Place:
         """The place of the character at an offset into the text."""
@@ -119,7 +125,7 @@ def lines_of(text: str) -> tuple[str, ...]:
 
 def line_breaks(text: str) -> int:
     """How many line breaks a text has."""
-    return text.count("\n") + text.count("\r") - text.count("\r\n")
+    return text.count("\n") + (text.count("\r") - text.count("\r\n") if "\r" in text else 0)
 
 
 def quote(word: object) -> str:

@@ -19,10 +19,11 @@ from sim.scenario import document, strict, text_files, yaml_plain, yaml_scalars,
 from sim.scenario.document import Document, FileDocument, Packed
 from sim.scenario.strict import read_text
 from sim.scenario.text_files import bytes_of, decoded
-from sim.system.folders import keep_newest, read_sealed, usable_folder, write_sealed
+from sim.system.folders import keep_newest, lasting_folder, read_sealed, usable_folder, write_sealed
 
 World = TypeVar("World")
 
+FOLDER = "documents"
 WORTH_KEEPING = 4_000
 """Bytes from which a file is kept on disk: a smaller one is read as quickly."""
 KEPT_FILES = 500
@@ -61,14 +62,20 @@ def read(path: str | os.PathLike[str]) -> Document:
     return document
 
 
-def is_on_disk(path: Path) -> bool:
-    """Whether what is in a file now has been kept. Raises ScenarioError for one that cannot be opened."""
-    return (_folder() / _digest_of(bytes_of(path, str(path))).hex()).exists()
+def is_missing(path: Path) -> bool:
+    """Whether what is in a file now would be kept on disk, and is not yet. Raises ScenarioError for one that cannot be opened."""
+    content = bytes_of(path, str(path))
+    return len(content) >= WORTH_KEEPING and not (_folder() / _digest_of(content).hex()).exists()
+
+
+def is_shared() -> bool:
+    """Whether other processes find what this one keeps."""
+    return lasting_folder(FOLDER) is not None
 
 
 def _folder() -> Path:
     """Where documents are kept on disk."""
-    return usable_folder("documents")
+    return usable_folder(FOLDER)
 
 
 def _digest_of(content: bytes) -> bytes:

@@ -4,7 +4,7 @@ import re
 import stat
 from pathlib import Path
 
-from sim.scenario.faults import Fault, Place, ScenarioError, Source, did_you_mean, line_breaks
+from sim.scenario.faults import Fault, Place, ScenarioError, Source, did_you_mean
 from sim.system.answers import looked_at
 
 MAX_BYTES = 4_000_000
@@ -39,9 +39,10 @@ def source_of(name: str, text: str) -> Source:
     """The text with its lines, within the bounds of both."""
     if len(text) > MAX_BYTES:
         raise ScenarioError([_too_large(name)])
-    if line_breaks(text) >= MAX_LINES:
+    source = Source(name, text)
+    if source.breaks >= MAX_LINES:
         raise ScenarioError([_too_large(name, f"{MAX_LINES} lines")])
-    return Source(name, text)
+    return source
 
 
 def _too_large(name: str, bound: str = f"{MAX_BYTES // 1_000_000} MB") -> Fault:

@@ -55,7 +55,7 @@ def plainly_read(source: Source, events: Iterable[Any]) -> Packed | None:
     except (_Unusual, YAMLError):
         return None
     is_bounded = len(marks) // 2 <= yaml_tree.MAX_NODES and len(source.text) <= yaml_tree.MAX_TEXT
-    if not is_bounded or len(roots) != 1 or roots[0] is None or max(marks[::2]) > len(source.lines):
+    if not is_bounded or len(roots) != 1 or roots[0] is None or max(marks[::2]) > source.breaks + 1:
         return None
     return pack(roots[0], marks, keys, has_numbered_keys)
 

@@ -55,6 +55,11 @@ def usable_folder(name: str) -> Path:
     It lies below `cache_home`; where that is read-only or somebody else's, in the system's place for temporary files; and where
     that fails too, in a new folder for this process.
     """
+    return lasting_folder(name) or folder_of_this_process()
+
+
+def lasting_folder(name: str) -> Path | None:
+    """The usable folder of this name where it outlasts the process; None where there is no such place."""
     for home in (cache_home(), temporary_home()):
         folder = home / name
         with suppress(OSError):
@@ -66,7 +71,7 @@ def usable_folder(name: str) -> Path:
             folder.mkdir(mode=0o700, exist_ok=True)
             if is_ours_alone(folder) and os.access(folder, os.W_OK | os.X_OK):
                 return folder
-    return folder_of_this_process()
+    return None
 
 
 @functools.cache

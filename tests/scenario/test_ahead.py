@@ -3,19 +3,20 @@
 import os
 import subprocess
 import sys
+import zipfile
 
 import pytest
 
 from sim.scenario import ahead
 from sim.scenario.extends import files_of
 from sim.scenario.find import find
+from sim.system import folders
 
 LONG = "# more\n" * 1000
 START = """
 import os, signal, sys, time
 from sim.scenario import ahead, kept
 os.sched_getaffinity = lambda _: {0, 1}
-ahead.WORTH_A_PROCESS = 10_000
 def ended():
     os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOWAIT)
 """
@@ -54,7 +55,7 @@ def test_the_files_are_those_that_a_reader_would_open(world):
 
 @on_linux
 def test_the_second_process_keeps_what_the_first_will_read(world):
-    text = "with ahead.read_ahead('.'): ended()\nkept.read_text = None\nkept.read('own.yaml'), kept.read('inherited.yaml')"
+    text = "with ahead.read_ahead(['.']): ended()\nkept.read_text = None\nkept.read('own.yaml'), kept.read('inherited.yaml')"
     assert after(text, world) == 2
 
 
@@ -62,13 +63,13 @@ def test_the_second_process_keeps_what_the_first_will_read(world):
 @pytest.mark.parametrize(
     "text",
     [
-        "with ahead.read_ahead('nowhere'): pass",
-        "open('inherited.yaml', 'a').write('[')\nwith ahead.read_ahead('.'): ended()",
-        "kept.read = lambda _: 1 / 0\nwith ahead.read_ahead('.'): ended()",
-        "kept.read = lambda _: time.sleep(600)\nwith ahead.read_ahead('.'): pass",
-        "os.fork = lambda: os.close(-1)\nwith ahead.read_ahead('.'): assert not signal.pthread_sigmask(signal.SIG_BLOCK, ())",
+        "with ahead.read_ahead(['nowhere']): ended()",
+        "open('inherited.yaml', 'a').write('[')\nwith ahead.read_ahead(['.']): ended()",
+        "kept.read = lambda _: 1 / 0\nwith ahead.read_ahead(['.']): ended()",
+        "kept.read = lambda _: time.sleep(600)\nwith ahead.read_ahead(['.']): pass",
+        "os.fork = lambda: os.close(-1)\nwith ahead.read_ahead(['.']): assert not signal.pthread_sigmask(signal.SIG_BLOCK, ())",
         "signal.signal(signal.SIGINT, lambda *_: os.write(2, b'interrupted'))\n"
-        "kept.read = lambda _: signal.raise_signal(signal.SIGINT)\nwith ahead.read_ahead('.'): ended()",
+        "kept.read = lambda _: signal.raise_signal(signal.SIGINT)\nwith ahead.read_ahead(['.']): ended()",
     ],
     ids=["no such world", "a fault in a file", "it breaks down", "it hangs", "no process is to be had", "Ctrl-C"],
 )
@@ -77,14 +78,53 @@ def test_what_goes_wrong_there_is_not_seen_here(text, world):
 
 
 @on_linux
-@pytest.mark.parametrize(("text", "files"), [("kept.read('inherited.yaml')", 1), ("ahead.WORTH_A_PROCESS = 20_000", 0)])
-def test_a_world_that_was_read_before_or_is_small_is_not_read_ahead(text, files, world):
-    assert after(f"{text}\nos.fork = None\nwith ahead.read_ahead('.'): pass", world) == files
+def test_options_and_their_values_do_not_keep_it_from_the_world_after_them(world):
+    assert after("with ahead.read_ahead(['--set', 'title=x', '', '.']): ended()", world) == 2
+
+
+@on_linux
+def test_after_an_edit_it_reads_the_edited_file_alone(world):
+    text = (
+        "kept.read('own.yaml'), kept.read('inherited.yaml')\nopen('own.yaml', 'a').write('# an edit')\n"
+        "kept._from_disk = lambda name, *_: print(name, flush=True) if name != 'own.yaml' else None\n"
+        "with ahead.read_ahead(['.']): ended()"
+    )
+    assert after(text, world) == 3
+
+
+@on_linux
+def test_a_packed_world_is_unpacked_by_who_reads_it_alone(world):
+    with zipfile.ZipFile(world / "sent", "w") as archive:
+        for name in ("scenario", "base", "own", "inherited"):
+            archive.write(world / f"{name}.yaml", f"{name}.yaml")
+    assert after("with ahead.read_ahead(['sent']): ended()", world) == 0
+    assert not (world / "cache" / "worlds").exists()
+
+
+@on_linux
+def test_where_no_cache_can_be_shared_it_leaves_no_folder_of_its_own_behind(world):
+    (world / "temporary").mkdir()
+    text = (
+        "import tempfile\nfrom sim.system import folders\ntempfile.tempdir = 'temporary'\n"
+        "folders.is_ours_alone = lambda _: False\nwith ahead.read_ahead(['.']): ended()"
+    )
+    assert after(text, world) == 0
+    assert [folder.name for folder in (world / "temporary").iterdir()] == [folders.temporary_home().name]
+
+
+@on_linux
+@pytest.mark.parametrize(("line", "files"), [("check .", 2), ("resolve --json .", 2), ("batch .", 0), ("check", 0), ("", 0)])
+def test_the_commands_that_read_a_whole_world_have_it_read_while_they_load(line, files, world):
+    text = (
+        f"from sim import cli\nsys.argv[1:] = {line.split()}\ncli._leave = lambda _: None\n"
+        f"cli._carried_out = lambda _: {'ended() or' if files else ''} 0\n{'' if files else 'os.fork = None'}\ncli.main()"
+    )
+    assert after(text, world) == files
 
 
 def test_a_process_that_may_have_other_threads_is_not_forked(world, monkeypatch):
     import numpy  # noqa: F401
 
-    monkeypatch.setattr(ahead, "_all_new", lambda _: pytest.fail("forked"))
-    with ahead.read_ahead(str(world)):
+    monkeypatch.setattr(ahead, "_begun", lambda _: pytest.fail("forked"))
+    with ahead.read_ahead([str(world)]):
         pass
