@@ -16,8 +16,12 @@ from sim.play.map.modes import Reading
 from sim.play.map.spots import land_at, spot_in
 from sim.play.map.territory import Territory
 from sim.report.names import sentence_case
+from sim.scenario.crisis_parts import CrisisEffect
+from sim.scenario.effects import bodies
+from sim.scenario.schema import Scenario
 from sim.words import kinds
 from sim.words.figures import percent
+from sim.words.theatre import CONTESTED, LOST
 
 WAYS = (kinds.MOBILISING, kinds.MOVING, kinds.WITHDRAWING)
 
@@ -39,13 +43,30 @@ FIGHTS = (kinds.AGGRESSION, kinds.BORDER_CLASH)
 """Kinds of crises in which states fight over a border."""
 
 
+def with_places(scenario: Scenario) -> frozenset[str]:
+    """The events whose crises name the places that they are fought over.
+
+    Any other gets places by its kind, anywhere in the state: they must not put a coup in Ankara on the border of Iraq.
+    """
+    return frozenset(
+        name
+        for name, event in scenario.events.items()
+        if any(isinstance(one, CrisisEffect) and one.places for one in (event.crisis, *bodies(event.do)))
+    )
+
+
 def marks(
-    snapshot: Snapshot, territory: Territory, reading: Reading, capitals: dict[str, tuple[str, Place]], chosen: str = ""
+    snapshot: Snapshot,
+    territory: Territory,
+    reading: Reading,
+    capitals: dict[str, tuple[str, Place]],
+    chosen: str = "",
+    placed: frozenset[str] = frozenset(),
 ) -> Marks:
-    """What stands on the land. `capitals` are by state: the name and the place."""
+    """What stands on the land. `capitals` are by state: the name and the place; `placed` are the events `with_places`."""
     names, world = snapshot.names, snapshot.world
     present = [state for place, state in enumerate(names.states) if world.states["present"][place]]
-    crises = tuple(_crises(snapshot, territory, capitals))
+    crises = tuple(_crises(snapshot, territory, capitals, placed))
     return Marks(
         capitals=tuple(Capital(state, *capitals[state]) for state in present if state in capitals),
         bases=tuple(_bases(snapshot, territory, capitals)),
@@ -147,7 +168,7 @@ def _progress(row, arrives: int, day: int) -> float:
     return float(np.clip((day - begins) / max(1, ends - begins), 0.02, 0.98))
 
 
-def _crises(snapshot: Snapshot, territory: Territory, capitals: dict):
+def _crises(snapshot: Snapshot, territory: Territory, capitals: dict, placed: frozenset[str]):
     """Open crises, each with a place of its own in the land where it is."""
     names, crises = snapshot.names, snapshot.world.crises
     owners = territory.on(snapshot.day)[0]
@@ -161,22 +182,35 @@ def _crises(snapshot: Snapshot, territory: Territory, capitals: dict):
         title = names.text("events", event) if event >= 0 and ("events", names.events[event]) in names.texts else ""
         words = title or f"{sentence_case(kind.replace('_', ' '))}, {names.text('states', int(row['target']))}"
         other = names.states[int(row["aggressor"])] if row["aggressor"] >= 0 and row["kind"] in FIGHTS else ""
-        land, near = scene_of(owners, title, target, other, capitals[target][1], bool(row["treaty_territory"]))
+        has_places = row["theatre"] >= 0 and (event < 0 or names.events[event] in placed)
+        fought = scene_of_the_fight(snapshot.world.theatre_places[int(row["theatre"])]) if has_places else None
+        land, near = scene_of(owners, title, target, other, capitals[target][1], bool(row["treaty_territory"]), fought)
         at = spot_in(owners, land, near, (*taken, capitals[target][1]))
         taken.append(at)
         yield Crisis(str(int(row["serial"])), words, at, float(row["intensity"]), kind)
 
 
-def scene_of(owners: tuple[str, ...], title: str, target: str, other: str, capital: Place, at_home: bool) -> tuple[str, Place]:
+def scene_of_the_fight(places: np.ndarray) -> Place | None:
+    """Of the places of a theatre the worthiest that is contested, else that is lost, else of all; None where it has none."""
+    there = (place for place in places if place["worth"] > 0.0)
+    chief = max(there, key=lambda place: (place["status"] == CONTESTED, place["status"] == LOST, place["worth"]), default=None)
+    return None if chief is None else (float(chief["longitude"]), float(chief["latitude"]))
+
+
+def scene_of(
+    owners: tuple[str, ...], title: str, target: str, other: str, capital: Place, at_home: bool, fought: Place | None = None
+) -> tuple[str, Place]:
     """In whose land a crisis is, and near which place: `at_home`, on the land of the state in trouble, else on that of another.
 
-    It is where its title says. Without such words it is at the border with the `other` side of a fight, where they share one, and
-    else beside the capital.
+    It is where its title says, else where it is `fought`. Without either it is at the border with the `other` side of a fight,
+    where they share one, and else beside the capital.
     """
     for told in towns_in(title):
         land = land_at(owners, told)
         if land == target or (land and not at_home):
             return land, told
+    if fought is not None:
+        return target if at_home else land_at(owners, fought) or target, fought
     border = border_between(owners, target, other) if other else None
     return (other if border and not at_home else target), border or capital
 

@@ -56,6 +56,7 @@ class Ground:
             code: (of_texts(entry.capital.name), (entry.capital.longitude, entry.capital.latitude))
             for code, entry in scenario.states.items()
         }
+        self.placed = adapter.with_places(scenario)
         held = atlas()
         named = NAMELESS | {piece: name for piece, name in zip(held.pieces, held.names, strict=True) if piece in held.owners}
         self.names = {piece: called(name) for piece, name in named.items()}
@@ -159,8 +160,10 @@ class Ground:
             reading = self.reading(ui)
             land = view.read(("ground", self.mode, palette),
                              lambda: adapter.ground(view.snapshot, self.territory, reading, palette))  # fmt: skip
-            marks = view.read(("marks", self.mode, palette, chosen),
-                              lambda: adapter.marks(view.snapshot, self.territory, reading, self.capitals, chosen))  # fmt: skip
+            marks = view.read(
+                ("marks", self.mode, palette, chosen),
+                lambda: adapter.marks(view.snapshot, self.territory, reading, self.capitals, chosen, self.placed),
+            )
             self.name_who_exists()
             self.known, self.read_at = (key, (reading, land, marks)), ui.instant
         return self.known[1]

@@ -8,12 +8,13 @@ from world_sizes import WITH_MUCH_OF_THEIR_OWN
 
 from sim.game.session import Game
 from sim.game.snapshot import Snapshot
-from sim.play.map.adapter import marks, scene_of
+from sim.play.map.adapter import marks, scene_of, scene_of_the_fight, with_places
 from sim.play.map.bases import towns
 from sim.play.map.modes import Reading
 from sim.play.map.spots import far, land_at, owned, spot_in
 from sim.play.map.territory import Territory
 from sim.words import kinds
+from sim.words.theatre import STATUSES
 
 NOTHING = Reading({}, (), {})
 
@@ -22,6 +23,12 @@ def capitals_of(game: Game) -> dict:
     """The capitals by state, as the screen has them."""
     entries = game.scenario.states.items()
     return {code: ("", (entry.capital.longitude, entry.capital.latitude)) for code, entry in entries}
+
+
+def crises_of(game: Game) -> tuple:
+    """The marks of today's crises, as the screen has them."""
+    territory = Territory(game.scenario.map, game.names.states)
+    return marks(game.snapshot, territory, NOTHING, capitals_of(game), placed=with_places(game.scenario)).crises
 
 
 @pytest.mark.parametrize("world", WITH_MUCH_OF_THEIR_OWN)
@@ -54,6 +61,7 @@ def test_marks_of_many_crises_stand_in_the_land_of_the_state_in_trouble(world):
         ("2020-10-05", "karabakh_2020", "AZE"),
         ("2021-05-14", "syunik_2021", "ARM"),
         ("2022-01-06", "kazakhstan_2022", "KAZ"),
+        ("2022-02-25", "ukraine_2022", "UKR"),
         ("2022-09-14", "armenia_sept_2022", "ARM"),
         ("2024-08-20", "kursk_2024", "RUS"),
     ],
@@ -65,8 +73,35 @@ def test_the_crises_of_the_record_are_where_they_were(day, event, land):
     crises = game.snapshot.world.crises
     serials = crises["serial"][(crises["event"] == game.names.event(event)) & (crises["stage"] == kinds.CRISIS_OPEN)]
     assert len(serials), "choose a seed under which it comes about"
-    found = {one.id: one.at for one in marks(game.snapshot, territory, NOTHING, capitals_of(game)).crises}
+    found = {one.id: one.at for one in crises_of(game)}
     assert land_at(territory.on(game.day)[0], found[str(int(serials[0]))]) == land
+
+
+@pytest.mark.parametrize(
+    ("world", "day", "event", "town", "within"),
+    [
+        ("real-timeline", "2022-01-05", "kazakhstan_2022", (76.9, 43.2), 0.5),  # Almaty, a thousand km from the capital
+        ("real-timeline", "2023-06-24", "wagner_2023", (39.2, 51.7), 0.5),  # Voronezh
+        ("nato", "2016-07-16", "ankara-2016", (32.9, 39.9), 1.5),  # it names no places: beside the capital
+    ],
+)
+def test_a_crisis_is_marked_at_the_places_that_its_author_has_named(world, day, event, town, within):
+    game = Game.start(world, 1, {})
+    game.advance(date.fromisoformat(day), answers=False)
+    title = game.names.text("events", game.names.event(event))
+    (at,) = (one.at for one in crises_of(game) if one.title == title)
+    assert far(np.array([at]), town)[0] < within
+
+
+@pytest.mark.parametrize(
+    ("statuses", "place"), [("contested contested held", 1), ("held held contested", 2), ("lost held held", 0), ("held " * 3, 1)]
+)
+def test_the_mark_is_where_most_is_being_fought_for_else_where_most_is_lost_else_where_most_is_at_stake(statuses, place):
+    places = Game.start("tutorial").space.fork().world.theatre_places[0]
+    assert scene_of_the_fight(places) is None
+    places["worth"][:3], places["longitude"][:3], places["latitude"][:3] = (0.3, 0.5, 0.2), (0, 1, 2), 40
+    places["status"][:3] = [STATUSES.index(status) for status in statuses.split()]
+    assert scene_of_the_fight(places) == (place, 40)
 
 
 def test_a_place_that_only_a_neighbour_has_is_not_believed_at_home():
