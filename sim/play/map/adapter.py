@@ -67,12 +67,13 @@ def marks(
     names, world = snapshot.names, snapshot.world
     present = [state for place, state in enumerate(names.states) if world.states["present"][place]]
     crises = tuple(_crises(snapshot, territory, capitals, placed))
+    scenes = {one.id: one.at for one in crises}
     return Marks(
         capitals=tuple(Capital(state, *capitals[state]) for state in present if state in capitals),
         bases=tuple(_bases(snapshot, territory, capitals)),
         forces=tuple(_forces(snapshot, capitals)),
-        deployments=tuple(_deployments(snapshot, capitals)),
-        missions=tuple(_missions(snapshot, territory, capitals, {one.id: one.at for one in crises})),
+        deployments=tuple(_deployments(snapshot, capitals, scenes)),
+        missions=tuple(_missions(snapshot, territory, capitals, scenes)),
         crises=crises,
         values=reading.values,
         flags={state: flag_code(state, names.words("flags", state), date.fromordinal(snapshot.day)) for state in names.states},
@@ -121,8 +122,8 @@ def _forces(snapshot: Snapshot, capitals: dict):
             )
 
 
-def _deployments(snapshot: Snapshot, capitals: dict):
-    """Contingents on their way there or home."""
+def _deployments(snapshot: Snapshot, capitals: dict, crises: dict[str, Place]):
+    """Contingents on their way there or home: to their crisis while it lasts, else to the capital of their host."""
     world, names = snapshot.world, snapshot.names
     for place, row in enumerate(world.deployments):
         if row["serial"] <= 0 or row["stage"] not in WAYS or row["host"] < 0:
@@ -137,7 +138,7 @@ def _deployments(snapshot: Snapshot, capitals: dict):
             troops = float(world.contingents["troops"][place, sender])
             words = "mobilising" if progress < 0 else f"{percent(progress)} of the way"
             title = f"{names.text('states', int(sender))} → {names.text('states', int(row['host']))}"
-            ends = (capitals[state][1], capitals[host][1])
+            ends = (capitals[state][1], crises.get(str(int(row["crisis"])), capitals[host][1]))
             home = row["stage"] == kinds.WITHDRAWING
             way = ends[::-1] if home else ends
             there = date.fromordinal(int(row["gone"]) if home else arrives)

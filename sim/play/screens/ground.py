@@ -136,15 +136,13 @@ class Ground:
     def council(self, ui: Ui, places: dict[str, Box], marks: Marks) -> Marks:
         """Look at what the council decides about, once for each motion, and show who would send troops there."""
         view, serial = self.view, int(self.view.shown)
-        goal = view.read(("goal", serial), lambda: spot_of(view, serial, self.capitals))
+        goal = view.read(("goal", serial, id(marks)), lambda: spot_of(view, serial, marks, self.capitals))
         if self.attended != serial and self.map.camera is not None:
             self.attended = serial
             self.map.show(ui, [goal] if goal else [], places["map"], places["free"], 3000.0)
 
         def planned() -> Marks:
-            crisis = str(view.motion(serial).crisis)
-            crises = tuple(one._replace(at=goal) if one.id == crisis else one for one in marks.crises)
-            return replace(marks, crises=crises, deployments=(*marks.deployments, *ways_of(view, serial, self.capitals)))
+            return replace(marks, deployments=(*marks.deployments, *ways_of(view, serial, goal, self.capitals)))
 
         found: Marks = view.read(("planned", serial, id(marks)), planned)
         return found
@@ -153,7 +151,7 @@ class Ground:
         """What the map shows today; while time passes by itself, now and then: nothing on it needs every day."""
         view, palette = self.view, ui.theme.palette_name
         chosen = view.shown if view.panel == "state" and view.shown in self.capitals else ""
-        key = (self.mode, palette, chosen, view.past())
+        key = (self.mode, palette, chosen, view.past(), view.panel)  # a council that opens looks for today's crisis
         if self.known is None or self.known[0] != key or not view.settles or ui.instant - self.read_at > SELDOM:
             if view.settles:
                 ui.layers.take_turn()
@@ -283,18 +281,15 @@ class Ground:
         self.mode = mode_bar(ui, box, self.mode)
 
 
-def spot_of(view: View, serial: int, capitals: dict[str, tuple[str, Place]]) -> Place | None:
-    """Where a motion would do something: at what the crisis is fought over, else in the capital of its state."""
+def spot_of(view: View, serial: int, marks: Marks, capitals: dict[str, tuple[str, Place]]) -> Place | None:
+    """Where a motion would do something: where its crisis is marked, else in the capital of its state."""
     motion = view.motion(serial)
-    theatre = view.game.theatre(motion.crisis) if motion.crisis else None
-    if theatre is not None:
-        return max(theatre.places, key=lambda place: place.worth).at
-    return capitals[motion.target][1] if motion.target else None
+    capital = capitals[motion.target][1] if motion.target else None
+    return next((one.at for one in marks.crises if one.id == str(motion.crisis)), capital)
 
 
-def ways_of(view: View, serial: int, capitals: dict[str, tuple[str, Place]]) -> tuple[Deployment, ...]:
+def ways_of(view: View, serial: int, goal: Place | None, capitals: dict[str, tuple[str, Place]]) -> tuple[Deployment, ...]:
     """The ways of the troops that a motion would send, most first."""
-    task, goal = view.task(serial), spot_of(view, serial, capitals)
     if goal is None:
         return ()
     return tuple(
@@ -306,7 +301,7 @@ def ways_of(view: View, serial: int, capitals: dict[str, tuple[str, Place]]) -> 
             goal,
             -1.0,
         )
-        for state, troops in task.sent
+        for state, troops in view.task(serial).sent
         if state in capitals
     )
 

@@ -104,6 +104,15 @@ def test_the_mark_is_where_most_is_being_fought_for_else_where_most_is_lost_else
     assert scene_of_the_fight(places) == (place, 40)
 
 
+def test_troops_fly_to_where_their_crisis_is_marked():
+    game = Game.start("real-timeline", 2, {})
+    game.advance(date(2022, 1, 8), answers=False)
+    territory = Territory(game.scenario.map, game.names.states)
+    found = marks(game.snapshot, territory, NOTHING, capitals_of(game), placed=with_places(game.scenario))
+    assert {one.goal for one in found.deployments} == {one.at for one in found.crises if "Kazakhstan" in one.title}
+    assert found.deployments, "choose a seed under which troops are on their way"
+
+
 def test_a_place_that_only_a_neighbour_has_is_not_believed_at_home():
     owners = Territory(Game.start("real-timeline").scenario.map, ("KGZ", "UZB")).on(date(2001, 1, 1).toordinal())[0]
     bishkek = (74.59, 42.87)
