@@ -10,11 +10,11 @@ import signal
 import sys
 import threading
 from collections.abc import Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from types import FrameType
 from typing import NoReturn
 
-from sim.scenario.ahead import read_ahead
+from sim.system.aside import aside
 from sim.system.stack import with_room
 
 INTERRUPTED = 130
@@ -42,7 +42,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
             stream.reconfigure(errors="replace")  # a terminal that knows few letters still gets the numbers
-    with read_ahead(_read_by(sys.argv[1:]) if arguments is None else ()):
+    with aside(_read_ahead) if arguments is None and _reads_worlds(sys.argv[1:]) else nullcontext():
         code = with_room(_carried_out, arguments)
     if arguments is None:
         if not _all_printed() and code == 0:
@@ -66,9 +66,16 @@ def _is_short(arguments: Sequence[str]) -> bool:
     return bool(arguments) and arguments[0] in SHORT and not any(argument.startswith(LONG) for argument in arguments)
 
 
-def _read_by(arguments: Sequence[str]) -> Sequence[str]:
-    """The words of a command line among which are the worlds that are worth reading ahead."""
-    return arguments[1:] if arguments and arguments[0] in READING else ()
+def _reads_worlds(arguments: Sequence[str]) -> bool:
+    """Whether a command line may name worlds that are worth reading ahead."""
+    return len(arguments) > 1 and arguments[0] in READING
+
+
+def _read_ahead() -> None:
+    """Load the reader of worlds, and read those of this process's command line."""
+    from sim.scenario.ahead import read_ahead
+
+    read_ahead(sys.argv[2:])
 
 
 def _carried_out(arguments: Sequence[str] | None) -> int:

@@ -7,16 +7,18 @@ import zipfile
 
 import pytest
 
-from sim.scenario import ahead
 from sim.scenario.extends import files_of
 from sim.scenario.find import find
-from sim.system import folders
+from sim.system import aside, folders
 
 LONG = "# more\n" * 1000
 START = """
 import os, signal, sys, time
 from sim.scenario import ahead, kept
+from sim.system.aside import aside
 os.sched_getaffinity = lambda _: {0, 1}
+def reading(words):
+    return aside(lambda: ahead.read_ahead(words))
 def ended():
     os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOWAIT)
 """
@@ -55,7 +57,7 @@ def test_the_files_are_those_that_a_reader_would_open(world):
 
 @on_linux
 def test_the_second_process_keeps_what_the_first_will_read(world):
-    text = "with ahead.read_ahead(['.']): ended()\nkept.read_text = None\nkept.read('own.yaml'), kept.read('inherited.yaml')"
+    text = "with reading(['.']): ended()\nkept.read_text = None\nkept.read('own.yaml'), kept.read('inherited.yaml')"
     assert after(text, world) == 2
 
 
@@ -63,13 +65,13 @@ def test_the_second_process_keeps_what_the_first_will_read(world):
 @pytest.mark.parametrize(
     "text",
     [
-        "with ahead.read_ahead(['nowhere']): ended()",
-        "open('inherited.yaml', 'a').write('[')\nwith ahead.read_ahead(['.']): ended()",
-        "kept.read = lambda _: 1 / 0\nwith ahead.read_ahead(['.']): ended()",
-        "kept.read = lambda _: time.sleep(600)\nwith ahead.read_ahead(['.']): pass",
-        "os.fork = lambda: os.close(-1)\nwith ahead.read_ahead(['.']): assert not signal.pthread_sigmask(signal.SIG_BLOCK, ())",
+        "with reading(['nowhere']): ended()",
+        "open('inherited.yaml', 'a').write('[')\nwith reading(['.']): ended()",
+        "kept.read = lambda _: 1 / 0\nwith reading(['.']): ended()",
+        "kept.read = lambda _: time.sleep(600)\nwith reading(['.']): pass",
+        "os.fork = lambda: os.close(-1)\nwith reading(['.']): assert not signal.pthread_sigmask(signal.SIG_BLOCK, ())",
         "signal.signal(signal.SIGINT, lambda *_: os.write(2, b'interrupted'))\n"
-        "kept.read = lambda _: signal.raise_signal(signal.SIGINT)\nwith ahead.read_ahead(['.']): ended()",
+        "kept.read = lambda _: signal.raise_signal(signal.SIGINT)\nwith reading(['.']): ended()",
     ],
     ids=["no such world", "a fault in a file", "it breaks down", "it hangs", "no process is to be had", "Ctrl-C"],
 )
@@ -79,7 +81,7 @@ def test_what_goes_wrong_there_is_not_seen_here(text, world):
 
 @on_linux
 def test_options_and_their_values_do_not_keep_it_from_the_world_after_them(world):
-    assert after("with ahead.read_ahead(['--set', 'title=x', '', '.']): ended()", world) == 2
+    assert after("with reading(['--set', 'title=x', '', '.']): ended()", world) == 2
 
 
 @on_linux
@@ -87,7 +89,7 @@ def test_after_an_edit_it_reads_the_edited_file_alone(world):
     text = (
         "kept.read('own.yaml'), kept.read('inherited.yaml')\nopen('own.yaml', 'a').write('# an edit')\n"
         "kept._from_disk = lambda name, *_: print(name, flush=True) if name != 'own.yaml' else None\n"
-        "with ahead.read_ahead(['.']): ended()"
+        "with reading(['.']): ended()"
     )
     assert after(text, world) == 3
 
@@ -97,7 +99,7 @@ def test_a_packed_world_is_unpacked_by_who_reads_it_alone(world):
     with zipfile.ZipFile(world / "sent", "w") as archive:
         for name in ("scenario", "base", "own", "inherited"):
             archive.write(world / f"{name}.yaml", f"{name}.yaml")
-    assert after("with ahead.read_ahead(['sent']): ended()", world) == 0
+    assert after("with reading(['sent']): ended()", world) == 0
     assert not (world / "cache" / "worlds").exists()
 
 
@@ -106,7 +108,7 @@ def test_where_no_cache_can_be_shared_it_leaves_no_folder_of_its_own_behind(worl
     (world / "temporary").mkdir()
     text = (
         "import tempfile\nfrom sim.system import folders\ntempfile.tempdir = 'temporary'\n"
-        "folders.is_ours_alone = lambda _: False\nwith ahead.read_ahead(['.']): ended()"
+        "folders.is_ours_alone = lambda _: False\nwith reading(['.']): ended()"
     )
     assert after(text, world) == 0
     assert [folder.name for folder in (world / "temporary").iterdir()] == [folders.temporary_home().name]
@@ -122,9 +124,9 @@ def test_the_commands_that_read_a_whole_world_have_it_read_while_they_load(line,
     assert after(text, world) == files
 
 
-def test_a_process_that_may_have_other_threads_is_not_forked(world, monkeypatch):
+def test_a_process_that_may_have_other_threads_is_not_forked(monkeypatch):
     import numpy  # noqa: F401
 
-    monkeypatch.setattr(ahead, "_begun", lambda _: pytest.fail("forked"))
-    with ahead.read_ahead([str(world)]):
+    monkeypatch.setattr(aside, "_begun", lambda _: pytest.fail("forked"))
+    with aside.aside(print):
         pass
