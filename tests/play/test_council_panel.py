@@ -8,6 +8,7 @@ from sim.game.session import Game
 from sim.play.screens.council import chance_tip
 from sim.play.screens.council_members import voter_tip
 from sim.play.screens.game import GameScreen
+from sim.play.screens.ground import Ground
 
 
 @pytest.fixture(autouse=True)
@@ -23,6 +24,17 @@ def council(size):
     view.open("council", serial)
     stage.until(lambda: view.stakes(serial) is not None)
     return stage, serial
+
+
+def test_the_troops_of_a_motion_are_shown_on_their_way_to_the_mark_of_its_crisis(monkeypatch):
+    shown, planned = [], Ground.council
+    monkeypatch.setattr(Ground, "council", lambda *given: shown.append(planned(*given)) or shown[-1])
+    stage, _ = council((1600, 900))
+    stage.step()
+    (mark,) = (one.at for one in shown[-1].crises if "Kazakhstan" in one.title)
+    assert {way.goal for way in shown[-1].deployments} == {mark}
+    assert mark == pytest.approx((76.9, 43.2), abs=0.5), "Almaty"
+    stage.app.close()
 
 
 def test_a_vote_that_is_cast_is_told_as_cast_and_not_as_a_chance():

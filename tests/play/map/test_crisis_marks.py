@@ -1,6 +1,6 @@
 """A crisis is marked in the country where it is: in every shipped world, however many there are at once."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import numpy as np
 import pytest
@@ -8,7 +8,7 @@ from world_sizes import WITH_MUCH_OF_THEIR_OWN
 
 from sim.game.session import Game
 from sim.game.snapshot import Snapshot
-from sim.play.map.adapter import marks, scene_of, scene_of_the_fight, with_places
+from sim.play.map.adapter import FIGHTS, border_between, marks, scene_of, scene_of_the_fight, with_places
 from sim.play.map.bases import towns
 from sim.play.map.modes import Reading
 from sim.play.map.spots import far, land_at, owned, spot_in
@@ -102,6 +102,22 @@ def test_the_mark_is_where_most_is_being_fought_for_else_where_most_is_lost_else
     places["worth"][:3], places["longitude"][:3], places["latitude"][:3] = (0.3, 0.5, 0.2), (0, 1, 2), 40
     places["status"][:3] = [STATUSES.index(status) for status in statuses.split()]
     assert scene_of_the_fight(places) == (place, 40)
+
+
+def test_a_drawn_fight_is_marked_at_the_border_with_its_enemy():
+    """Its places are taken without regard to him: a clash of Russia with Georgia may have its on the Amur."""
+    game, seen = Game.start("real-timeline", 1, {}, crises="drawn"), set()
+    territory, states = Territory(game.scenario.map, game.names.states), game.names.states
+    for days in range(0, 11_000, 60):
+        game.advance(date(1992, 6, 1) + timedelta(days), answers=False)
+        rows = game.snapshot.world.crises
+        for row in rows[(rows["stage"] == kinds.CRISIS_OPEN) & np.isin(rows["kind"], FIGHTS) & (rows["aggressor"] >= 0)]:
+            pair = states[row["target"]], states[row["aggressor"]]
+            if row["event"] < 0 and pair not in seen and (border := border_between(territory.on(game.day)[0], *pair)):
+                seen.add(pair)
+                (at,) = (one.at for one in crises_of(game) if one.id == str(row["serial"]))
+                assert far(np.array([at]), border)[0] < 1.5, pair
+    assert len(seen) >= 3, "choose a seed with more fights"
 
 
 def test_troops_fly_to_where_their_crisis_is_marked():
