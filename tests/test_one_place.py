@@ -39,7 +39,13 @@ def edits_words(node: ast.AST) -> bool:
     return not letters.isupper() and sum(letter.isalnum() or letter in "{}" for letter in letters) > 1
 
 
-FAULTS = (lists_members, edits_words)
+def counts_a_year(node: ast.AST) -> bool:
+    """Whether something is reckoned with the mean length of a year as a number, which `calendar.DAYS_IN_YEAR` has."""
+    sides = (node.left, node.right) if isinstance(node, ast.BinOp) else ()
+    return any(isinstance(side, ast.Constant) and isinstance(side.value, float) and 365 < side.value < 366 for side in sides)
+
+
+FAULTS = (lists_members, edits_words, counts_a_year)
 
 
 @pytest.fixture(scope="module")
@@ -66,6 +72,8 @@ def test_no_fact_is_written_twice(fault, found):
         (lists_members, "status == kinds.MEMBER or status == kinds.FROZEN or status == kinds.LEAVING"),
         (lists_members, "np.isin(status, (kinds.MEMBER, kinds.LEAVING, kinds.FROZEN))"),
         (lists_members, "seat.status in ('member', 'suspended', 'frozen', 'leaving')"),
+        (counts_a_year, "looks * 7 / 365.2425"),
+        (counts_a_year, "round(365.25 * years)"),
         (edits_words, "told.replace('help for', 'troops for')"),
         (edits_words, "told.replace(f'{value:.2f})', f'{100 * value:.0f})')"),
     ],

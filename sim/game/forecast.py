@@ -18,6 +18,7 @@ from sim.game.blind import Blind, seeds_of
 from sim.game.measures import Measure, places_of
 from sim.scenario.names import Names
 from sim.words import kinds
+from sim.words.calendar import DAYS_IN_YEAR
 from sim.world.buffer import Space
 
 LANES = 2
@@ -142,7 +143,7 @@ class Ticket:
         self.blind, self.names, self.prepare, self.note = blind, names, prepare, note
         world = blind.space.world
         self.day, last = int(world.now["day"][0]), int(world.now["last_day"][0])
-        self.days = month_starts(self.day, min(last + 1, self.day + round(years * 365.2425)), every)
+        self.days = month_starts(self.day, min(last + 1, self.day + round(years * DAYS_IN_YEAR)), every)
         if soon is not None and self.day + soon < self.days[-1]:
             self.days = np.union1d(self.days, [self.day + soon])
         self.seeds = seeds_of(key, branches)

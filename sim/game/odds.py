@@ -17,6 +17,7 @@ from sim.game.ledger import JUDGED, Book, Ledger, room
 from sim.game.levels import FOLLOWS, UNREST, drifted, reading
 from sim.game.measures import Measure
 from sim.scenario.cards import AimEntry
+from sim.words.calendar import DAYS_IN_YEAR
 from sim.words.cards import LEVELS
 from sim.world.buffer import Space
 
@@ -59,7 +60,7 @@ NOTHING = Way(0, (0.0, 0.0, 0.0))
 def asked(game: "Game", until: int, branches: int = BRANCHES, space: Space | None = None) -> Ticket:
     """The question about the world's part of the futures, up to a day; `Ticket.live` answers it in any thread."""
     key = key_of(game.setup.seed, 0, game.day, "cards")
-    years = max(0.1, (until - game.day + 31) / 365.2425)
+    years = max(0.1, (until - game.day + 31) / DAYS_IN_YEAR)
     return Ticket(blinded(space or game.space, game.setting), game.names, key, years, branches, None)
 
 

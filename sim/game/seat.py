@@ -19,7 +19,7 @@ from sim.game.levels import month_of
 from sim.game.objectives import spoken
 from sim.orders.acts import Act
 from sim.words import kinds
-from sim.words.calendar import NEVER
+from sim.words.calendar import DAYS_IN_YEAR, NEVER, WEEK
 from sim.world.buffer import Space
 from sim.world.pools import open_crisis
 
@@ -81,7 +81,7 @@ def soldiers_come(game: "Game", space: Space, place: int, trouble: tuple[int, fl
     fork, occasion = space.fork(), 1
     call(open_crisis, fork.world, kind, place, enemy, intensity, external, clarity, 1, 1, NEVER, FADES, -1, -1, occasion)
     key = key_of(game.setup.seed, 0, game.day, "seat")
-    forecast = answer_now(blinded(fork, game.setting), game.names, key, 7 * WEEKS / 365.2425, LIVES)
+    forecast = answer_now(blinded(fork, game.setting), game.names, key, WEEK * WEEKS / DAYS_IN_YEAR, LIVES)
     return forecast.chance("force mobilised", game.names.states[place]).value
 
 

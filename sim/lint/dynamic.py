@@ -22,6 +22,7 @@ from sim.scenario.effects.choices import Choice
 from sim.scenario.load import Loaded
 from sim.scenario.schema import EventEntry
 from sim.words import kinds
+from sim.words.calendar import DAYS_IN_YEAR
 from sim.words.figures import percent
 from sim.world.register import REGISTER
 
@@ -164,7 +165,7 @@ def need_not_happen(event: EventEntry) -> bool:
 def is_nearly_sure(event: EventEntry, view: View) -> bool:
     """True for a hazard whose rate over the span leaves hardly a chance that it never comes up: always is no news then."""
     rate, span = rate_of(event), view.scenario.span
-    return rate is not None and rate * (span.last - span.first).days / 365.25 >= SURE
+    return rate is not None and rate * (span.last - span.first).days / DAYS_IN_YEAR >= SURE
 
 
 def _at_most(runs: int) -> str:

@@ -33,6 +33,7 @@ from sim.report.events import Happening
 from sim.report.names import sentence_case
 from sim.scenario.beginnings import day_of_beginning
 from sim.words import kinds
+from sim.words.calendar import DAYS_IN_YEAR
 
 if TYPE_CHECKING:
     from sim.orders.door import OpenDecision
@@ -283,7 +284,7 @@ class Seen:
 
     def stakes_day(self) -> date:
         """The last day of the futures of a motion."""
-        return date.fromordinal(min(self.game.last_day + 1, self.game.day + round(YEARS * 365.2425)))
+        return date.fromordinal(min(self.game.last_day + 1, self.game.day + round(YEARS * DAYS_IN_YEAR)))
 
     def task(self, serial: int) -> Task:
         """What a motion asks of the members if it passes."""

@@ -19,6 +19,7 @@ from sim.play.texts import say, spoken
 from sim.play.view import View
 from sim.report.names import sentence_case
 from sim.words import kinds
+from sim.words.calendar import DAYS_IN_YEAR
 from sim.words.figures import percent
 from sim.world.layout_polity import SEATS, STATES
 
@@ -74,7 +75,7 @@ SEAT_WORDS = {
 def badges(view: View, code: str) -> list[tuple[str, str]]:
     """Status in the organisation in focus, who governs, how long the leader is in power."""
     status = kinds.SEAT_STATUSES[int(view.snapshot.seat("status", code))]
-    years = (view.game.day - view.snapshot.state("leader_since", code)) / 365.25
+    years = (view.game.day - view.snapshot.state("leader_since", code)) / DAYS_IN_YEAR
     return [
         (say(SEAT_WORDS[status], name=spoken(view.focus)), "shield"),
         (say("{n} years in office", n=f"{years:.0f}") if years >= 1.0 else say("new leader"), "crown"),

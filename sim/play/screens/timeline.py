@@ -18,6 +18,7 @@ from sim.play.screens.missions import draw_missions
 from sim.play.texts import say
 from sim.play.view import View
 from sim.report.events import Happening
+from sim.words.calendar import DAYS_IN_YEAR
 
 LEFT = 108.0
 """Logical pixels of the names of the lanes, at least."""
@@ -68,8 +69,8 @@ class Timeline:
 
     def _span(self, view: View) -> tuple[int, int]:
         """The first and last day that are shown: now stands where the future fits."""
-        days = self.years * 365.25
-        ahead = min(AHEAD * 365.25, days * 0.4)
+        days = self.years * DAYS_IN_YEAR
+        ahead = min(AHEAD * DAYS_IN_YEAR, days * 0.4)
         game = view.game
         last = min(game.day + ahead, game.last_day + 30)
         first = max(game.first_day - 20, last - days)

@@ -21,6 +21,7 @@ from sim.scenario.find import MAIN_FILE, scenario_folder, shipped
 from sim.scenario.flags import svg_of
 from sim.scenario.load import load
 from sim.scenario.schema import Scenario
+from sim.words.calendar import DAYS_IN_YEAR
 
 FIRST = ("real-timeline", "tutorial")
 """The shipped worlds that the list begins with; the others follow by their ids."""
@@ -56,7 +57,7 @@ class World(NamedTuple):
     @property
     def years(self) -> float:
         """How long it lasts."""
-        return (self.last - self.first).days / 365.25
+        return (self.last - self.first).days / DAYS_IN_YEAR
 
 
 _known: dict[tuple[str, str, int], World] = {}
