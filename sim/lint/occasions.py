@@ -1,16 +1,14 @@
 """What holds together when an event happens: its conditions, clause by clause, and what its trigger says."""
 
 import ast
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
 from sim.lint.view import View, conditions_of
 from sim.scenario.bounds import NO, YES, Bounds
-from sim.scenario.document import KeyPath
 from sim.scenario.expression_text import parsed
-from sim.scenario.expressions import compile_condition
-from sim.scenario.lookup import Lookup, Row
+from sim.scenario.lookup import Row
 from sim.scenario.possible import is_possible
 from sim.script import opcodes
 
@@ -39,7 +37,7 @@ class Occasion:
         self.first = min(max(earliest, view.scenario.span.first), view.scenario.span.last)
         self.clauses = [
             clause for key, text in conditions_of(self.event) if (name, key) in view.conditions
-            for clause in _clauses(view, ("events", name, *key.split(".")), key, str(text))
+            for clause in _clauses(view, key, str(text))
         ]  # fmt: skip
 
     def known(self, op: int, a: int, _b: int) -> Bounds | None:
@@ -53,11 +51,11 @@ class Occasion:
             return YES
         return NO if op == opcodes.FIRED and self.event.once and self.view.names.events[a] == self.name else None
 
-    def allows(self, clauses: Iterable[Clause], *more: list[Row]) -> bool:
+    def allows(self, clauses: Iterable[Clause], *more: Sequence[Row]) -> bool:
         """False when no world meets these clauses, and more conditions, on that day."""
         return is_possible([*(clause.rows for clause in clauses), *more], self.known)
 
-    def at_fault(self, *more: list[Row]) -> tuple[Clause, ...] | None:
+    def at_fault(self, *more: Sequence[Row]) -> tuple[Clause, ...] | None:
         """The fewest clauses that no world meets together with more conditions; None while some world meets all of them."""
         if self.allows(self.clauses, *more):
             return None
@@ -89,7 +87,7 @@ def quoted(clauses: Iterable[Clause]) -> str:
     return " and ".join(words)
 
 
-def _clauses(view: View, path: KeyPath, key: str, text: str) -> list[Clause]:
+def _clauses(view: View, key: str, text: str) -> list[Clause]:
     """The clauses that a sound condition joins by `and`, each with its own steps."""
     lead = len(text) - len(text.lstrip())
     found, waiting = [], [parsed(text)]
@@ -100,6 +98,5 @@ def _clauses(view: View, path: KeyPath, key: str, text: str) -> list[Clause]:
             continue
         begin = lead + node.col_offset
         words = text[begin : lead + (node.end_col_offset or 0)]
-        rows = compile_condition(words, Lookup(view.scenario, view.names), path)
-        found.append(Clause(key, text, begin, " ".join(words.split()), tuple(rows)))
+        found.append(Clause(key, text, begin, " ".join(words.split()), view.rows(words)))
     return found

@@ -1,6 +1,6 @@
 """The pass over effects that the conditions of their own event rule out: who must be outside cannot leave."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 from pydantic import BaseModel
@@ -11,8 +11,6 @@ from sim.lint.reach import Reach
 from sim.lint.view import View
 from sim.scenario.effects import EffectBody
 from sim.scenario.effects.quantities import QUANTITIES, Set, Shift
-from sim.scenario.expressions import compile_condition
-from sim.scenario.lookup import Lookup
 
 _OUTSIDE, _INSIDE = "not member({state}, {organisation})", "member({state}, {organisation})"
 NEEDS: dict[str, str] = {
@@ -109,12 +107,12 @@ def effects_ruled_out(view: View) -> None:
     """Effects that change nothing whenever the conditions of their event hold."""
     reach = Reach.of(view)
     for name, event in view.scenario.events.items():
-        if name in reach.dead:
+        if name in reach.dead or not event.do:
             continue
         before = [] if event.crisis is None else [("crises", {name, *_names_in(event.crisis)})]
         for index, effect in enumerate(event.do):
             body = effect.body()
-            sort, names = type(body).__module__.rpartition(".")[2], set(_names_in(body))
+            sort, names = type(body).__module__.rpartition(".")[2], _names_in(body)
             need = needed_by(body)
             if need is not None and not any(alike(sort, other) and names & named for other, named in before):
                 _tell(view, reach.occasions[name], index, effect.key(), need)
@@ -129,7 +127,7 @@ def alike(sort: str, other: str) -> bool:
 def _tell(view: View, occasion: Occasion, place: int, key: str, need: str) -> None:
     """Tell of an effect whose need the conditions of its event exclude."""
     path = ("events", occasion.name, "do", place, key)
-    core = occasion.at_fault(compile_condition(need, Lookup(view.scenario, view.names), path))
+    core = occasion.at_fault(view.rows(need))
     if core is None:
         return
     reason = f"where {quoted(core)} holds" if core else "by the time the event happens"
@@ -137,12 +135,12 @@ def _tell(view: View, occasion: Occasion, place: int, key: str, need: str) -> No
     view.tell("effect-ruled-out", path, message, HINTS.get(key), confidence=LIKELY, at_key=True)
 
 
-def _names_in(value: Any) -> Iterator[str]:
+def _names_in(model: BaseModel) -> set[str]:
     """Every text in the keys of an effect."""
-    if isinstance(value, str):
-        yield value
-    elif isinstance(value, BaseModel):
-        yield from _names_in(vars(value))
-    elif isinstance(value, dict | list | tuple):
-        for one in value.values() if isinstance(value, dict) else value:
-            yield from _names_in(one)
+    values = [*vars(model).values()]
+    for value in filter(None, values):  # what lies deeper is added on the way
+        if isinstance(value, list | tuple):
+            values += value
+        elif isinstance(value, dict | BaseModel):
+            values += (value if isinstance(value, dict) else vars(value)).values()
+    return {value for value in values if isinstance(value, str)}

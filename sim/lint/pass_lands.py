@@ -111,7 +111,7 @@ def land_that_nobody_gets(view: View) -> None:
 
     An author takes them for what is declared; of that nothing changes the answer, which is false all the time.
     """
-    for path, text in view.with_brackets:
+    for path, text in view.gathered.with_brackets:
         for asked in _OF_LAND.finditer(text):
             function, state, piece = asked.groups()
             effect, to = GIVES_LAND[function]

@@ -47,7 +47,7 @@ def events_for_what_they_are_not(view: View) -> None:
             of_choice = mapping.get("what") == "option_chosen"
             if name not in (put_choices if of_choice else open_crises):
                 _tell(view, "no-choice" if of_choice else "no-crisis", (*path, "crisis"), name)
-    for path, text in view.with_brackets:
+    for path, text in view.gathered.with_brackets:
         for found in _ASKED.finditer(text):
             function, name = found.groups()
             key, fit = ("no-choice", put_choices) if function == "chosen" else ("no-crisis", open_crises)

@@ -1,11 +1,10 @@
 """The passes over texts for readers: none is empty, no two answers read the same, all have English and the languages of most."""
 
 from sim.lint.finding import CERTAIN, LIKELY
-from sim.lint.view import View
+from sim.lint.view import LANGUAGES, View
 from sim.scenario.document import KeyPath
 from sim.scenario.effects import choice_in
 
-LANGUAGES = {"en": "English", "ru": "Russian"}
 MOST = 0.5
 """From this share of the texts on, a language counts as one that the scenario is written in."""
 PLAYED = ("bookmarks", "cards")
@@ -17,7 +16,7 @@ READ = ("title", "text", "name", "summary", "briefing", "definition", "over", "o
 
 def texts_without_words(view: View) -> None:
     """Texts that are there and say nothing: a button, a name or a heading would be blank."""
-    for path in view.blanks:
+    for path in view.gathered.blanks:
         if path[-1] in READ or path[0] == "words":
             view.tell("empty-text", path, "it is empty, so the player reads nothing here", confidence=CERTAIN)
 
@@ -39,9 +38,9 @@ def answers_that_read_the_same(view: View) -> None:
 def missing_translations(view: View) -> None:
     """Texts that lack English, or another language that most texts have; one finding a language, at the first place."""
     languages = set(LANGUAGES)
-    in_languages = [found for found in view.mappings if found[1] and languages.issuperset(found[1])]
-    if all(len(mapping) == len(languages) for _, mapping in in_languages):
+    if languages.isdisjoint(view.gathered.of_few):
         return
+    in_languages = [found for found in view.mappings if found[1] and languages.issuperset(found[1])]
     texts = [(path, mapping) for path, mapping in in_languages if all(isinstance(text, str) for text in mapping.values())]
     lacking = [path for path, text in texts if "en" not in text]
     if lacking:

@@ -5,7 +5,7 @@ condition is a text and an effect a mapping, wherever they stand.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -23,6 +23,7 @@ from sim.scenario.triggers import RateEntry
 from sim.scenario.validate import dotted
 from sim.scenario.written import Written
 
+LANGUAGES = {"en": "English", "ru": "Russian"}
 OWN = ("flag", "variable")
 """What is the author's own, and nothing but the scenario reads or writes."""
 _READING = re.compile(r"\b(flag|variable)\s*\(\s*([A-Za-z][A-Za-z0-9_-]*)\s*\)")
@@ -35,26 +36,51 @@ class Use(NamedTuple):
     event: str | None
 
 
-class _Gathered(NamedTuple):
-    """Pieces of the data with their paths, in the order of the files."""
+Mappings = list[tuple[KeyPath, dict[str, Any]]]
+"""Mappings of the data with their paths, in the order of the files."""
 
-    mappings: list[tuple[KeyPath, dict[str, Any]]]
+
+class Gathered(NamedTuple):
+    """What passes look for in all the data, found in one walk: a world of many cards has a hundred thousand values."""
+
     with_brackets: list[tuple[KeyPath, str]]
+    """Every text that may ask a question, as conditions do."""
     blanks: list[KeyPath]
+    """Every text that is empty, or nothing but blanks."""
+    changes: Mappings
+    """What stands under the key `set` or `shift`."""
+    of_few: set[str]
+    """The keys of mappings with fewer keys than there are languages: a language is one where a text is not translated."""
 
-    def add(self, path: KeyPath, node: Any) -> None:
-        """Take in a mapping or list, and all that lies in it."""
-        if type(node) is dict:
-            self.mappings.append((path, node))
-        for key, child in node.items() if type(node) is dict else enumerate(node):
+    def add(self, way: list[str | int], entries: Iterable[tuple[Any, Any]]) -> None:
+        """Take in the entries of the mapping or list at the end of a way, and all that lies in them."""
+        for key, child in entries:
             sort = type(child)
             if sort is str:
                 if "(" in child:
-                    self.with_brackets.append(((*path, key), child))
+                    self.with_brackets.append(((*way, key), child))
                 elif not child or child.isspace():
-                    self.blanks.append((*path, key))
-            elif sort is dict or sort is list:
-                self.add((*path, key), child)
+                    self.blanks.append((*way, key))
+            elif sort is dict:
+                way.append(key)
+                if key in ("set", "shift"):
+                    self.changes.append((tuple(way), child))
+                if len(child) < len(LANGUAGES):
+                    self.of_few.update(child)
+                self.add(way, child.items())
+                way.pop()
+            elif sort is list:
+                self.add([*way, key], enumerate(child))
+
+
+def _mappings_in(path: KeyPath, node: Any, found: Mappings) -> Mappings:
+    """Add a mapping or list if it is a mapping, and every mapping that lies in it."""
+    if type(node) is dict:
+        found.append((path, node))
+    for key, child in node.items() if type(node) is dict else enumerate(node):
+        if type(child) is dict or type(child) is list:
+            _mappings_in((*path, key), child, found)
+    return found
 
 
 @dataclass
@@ -66,6 +92,7 @@ class View:
     findings: list[Finding] = field(default_factory=list)
     shared: dict[type, Any] = field(default_factory=dict)
     """What several passes ask and one search answers (`Reach.of`)."""
+    _rows: dict[str, tuple[Row, ...]] = field(default_factory=dict)
 
     @classmethod
     def of(cls, examined: Examined) -> "View | None":
@@ -100,38 +127,34 @@ class View:
                         found[name, key] = rows
         return found
 
-    @property
-    def with_brackets(self) -> list[tuple[KeyPath, str]]:
-        """Every text of the data that may ask a question, as conditions do, with its path."""
-        return self._gathered.with_brackets
-
-    @property
-    def blanks(self) -> list[KeyPath]:
-        """The path of every text that is empty, or nothing but blanks."""
-        return self._gathered.blanks
-
-    @property
-    def mappings(self) -> list[tuple[KeyPath, dict[str, Any]]]:
-        """Every mapping of the data with its path."""
-        return self._gathered.mappings
+    def rows(self, text: str) -> tuple[Row, ...]:
+        """The rows of a sound condition. Many events ask the same."""
+        if text not in self._rows:
+            self._rows[text] = tuple(compile_condition(text, Lookup(self.scenario, self.names), ()))
+        return self._rows[text]
 
     @cached_property
-    def of_events(self) -> list[tuple[KeyPath, dict[str, Any]]]:
+    def mappings(self) -> Mappings:
+        """Every mapping of the data. They are tens of thousands: for who has something to tell."""
+        return _mappings_in((), self.written.data, [])
+
+    @cached_property
+    def of_events(self) -> Mappings:
         """Every mapping within the events."""
-        return [(path, value) for path, value in self.mappings if path and path[0] == "events"]
+        return _mappings_in(("events",), self.written.data.get("events", []), [])
 
     @cached_property
-    def _gathered(self) -> "_Gathered":
-        """What the passes look for, found in one walk: a world of many cards has a hundred thousand values."""
-        found = _Gathered([], [], [])
-        found.add((), self.written.data)
+    def gathered(self) -> Gathered:
+        """What the passes look for in all the data."""
+        found = Gathered([], [], [], set())
+        found.add([], self.written.data.items())
         return found
 
     @cached_property
     def readings(self) -> dict[tuple[str, str], list[Use]]:
         """Where each flag and variable is read, by sort and name."""
         found: dict[tuple[str, str], list[Use]] = {}
-        for path, text in self.with_brackets:
+        for path, text in self.gathered.with_brackets:
             for sort, name in _READING.findall(text):
                 found.setdefault((sort, name), []).append(Use(path, _event_of(path)))
         return found
@@ -140,11 +163,10 @@ class View:
     def writings(self) -> dict[tuple[str, str], list[Use]]:
         """Where each flag and variable is set or shifted."""
         found: dict[tuple[str, str], list[Use]] = {}
-        for path, mapping in self.mappings:
-            if path and path[-1] in ("set", "shift"):
-                for sort in OWN:
-                    if isinstance(mapping.get(sort), str):
-                        found.setdefault((sort, mapping[sort]), []).append(Use((*path, sort), _event_of(path)))
+        for path, mapping in self.gathered.changes:
+            for sort in OWN:
+                if isinstance(mapping.get(sort), str):
+                    found.setdefault((sort, mapping[sort]), []).append(Use((*path, sort), _event_of(path)))
         return found
 
     def tell(

@@ -46,10 +46,11 @@ class Room(NamedTuple):
 
 def _no_longer_than(most: int) -> AfterValidator:
     """Refuse a text that has no room on its card."""
+    in_others = round(most * LONGER)
 
     def fits(text: dict[str, str]) -> dict[str, str]:
         for language, written in text.items():
-            room = most if language == "en" else round(most * LONGER)
+            room = most if language == "en" else in_others
             if len(written) > room:
                 raise ValueError(f"there is room for {room} letters, and this has {len(written)}")
         return text

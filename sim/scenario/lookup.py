@@ -74,9 +74,9 @@ class Lookup:
 
     def number(self, sort: str, name: str) -> int:
         """The place of a name; -1 when there is no such name."""
-        if name not in self.known(sort):
-            return -1
-        return self.names.place("variables" if sort == FLAG else f"{sort}s", name)
+        if sort in (FLAG, VARIABLE):
+            return self.names.variable(name) if name in self.known(sort) else -1
+        return self.names.place(f"{sort}s", name) if self.names.knows(f"{sort}s", name) else -1
 
     def place(self, sort: str, name: str | None, path: KeyPath) -> int:
         """The place of a name given at a path; an unknown one is a misstep. -1 for None."""

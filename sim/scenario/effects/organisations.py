@@ -52,7 +52,7 @@ def changes_before(events: Mapping[str, Any], organisation: str, name: str) -> l
     day = events[name].at if name in events else None
     earlier = sorted((event.at, other) for other, event in events.items() if event.at and day and event.at < day)
     bodies = [effect.body() for _, other in earlier for effect in events[other].do]
-    return [body.set for body in bodies if isinstance(body, Amend) and body.organisation == organisation]
+    return [body.set for body in bodies if type(body) is Amend and body.organisation == organisation]
 
 
 class Amend(EffectBody):
