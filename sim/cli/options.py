@@ -70,9 +70,9 @@ def first_day(start: "Start", seed: int, quiet: bool) -> "Run":
 
 def compile_first(quiet: bool, whole: bool = True) -> None:
     """Compile the rules where they have been edited, and say how far it is; in pieces when only a run or two will follow."""
-    from sim.engine.compiling import NOTICE, compile_pieces, compile_rules, is_compiled
+    from sim.engine.compiling import NOTICE, compile_pieces, compile_rules, has_pieces, is_compiled
 
-    if is_compiled():
+    if is_compiled() if whole else has_pieces():
         return
     if not quiet:
         say(NOTICE)

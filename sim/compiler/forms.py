@@ -56,17 +56,22 @@ LISTENERS: list[Callable[[], None]] = []
 
 @contextmanager
 def told_of_each(on_progress: Callable[[int, int], None] | None, expected: int) -> Iterator[None]:
-    """Within this context `on_progress(done, of)` is called whenever one more rule is ready."""
+    """Within this context `on_progress(done, of)` is called whenever one more rule is ready; `done` is `of` at its end alone.
+
+    How many forms there will be is not known beforehand: `expected` is a guess.
+    """
 
     def report() -> None:
         if on_progress is not None:
-            on_progress(min(len(FORMS), expected), expected)
+            on_progress(min(len(FORMS), expected - 1), expected)
 
     LISTENERS.append(report)
     try:
         yield
     finally:
         LISTENERS.remove(report)
+    if on_progress is not None:
+        on_progress(expected, expected)
 
 
 def ready(one: Form) -> Form:
@@ -115,8 +120,14 @@ def form(rule: str, arguments: tuple[str, ...]) -> Form:
     return ready(known)
 
 
-def kept(rule: str, arguments: tuple[str, ...]) -> Form | None:
-    """The form on disk, if each rule that it calls still returns what it returned then."""
+def at_hand(rule: str, arguments: tuple[str, ...]) -> Form | None:
+    """The form of a rule where neither it nor any below it has to be compiled."""
+    known = FORMS.get((rule, arguments)) or kept(rule, arguments, at_hand)
+    return None if known is None else ready(known)
+
+
+def kept(rule: str, arguments: tuple[str, ...], form_of: Callable[[str, tuple[str, ...]], Form | None] = form) -> Form | None:
+    """The form on disk, if each rule that it calls, as `form_of` gives it, still returns what it returned then."""
     if rule not in RULES:
         return None
     content = read_sealed(usable_folder("forms") / file_name(rule, arguments))
@@ -124,7 +135,8 @@ def kept(rule: str, arguments: tuple[str, ...]) -> Form | None:
         return None
     found = Form(*pickle.loads(content))
     for callee in found.callees:
-        if callee.rule not in RULES or form(callee.rule, callee.arguments).returns != callee.returns:
+        now = form_of(callee.rule, callee.arguments) if callee.rule in RULES else None
+        if now is None or now.returns != callee.returns:
             return None
     return found
 

@@ -84,6 +84,13 @@ def compile_rules(on_progress: Callable[[int, int], None] | None = None) -> bool
     return True
 
 
+def has_pieces() -> bool:
+    """True when `compile_pieces` would find nothing to compile."""
+    from sim.compiler import forms
+
+    return is_compiled() or all(forms.at_hand(entry.key, entry.kinds) for entry in entries() if entry.key in RUN)
+
+
 def compile_pieces(on_progress: Callable[[int, int], None] | None = None) -> None:
     """Compile what was edited, as pieces: enough for a run or two, and after an edit seconds sooner than the whole."""
     from sim.compiler import forms

@@ -4,11 +4,12 @@ import json
 import os
 import subprocess
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from brief import python
 
-from sim.compiler import PLAIN
+from sim.compiler import PLAIN, forms
 
 ROOT = Path(__file__).resolve().parents[2]
 pytestmark = pytest.mark.skipif(PLAIN, reason="nothing is compiled")
@@ -67,12 +68,12 @@ class Book:
         (self.folder / "leaves.py").write_text(leaf)
         (self.folder / "tops.py").write_text(top)
 
-    def ask(self, **environment):
+    def ask(self, script=ASK, **environment):
         """(answer, rules compiled, whether the compiler was loaded)."""
         paths = os.pathsep.join([str(self.folder), str(ROOT)])
         surroundings = {**os.environ, "PYTHONPATH": paths, "ARTICLE4_CACHE": str(self.folder / "cache"), **environment}
         surroundings["PYTHONDONTWRITEBYTECODE"] = "1"  # two edits within a second look alike to Python's own cache
-        done = subprocess.run(python(ASK), env=surroundings, capture_output=True, text=True, check=True)
+        done = subprocess.run(python(script), env=surroundings, capture_output=True, text=True, check=True)
         return json.loads(done.stdout)
 
 
@@ -104,6 +105,33 @@ def test_an_edit_compiles_what_it_changes(book, old, new, answer, compiled):
     book.write(LEAF.replace(old, new), TOP)
     assert book.ask() == [answer, compiled, bool(compiled)]
     assert book.ask() == [answer, [], False]
+
+
+AT_HAND = """
+import json, sys
+from sim.compiler import forms
+import tops
+print(json.dumps([forms.at_hand("tops.top", ("i8",)) is not None, "numba" in sys.modules]))
+"""
+
+
+def test_whether_anything_is_to_be_compiled_is_known_without_the_compiler(book):
+    """`run` said that it was compiling at every start after an edit, also when all had been compiled by the first."""
+    book.write(LEAF.replace("STEP = 2", "STEP = 7"), TOP)
+    assert book.ask(AT_HAND) == [False, False]
+    book.ask()
+    assert book.ask(AT_HAND) == [True, False]
+
+
+def test_progress_comes_to_its_end_once_however_many_rules_were_expected(monkeypatch):
+    """A terminal ends the line there."""
+    for expected in (2, 3, 9):
+        monkeypatch.setattr(forms, "FORMS", {})
+        told = []
+        with forms.told_of_each(lambda done, of, told=told: told.append(done == of), expected):
+            for name in "abc":
+                forms.ready(SimpleNamespace(rule=name, arguments=()))
+        assert told == [False, False, False, True]
 
 
 def test_a_caller_may_be_edited_alone(book):
