@@ -31,8 +31,19 @@ events:
     title: {en: "Soldiers close the gates of a stadium in Conakry", ru: "Солдаты закрывают ворота стадиона в Конакри"}
     at: 2009-09-28
     requires: "fired(guinea-2008)"
-    crisis: {kind: atrocities, target: GIN, intensity: 0.5, clarity: 0.8, until: 2010-01-15, ends: settled}
-    source: "alliances.yaml guinea_2009"
+    crisis:
+      kind: atrocities
+      target: GIN
+      intensity: 0.5
+      clarity: 0.8
+      until: 2010-01-15
+      ends: settled
+      places:
+        dixinn: {kind: city, name: {en: "Dixinn stadium", ru: "Стадион в Диксине"}, at: [-13.67, 9.55], status: contested, people: 0.3, inhabitants: 50000}
+        ratoma: {kind: city, name: {en: Ratoma, ru: Ратома}, at: [-13.64, 9.6], people: 0.3}
+        alpha-yaya: {kind: barracks, name: {en: "Camp Alpha Yaya", ru: "Лагерь Альфа Яя"}, at: [-13.62, 9.59], cover: 1.8, kept: true}
+        kaloum: {kind: government_quarter, name: {en: Kaloum, ru: Калум}, at: [-13.71, 9.51], people: 0.3, kept: true}
+    source: "alliances.yaml guinea_2009; places from general knowledge"
   guinea-2008-back: {like: back, with: {it: GIN}, at: 2010-12-21, title: {en: "An elected president in Conakry", ru: "Избранный президент в Конакри"}}
   niger-2010: {like: coup, with: {it: NER, hold: 0.65, over: 2010-03-20}, at: 2010-02-18, title: {en: "Soldiers oust a president who had abolished the end of his term", ru: "Солдаты свергают президента, который отменил конец своего срока"}, source: background}
   niger-2010-back: {like: back, with: {it: NER}, at: 2011-04-07, title: {en: "An elected president in Niamey", ru: "Избранный президент в Ниамее"}}

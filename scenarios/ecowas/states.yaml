@@ -21,7 +21,7 @@ states:
     capital: {name: Ouagadougou, latitude: 12.37, longitude: -1.52}
     towns:
       bobo: {name: Bobo-Dioulasso, at: [-4.3, 11.18]}
-      djibo: {name: Djibo, at: [-1.63, 14.1]}
+      djibo: {name: Djibo, at: [-1.63, 14.1], restive: true}
       fada: {name: Fada N'Gourma, at: [0.36, 12.06]}
     neighbours: [BEN, CIV, GHA, MLI, NER, TGO]
     population: {1990: 8.8e6, 2000: 11.6e6, 2010: 15.6e6, 2024: 23.5e6}
@@ -118,7 +118,7 @@ states:
     capital: {name: Bamako, latitude: 12.64, longitude: -8.00}
     towns:
       segou: {name: Ségou, at: [-6.26, 13.43]}
-      mopti: {name: Mopti, at: [-4.19, 14.49]}
+      mopti: {name: Mopti, at: [-4.19, 14.49], restive: true}
       menaka: {name: Ménaka, at: [2.4, 15.92]}
     neighbours: [BFA, CIV, GIN, MRT, NER, SEN, DZA]
     population: {1990: 8.5e6, 2000: 11.2e6, 2010: 15.5e6, 2024: 24e6}

@@ -139,7 +139,26 @@ events:
     requires: "granted(east-2014) < 'peacekeepers'"
     do: [propose: {organisation: NATO, by: POL, measure: force, crisis: east-2014, text: {en: "Aeroplanes and battalions for the east", ru: "Самолёты и батальоны для востока"}}]
     source: "as east-2014"
-  ankara-2016: {title: {en: "A night of tanks on the bridge of Istanbul", ru: "Ночь танков на стамбульском мосту"}, at: 2016-07-15, crisis: {kind: insurgency, target: TUR, aim: power, intensity: 0.4, clarity: 0.7, men: 8000, fire: 1.0, until: 2016-07-17, ends: held}, source: "alliances.yaml turkey_2016"}
+
+  ankara-2016:
+    title: {en: "A night of tanks on the bridge of Istanbul", ru: "Ночь танков на стамбульском мосту"}
+    at: 2016-07-15
+    crisis:
+      kind: insurgency
+      target: TUR
+      aim: power
+      intensity: 0.4
+      clarity: 0.7
+      men: 8000
+      fire: 1.0
+      until: 2016-07-17
+      ends: held
+      places:
+        bosphorus: {kind: bridge, name: {en: "Bosphorus Bridge", ru: "Босфорский мост"}, at: [29.03, 41.05], status: contested, people: 0.6}
+        ataturk: {kind: airport, name: {en: "Atatürk Airport", ru: "Аэропорт Ататюрка"}, at: [28.82, 40.98], status: contested}
+        state-television: {kind: television, name: {en: "State television", ru: "Государственное телевидение"}, status: contested}
+        parliament: {kind: government_quarter, name: {en: "Parliament and palace", ru: "Парламент и дворец"}, status: contested, kept: true}
+    source: "alliances.yaml turkey_2016; places from general knowledge"
 
   east-2022:
     title: {en: "Columns towards Kyiv", ru: "Колонны идут на Киев"}

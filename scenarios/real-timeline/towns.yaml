@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The towns of each state, the largest first, the capital left out: where crises are fought that name no places of their own.
 # Names as they are called today; longitude and latitude to a tenth of a degree. Source: general knowledge.
+# Restive are Dagestan (1999 and after), the Fergana valley (1999, 2005), the Rasht valley (1992 to 1997, 2010) and Batken (1999, 2000).
 
 states:
   ARM:
@@ -41,7 +42,7 @@ states:
       jalal-abad: {name: {en: Jalal-Abad, ru: Джалал-Абад}, at: [73.0, 40.9]}
       karakol: {name: {en: Karakol, ru: Каракол}, at: [78.4, 42.5]}
       talas: {name: {en: Talas, ru: Талас}, at: [72.2, 42.5]}
-      batken: {name: {en: Batken, ru: Баткен}, at: [70.8, 40.1]}
+      batken: {name: {en: Batken, ru: Баткен}, at: [70.8, 40.1], restive: true}
       isfana: {name: {en: Isfana, ru: Исфана}, at: [69.5, 39.8]}
   TJK:
     towns:
@@ -50,7 +51,7 @@ states:
       kulob: {name: {en: Kulob, ru: Куляб}, at: [69.8, 37.9]}
       isfara: {name: {en: Isfara, ru: Исфара}, at: [70.6, 40.1]}
       panj: {name: {en: Panj, ru: Пяндж}, at: [69.1, 37.2]}
-      gharm: {name: {en: Gharm, ru: Гарм}, at: [70.3, 39.0]}
+      gharm: {name: {en: Gharm, ru: Гарм}, at: [70.3, 39.0], restive: true}
       khorog: {name: {en: Khorog, ru: Хорог}, at: [71.6, 37.5]}
   TKM:
     towns:
@@ -62,7 +63,7 @@ states:
     towns:
       samarkand: {name: {en: Samarkand, ru: Самарканд}, at: [67.0, 39.7]}
       namangan: {name: {en: Namangan, ru: Наманган}, at: [71.7, 41.0]}
-      andijan: {name: {en: Andijan, ru: Андижан}, at: [72.3, 40.8]}
+      andijan: {name: {en: Andijan, ru: Андижан}, at: [72.3, 40.8], restive: true}
       nukus: {name: {en: Nukus, ru: Нукус}, at: [59.6, 42.5]}
       termez: {name: {en: Termez, ru: Термез}, at: [67.3, 37.2]}
       sariosiyo: {name: {en: Sariosiyo, ru: Сариасия}, at: [67.9, 38.4]}
@@ -72,7 +73,7 @@ states:
       rostov: {name: {en: Rostov-on-Don, ru: Ростов-на-Дону}, at: [39.7, 47.2]}
       kursk: {name: {en: Kursk, ru: Курск}, at: [36.2, 51.7]}
       vladikavkaz: {name: {en: Vladikavkaz, ru: Владикавказ}, at: [44.7, 43.0]}
-      makhachkala: {name: {en: Makhachkala, ru: Махачкала}, at: [47.5, 43.0]}
+      makhachkala: {name: {en: Makhachkala, ru: Махачкала}, at: [47.5, 43.0], restive: true}
       belgorod: {name: {en: Belgorod, ru: Белгород}, at: [36.6, 50.6]}
       sudzha: {name: {en: Sudzha, ru: Суджа}, at: [35.3, 51.2]}
       blagoveshchensk: {name: {en: Blagoveshchensk, ru: Благовещенск}, at: [127.5, 50.3]}

@@ -25,13 +25,13 @@ from sim.scenario.build import Start, build
 from sim.scenario.load import load_text
 from sim.scenario.validate import FORMAT
 from sim.words import kinds
+from sim.words.theatre import KM_A_DEGREE
 
 FIRST, EVENT = "2000-01-01", "2000-03-01"
 OTHERS = ("MEA", "MEB", "MEC")
 """Members without features beside target and leading power."""
 FORCES = 500_000
 """Soldiers of all members together: only shares matter."""
-KILOMETRES_A_DEGREE = 111.19
 MIDDLING = {
     "population": 20_000_000,
     "gdp": 100_000_000_000,
@@ -75,7 +75,7 @@ def small_world(case: Case) -> dict[str, Any]:
     is_outsider = author is not None and not case.cause["author_is_member"]
     if author is not None and author not in members and not is_outsider:
         members.append(author)
-    away = case.leader["distance_km"] / KILOMETRES_A_DEGREE
+    away = case.leader["distance_km"] / KM_A_DEGREE
     places = {name: away / 2 for name in members} | {case.target: 0.0, leader: away if leader != case.target else 0.0}
     if author is not None:
         places.setdefault(author, 5.0)

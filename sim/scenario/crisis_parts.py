@@ -30,6 +30,9 @@ class TownEntry(Strict):
 
     name: Text
     at: At
+    restive: bool = Field(
+        False, description="risings that no state backs begin here; where no town is, at the farthest from the capital"
+    )
 
 
 class PlaceEntry(Strict):

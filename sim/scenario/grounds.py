@@ -7,6 +7,7 @@ with the numbers of `sim.theatre` against documented crises.
 
 import math
 from collections.abc import Iterator, Mapping
+from itertools import product
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sim.scenario.crisis_parts import At, CrisisEffect, PlaceEntry
@@ -18,8 +19,21 @@ if TYPE_CHECKING:
     from sim.scenario.schema import Scenario, StateEntry
     from sim.world.layout import Setting
 
-BORDER, CAPITAL, REMOTE, LARGEST = range(4)
-"""Where the places of a layout lie: at the towns nearest to the enemy, in the capital, far from it, or at the largest town."""
+SCENE, FLANK, CENTRE, CAPITAL, LARGEST = range(5)
+"""Where the places of a layout lie: at the town where it begins and those next to it, on its flank (`Scene`), at the largest
+other town of that region, in the capital, or at the largest town of the state."""
+REGION = 300.0 / words.KM_A_DEGREE
+"""How far a fight spreads from where it begins, in degrees of latitude (judgement)."""
+FLANKS = (words.MARCH / words.KM_A_DEGREE, 700.0 / words.KM_A_DEGREE)
+"""How far from there a war may have a second way in: beyond a day's march, and on the same front (judgement)."""
+
+
+class Scene(NamedTuple):
+    """Where in a state a fight is, by its towns, counted from 0."""
+
+    town: int = 0
+    flank: int | None = None
+    """Where an enemy has a second way in; a narrow country has none."""
 
 
 class Habit(NamedTuple):
@@ -67,16 +81,16 @@ class Feature(NamedTuple):
 
 LAYOUTS: tuple[tuple[Feature, ...], ...] = (
     (
-        Feature("road", BORDER, 0, 0.15, 1.0, 0.2),
-        Feature("pass", BORDER, 1, 0.2, 1.6, 0.1),
-        Feature("bridge", BORDER, 2, 0.15, 1.2, 0.1),
-        Feature("town", BORDER, 0, 0.25, 1.1, 0.4),
-        Feature("city", LARGEST, 0, 0.25, 1.3, 0.6),
+        Feature("road", SCENE, 0, 0.15, 1.0, 0.2),
+        Feature("pass", FLANK, 0, 0.2, 1.6, 0.1),
+        Feature("bridge", SCENE, 2, 0.15, 1.2, 0.1),
+        Feature("town", SCENE, 0, 0.25, 1.1, 0.4),
+        Feature("city", CENTRE, 0, 0.25, 1.3, 0.6),
     ),
     (
-        Feature("crossing", BORDER, 0, 0.3, 1.1, 0.1),
-        Feature("water_intake", BORDER, 1, 0.2, 1.2, 0.1),
-        Feature("villages", BORDER, 0, 0.5, 1.2, 0.4),
+        Feature("crossing", SCENE, 0, 0.3, 1.1, 0.1),
+        Feature("water_intake", SCENE, 1, 0.2, 1.2, 0.1),
+        Feature("villages", SCENE, 0, 0.5, 1.2, 0.4),
     ),
     (
         Feature("television", CAPITAL, 0, 0.1, 1.1, 0.1),
@@ -85,10 +99,10 @@ LAYOUTS: tuple[tuple[Feature, ...], ...] = (
         Feature("government_quarter", CAPITAL, 0, 0.45, 1.3, 0.6),
     ),
     (
-        Feature("valley", REMOTE, 0, 0.15, 1.8, 0.4),
-        Feature("pass", REMOTE, 1, 0.15, 1.8, 0.1),
-        Feature("crossing", BORDER, 0, 0.15, 1.3, 0.2),
-        Feature("city", LARGEST, 0, 0.2, 1.1, 0.8),
+        Feature("valley", SCENE, 0, 0.15, 1.8, 0.4),
+        Feature("pass", SCENE, 1, 0.15, 1.8, 0.1),
+        Feature("crossing", SCENE, 0, 0.15, 1.3, 0.2),
+        Feature("city", CENTRE, 0, 0.2, 1.1, 0.8),
         Feature("capital", CAPITAL, 0, 0.35, 1.3, 0.7),
     ),
     (
@@ -135,13 +149,13 @@ class Site(NamedTuple):
 
 def sites_of(scenario: "Scenario", crisis: CrisisEffect) -> tuple[Site, ...]:
     """The places of a scripted crisis: those that it names, else those of its kind in the state."""
+    state = scenario.states[crisis.target]
     if not crisis.places:
-        rival = scenario.states.get(attacker_of(scenario, crisis) or "")
-        return default_sites(crisis.target, scenario.states[crisis.target], LAYOUTS[layout_of(crisis.kind)], rival)
+        scene = scene_in(scenario.states, crisis.target, attacker_of(scenario, crisis))
+        return default_sites(crisis.target, state, LAYOUTS[layout_of(crisis.kind)], scene)
     names = [*crisis.places]
-    capital = scenario.states[crisis.target].capital
     return tuple(
-        written_site(name, entry, (capital.longitude, capital.latitude), names.index(entry.behind) if entry.behind else -1)
+        written_site(name, entry, seat_of(state), names.index(entry.behind) if entry.behind else -1)
         for name, entry in crisis.places.items()
     )
 
@@ -194,21 +208,56 @@ def name_of(name: str, entry: PlaceEntry) -> Mapping[Any, str]:
     return entry.name or {"en": name.replace("_", " ").replace("-", " ").title()}
 
 
-def default_sites(
-    state_id: str, state: "StateEntry", layout: tuple[Feature, ...], rival: "StateEntry | None"
-) -> tuple[Site, ...]:
+def scene_in(states: Mapping[str, "StateEntry"], target: str, enemy: str | None) -> Scene:
+    """Where in a state a fight is.
+
+    With a neighbour it is at the town that is nearest to one of his, and on a flank that is nearer to him than the capital; with
+    another enemy at the nearest to his capital. Without any it is at the first that is `restive`, else far from the capital.
+    """
+    state, towns = states[target], [*states[target].towns.values()]
+    if len(towns) < 2:
+        return Scene()
+    if enemy is None or enemy == target or enemy not in states:
+        ways = [-math.inf if town.restive else -way(town.at, seat_of(state)) for town in towns]
+        return Scene(ways.index(min(ways)))
+    rival = states[enemy]
+    if enemy not in state.neighbours and target not in rival.neighbours:
+        ways = [way(town.at, seat_of(rival)) for town in towns]
+        return Scene(ways.index(min(ways)))
+    abroad = (seat_of(rival), *(town.at for town in rival.towns.values()))
+    *ways, to_capital = (min(way(at, there) for there in abroad) for at in (*(town.at for town in towns), seat_of(state)))
+    first, *others = sorted(range(len(towns)), key=ways.__getitem__)
+    flanks = (one for one in others if ways[one] < to_capital and FLANKS[0] < way(towns[first].at, towns[one].at) <= FLANKS[1])
+    return Scene(first, next(flanks, None))
+
+
+def most_scenes(states: Mapping[str, "StateEntry"]) -> int:
+    """How many scenes some states have at most: one at each town, and one with a flank on each side of a border."""
+    borders = {frozenset((name, other)) for name, state in states.items() for other in state.neighbours}
+    flanks = sum(len(states[name].towns) > 1 for border in borders for name in border if name in states)
+    return flanks + sum(len(state.towns) or 1 for state in states.values())
+
+
+def default_sites(state_id: str, state: "StateEntry", layout: tuple[Feature, ...], scene: Scene) -> tuple[Site, ...]:
     """The places of a layout at the towns of a state; a state without towns has them all in its capital."""
-    here = (state.capital.longitude, state.capital.latitude)
-    capital = (f"{state_id}-capital", dict(state.capital.name), here)
+    capital = (f"{state_id}-capital", dict(state.capital.name), seat_of(state))
     towns = towns_of(state) or [capital]
-    enemy = (rival.capital.longitude, rival.capital.latitude) if rival else None
-    by_border = sorted(towns, key=lambda town: way(town[2], enemy) if enemy else -way(town[2], here))
-    by_way = sorted(towns, key=lambda town: -way(town[2], here))
-    rows = {BORDER: by_border, CAPITAL: [capital], REMOTE: by_way, LARGEST: towns}
-    sites = []
-    for feature in layout:
-        sites.append(site_at(feature, *rows[feature.where][feature.order % len(rows[feature.where])]))
-    return tuple(sites)
+    first = towns[scene.town]
+    region = [town for town in towns if way(first[2], town[2]) <= REGION]
+    around = sorted(region, key=lambda town: way(first[2], town[2]))
+    rows = {
+        SCENE: around,
+        FLANK: around[1:] + around if scene.flank is None else [towns[scene.flank]],
+        CENTRE: [town for town in region if town is not first] or region,
+        CAPITAL: [capital],
+        LARGEST: towns,
+    }
+    return tuple(site_at(feature, *rows[feature.where][feature.order % len(rows[feature.where])]) for feature in layout)
+
+
+def seat_of(state: "StateEntry") -> At:
+    """Where the capital of a state lies."""
+    return state.capital.longitude, state.capital.latitude
 
 
 def towns_of(state: "StateEntry") -> list[tuple[str, dict[Any, str], At]]:
@@ -229,7 +278,7 @@ def site_at(feature: Feature, town: str, name: Mapping[Any, str], at: At) -> Sit
 def sites_anywhere(state_id: str, state: "StateEntry") -> Iterator[Site]:
     """Every place that a layout may have in a state, whoever the enemy is: each of its kinds at each town and the capital."""
     features = {feature.kind: feature for layout in LAYOUTS for feature in layout}
-    capital = (f"{state_id}-capital", dict(state.capital.name), (state.capital.longitude, state.capital.latitude))
+    capital = (f"{state_id}-capital", dict(state.capital.name), seat_of(state))
     for town in (capital, *towns_of(state)):
         yield from (site_at(feature, *town) for feature in features.values())
 
@@ -250,7 +299,7 @@ def aim_of(crisis: CrisisEffect) -> int:
 
 
 def fill_grounds(setting: "Setting", scenario: "Scenario", names: "Names", scripted: tuple[CrisisEffect, ...]) -> None:
-    """The grounds of scripted crises in the order of the script, then those of each layout in each state."""
+    """The grounds of scripted crises in the order of the script, then those of each layout at each scene of each state."""
     for row, crisis in enumerate(scripted):
         setting.grounds[row] = (
             aim_of(crisis),
@@ -271,11 +320,14 @@ def fill_grounds(setting: "Setting", scenario: "Scenario", names: "Names", scrip
         )
         write_sites(setting, names, row, sites_of(scenario, crisis))
     row = len(scripted)
-    for name, state in scenario.states.items():
-        for layout in LAYOUTS:
+    for target, (name, state) in enumerate(scenario.states.items()):
+        scenes = [scene_in(scenario.states, name, enemy) for enemy in scenario.states]
+        firsts = {scene: row + order * len(LAYOUTS) for order, scene in enumerate(dict.fromkeys(scenes))}
+        setting.fronts["ground"][target] = [firsts[scene] for scene in scenes]
+        for scene, layout in product(firsts, LAYOUTS):
             against = layout is LAYOUTS[OF_COUPS]
             setting.grounds[row] = (0, -1, against, 0, False, False, False, False, 1.0, words.BY_KIND, 0.0, 0.0, 0.0, 0.0, 0.0)
-            write_sites(setting, names, row, default_sites(name, state, layout, None))
+            write_sites(setting, names, row, default_sites(name, state, layout, scene))
             row += 1
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from pydantic import BaseModel
 
 from sim.scenario.compile_script import Script
+from sim.scenario.grounds import most_scenes
 from sim.scenario.schema import Scenario
 from sim.script.opcodes import OPCODES
 from sim.words import kinds
@@ -57,7 +58,7 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "A": len(script.listeners()) if script else 0,
         "t": capacity.theatres,
         "a": len(scenario.actors),
-        "g": len(script.grounds if script else crises_of(scenario)) + len(scenario.states) * LAYOUTS,
+        "g": len(script.grounds if script else crises_of(scenario)) + most_scenes(scenario.states) * LAYOUTS,
         "Z": len(scenario.map.pieces),
         "F": len(scenario.states) ** 2,
         "W": len(scenario.measures) + sum(len(state.objectives) for state in scenario.states.values()),

@@ -9,9 +9,6 @@ UNARMED = 0.1
 NEXT_DOOR = 50.0
 """As far as a crowd goes (km): to the airport, a suburb or the next town, on foot or in its own cars. Judgement: in January 2022
 each city of Kazakhstan had protesters of its own."""
-MARCH = 200.0
-"""As far as armed men get in a day on roads (km): what field manuals plan for a motorised column."""
-KM_A_DEGREE = 111.2
 RADIANS_A_DEGREE = 0.017453292519943295
 
 
@@ -19,9 +16,9 @@ RADIANS_A_DEGREE = 0.017453292519943295
 @rule
 def is_within(first, second, most):
     """True for two places that lie no further apart than so many km, as the crow flies; exact enough within a country."""
-    north = KM_A_DEGREE * (second.latitude - first.latitude)
+    north = words.KM_A_DEGREE * (second.latitude - first.latitude)
     middle = RADIANS_A_DEGREE * 0.5 * (first.latitude + second.latitude)
-    east = KM_A_DEGREE * (second.longitude - first.longitude) * cosine(middle)
+    east = words.KM_A_DEGREE * (second.longitude - first.longitude) * cosine(middle)
     return north * north + east * east <= most * most
 
 
@@ -34,4 +31,4 @@ def is_in_reach(world, theatre, formation, index):
     if not is_crowd and world.theatres[theatre].turn >= words.DAILY:
         return True
     here, there = world.theatre_places[theatre, formation.place], world.theatre_places[theatre, index]
-    return is_within(here, there, NEXT_DOOR if is_crowd else MARCH)
+    return is_within(here, there, NEXT_DOOR if is_crowd else words.MARCH)

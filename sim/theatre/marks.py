@@ -208,7 +208,7 @@ def leave_marks(world, setting, theatre, crisis):
     if outcome == words.TERRITORY_LOST or (outcome == words.FROZEN_LINE and contest.taken > 0.0):
         leave_dispute(world, setting, target, winner)
     if outcome != words.GOVERNMENT_FALLEN:
-        take_land(world, setting, theatre, ground_of(world, setting, crisis))
+        take_land(world, setting, theatre, ground_of(setting, crisis))
     state.stability = share(state.stability + contest.level * change)
     blame(world, setting, theatre, crisis)
     if world.theatre_sides[theatre, 1].actor >= 0:

@@ -337,12 +337,12 @@ def free_row(world):
 
 
 @rule
-def ground_of(world, setting, crisis):
-    """The row of `grounds` of a crisis: its own from the script, else that of its kind in the state."""
+def ground_of(setting, crisis):
+    """The row of `grounds` of a crisis: its own from the script, else that of its kind on the side of its enemy."""
     if crisis.ground >= 0:
         return crisis.ground
-    last = setting.grounds.shape[0] - world.states.shape[0] * words.LAYOUTS
-    return last + crisis.target * words.LAYOUTS + words.LAYOUT_OF[crisis.kind]
+    enemy = crisis.aggressor if crisis.aggressor >= 0 else crisis.target
+    return setting.fronts[crisis.target, enemy].ground + words.LAYOUT_OF[crisis.kind]
 
 
 @rule
@@ -422,7 +422,7 @@ def open_theatre(world, setting, crisis):
     theatre = free_row(world)
     if theatre < 0:
         return -1
-    contest, ground = world.theatres[theatre], ground_of(world, setting, crisis)
+    contest, ground = world.theatres[theatre], ground_of(setting, crisis)
     written = setting.grounds[ground]
     begin_theatre(world, contest, crisis)
     contest.aim = written.aim if written.aim > 0 else aim_of(crisis.kind, crisis.intensity)

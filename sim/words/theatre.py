@@ -74,6 +74,11 @@ DAILY, WEEKLY = 6, 12
 LONG_TURN = 28
 """Days of a turn once a crisis has slowed down: what happens "in four weeks" is given for them."""
 
+MARCH = 200.0
+"""As far as armed men get in a day on roads (km): what field manuals plan for a motorised column."""
+KM_A_DEGREE = 111.2
+"""Along a meridian."""
+
 LAYOUTS = 5
 LAYOUT_OF = (0, 0, 1, 2, 3, 3, 0, 0, 0, 4, 3)
 """Which of the layouts of places each of `kinds.CRISIS_KINDS` has where its scenario names none: a war, a border, the streets, a

@@ -89,6 +89,7 @@ class Setting(Tables):
     listeners: np.ndarray
     grounds: np.ndarray
     ground_places: np.ndarray
+    fronts: np.ndarray
     roads: np.ndarray
     quantities: np.ndarray
 

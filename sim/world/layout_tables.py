@@ -54,6 +54,7 @@ from sim.world.layout_setting import HAZARDS, PAIR_COURSES, PAIR_PLACES, PAIR_TR
 from sim.world.layout_theatre import (
     ACTORS,
     FORMATIONS,
+    FRONTS,
     GROUND_PLACES,
     GROUNDS,
     THEATRE_PLACES,
@@ -114,4 +115,4 @@ def setting_tables(parameters: tuple[Field, ...]) -> tuple[Table, ...]:
     named = Table("parameters", ("3",), meaning, parameters)
     dated = (TRAITS, TRENDS, PAIR_COURSES, PAIR_TRENDS, PAIR_PLACES, HAZARDS)
     script = (SCRIPT, SCRIPT_PARTS, FOLLOWS, INSTRUCTIONS, ASKED, CHECKS, WATCHED, COMPUTATIONS, LEVELS, DRAWS, LISTENERS)
-    return (named, *dated, *script, GROUNDS, GROUND_PLACES, ROADS, QUANTITIES)
+    return (named, *dated, *script, GROUNDS, GROUND_PLACES, FRONTS, ROADS, QUANTITIES)

@@ -145,7 +145,7 @@ FORMATIONS = Table(
 GROUNDS = Table(
     "grounds",
     ("g",),
-    "What a crisis is about, as the scenario has it: a row for each scripted crisis, then one for each kind in each state.",
+    "What a crisis is about, as the scenario has it: a row for each scripted crisis, then for each kind at each front.",
     (
         whole("aim", "0..5", "`theatre.AIMS`; 0 where the kind decides"),
         index("actor", "the armed group that fights"),
@@ -163,6 +163,13 @@ GROUNDS = Table(
         real("cause", "index", UNIT, "the challenger's; 0 where the kind decides"),
         real("loyalty", "index", UNIT, "the holder's cause; 0 where the kind decides"),
     ),
+)
+
+FRONTS = Table(
+    "fronts",
+    ("S", "S"),
+    "Where a drawn crisis is fought, by the state in trouble and its enemy; without one, the state stands for both.",
+    (index("ground", "the first of its rows of `grounds`, one for each layout"),),
 )
 
 GROUND_PLACES = Table(

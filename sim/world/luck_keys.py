@@ -1,6 +1,7 @@
 """What a scenario works out of luck before any run, in Python's own whole numbers (`sim.world.luck` has the rules)."""
 
 import math
+from functools import lru_cache
 
 GOLDEN_STEP = 0x9E3779B97F4A7C15
 
@@ -15,6 +16,7 @@ def highest_word(probability: float) -> int:
     return min(((math.ceil(probability * 2.0**53) + 1) << 11) | 0x7FF, 2**64 - 1)
 
 
+@lru_cache(maxsize=10_000)
 def number_of(identifier: str) -> int:
     """The stable 32-bit number of an id (FNV-1a, finished by SplitMix). Collisions are refused when a scenario is built."""
     value = 0xCBF29CE484222325

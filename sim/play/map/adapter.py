@@ -46,7 +46,7 @@ FIGHTS = (kinds.AGGRESSION, kinds.BORDER_CLASH)
 def with_places(scenario: Scenario) -> frozenset[str]:
     """The events whose crises name the places that they are fought over.
 
-    Any other, and every drawn one, gets places by its kind, anywhere in the state and whoever the enemy is: no mark follows them.
+    Any other gets places by its kind, which may be far from where its title puts it: no mark follows them.
     """
     return frozenset(
         name
@@ -183,7 +183,7 @@ def _crises(snapshot: Snapshot, territory: Territory, capitals: dict, placed: fr
         title = names.text("events", event) if event >= 0 and ("events", names.events[event]) in names.texts else ""
         words = title or f"{sentence_case(kind.replace('_', ' '))}, {names.text('states', int(row['target']))}"
         other = names.states[int(row["aggressor"])] if row["aggressor"] >= 0 and row["kind"] in FIGHTS else ""
-        has_places = row["theatre"] >= 0 and event >= 0 and names.events[event] in placed
+        has_places = row["theatre"] >= 0 and (names.events[event] in placed if event >= 0 else not other)
         fought = scene_of_the_fight(snapshot.world.theatre_places[int(row["theatre"])]) if has_places else None
         land, near = scene_of(owners, title, target, other, capitals[target][1], bool(row["treaty_territory"]), fought)
         at = spot_in(owners, land, near, (*taken, capitals[target][1]))

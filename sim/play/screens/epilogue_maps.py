@@ -14,6 +14,7 @@ from sim.play.map.worker import Worker
 from sim.play.screens.preview import Land, painted
 from sim.play.texts import say
 from sim.words import kinds
+from sim.words.theatre import KM_A_DEGREE
 
 ACROSS = (1500.0, 6200.0)
 """Km across the maps, at least and at most."""
@@ -102,6 +103,6 @@ class AllianceMaps:
         near = np.abs(places[:, 0] - own.longitude) < 60.0  # an ally overseas would make a map of the world of it
         low, high = places[near].min(axis=0), places[near].max(axis=0)
         longitude, latitude = map(float, (low + high) / 2)
-        wide, tall = (high - low) * 111.2
+        wide, tall = (high - low) * KM_A_DEGREE
         across = max(float(wide) * np.cos(np.radians(latitude)), float(tall)) * MARGIN
         return (longitude, latitude), float(np.clip(across, *ACROSS))

@@ -18,6 +18,7 @@ from sim.play.screens.operations_words import PLACE_ICONS, TASK_ICONS, TASK_WORD
 from sim.play.texts import say
 from sim.report.names import sentence_case
 from sim.words.figures import percent
+from sim.words.theatre import KM_A_DEGREE
 
 LEAST = 200.0
 """Km across the map, at least."""
@@ -322,7 +323,7 @@ def second_target(front: Front) -> tuple[int, float]:
 def distance(one: Point, other: Point) -> float:
     """Km between two places (longitude, latitude) that are not far apart."""
     x = (one[0] - other[0]) * math.cos(math.radians((one[1] + other[1]) / 2))
-    return 111.2 * math.hypot(x, one[1] - other[1])
+    return KM_A_DEGREE * math.hypot(x, one[1] - other[1])
 
 
 def board_of(free: Box) -> Box:

@@ -82,7 +82,7 @@ def test_the_crises_of_the_record_are_where_they_were(day, event, land):
     [
         ("real-timeline", "2022-01-05", "kazakhstan_2022", (76.9, 43.2), 0.5),  # Almaty, a thousand km from the capital
         ("real-timeline", "2023-06-24", "wagner_2023", (39.2, 51.7), 0.5),  # Voronezh
-        ("nato", "2016-07-16", "ankara-2016", (32.9, 39.9), 1.5),  # it names no places: beside the capital
+        ("nato", "2016-07-16", "ankara-2016", (32.9, 39.9), 1.5),  # parliament and palace
     ],
 )
 def test_a_crisis_is_marked_at_the_places_that_its_author_has_named(world, day, event, town, within):
@@ -105,7 +105,7 @@ def test_the_mark_is_where_most_is_being_fought_for_else_where_most_is_lost_else
 
 
 def test_a_drawn_fight_is_marked_at_the_border_with_its_enemy():
-    """Its places are taken without regard to him: a clash of Russia with Georgia may have its on the Amur."""
+    """Not at its places: the nearest town that a world has may be far from that border."""
     game, seen = Game.start("real-timeline", 1, {}, crises="drawn"), set()
     territory, states = Territory(game.scenario.map, game.names.states), game.names.states
     for days in range(0, 11_000, 60):
@@ -118,6 +118,20 @@ def test_a_drawn_fight_is_marked_at_the_border_with_its_enemy():
                 (at,) = (one.at for one in crises_of(game) if one.id == str(row["serial"]))
                 assert far(np.array([at]), border)[0] < 1.5, pair
     assert len(seen) >= 3, "choose a seed with more fights"
+
+
+def test_a_drawn_rising_is_marked_in_the_region_where_it_is_fought():
+    game = Game.start("real-timeline", 1, {}, crises="drawn")
+    seen = set()
+    for days in range(0, 11_000, 60):
+        game.advance(date(1992, 6, 1) + timedelta(days), answers=False)
+        world = game.snapshot.world
+        rows = world.crises[(world.crises["stage"] == kinds.CRISIS_OPEN) & (world.crises["kind"] == kinds.INSURGENCY)]
+        for row in rows[(rows["event"] < 0) & (rows["theatre"] >= 0)]:
+            (at,) = (one.at for one in crises_of(game) if one.id == str(row["serial"]))
+            assert far(np.array([at]), scene_of_the_fight(world.theatre_places[row["theatre"]]))[0] < 1.5
+            seen.add(int(row["target"]))
+    assert len(seen) >= 3, "choose a seed with more risings"
 
 
 def test_troops_fly_to_where_their_crisis_is_marked():
