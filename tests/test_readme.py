@@ -147,6 +147,15 @@ def test_an_installed_package_finds_its_scenarios_from_another_folder(newcomer, 
 
 
 @pytest.mark.slow
+def test_an_installed_package_parses_no_large_file_of_its_own_worlds(newcomer, tmp_path, monkeypatch):
+    copy, _ = newcomer
+    monkeypatch.setenv("ARTICLE4_CACHE", str(tmp_path / "cache"))
+    assert "no faults" in carry_out([str(copy / ".venv/bin/article4"), "check", "real-timeline", "nato"], tmp_path)
+    assert [*tmp_path.glob("cache/answers/*")] and not [*tmp_path.glob("cache/documents/*")]
+    assert not (copy / "sim" / "_shipped").exists()
+
+
+@pytest.mark.slow
 def test_an_installed_package_has_all_that_the_game_shows(newcomer, tmp_path):
     """Fonts, icons, scenes, texts and the entry for a desktop's menu: the game begins without the checkout."""
     copy, _ = newcomer

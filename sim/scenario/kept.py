@@ -24,6 +24,8 @@ from sim.system.folders import keep_newest, lasting_folder, read_sealed, usable_
 World = TypeVar("World")
 
 FOLDER = "documents"
+SHIPPED = Path(__file__).parents[1] / "_shipped" / FOLDER
+"""Where an installed package has those of its own worlds (`sim.scenario.ship`); a checkout has none."""
 WORTH_KEEPING = 4_000
 """Bytes from which a file is kept on disk: a smaller one is read as quickly."""
 KEPT_FILES = 500
@@ -65,7 +67,18 @@ def read(path: str | os.PathLike[str]) -> Document:
 def is_missing(path: Path) -> bool:
     """Whether what is in a file now would be kept on disk, and is not yet. Raises ScenarioError for one that cannot be opened."""
     content = bytes_of(path, str(path))
-    return len(content) >= WORTH_KEEPING and not (_folder() / _digest_of(content).hex()).exists()
+    name = _digest_of(content).hex()
+    return len(content) >= WORTH_KEEPING and not (SHIPPED / name).exists() and not (_folder() / name).exists()
+
+
+def ship(path: Path, folder: Path) -> None:
+    """Write the document of a file into a folder that is to become `SHIPPED`. Raises ScenarioError and OSError."""
+    name = str(path)
+    content = bytes_of(path, name)
+    if len(content) >= WORTH_KEEPING:
+        packed = read_text(decoded(content, name), name).packed
+        if not write_sealed(folder / _digest_of(content).hex(), marshal.dumps(tuple(packed))):
+            raise OSError(f"{folder} cannot be written")
 
 
 def is_shared() -> bool:
@@ -121,7 +134,7 @@ def forget() -> None:
 
 def _from_disk(name: str, digest: bytes, content: bytes) -> FileDocument | None:
     """The kept document of some bytes; None where there is none, or a damaged one."""
-    kept = read_sealed(_folder() / digest.hex())
+    kept = read_sealed(SHIPPED / digest.hex()) or read_sealed(_folder() / digest.hex())
     return None if kept is None else FileDocument(name, content, Packed(*marshal.loads(kept)))
 
 

@@ -2,9 +2,10 @@
 
     python tests/bench/bench_short_commands.py [--rounds 5] [--source FOLDER]
 
-Everything happens in a copy of the source with a cache folder of its own. Each command is asked with an empty cache, after an
-edit of the largest file of the real timeline, and once more with nothing changed. Of all rounds the least is printed: whatever
-else the machine does can only add to it. `--source` measures another checkout, to compare with.
+Everything happens in a copy of the source, prepared as pip does it, with a cache folder of its own. Each command is asked with an
+empty cache, after an edit of the largest file of the real timeline, and once more with nothing changed. "Never parsed" is an
+empty cache without the parsed worlds of an installation: the first look of a checkout, or at a stranger's world of that size. Of
+all rounds the least is printed: whatever else the machine does can only add to it. `--source` measures another checkout.
 """
 
 import argparse
@@ -19,11 +20,12 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 COPIED = ("sim", "scenarios", "assets/map")
+PARSED = "sim/_shipped/documents"
 COMMANDS = (
     "check real-timeline", "check tutorial", "resolve real-timeline", "scenarios", "schema", "new mine",
     "new mine --from real-timeline", "--help",
 )  # fmt: skip
-CASES = ("empty cache", "after an edit", "unchanged")
+CASES = ("empty cache", "after an edit", "unchanged", "never parsed")
 START = "import sys; from sim.cli import main; sys.exit(main())"
 """What the installed `article4` does."""
 
@@ -44,9 +46,15 @@ def one_round(command: str, copy: Path) -> list[tuple[float, float]]:
     shutil.rmtree(copy / "cache", ignore_errors=True)
     empty = seconds(command, copy)
     largest = max((copy / "scenarios" / "real-timeline").glob("*.yaml"), key=lambda path: path.stat().st_size)
-    with largest.open("a", encoding="utf-8") as file:
-        file.write("# an edit\n")
-    return [empty, seconds(command, copy), seconds(command, copy)]
+    written = largest.read_bytes()
+    largest.write_bytes(written + b"# an edit\n")
+    edited, unchanged = seconds(command, copy), seconds(command, copy)
+    largest.write_bytes(written)
+    shutil.rmtree(copy / "cache", ignore_errors=True)
+    aside = (copy / PARSED).rename(copy / "aside")
+    never = seconds(command, copy)
+    aside.rename(copy / PARSED)
+    return [empty, edited, unchanged, never]
 
 
 def main() -> None:
@@ -59,7 +67,10 @@ def main() -> None:
         copy = Path(folder)
         for name in COPIED:
             shutil.copytree(asked.source / name, copy / name, ignore=shutil.ignore_patterns("__pycache__"))
-        subprocess.run([sys.executable, "-m", "compileall", "-q", str(copy / "sim")], check=True)  # as pip does
+        subprocess.run([sys.executable, "-m", "compileall", "-q", str(copy / "sim")], check=True)
+        (copy / PARSED).mkdir(parents=True)
+        if (copy / "sim/scenario/ship.py").exists():  # an older checkout has none
+            subprocess.run([sys.executable, "-m", "sim.scenario.ship", PARSED], cwd=copy, check=True)
         rounds = [[one_round(command, copy) for command in COMMANDS] for _ in range(asked.rounds)]
     print(f"{'processor time / clock in s':32}" + "".join(f"{case:>16}" for case in CASES))
     for command, *measured in zip(COMMANDS, *rounds, strict=True):
