@@ -39,13 +39,18 @@ def edits_words(node: ast.AST) -> bool:
     return not letters.isupper() and sum(letter.isalnum() or letter in "{}" for letter in letters) > 1
 
 
-def counts_a_year(node: ast.AST) -> bool:
-    """Whether something is reckoned with the mean length of a year as a number, which `calendar.DAYS_IN_YEAR` has."""
+LENGTHS = ((365.0, 366.0), (30.3, 30.5), (110.9, 111.4))
+"""Between which numbers lie `calendar.DAYS_IN_YEAR`, `calendar.DAYS_IN_MONTH` and `theatre.KM_A_DEGREE`."""
+
+
+def spells_a_length(node: ast.AST) -> bool:
+    """Whether something is reckoned with the length of a year, a month or a degree as a number."""
     sides = (node.left, node.right) if isinstance(node, ast.BinOp) else ()
-    return any(isinstance(side, ast.Constant) and isinstance(side.value, float) and 365 < side.value < 366 for side in sides)
+    numbers = [side.value for side in sides if isinstance(side, ast.Constant) and isinstance(side.value, float)]
+    return any(low < number < high for number in numbers for low, high in LENGTHS)
 
 
-FAULTS = (lists_members, edits_words, counts_a_year)
+FAULTS = (lists_members, edits_words, spells_a_length)
 
 
 @pytest.fixture(scope="module")
@@ -72,8 +77,10 @@ def test_no_fact_is_written_twice(fault, found):
         (lists_members, "status == kinds.MEMBER or status == kinds.FROZEN or status == kinds.LEAVING"),
         (lists_members, "np.isin(status, (kinds.MEMBER, kinds.LEAVING, kinds.FROZEN))"),
         (lists_members, "seat.status in ('member', 'suspended', 'frozen', 'leaving')"),
-        (counts_a_year, "looks * 7 / 365.2425"),
-        (counts_a_year, "round(365.25 * years)"),
+        (spells_a_length, "looks * 7 / 365.2425"),
+        (spells_a_length, "round(365.25 * years)"),
+        (spells_a_length, "days / 30.44"),
+        (spells_a_length, "111.2 * hypot(east, north)"),
         (edits_words, "told.replace('help for', 'troops for')"),
         (edits_words, "told.replace(f'{value:.2f})', f'{100 * value:.0f})')"),
     ],

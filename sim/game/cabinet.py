@@ -23,6 +23,7 @@ from sim.orders.acts import Act
 from sim.orders.door import OpenDecision
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
+from sim.words.calendar import DAYS_IN_MONTH
 from sim.words.cards import LEFT
 
 OF_MEMBERS, OF_OTHERS = frozenset(("majority",)), frozenset(("doors",))
@@ -156,7 +157,7 @@ class Cabinet(Advisers):
     def next_aims(self) -> tuple[str, ...]:
         """Two aims of which the player may choose his next, in a game that is longer than an hour; none while enough are open."""
         game, ledger = self.game, self.ledger
-        room = (game.last_day - game.day) / 30.44
+        room = (game.last_day - game.day) / DAYS_IN_MONTH
         taken = {aim.level for aim in open_aims(ledger).values()}
         if game.setup.length == HOUR or len(taken) >= AIMS or room < SOONEST or not self.is_open:
             return ()

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sim.game.brink import FIGHT, LAST, Fall
 from sim.game.levels import PULL
+from sim.words.calendar import DAYS_IN_MONTH
 from sim.words.cards import HOME, LEFT, LEVELS, THREAT
 
 if TYPE_CHECKING:
@@ -41,7 +42,7 @@ def missteps(cabinet: "Cabinet", fall: Fall) -> list[Misstep]:
         harm = told.moves[level] if level == THREAT else -told.moves[level]
         step = misstep(cabinet, told, level)
         if step is not None and told.day <= fall.day and harm > 0.0:
-            months = (fall.day - told.day) / 30.44
+            months = (fall.day - told.day) / DAYS_IN_MONTH
             found.append((harm * (1.0 - PULL) ** months, step))
     chosen: list[Misstep] = []
     for _, one in sorted(found, key=lambda weighed: -weighed[0]):

@@ -19,6 +19,7 @@ from sim.game.levels import FOLLOWS, Levels, drifted, luck_of, month_of, reading
 from sim.orders import acts
 from sim.orders.acts import Act
 from sim.scenario.cards import AimEntry, CardEntry, SeatStart
+from sim.words.calendar import DAYS_IN_MONTH
 from sim.words.cards import LEFT
 
 CAPACITY, LEAST, MOST = 6, 4, 8
@@ -385,7 +386,7 @@ class Book:
         ledger.sorts.append((ledger.month, sort, act.card))
         ledger.turns.append(Turn(day.toordinal(), act.card, act.answer, act.before, act.after))
         if answer.promise is not None:
-            due = day + timedelta(days=round(answer.promise.months * 30.44))
+            due = day + timedelta(days=round(answer.promise.months * DAYS_IN_MONTH))
             to = act.whom if answer.promise.to == WHOM else answer.promise.to
             ledger.promises.append(Promise(due.toordinal(), to, answer.promise.what))
 

@@ -17,7 +17,7 @@ from sim.game.ledger import JUDGED, Book, Ledger, room
 from sim.game.levels import FOLLOWS, UNREST, drifted, reading
 from sim.game.measures import Measure
 from sim.scenario.cards import AimEntry
-from sim.words.calendar import DAYS_IN_YEAR
+from sim.words.calendar import DAYS_IN_MONTH, DAYS_IN_YEAR
 from sim.words.cards import LEVELS
 from sim.world.buffer import Space
 
@@ -128,7 +128,7 @@ def looked_after(levels: np.ndarray, aims: Sequence[AimEntry], day: int) -> np.n
     """What a government of ordinary sense does for its levels in a month: the nearest aims first, then the worst trouble."""
     weight = np.full_like(levels, 0.25)
     for aim in aims:
-        away = (aim.day.toordinal() - day) / 30.44
+        away = (aim.day.toordinal() - day) / DAYS_IN_MONTH
         if away >= -1.0:
             place = ("threat", "home", "trust").index(aim.level)
             weight[..., place] += np.where(room(aim, levels) < SAFE, 1.4, 0.4) * max(0.25, 1.0 - away / NEAR)

@@ -6,6 +6,8 @@ DAYS_IN_YEAR = 365.2425
 WEEK = 7
 NEVER = 4_000_000
 """A day that does not come (the year 10952): the value of an open-ended date."""
+DAYS_IN_MONTH = round(DAYS_IN_YEAR / 12, 2)
+"""The mean, for telling a span of days in months."""
 YEARS_IN_WEEK = WEEK / DAYS_IN_YEAR
 HIGHEST_RATE = 365.0
 """Of a hazard, a year: once a day; what a multiplier makes of a rate goes no higher."""

@@ -18,7 +18,7 @@ from sim.play.screens.stakes_panel import has_vote, stakes_part
 from sim.play.texts import say, say_many, spoken
 from sim.play.view import View
 from sim.report.names import sentence_case
-from sim.words.calendar import DAYS_IN_YEAR
+from sim.words.calendar import DAYS_IN_MONTH, DAYS_IN_YEAR
 from sim.words.figures import percent
 
 FOOT = 108.0
@@ -184,7 +184,7 @@ def span_words(days: float) -> str:
     if days >= 730:
         return say_many("{n} year", "{n} years", round(days / DAYS_IN_YEAR))
     if days >= 45:
-        return say_many("{n} month", "{n} months", round(days / 30.44))
+        return say_many("{n} month", "{n} months", round(days / DAYS_IN_MONTH))
     return say_many("{n} day", "{n} days", round(days))
 
 

@@ -14,7 +14,7 @@ from sim.play.screens.words_of_cards import purse_words
 from sim.play.texts import say, say_many, spoken
 from sim.play.view import View
 from sim.report.names import sentence_case
-from sim.words.calendar import DAYS_IN_YEAR
+from sim.words.calendar import DAYS_IN_MONTH, DAYS_IN_YEAR
 from sim.words.figures import percent
 
 MOST_LEVERS = 4
@@ -87,7 +87,7 @@ def short_label(view: View, motion: MotionReading, lever: Lever) -> str:
         years = [round(task.days * one / DAYS_IN_YEAR) for one in (part, 1.0)]
         if task.troops and task.days >= 730 and 0 < years[0] < years[1]:
             return say_many("{n} year, not {of}", "{n} years, not {of}", years[0], of=years[1])
-        months = [max(1, round(task.days * one / 30.44)) for one in (part, 1.0)]
+        months = [max(1, round(task.days * one / DAYS_IN_MONTH)) for one in (part, 1.0)]
         if task.troops and months[0] < months[1]:
             return say_many("{n} month, not {of}", "{n} months, not {of}", months[0], of=months[1])
         if task.troops:

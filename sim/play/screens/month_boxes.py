@@ -33,6 +33,7 @@ from sim.play.screens.words_of_cards import (
 )
 from sim.play.texts import say, say_many
 from sim.scenario.cards import AimEntry
+from sim.words.calendar import DAYS_IN_MONTH
 from sim.words.cards import LEFT
 from sim.words.figures import percent
 
@@ -335,7 +336,7 @@ def judged_words(cabinet: "Cabinet", aim: AimEntry) -> str:
 def left_alone(cabinet: "Cabinet", aim: AimEntry) -> float:
     """Where the level of an aim would stand on its day if nothing more were done for it."""
     place = [*LEVEL_WORDS].index(aim.level)
-    months = max(0.0, (aim.day.toordinal() - cabinet.game.day) / 30.44)
+    months = max(0.0, (aim.day.toordinal() - cabinet.game.day) / DAYS_IN_MONTH)
     ledger = cabinet.ledger
     return by_itself(ledger.levels[place], float(cabinet.book.drawn_to[place]), months, ledger.war[place])
 
