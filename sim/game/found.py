@@ -9,7 +9,6 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from datetime import date
 from functools import cache, lru_cache, partial
-from math import cos, hypot, radians
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
 
@@ -23,6 +22,7 @@ from sim.game.objectives import spoken
 from sim.orders.door import OpenDecision
 from sim.scenario.cards import AimEntry, AnswerEntry, CardEntry
 from sim.scenario.deck import Spot
+from sim.scenario.grounds import way
 from sim.scenario.parts import Identifier
 from sim.scenario.schema import StateEntry
 from sim.system.fast_yaml import LOADER
@@ -292,8 +292,7 @@ def edge_of(states: Mapping[str, StateEntry], state: str) -> Spot:
     abroad = [town for other, entry in states.items() if other != state for town in towns_of(entry)]
 
     def apart(town: Spot) -> float:
-        wide = cos(radians(town.latitude))
-        return min(hypot(wide * (town.longitude - one.longitude), town.latitude - one.latitude) for one in abroad)
+        return min(way((town.longitude, town.latitude), (one.longitude, one.latitude)) for one in abroad)
 
     return min(towns, key=apart) if towns and abroad else capital
 

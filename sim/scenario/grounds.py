@@ -284,8 +284,9 @@ def sites_anywhere(state_id: str, state: "StateEntry") -> Iterator[Site]:
 
 
 def way(first: At, second: At) -> float:
-    """How far two points lie apart, in degrees of latitude: enough to say which is nearer."""
-    return math.hypot((first[0] - second[0]) * math.cos(math.radians(first[1])), first[1] - second[1])
+    """How far two points lie apart, in degrees of latitude: exact enough within a country, and as `sim.theatre.marches` has it."""
+    middle = math.radians((first[1] + second[1]) / 2)
+    return math.hypot((first[0] - second[0]) * math.cos(middle), first[1] - second[1])
 
 
 def aim_of(crisis: CrisisEffect) -> int:

@@ -17,6 +17,7 @@ from sim.play.screens.operations_panels import likely, look_of, several
 from sim.play.screens.operations_words import PLACE_ICONS, TASK_ICONS, TASK_WORDS, men_words, status_words
 from sim.play.texts import say
 from sim.report.names import sentence_case
+from sim.scenario.grounds import way
 from sim.words.figures import percent
 from sim.words.theatre import KM_A_DEGREE
 
@@ -322,8 +323,7 @@ def second_target(front: Front) -> tuple[int, float]:
 
 def distance(one: Point, other: Point) -> float:
     """Km between two places (longitude, latitude) that are not far apart."""
-    x = (one[0] - other[0]) * math.cos(math.radians((one[1] + other[1]) / 2))
-    return KM_A_DEGREE * math.hypot(x, one[1] - other[1])
+    return KM_A_DEGREE * way(one, other)
 
 
 def board_of(free: Box) -> Box:
