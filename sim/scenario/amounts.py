@@ -3,8 +3,6 @@
 import re
 from fractions import Fraction
 
-from sim.words.calendar import DAYS_IN_MONTH
-
 _MILLIONS = {"thousand": 10**3, "million": 10**6, "mn": 10**6, "m": 10**6, "billion": 10**9, "bn": 10**9}
 _DAYS = {"d": 1, "day": 1, "w": 7, "week": 7, "fortnight": 14, "month": 30, "m": 30, "quarter": 91, "year": 365, "y": 365}
 """Days in a period, as far as a delay needs them: a month counts 30, a year 365."""
@@ -35,7 +33,7 @@ def period_meant(text: str, unit: str) -> str | None:
     length = {"months": _DAYS["month"], "years": _DAYS["year"]}.get(unit)
     if days is None or length is None or re.fullmatch(r"[0-9., ]+", text):
         return days
-    count = int(float(days.removeprefix("write "))) / (length if unit == "years" else DAYS_IN_MONTH)
+    count = int(float(days.removeprefix("write "))) / (length if unit == "years" else _DAYS["year"] / 12)
     return f"write {max(1, round(count))}"
 
 
