@@ -123,6 +123,19 @@ def test_whether_anything_is_to_be_compiled_is_known_without_the_compiler(book):
     assert book.ask(AT_HAND) == [True, False]
 
 
+@pytest.mark.parametrize(("is_at_hand", "whole", "is_told"), [(True, False, False), (False, False, True), (True, True, True)])
+def test_a_command_says_that_it_compiles_only_where_it_does(is_at_hand, whole, is_told, monkeypatch, capsys):
+    from sim.cli.options import compile_first
+    from sim.engine import compiling
+
+    done = []
+    monkeypatch.setattr(compiling, "is_compiled", lambda: False)
+    monkeypatch.setattr(forms, "at_hand", lambda *_: is_at_hand)
+    monkeypatch.setattr(compiling, "compile_rules" if whole else "compile_pieces", done.append)
+    compile_first(quiet=False, whole=whole)
+    assert ("were edited" in capsys.readouterr().err, bool(done)) == (is_told, is_told)
+
+
 def test_progress_comes_to_its_end_once_however_many_rules_were_expected(monkeypatch):
     """A terminal ends the line there."""
     for expected in (2, 3, 9):

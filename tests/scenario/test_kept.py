@@ -71,6 +71,11 @@ def test_what_the_wheel_has_is_not_used_for_an_edited_file_nor_where_it_is_damag
     assert kept.read(installed).data == {"a": 1}
 
 
+def test_no_wheel_is_made_with_parsed_worlds_that_could_not_be_written(installed, tmp_path):
+    with pytest.raises(OSError, match="cannot be written"):
+        kept.ship(installed, tmp_path / "missing")
+
+
 def test_a_file_that_changed_is_read_anew(cache, tmp_path):
     path = tmp_path / "a.yaml"
     path.write_text("a: 1\n" + "# more\n" * 1000, encoding="utf-8")
