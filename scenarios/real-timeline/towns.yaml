@@ -35,6 +35,7 @@ states:
       aktobe: {name: {en: Aktobe, ru: Актобе}, at: [57.2, 50.3]}
       karaganda: {name: {en: Karaganda, ru: Караганда}, at: [73.1, 49.8]}
       taraz: {name: {en: Taraz, ru: Тараз}, at: [71.4, 42.9]}
+      kyzylorda: {name: {en: Kyzylorda, ru: Кызылорда}, at: [65.5, 44.8]}
       aktau: {name: {en: Aktau, ru: Актау}, at: [51.2, 43.6]}
   KGZ:
     towns:

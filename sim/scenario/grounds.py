@@ -211,8 +211,9 @@ def name_of(name: str, entry: PlaceEntry) -> Mapping[Any, str]:
 def scene_in(states: Mapping[str, "StateEntry"], target: str, enemy: str | None) -> Scene:
     """Where in a state a fight is.
 
-    With a neighbour it is at the town that is nearest to one of his, and on a flank that is nearer to him than the capital; with
-    another enemy at the nearest to his capital. Without any it is at the first that is `restive`, else far from the capital.
+    With a neighbour it is at the town that is nearest to one of his; a flank is nearer to him than the capital is, and than to
+    any other neighbour. With another enemy it is at the nearest to his capital. Without any it is at the first that is
+    `restive`, else far from the capital.
     """
     state, towns = states[target], [*states[target].towns.values()]
     if len(towns) < 2:
@@ -220,15 +221,18 @@ def scene_in(states: Mapping[str, "StateEntry"], target: str, enemy: str | None)
     if enemy is None or enemy == target or enemy not in states:
         ways = [-math.inf if town.restive else -way(town.at, seat_of(state)) for town in towns]
         return Scene(ways.index(min(ways)))
-    rival = states[enemy]
-    if enemy not in state.neighbours and target not in rival.neighbours:
-        ways = [way(town.at, seat_of(rival)) for town in towns]
+    neighbours = [name for name, other in states.items() if name in state.neighbours or target in other.neighbours]
+    if enemy not in neighbours:
+        ways = [way(town.at, seat_of(states[enemy])) for town in towns]
         return Scene(ways.index(min(ways)))
-    abroad = (seat_of(rival), *(town.at for town in rival.towns.values()))
-    *ways, to_capital = (min(way(at, there) for there in abroad) for at in (*(town.at for town in towns), seat_of(state)))
-    first, *others = sorted(range(len(towns)), key=ways.__getitem__)
-    flanks = (one for one in others if ways[one] < to_capital and FLANKS[0] < way(towns[first].at, towns[one].at) <= FLANKS[1])
-    return Scene(first, next(flanks, None))
+
+    def way_to(name: str, here: At) -> float:
+        return min(way(here, at) for at in (seat_of(states[name]), *(one.at for one in states[name].towns.values())))
+
+    first, *others = sorted(range(len(towns)), key=lambda town: way_to(enemy, towns[town].at))
+    apart = (town for town in others if FLANKS[0] < way(towns[first].at, towns[town].at) <= FLANKS[1])
+    facing = (town for town in apart if way_to(enemy, towns[town].at) <= min(way_to(name, towns[town].at) for name in neighbours))
+    return Scene(first, next((town for town in facing if way_to(enemy, towns[town].at) < way_to(enemy, seat_of(state))), None))
 
 
 def most_scenes(states: Mapping[str, "StateEntry"]) -> int:
@@ -284,7 +288,7 @@ def sites_anywhere(state_id: str, state: "StateEntry") -> Iterator[Site]:
 
 
 def way(first: At, second: At) -> float:
-    """How far two points lie apart, in degrees of latitude: exact enough within a country, and as `sim.theatre.marches` has it."""
+    """How far two points lie apart, in degrees of latitude: exact enough within a country, as `sim.theatre.marches` has it."""
     middle = math.radians((first[1] + second[1]) / 2)
     return math.hypot((first[0] - second[0]) * math.cos(middle), first[1] - second[1])
 

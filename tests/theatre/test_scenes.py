@@ -41,8 +41,25 @@ def test_a_war_in_the_caucasus_is_not_fought_for_saint_petersburg():
     ("target", "enemy", "flank"),
     [("RUS", "UKR", "Rostov-on-Don"), ("UKR", "RUS", "Luhansk"), ("ARM", "AZE", "Goris"), ("RUS", "CHN", "Blagoveshchensk")],
 )
-def test_a_war_has_a_second_way_in_on_the_same_front_and_never_in_the_rear(target, enemy, flank):
+def test_a_war_has_a_second_way_in_where_the_front_is_long(target, enemy, flank):
     assert towns_fought_at("aggression", target, enemy)[1] == flank
+
+
+FACING = {
+    ("rostov", "UKR"), ("luhansk", "RUS"), ("brest", "UKR"), ("kyzylorda", "UZB"), ("almaty", "KGZ"), ("karakol", "KAZ"),
+    ("turkmenabat", "UZB"), ("beylagan", "ARM"),
+}  # fmt: skip
+"""Towns whose regions lie on the border, or on the line of contact, with a state (general knowledge)."""
+INLAND = {("kandahar", "IRN"), ("diyarbakir", "GEO")}
+"""Flanks that are wrong: they face Pakistan and Syria, which this world has not. Neither pair has a dispute to fight over."""
+
+
+def test_flanks_lie_on_the_border_with_that_enemy_as_far_as_towns_can_tell():
+    """Uzbekistan came into Kazakhstan at Almaty, and Tajikistan into Kyrgyzstan at Jalal-Abad."""
+    states = load("real-timeline").scenario.states
+    scenes = {(name, enemy): scene_in(states, name, enemy) for name in states for enemy in states}
+    flanks = {([*states[name].towns][one.flank], enemy) for (name, enemy), one in scenes.items() if one.flank is not None}
+    assert flanks == FACING | INLAND
 
 
 def test_a_rising_begins_at_the_restive_town_else_far_from_the_capital():
