@@ -24,10 +24,10 @@ from sim.scenario.bytecode.expression_functions import (
 )
 from sim.scenario.bytecode.expression_quantifiers import OVER
 from sim.scenario.bytecode.expressions import type_name
-from sim.scenario.models.cards import MaxLength
 from sim.scenario.models.common import Strict
 from sim.scenario.models.effects import EFFECTS, EffectBody
 from sim.scenario.models.introspection import Shape, fields_of
+from sim.scenario.models.short_text import MaxLength
 from sim.scenario.models.triggers import narrowed_by
 from sim.script.opcodes import A_NUMBER, OPCODES
 from sim.vocab import kinds

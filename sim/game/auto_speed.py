@@ -10,7 +10,7 @@ from sim.game.cards.goal_odds import open_aims
 from sim.game.cards.ledger import JUDGED
 from sim.game.cards.meters import month_of
 from sim.game.core.clock import next_month
-from sim.scenario.models.cards import AimEntry
+from sim.scenario.models.bookmarks import AimEntry
 
 NEAR = 2
 """Days before something is due at which time slows down again."""

@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 import yaml
 
-from sim.scenario.models.cards import AimEntry
+from sim.scenario.models.bookmarks import AimEntry
 from sim.utils.fast_yaml import LOADER
 from sim.vocab import kinds
 from sim.world.layout import World

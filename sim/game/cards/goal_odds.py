@@ -17,7 +17,7 @@ from sim.game.core.measures import Measure
 from sim.game.core.protocols import GameView
 from sim.game.forecasting.forecast import Ticket
 from sim.game.forecasting.rollouts import Rollouts
-from sim.scenario.models.cards import AimEntry
+from sim.scenario.models.bookmarks import AimEntry
 from sim.vocab.calendar import DAYS_IN_MONTH, DAYS_IN_YEAR
 from sim.vocab.cards import LEVELS
 from sim.world.buffer import StateBuffer

@@ -18,7 +18,8 @@ from sim.game.cards.meters import FOLLOWS, Meters, drifted, month_of, monthly_no
 from sim.game.core.monthly_samples import Sample
 from sim.orders import card_actions
 from sim.orders.card_actions import Act
-from sim.scenario.models.cards import AimEntry, CardEntry, SeatStart
+from sim.scenario.models.bookmarks import AimEntry, SeatStart
+from sim.scenario.models.cards import CardEntry
 from sim.vocab.calendar import DAYS_IN_MONTH
 from sim.vocab.cards import ASKED, LEFT, asked_kind
 

@@ -9,7 +9,8 @@ from sim.hindcast.questions import history_with
 from sim.history.recorded_decisions import Occasion
 from sim.history.replay_record import as_recorded
 from sim.scenario.build import Start
-from sim.scenario.models.cards import BookmarkEntry, CardEntry
+from sim.scenario.models.bookmarks import BookmarkEntry
+from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import shipped
 

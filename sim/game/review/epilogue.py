@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from sim.game.cards.ledger import CardResult, Reached, Turn
 from sim.game.core.clock import next_month
 from sim.game.core.monthly_samples import TerritorialWar, waged
-from sim.scenario.models.cards import AimEntry
+from sim.scenario.models.bookmarks import AimEntry
 from sim.vocab.cards import LEFT
 
 if TYPE_CHECKING:

@@ -1,4 +1,4 @@
-"""Schema of a scenario's game content: bookmarks (starting days), the player's goals, and cards.
+"""Schema of a scenario's cards.
 
 A card is a situation with two to four answers. Each answer has a cost, a delay, a chance of success, and outcomes for success and
 failure. Three meters ("levels") from 0 to 100 describe a country: `threat` (the danger that it faces), `home` (the government's
@@ -9,13 +9,14 @@ from collections.abc import Sequence
 from datetime import date
 from itertools import permutations
 from operator import ge
-from typing import TYPE_CHECKING, Annotated, Literal, NamedTuple
+from typing import TYPE_CHECKING, Annotated, Literal
 
-from pydantic import AfterValidator, Field, model_validator
+from pydantic import Field, model_validator
 
+from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.common import Day, Identifier, Strict, Text
-from sim.scenario.models.crises import At
 from sim.scenario.models.effects.registry import PlainEffect
+from sim.scenario.models.short_text import Line, Said, Story, Title, at_most_letters
 from sim.vocab import cards as words
 
 if TYPE_CHECKING:
@@ -34,94 +35,8 @@ else:
     OrderKind = Literal[words.ANSWERED]
 
 
-LONGER = 1.25
-"""Factor by which a translation may exceed the English length limit. It is drawn in a smaller font."""
-
-
-class MaxLength(NamedTuple):
-    """The maximum length of an English text, in characters."""
-
-    letters: int
-
-
-def _no_longer_than(most: int) -> AfterValidator:
-    """Return a validator that rejects text too long for its card."""
-    in_others = round(most * LONGER)
-
-    def fits(text: dict[str, str]) -> dict[str, str]:
-        for language, written in text.items():
-            room = most if language == "en" else in_others
-            if len(written) > room:
-                raise ValueError(f"the limit is {room} characters, and this text has {len(written)}")
-        return text
-
-    return AfterValidator(fits)
-
-
-Title = Annotated[Text, _no_longer_than(32), MaxLength(32)]
-Line = Annotated[Text, _no_longer_than(60), MaxLength(60)]
-Said = Annotated[Text, _no_longer_than(110), MaxLength(110)]
-Story = Annotated[Text, _no_longer_than(260), MaxLength(260)]
 Points = Annotated[float, Field(ge=-40, le=40)]
 Season = Annotated[int, Field(ge=-3, le=2, description="extra influence points next season; negative for fewer")]
-Level100 = Annotated[float, Field(ge=0, le=100)]
-
-
-class Levels(Strict):
-    """The three meters of a country."""
-
-    threat: Level100 = Field(description="threat to the country, 0 to 100")
-    home: Level100 = Field(description="the government's domestic standing, 0 to 100")
-    trust: Level100 = Field(description="the allies' trust in the country, 0 to 100")
-
-
-class AimEntry(Strict):
-    """A goal: a meter must be on one side of a threshold by a given day."""
-
-    title: Line
-    day: Day = Field(
-        description="the deadline; the goal is judged on the meter's mean on the first days of three months, ending with this one"
-    )
-    level: Level = Field(description="the meter that the goal is judged on")
-    at_most: Level100 | None = Field(None, description="for `threat`: the maximum allowed")
-    at_least: Level100 | None = Field(None, description="for `home` and `trust`: the minimum required")
-    won: Said = Field(description="closing text if the goal was achieved")
-    lost: Said = Field(description="closing text if the goal was missed")
-    headline: Line | None = Field(None, description="title of the ending if this was the hardest goal and was achieved")
-    missed: Line | None = Field(None, description="title of the ending if this was the hardest goal and was missed")
-
-    @model_validator(mode="after")
-    def _one_line(self) -> "AimEntry":
-        if (self.at_most is None) == (self.at_least is None):
-            raise ValueError("a goal needs exactly one of `at_most` and `at_least`")
-        return self
-
-
-class SeatStart(Strict):
-    """A country that can be played from a bookmark."""
-
-    line: Line = Field(description="description of the country on the selection screen")
-    office: Office = Field("minister", description="the portrait that represents the country")
-    begins: Levels = Field(description="the country's meters at the start")
-    drawn_to: Levels = Field(description="the values that the meters drift towards when the player does nothing")
-    treasury: Annotated[float, Field(ge=0, le=20)] = Field(description="starting budget, in months of discretionary funds")
-    income: Annotated[float, Field(ge=0, le=5)] = Field(description="monthly income, in months of discretionary funds")
-    aims: Annotated[dict[Identifier, AimEntry], Field(min_length=1, max_length=7)]
-
-
-class BookmarkEntry(Strict):
-    """A day on which a game can start. Until then the scenario follows recorded history."""
-
-    day: Day
-    until: Day = Field(description="the last day of the shortest (one-hour) game")
-    title: Title
-    line: Line = Field(description="summary shown below the picture")
-    story: Story = Field(description="briefing shown to the player before the first day")
-    scene: Scene = Field("square", description="its picture")
-    heat: Annotated[int, Field(ge=1, le=3)] = Field(2, description="difficulty, shown as flames")
-    places: dict[str, At] = Field(default_factory=dict, description="card locations other than capitals and towns")
-    more: bool = Field(True, description="whether the game adds generic cards that suit any state")
-    seats: Annotated[dict[Identifier, SeatStart], Field(min_length=1)]
 
 
 class SpeakerEntry(Strict):
@@ -204,7 +119,7 @@ class OrderEntry(Strict):
 class AnswerEntry(Strict):
     """An answer on a card. Its cost, delay and effect are shown in advance, so all are required."""
 
-    title: Annotated[Text, _no_longer_than(44)]
+    title: Annotated[Text, at_most_letters(44)]
     button: Title | None = Field(None, description="the label of the confirmation button, such as `Make the offer`")
     act: Act = Field(description="the type of action; repeating a type within a season has less effect")
     costs: Price

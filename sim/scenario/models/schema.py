@@ -9,7 +9,8 @@ from typing import Annotated, Any, Literal
 
 from pydantic import AfterValidator, BeforeValidator, Field, model_validator
 
-from sim.scenario.models.cards import BookmarkEntry, CardEntry
+from sim.scenario.models.bookmarks import BookmarkEntry
+from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.common import (
     Called,

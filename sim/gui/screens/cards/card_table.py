@@ -35,7 +35,7 @@ from sim.gui.screens.common.card_text import format_meter_changes, scenario_text
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.screens.hud.pending_decisions import draw_waits, waiting
 from sim.gui.view_state import View
-from sim.scenario.models.cards import AimEntry
+from sim.scenario.models.bookmarks import AimEntry
 
 Stay = Callable[[Ui, str, Box, Callable[[], None]], None]
 

@@ -33,7 +33,7 @@ from sim.gui.screens.common.card_text import (
 )
 from sim.gui.screens.common.cause_text import ICONS, MeterChange, colour_of, last_month
 from sim.gui.screens.common.icons import signed
-from sim.scenario.models.cards import AimEntry
+from sim.scenario.models.bookmarks import AimEntry
 from sim.vocab.calendar import DAYS_IN_MONTH
 from sim.vocab.cards import LEFT
 from sim.vocab.number_format import percent

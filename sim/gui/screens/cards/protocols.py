@@ -6,7 +6,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.gui.kit.core import Ui
 from sim.gui.screens.cards.card_detail import EventCard
 from sim.gui.view_state import View
-from sim.scenario.models.cards import AimEntry
+from sim.scenario.models.bookmarks import AimEntry
 
 
 class TableControls(Protocol):

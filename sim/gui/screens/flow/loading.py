@@ -27,7 +27,7 @@ from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.settings import save_settings
 from sim.scenario.errors import ScenarioError
-from sim.scenario.models.cards import BookmarkEntry
+from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.reader.cache import forget
 
 if TYPE_CHECKING:

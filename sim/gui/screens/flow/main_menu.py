@@ -31,7 +31,7 @@ from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.settings import won_on
 from sim.history.recorded_decisions import RecordError
 from sim.scenario.errors import ScenarioError
-from sim.scenario.models.cards import BookmarkEntry
+from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import shipped
 

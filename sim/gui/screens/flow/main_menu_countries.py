@@ -17,7 +17,7 @@ from sim.gui.screens.flow.difficulty import HIGH, difficulty_selector
 from sim.gui.screens.flow.protocols import MenuState
 from sim.gui.settings import save_settings, won_on
 from sim.report.phrases import listed
-from sim.scenario.models.cards import BookmarkEntry
+from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
 

@@ -1,0 +1,36 @@
+"""Text types with a length limit, for what must fit on a card or a goal panel."""
+
+from typing import Annotated, NamedTuple
+
+from pydantic import AfterValidator
+
+from sim.scenario.models.common import Text
+
+LONGER = 1.25
+"""Factor by which a translation may exceed the English length limit. It is drawn in a smaller font."""
+
+
+class MaxLength(NamedTuple):
+    """The maximum length of an English text, in characters."""
+
+    letters: int
+
+
+def at_most_letters(most: int) -> AfterValidator:
+    """Return a validator that rejects text too long for its card."""
+    in_others = round(most * LONGER)
+
+    def fits(text: dict[str, str]) -> dict[str, str]:
+        for language, written in text.items():
+            room = most if language == "en" else in_others
+            if len(written) > room:
+                raise ValueError(f"the limit is {room} characters, and this text has {len(written)}")
+        return text
+
+    return AfterValidator(fits)
+
+
+Title = Annotated[Text, at_most_letters(32), MaxLength(32)]
+Line = Annotated[Text, at_most_letters(60), MaxLength(60)]
+Said = Annotated[Text, at_most_letters(110), MaxLength(110)]
+Story = Annotated[Text, at_most_letters(260), MaxLength(260)]
