@@ -10,6 +10,8 @@ from functools import cached_property
 from time import monotonic
 from typing import Any, NamedTuple
 
+import numpy as np
+
 from sim.game.ai.planner import Computer
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.cards.cabinet import Cabinet
@@ -43,6 +45,8 @@ from sim.report.ruling_view import RulingView, decided
 from sim.report.theatres import TheatreView, place_names, seen_theatre
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
+from sim.vocab import kinds
+from sim.world.buffer import StateBuffer
 
 
 class AdvanceResult(NamedTuple):
@@ -74,9 +78,13 @@ class Game(GameClock):
             self.cabinets = {state: Cabinet(self, state) for state in self.seats.people}
             self.at_table = self.seats.people[0]
             self.desk.cards = self.cabinet
-            self.morning = lambda: min(cabinet.morning() for cabinet in self.cabinets.values())
+            self.morning = self._start_day
             first = self.course.keyframes[0]
             self.course.keyframes[0] = first._replace(ledgers=self.ledgers_at(self.course, first))
+
+    def _start_day(self) -> int:
+        """Let ministers handle the cards that are left today. Return the next day on which that is needed."""
+        return min((one.morning() for one in self.cabinets.values() if self.in_office(one.state)), default=next_month(self.day))
 
     def ledgers_at(self, course: GameBranch, frame: Keyframe) -> tuple[Ledger, ...]:
         """Return the ledgers of the players with cards, at the position of `frame` in a branch."""
@@ -103,6 +111,12 @@ class Game(GameClock):
             cabinet.clear_caches()
         super().resume(courses, number, position)
 
+    def continue_from(self, courses: list[GameBranch], number: int, frame: Keyframe) -> None:
+        """Like `resume`, at a checkpoint that need not be stored in the branch."""
+        self.resume(courses, number, frame.position)
+        self._return_to(frame)
+        self._keep_tip()
+
     def start_clock(self, seconds: float) -> None:
         """Restart the play timer from `seconds`, the total of earlier sessions."""
         self.played_before, self.opened_at = seconds, monotonic()
@@ -124,8 +138,19 @@ class Game(GameClock):
 
     @property
     def is_settled(self) -> bool:
-        """Whether the game ended early, by a scenario ending or because a player lost office."""
-        return super().is_settled or self.out_of_office is not None
+        """Whether the game ended early, by a scenario ending or because no player is left in office."""
+        return super().is_settled or (bool(self.cabinets) and all(map(self.is_out, self.cabinets)))
+
+    def in_office(self, state: str) -> bool:
+        """Return whether a player governs today: the state exists, and the seat has not been lost."""
+        return bool(self.space.world.states["present"][self.names.state(state)]) and not self.is_out(state)
+
+    def is_out(self, state: str) -> bool:
+        """Return whether a player's seat is lost: the state has ended or, with cards, the government has fallen."""
+        cabinet = self.cabinets.get(state)
+        if cabinet is not None and cabinet.ledger.fallen is not None:
+            return True
+        return self.can_end and bool(self.space.world.states["ended"][self.names.state(state)])
 
     def too_dear(self, order: Order) -> str:
         """Return why a government lacks the influence for an order; "" if it has enough or the game has no cards."""
@@ -154,7 +179,8 @@ class Game(GameClock):
             crises: `"scripted"`, `"drawn"` (randomly generated) or `"both"`.
             uncertain: Sample coded quantities from their ranges.
             overrides: Scenario overrides as `path=value`.
-            bookmark: Start on this bookmark's day, with earlier history as recorded (`sim.game.core.bookmarks`).
+            bookmark: Start on this bookmark's day, with earlier history as recorded, and play with cards. `FIRST_DAY`
+                (`sim.game.core.bookmarks`) is the scenario's first day. Without a bookmark no cards are dealt.
             length: The length of a game from a bookmark: an hour, an evening or a campaign.
             known: Cards that the player has seen recently. Other cards are dealt first.
 
@@ -260,13 +286,29 @@ class Game(GameClock):
         """The AI states whose goals may still determine a vote. Empty once they have decided today."""
         return {} if self.thought_on == self.day else self.levels
 
-    def motion(self, serial: int) -> MotionReading:
-        """Return an open motion's decision rule, voters, motives and probability. Raises ValueError for an unknown serial."""
-        return motion_view.read(self.space, self.setting, self.names, serial, self.aims(serial))
+    def seen_by(self, state: str | None) -> StateBuffer:
+        """Return the world state as a player may see it: with the other players' ballots not yet cast. Do not modify it."""
+        others = [self.names.state(one) for one in self.seats.people if one != state]
+        if state is None or not others:
+            return self.space
+        rows = self.space.world.decisions
+        sealed = (rows["serial"] > 0) & (rows["kind"] == kinds.VOTE) & (rows["option"] >= 0) & np.isin(rows["state"], others)
+        if not sealed.any():
+            return self.space
+        fork = self.space.fork()
+        fork.world.decisions["option"][sealed] = -1
+        return fork
+
+    def motion(self, serial: int, seat: str | None = None) -> MotionReading:
+        """Return an open motion's decision rule, voters, motives and probability. Raises ValueError for an unknown serial.
+
+        With `seat`, the ballots of the other players are sealed.
+        """
+        return motion_view.read(self.seen_by(seat), self.setting, self.names, serial, self.aims(serial))
 
     def levers(self, serial: int, state: str) -> list[Lever]:
         """Return a state's ways to influence an open motion, with cost and gain. Raises ValueError for an unknown serial."""
-        return levers(self.space, self.setting, self.names, serial, state, self.aims(serial))
+        return levers(self.seen_by(state), self.setting, self.names, serial, state, self.aims(serial))
 
     def movers(self, serial: int) -> list[Mover]:
         """Return the factors in an open motion's probability, largest first. Raises ValueError for an unknown serial."""
@@ -321,6 +363,8 @@ class Game(GameClock):
         Raises:
             ValueError: The order contains an unknown name.
         """
+        if order.state in self.cabinets and self.is_out(order.state) and not self.is_over:
+            return Refusal(None, "you have lost office")
         dear, cost = self.too_dear(order), self.money_for(order)
         refusal = Refusal(None, dear) if dear else self._put(lambda desk: give_order(desk, order))
         cabinet = self.cabinets.get(order.state)

@@ -141,7 +141,7 @@ class Advisers:
     def is_open(self) -> bool:
         """Whether the month's agenda is waiting for the player: on the first of the month, until the month is started."""
         ledger, game = self.ledger, self.game
-        return not (ledger.is_closed or game.is_over) and game.day == ledger.past[-1][0]
+        return not (ledger.is_closed or game.is_over) and game.day == ledger.past[-1][0] and game.in_office(self.state)
 
     @property
     def attention(self) -> int:

@@ -1,7 +1,7 @@
 """Games that start at a later date. History follows the record until then and is stochastic afterwards."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import lru_cache
 
@@ -9,7 +9,7 @@ from sim.hindcast.questions import history_with
 from sim.history.recorded_decisions import Occasion
 from sim.history.replay_record import as_recorded
 from sim.scenario.build import Start
-from sim.scenario.models.bookmarks import BookmarkEntry
+from sim.scenario.models.bookmarks import BookmarkEntry, SeatStart
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import shipped
@@ -18,6 +18,10 @@ HOUR, EVENING, CAMPAIGN = "hour", "evening", "campaign"
 LENGTHS = (HOUR, EVENING, CAMPAIGN)
 """Game lengths: until the bookmark's end date, until the end of the fourth following year, or until the scenario ends."""
 YEARS = 4
+FIRST_DAY = "first-day"
+"""The id of the bookmark that every scenario has on its first day."""
+SHORTEST = 2
+"""The years that a one-hour game from the first day lasts."""
 
 
 @dataclass(frozen=True)
@@ -39,11 +43,35 @@ def past_of(world: str) -> tuple[Occasion, ...]:
     return history_with(world, ()) if world in shipped() else ()
 
 
+def bookmarks_of(scenario: Scenario) -> dict[str, BookmarkEntry]:
+    """Return a scenario's bookmarks, followed by `FIRST_DAY` unless it defines one of that name."""
+    first, last = scenario.span.first, scenario.span.last
+    until = min(last, date(min(first.year + SHORTEST, date.max.year), first.month, 1))
+    about = scenario.summary or scenario.title
+    scene = next((mark.scene for mark in scenario.bookmarks.values()), "night")
+    entry = BookmarkEntry.model_construct(
+        day=first, until=until, title=scenario.title, line=about, story=about, scene=scene, seats={}
+    )
+    return {**scenario.bookmarks, FIRST_DAY: scenario.bookmarks.get(FIRST_DAY, entry)}
+
+
+def with_seats(scenario: Scenario, bookmark: str, states: Iterable[str]) -> Scenario:
+    """Return a scenario in which a bookmark exists and has a seat for each state. Added seats have no goals of their own."""
+    entry = bookmarks_of(scenario)[bookmark]
+    added = {one: SeatStart.model_construct(line=scenario.states[one].name, aims={}) for one in states if one not in entry.seats}
+    if not added:
+        return scenario
+    entry = entry.model_copy(update={"seats": {**entry.seats, **added}})
+    return scenario.model_copy(update={"bookmarks": {**scenario.bookmarks, bookmark: entry}})
+
+
 def last_day(scenario: Scenario, bookmark: BookmarkEntry, length: str) -> date:
     """Return the last day of a game. Raises ValueError for an unknown length."""
     if length not in LENGTHS:
         raise ValueError(f"a game lasts {', '.join(LENGTHS)}, not {length!r}")
-    evening = date(bookmark.day.year + YEARS, 12, 31)
+    evening = date(min(bookmark.day.year + YEARS, date.max.year), 12, 31)
+    if not bookmark.seats:  # the first day of a scenario, which may be shorter than any length
+        evening = min(evening, scenario.span.last)
     return {HOUR: bookmark.until, EVENING: evening, CAMPAIGN: max(scenario.span.last, evening)}[length]
 
 
@@ -59,13 +87,14 @@ def begun_at(start: Start, world: str, bookmark: str, length: str) -> Start:
         ValueError: The bookmark or length is unknown.
         RecordError: The scenario cannot be simulated up to that day.
     """
-    known = start.scenario.bookmarks
+    known = bookmarks_of(start.scenario)
     if bookmark not in known:
-        raise ValueError(f"{start.scenario.id} has no bookmark {bookmark!r}; it has {', '.join(known) or 'none'}")
+        raise ValueError(f"{start.scenario.id} has no bookmark {bookmark!r}; it has {', '.join(known)}")
     key = (world, start.digest, bookmark, length)
     if key not in _made:
         entry = known[bookmark]
-        begun = as_recorded(start, past_of(world), entry.day)
+        is_first = not entry.seats
+        begun = replace(start, space=start.space.fork()) if is_first else as_recorded(start, past_of(world), entry.day)
         begun.space.world.now["last_day"] = last_day(begun.scenario, entry, length).toordinal()
         while len(_made) >= MADE:
             del _made[next(iter(_made))]

@@ -44,6 +44,8 @@ class GameClock:
         self.thinks: Callable[[], None] | None = None
         self.morning: Callable[[], int] | None = None
         """A hook that handles cards before a day is simulated. It returns the next day on which it must be called."""
+        self.interrupts: Callable[[], bool] | None = None
+        """A hook that is asked after each day with an event whether `pass_time` must return."""
         self.can_end = can_end(self.setting)
         self._replayable: dict[tuple[int, Position], bool] = {}
         self._take_rings()
@@ -65,7 +67,7 @@ class GameClock:
         """The scenario ending that finishes the game for the players, or None.
 
         An observer sees the whole span. With several players, the game continues until an ending applies to all or one has won.
-        The end of a player's state loses the game; with cards it ends for all, as when a player loses office.
+        The end of a player's state ends only that seat.
         """
         found = ending_of(self.space.world, self.names)
         people = self.seats.people
@@ -73,7 +75,7 @@ class GameClock:
             return None
         if found is not None and (found.state is None or found.outcome == "won" or people == (found.state,)):
             return found
-        return end_of_states(self.space.world, self.names, people, needs_all=self.beginning.begun is None)
+        return end_of_states(self.space.world, self.names, people)
 
     @property
     def is_settled(self) -> bool:
@@ -116,6 +118,8 @@ class GameClock:
             why = self._go_on(end, answers, bool(wanted))
             if wanted and why == AT_THE_DAY and self._has_happened(before, wanted):
                 why = AN_EVENT
+            if self.interrupts is not None and self.interrupts():
+                break
         self._keep_tip()
         is_end = self.day > self.last_day or self.is_settled
         return THE_END if why == AT_THE_DAY and is_end else why
@@ -146,9 +150,9 @@ class GameClock:
         target = min(end, next_month(day))
         for due in (again, self.course.next_order_day(day)):
             target = target if due is None else min(target, due)
-        if daily or self.can_end or self.thinks is not None or (answers and not halting):
+        if daily or self.thinks is not None:
             target = min(target, day + 1)
-        why = self._live(target, halting)
+        why = self._live(target, answers, halting)
         if self.day != day:
             self.given_today = 0
         self._moved()
@@ -188,13 +192,24 @@ class GameClock:
     def _moved(self) -> None:
         """Hook called when the world state has changed, for invalidating caches."""
 
-    def _live(self, target: int, halting: bool) -> int:
-        """Simulate up to, but not including, `target`, draining the ring buffers as they fill."""
+    def _must_stop(self) -> bool:
+        """Return whether the events of the day just simulated end the present stretch of time."""
+        return (self.can_end and self.ending is not None) or (self.interrupts is not None and self.interrupts())
+
+    def _live(self, target: int, answers: bool, today_too: bool) -> int:
+        """Simulate up to, but not including, `target`, or until `_must_stop`, draining the ring buffers as they fill.
+
+        With `answers`, stop at the start of a day on which a player has an answer due; today counts only if `today_too`.
+        """
+        world, first = self.space.world, self.day
+        written = world.now["chronicle_written"]
         while True:
-            why = int(simulate_until(self.space.world, self.setting, target, int(halting)))
-            if why != TO_BE_DRAINED:
+            day, events = self.day, written.item(0)
+            why = int(simulate_until(world, self.setting, min(target, day + 1), int(answers if day > first else today_too)))
+            if why == TO_BE_DRAINED:
+                self._take_rings()
+            elif why in (AT_AN_ERROR, TO_BE_ANSWERED) or self.day >= target or (written.item(0) != events and self._must_stop()):
                 return why
-            self._take_rings()
 
     def _give_again(self, most: int | None = None) -> None:
         """Replay today's recorded orders that have not been applied yet, up to the first `most`."""

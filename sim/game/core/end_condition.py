@@ -46,12 +46,12 @@ def ending_of(world: World, names: Names) -> Ending | None:
     )  # fmt: skip
 
 
-def end_of_states(world: World, names: Names, people: tuple[str, ...], needs_all: bool) -> Ending | None:
-    """Return a lost game if a player's state has ended, or None. With `needs_all`, the game lasts while one of them exists."""
+def end_of_states(world: World, names: Names, people: tuple[str, ...]) -> Ending | None:
+    """Return a lost game if the states of all players have ended, or None."""
     if world.now["states_ended"][0] == 0:
         return None
     ended = [names.state(state) for state in people if world.states["ended"][names.state(state)]]
-    if not ended or (needs_all and len(ended) < len(people)):
+    if not ended or len(ended) < len(people):
         return None
     last = max(ended, key=lambda state: int(world.states["ended_on"][state]))
     day, heir = int(world.states["ended_on"][last]), int(world.states["heir"][last])

@@ -7,7 +7,7 @@ from functools import cached_property, lru_cache
 
 import numpy as np
 
-from sim.game.core.bookmarks import HOUR, Begun, begun_at
+from sim.game.core.bookmarks import HOUR, Begun, begun_at, with_seats
 from sim.game.core.players import Seats
 from sim.scenario.build import Start, build
 from sim.scenario.load import load, load_text
@@ -36,7 +36,7 @@ class Setup:
     world: bytes = b""
     """The merged scenario text with overrides applied, if a save supplies it. No file is read then."""
     bookmark: str = ""
-    """The bookmark at which play starts (`sim.game.core.bookmarks`), or "" for the scenario's first day."""
+    """The bookmark at which play starts (`sim.game.core.bookmarks`), or "" for the first day and no cards."""
     length: str = HOUR
     known: tuple[str, ...] = ()
     """Cards dealt to the player in recent games. Other cards are dealt first."""
@@ -78,11 +78,13 @@ class GameStart:
             self.begun = replace(self._begun(setup.bookmark), scenario_digest=digest)
 
     def _begun(self, bookmark: str) -> Begun:
-        """Return the players' starting treasuries. Raises ValueError if there are none or one is not in the bookmark."""
-        seats, people = self.scenario.bookmarks[bookmark].seats, self.seats.people
-        if not people or any(one not in seats for one in people):
-            raise ValueError(f"from {bookmark} on people govern {' or '.join(seats)}, not {' and '.join(people) or 'nobody'}")
-        money = self.start.space.world.states["treasury"]
+        """Return the players' starting treasuries. Raises ValueError if there is no player or one's state has ended."""
+        states, people = self.start.space.world.states, self.seats.people
+        existing = [one for place, one in enumerate(self.names.states) if not states["ended"][place]]
+        if not people or any(one not in existing for one in people):
+            wrong = " and ".join(one for one in people if one not in existing) or "nobody"
+            raise ValueError(f"a game from {bookmark} is played as one of {', '.join(existing)}, not {wrong}")
+        money = states["treasury"]
         return Begun(bookmark, {one: float(money[self.names.state(one)]) for one in people})
 
     @property
@@ -100,10 +102,11 @@ class GameStart:
         """The digest of all scenario data that a run reads."""
         return self.start.digest
 
-    @property
+    @cached_property
     def scenario(self) -> Scenario:
-        """The scenario as validated."""
-        return self.start.scenario
+        """The scenario as validated. In a game with cards, its bookmark has a seat for every player."""
+        written, bookmark = self.start.scenario, self.setup.bookmark
+        return with_seats(written, bookmark, self.seats.people) if bookmark else written
 
     @cached_property
     def own_world(self) -> bytes:
@@ -115,7 +118,7 @@ class GameStart:
         """The scenario as one JSON text, with its includes, parents and overrides merged. Every save holds it."""
         if self.setup.world:
             return self.setup.world
-        plain = self.scenario.model_dump(mode="json", by_alias=True, exclude_unset=True, exclude=OWN_FILES)
+        plain = self.start.scenario.model_dump(mode="json", by_alias=True, exclude_unset=True, exclude=OWN_FILES)
         return json.dumps(accepting_later_effects(plain), ensure_ascii=False, allow_nan=False).encode()
 
     def world(self, seed: int) -> StateBuffer:

@@ -1,0 +1,1 @@
+"""Who is asked what, and when. The window, benchmarks and programs all play through this package."""

@@ -1,0 +1,130 @@
+"""Questions and moves as plain text and as data, limited to what the seat's screen shows."""
+
+from typing import Any
+
+from sim.game.battles.battle import Battle
+from sim.game.cards.cabinet import Cabinet
+from sim.game.diplomacy.available_orders import Action
+from sim.game.session import Game
+from sim.game.turns.questions import Facts
+from sim.orders.dispatch import OpenDecision
+from sim.orders.order import Order
+from sim.report.names import display_name
+from sim.vocab.cards import LEVELS
+from sim.vocab.theatre import PACKED
+
+Description = tuple[str, Facts]
+
+
+def situation(game: Game, seat: str) -> Description:
+    """Describe the date and a seat's meters, resources and goals."""
+    text = f"{game.today}. You govern {game.names.text('states', game.names.state(seat))} ({seat})."
+    cabinet = game.cabinets.get(seat)
+    if cabinet is None:
+        return text, {}
+    ledger = cabinet.ledger
+    meters = {name: round(float(level), 1) for name, level in zip(LEVELS, ledger.levels, strict=True)}
+    text += f" {', '.join(f'{name.capitalize()} {level:.0f}' for name, level in meters.items())}."
+    text += f" Influence {ledger.left}, money {ledger.money:.1f} months of budget."
+    return text, {"meters": meters, "influence": ledger.left, "money": round(float(ledger.money), 2)}
+
+
+def changes(moves: tuple[float, float, float]) -> dict[str, float]:
+    """Return the changes of the meters by name."""
+    return {name: round(float(by), 1) for name, by in zip(LEVELS, moves, strict=True)}
+
+
+def changes_text(moves: tuple[float, float, float]) -> str:
+    """Return the changes of the meters in words."""
+    return ", ".join(f"{name} {by:+.0f}" for name, by in changes(moves).items() if round(by)) or "no change of the meters"
+
+
+def cards(cabinet: Cabinet, only: str = "") -> Description:
+    """Describe the unanswered cards in hand, or the card `only`."""
+    hand = [card for card in cabinet.hand if card.settled is None and only in ("", card.name)]
+    found = [
+        {"id": card.name, "title": card.say(card.entry.title), "text": card.say(card.entry.text), "if_left": changes(card.left)}
+        for card in hand
+    ]
+    lines = (
+        f"[{card.name}] {one['title']}. {one['text']} If left: {changes_text(card.left)}."
+        for card, one in zip(hand, found, strict=True)
+    )
+    return "\n".join(lines), {"cards": found}
+
+
+def answer(cabinet: Cabinet, name: str, answer: str) -> Description:
+    """Describe an answer to a card."""
+    card = cabinet.dealt(name, cabinet.ledger.whom[name])
+    offer = next(one for one in card.offers if one.name == answer)
+    risk = f" with chance {offer.chance:.0%}, else {changes_text(offer.fails)}" if offer.chance < 1.0 else ""
+    price = f"influence {offer.influence}, money {offer.treasury}"
+    facts = {
+        "card": name, "influence": offer.influence, "money": offer.treasury, "chance": round(offer.chance, 3),
+        "works": changes(offer.works), "fails": changes(offer.fails), "if_left": changes(card.left),
+    }  # fmt: skip
+    return f"{card.say(offer.entry.title)} ({price}): {changes_text(offer.works)}{risk}", facts
+
+
+def decision(decision: OpenDecision) -> Description:
+    """Describe a decision that has no card."""
+    facts = {"decision": decision.kind, "organisation": decision.organisation, "subject": decision.subject}
+    where = f" ({decision.organisation})" if decision.organisation else ""
+    return f"Decide: {display_name(decision.kind)}{where}.", facts
+
+
+def motion(game: Game, seat: str, serial: int) -> Description:
+    """Describe an open motion. The ballots of other players are sealed."""
+    seen = game.motion(serial, seat)
+    voters = {voter.state: round(voter.yes, 2) for voter in seen.voters if voter.barred is None and voter.state != seat}
+    facts = {
+        "serial": serial, "organisation": seen.organisation, "matter": seen.matter, "instrument": seen.instrument,
+        "proposer": seen.proposer, "target": seen.target, "rule": seen.rule.rule, "chance": round(seen.chance, 3), "yes": voters,
+    }  # fmt: skip
+    leanings = ", ".join(f"{state} {yes:.0%}" for state, yes in voters.items())
+    text = f"{seen.organisation} votes on {seen.words}. Rule: {seen.rule.text}. Chance of passing {seen.chance:.0%}."
+    return f"{text} Chance of a yes: {leanings}.", {"motion": facts}
+
+
+def option(order: Order) -> Description:
+    """Describe an answer to a decision."""
+    return display_name(order.option), {}
+
+
+def action(action: Action) -> Description:
+    """Describe an initiative."""
+    return f"{action.label} ({action.price.text})", {"whom": action.order.whom, "price": str(action.price.text)}
+
+
+def theatre(game: Game, serial: int) -> Description:
+    """Describe a fight: its locations and units."""
+    seen = game.theatre(serial)
+    if seen is None:
+        raise ValueError(f"crisis {serial} has no fight")
+    places = [{"name": one.name, "status": one.status, "threatened": bool(one.is_threatened)} for one in seen.places]
+    units: list[dict[str, Any]] = [
+        {"unit": one.row, "owner": one.owner, "men": round(one.men), "place": one.place, "task": one.task}
+        for one in seen.formations
+    ]
+    lines = [f"{seen.title}, turn {seen.turn}, {seen.dead:.0f} dead."]
+    lines += [f"{one['name']}: {one['status']}{', attack reported' if one['threatened'] else ''}." for one in places]
+    lines += ["Unit {unit} ({owner}): {men} men at {place}, {task}.".format(**one) for one in units]
+    return "\n".join(lines), {"fight": {"crisis": serial, "dead": round(seen.dead), "places": places, "units": units}}
+
+
+def unit_and_place(order: Order) -> dict[str, int]:
+    """Return the unit and the location that a military command names, where it has them."""
+    unit, place = divmod(int(order.value), PACKED)
+    if order.option in ("guard", "assault", "evacuate"):
+        return {"unit": unit, "place": place}
+    return {"assign": {"place": place}, "recall": {"unit": unit}}.get(order.option, {})
+
+
+def command(game: Game, battle: Battle, order: Order, price: int) -> Description:
+    """Describe a military command."""
+    named, seen = unit_and_place(order), game.theatre(battle.serial)
+    parts = [f"unit {named['unit']}:"] if "unit" in named else []
+    parts.append(display_name(order.option))
+    if "place" in named and seen is not None:
+        parts.append(seen.places[battle.places.index(named["place"])].name)
+    return f"{' '.join(parts)} (influence {price})", {**named, "influence": price}

@@ -1,0 +1,72 @@
+"""The legal moves of each kind of turn. Listing is cheap; wording and chances wait until someone reads them."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from sim.game.battles.battle import Battle, fight
+from sim.game.cards.cabinet import Cabinet
+from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion
+from sim.game.session import Game
+from sim.game.turns import descriptions
+from sim.game.turns.questions import FIGHT, VOTE, Move
+from sim.orders.dispatch import OpenDecision
+from sim.orders.order import Order
+from sim.orders.prices import open_motion_index
+
+CATEGORIES = {
+    "vote": "vote", "appeal": "appeal", "contribute": "contingent", "membership": "membership", "renew": "membership",
+    "amend": "clause", "lobby": "offer",
+}  # fmt: skip
+"""The category of a move by the kind of order that it gives."""
+
+
+def card_moves(cabinet: Cabinet, only: str = "") -> Iterator[Move]:
+    """Yield the available answers to the unanswered cards in hand, or to the card `only`."""
+    ledger = cabinet.ledger
+    for name in (only,) if only else ledger.hand:
+        if name in ledger.settled or name not in ledger.hand:
+            continue
+        for answer, entry in cabinet.answers(name).items():
+            if not cabinet.refusal(name, answer):
+                category = CATEGORIES.get(entry.order.kind, "card") if entry.order is not None else "card"
+                describe = partial(descriptions.answer, cabinet, name, answer)
+                yield Move(f"{name}:{answer}", category, partial(cabinet.take, name, answer), describe, ends_turn=bool(only))
+
+
+def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
+    """Yield the answers to an open decision and, for a vote, the ways to influence the motion first."""
+    for option in decision.options:
+        order = answer_order(decision, option)
+        category, describe = CATEGORIES.get(decision.kind, "decision"), partial(descriptions.option, order)
+        yield Move(f"{decision.kind}:{option}", category, partial(game.give, order), describe, order, ends_turn=True)
+    if decision.kind == VOTE:
+        catalogue = OrderCatalogue(game.space, game.setting, game.names, str(decision.state))
+        motion = game.space.world.proposals[open_motion_index(game.space, decision.subject)]
+        for action in on_motion(catalogue, motion):
+            if action.refusal is None and not game.too_dear(action.order):
+                yield action_move(game, action)
+
+
+def action_move(game: Game, action: Action) -> Move:
+    """Return an initiative on a motion as a move."""
+    order = action.order
+    id = f"{order.kind}:{order.whom or order.option}"
+    return Move(id, "offer", partial(game.give, order), partial(descriptions.action, action), order)
+
+
+def fight_moves(game: Game, battle: Battle) -> Iterator[Move]:
+    """Yield the orders of a fight that the seat can give and pay for."""
+    cabinet = game.cabinets.get(battle.state)
+    today = [entry for entry in game.course.orders_on(game.day) if entry["kind"] == "command" and entry["by"] == "person"]
+    given = {(entry["state"], entry["subject"], entry["option"], entry["value"]) for entry in today}
+    for order in battle.choices():
+        price = battle.price((order,))
+        is_repeated = (order.state, order.subject, order.option, order.value) in given
+        if not is_repeated and (cabinet is None or price <= max(0, cabinet.ledger.left)):
+            make = partial(fight, game, battle.serial, battle.state, (order,))
+            yield Move(command_id(order), FIGHT, make, partial(descriptions.command, game, battle, order, price), order)
+
+
+def command_id(order: Order) -> str:
+    """Return the id of a military command: its option, then its unit and location where it has them."""
+    return ":".join([order.option, *map(str, descriptions.unit_and_place(order).values())])

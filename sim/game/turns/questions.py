@@ -1,0 +1,120 @@
+"""The vocabulary of play: a turn, the question that it puts to a seat, and the moves that answer it."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from sim.orders.edits import Refusal
+from sim.orders.order import Order
+
+HAND, CARD, DECISION, VOTE, FIGHT = "hand", "card", "decision", "vote", "fight"
+KINDS = (HAND, CARD, DECISION, VOTE, FIGHT)
+"""The kinds of question, in the order of a day: the month's cards, a card due today, a decision, a vote, a turn of a fight."""
+
+PASS = "pass"
+"""The id and category of the move that leaves the rest of a question to ministers or commanders."""
+ALLIANCE = frozenset(("vote", "offer", "appeal", "contingent", "clause", "membership"))
+"""The categories of moves that concern the alliance. The others are `pass`, `card`, `decision`, `goal` and `fight`."""
+
+Facts = Mapping[str, Any]
+"""Plain data that can be written as JSON."""
+
+
+class Turn(NamedTuple):
+    """Something that waits for a seat today.
+
+    Attributes:
+        kind: One of `KINDS`.
+        subject: The id of a card, or the serial of a decision, motion or crisis; "" for the month's cards.
+    """
+
+    seat: str
+    kind: str
+    subject: int | str = ""
+
+
+@dataclass(eq=False)
+class Move:
+    """A legal move. Its text and facts are computed on first use.
+
+    Attributes:
+        id: Identifies the move within its question, and is the same whenever the same choice is offered (`vote:yes`).
+        category: What the move is about (see `ALLIANCE`).
+        order: The order that it gives, if it is a single one.
+        ends_turn: Whether the question is closed afterwards. Otherwise it is put again, with the remaining moves.
+    """
+
+    id: str
+    category: str
+    make: Callable[[], Refusal | None] = field(repr=False)
+    describe: Callable[[], tuple[str, Facts]] = field(repr=False)
+    order: Order | None = field(default=None, repr=False)
+    ends_turn: bool = False
+
+    @cached_property
+    def _description(self) -> tuple[str, Facts]:
+        return self.describe()
+
+    @property
+    def text(self) -> str:
+        """The move and its price in plain words."""
+        return self._description[0]
+
+    @property
+    def facts(self) -> Facts:
+        """The prices, chances and effects that the screen shows for the move."""
+        return self._description[1]
+
+
+@dataclass(eq=False)
+class Question:
+    """What one seat is asked now. Text and facts hold only what its screen shows; read them before playing the next move.
+
+    Attributes:
+        moves: The legal moves. The first is always `PASS`.
+    """
+
+    turn: Turn
+    day: date
+    moves: tuple[Move, ...]
+    describe: Callable[[], tuple[str, Facts]] = field(repr=False)
+
+    @property
+    def seat(self) -> str:
+        """The id of the state that is asked."""
+        return self.turn.seat
+
+    @property
+    def kind(self) -> str:
+        """One of `KINDS`."""
+        return self.turn.kind
+
+    @cached_property
+    def _description(self) -> tuple[str, Facts]:
+        return self.describe()
+
+    @property
+    def text(self) -> str:
+        """The seat's situation, the matter and the moves as plain text."""
+        return "\n".join([self._description[0], "Moves:", *(f"- {move.id}: {move.text}" for move in self.moves)])
+
+    @property
+    def facts(self) -> Facts:
+        """The content of `text` as data."""
+        moves = [{"id": move.id, "category": move.category, "text": move.text, **move.facts} for move in self.moves]
+        return {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat(), **self._description[1], "moves": moves}
+
+    def move(self, id: str) -> Move | None:
+        """Return the legal move with this id, or None."""
+        return next((move for move in self.moves if move.id == id), None)
+
+
+class IllegalMove(ValueError):
+    """A move that cannot be played now. Nothing has changed, and `legal` holds the ids of the moves that can."""
+
+    def __init__(self, id: str, reason: str, legal: tuple[str, ...]) -> None:
+        """Build the message from the move's id, why it is illegal, and the legal ids."""
+        super().__init__(f"{id!r} cannot be played: {reason}" + (f". Legal moves: {', '.join(legal)}" if legal else ""))
+        self.legal = legal

@@ -1,0 +1,137 @@
+"""The order of play: whose turn it is today, and how far time may pass before the next one."""
+
+from collections.abc import Collection, Iterable, Iterator
+
+from sim.game.battles.battle import next_turn
+from sim.game.cards import dealing
+from sim.game.core.clock import next_month
+from sim.game.session import Game
+from sim.game.turns.fights import Fights
+from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, VOTE, Turn
+from sim.game.turns.votes import is_worth_asking
+from sim.orders.dispatch import OpenDecision
+
+
+class Schedule:
+    """Decides who is asked what in a game. It remembers only which turns are closed, so it can be attached to any position."""
+
+    def __init__(self, game: Game, ask: Collection[str] = KINDS) -> None:
+        """Attach to a game. Kinds of turn that are not in `ask` are left to ministers and commanders.
+
+        Raises:
+            ValueError: A kind is not one of `KINDS`.
+        """
+        if unknown := sorted(set(ask) - set(KINDS)):
+            raise ValueError(f"there is no kind of question {unknown[0]!r}; the kinds are {', '.join(KINDS)}")
+        self.game, self.ask = game, frozenset(ask)
+        self.fights = Fights(game)
+        self.closed: set[tuple[int, int, Turn]] = set()
+        """The turns that need no more input, as (branch, day, turn)."""
+        self.worth: dict[tuple[int, int, Turn], bool] = {}
+        """Whether a vote is put to its player. It is decided once a day, so that lobbying cannot take the question away."""
+
+    @property
+    def seats(self) -> tuple[str, ...]:
+        """The players who are still in office."""
+        return tuple(seat for seat in self.game.seats.people if self.game.in_office(seat))
+
+    def _key(self, turn: Turn) -> tuple[int, int, Turn]:
+        return self.game.course.number, self.game.day, turn
+
+    def close(self, turn: Turn, day: int | None = None) -> None:
+        """Note that a turn needs no more input on `day`, by default today."""
+        self.closed.add((self.game.course.number, day or self.game.day, turn))
+
+    def is_closed(self, turn: Turn) -> bool:
+        """Return whether a turn has been closed today."""
+        return self._key(turn) in self.closed
+
+    def next(self) -> Turn | None:
+        """Return the first turn that waits today, or None. A fight's turn may still not need its player (`Fights`)."""
+        return next(self.waiting(), None)
+
+    def waiting(self) -> Iterator[Turn]:
+        """Yield today's open turns: cards, then decisions, then votes, then fights, each in the order of the seats."""
+        game = self.game
+        if game.is_past or game.is_over:
+            return
+        seats = self.seats
+        yield from self._cards(seats)
+        due = [one for seat in seats for one in game.waiting(seat) if one.deadline.toordinal() <= game.day]
+        yield from self._decisions(sorted(due, key=lambda one: one.kind == VOTE))
+        yield from self.due_fights()
+
+    def _cards(self, seats: tuple[str, ...]) -> Iterator[Turn]:
+        cabinets = [self.game.cabinets[seat] for seat in seats if seat in self.game.cabinets]
+        if HAND in self.ask:
+            yield from (Turn(cabinet.state, HAND) for cabinet in cabinets if cabinet.is_open)
+        for cabinet in cabinets if CARD in self.ask else ():
+            ledger = cabinet.ledger
+            unanswered = [name for name in ledger.hand if name not in ledger.settled and cabinet.cards[name].is_called]
+            for name in filter(None, (*unanswered, dealing.called(cabinet))):
+                if not self.is_closed(turn := Turn(cabinet.state, CARD, name)):
+                    yield turn
+
+    def _decisions(self, due: list[OpenDecision]) -> Iterator[Turn]:
+        for decision in due:
+            turn, cabinet = turn_of(decision), self.game.cabinets.get(str(decision.state))
+            if turn.kind not in self.ask or self.is_closed(turn):
+                continue
+            if cabinet is None or (self._is_put(turn) if turn.kind == VOTE else decision.kind not in cabinet.asked_on_cards()):
+                yield turn
+
+    def _is_put(self, vote: Turn) -> bool:
+        key = self._key(vote)
+        if key not in self.worth:
+            self.worth[key] = is_worth_asking(self.game, vote.seat, int(vote.subject))
+        return self.worth[key]
+
+    def due_fights(self) -> Iterator[Turn]:
+        """Yield the open turns of fights that are due today."""
+        for turn in self.fights.of_players(self.seats) if FIGHT in self.ask else ():
+            if next_turn(self.game, int(turn.subject)) <= self.game.day and not self.is_closed(turn):
+                yield turn
+
+    def decision_of(self, turn: Turn) -> OpenDecision | None:
+        """Return the open decision behind a decision or a vote, or None once it is answered."""
+        return next((one for one in self.game.waiting(turn.seat) if turn_of(one) == turn), None)
+
+    def card_of(self, turn: Turn) -> str:
+        """Put the card that presents a turn into its seat's hand, and return its id; "" if the turn has no card."""
+        cabinet = self.game.cabinets.get(turn.seat)
+        if cabinet is not None and turn.kind == CARD:
+            cabinet.put(str(turn.subject))
+            return str(turn.subject)
+        decision = self.decision_of(turn) if turn.kind == DECISION else None
+        return cabinet.ask(decision) if cabinet is not None and decision is not None else ""
+
+    def pass_time(self, until: int, stop_for: Iterable[str] = ()) -> str:
+        """Leave today's open turns to ministers, and advance to `until` or to the first day on which a turn may wait.
+
+        Returns:
+            Why the clock stopped (`Game.advance`).
+        """
+        game, seats = self.game, self.seats
+        cabinets = [game.cabinets[seat] for seat in seats if seat in game.cabinets]
+        if game.cabinets and HAND in self.ask:
+            until = min(until, next_month(game.day))
+        if CARD in self.ask:
+            until = min([until, *(dealing.next_call(cabinet) for cabinet in cabinets)])
+        game.halted_on = game.day
+        if FIGHT in self.ask and seats:
+            until = min(until, max(game.day + 1, self.fights.next_day(seats)))
+            running = game.space.world.theatres["crisis"]
+            forces = game.space.world.formations["men"]
+            before = running.tobytes(), (forces > 0.0).tobytes()
+            game.interrupts = lambda: (running.tobytes(), (forces > 0.0).tobytes()) != before  # a fight or a contingent is new
+        try:
+            return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)))
+        finally:
+            game.interrupts = None
+
+
+def turn_of(decision: OpenDecision) -> Turn:
+    """Return the turn that presents an open decision."""
+    if decision.kind == VOTE:
+        return Turn(str(decision.state), VOTE, decision.subject)
+    return Turn(str(decision.state), DECISION, decision.serial)

@@ -1,0 +1,164 @@
+"""A game as a sequence of questions, for benchmarks and programs. The window asks the same ones (`schedule`)."""
+
+from collections.abc import Callable, Collection, Iterable
+from copy import copy
+from functools import partial
+from typing import Any
+
+from sim.game.battles.battle import Battle
+from sim.game.core.bookmarks import FIRST_DAY
+from sim.game.core.players import PERSON
+from sim.game.session import Game
+from sim.game.turns import descriptions, moves
+from sim.game.turns.copies import copy_of
+from sim.game.turns.descriptions import Description
+from sim.game.turns.questions import FIGHT, HAND, KINDS, PASS, VOTE, IllegalMove, Move, Question, Turn
+from sim.game.turns.schedule import Schedule
+
+Player = Callable[["Table"], Move | str]
+"""Chooses a move for a table's open question."""
+Listing = tuple[Iterable[Move], Callable[[], Description]]
+
+
+class Table:
+    """Puts a game's questions to its players, one at a time, and advances the game in between.
+
+    Attributes:
+        game: The game, which can be saved at any question. Call `refresh` after changing it other than through `play`.
+    """
+
+    def __init__(self, game: Game, ask: Collection[str] = KINDS) -> None:
+        """Attach to a game. It advances when `question` is first read.
+
+        Args:
+            ask: The kinds of question to put (`KINDS`). The others are left to ministers and commanders.
+
+        Raises:
+            ValueError: A kind is unknown.
+        """
+        self.game, self.schedule = game, Schedule(game, ask)
+        self._question: Question | None = None
+
+    @classmethod
+    def start(
+        cls,
+        world: str,
+        seats: str | Iterable[str],
+        bookmark: str = FIRST_DAY,
+        seed: int = 1,
+        ask: Collection[str] = KINDS,
+        **options: Any,
+    ) -> "Table":
+        """Start a game with cards for one seat or several. `options` and the errors are those of `Game.start`."""
+        people = dict.fromkeys([seats] if isinstance(seats, str) else seats, PERSON)
+        return cls(Game.start(world, seed, people, bookmark=bookmark, **options), ask)
+
+    @property
+    def seats(self) -> tuple[str, ...]:
+        """The players who are still in office."""
+        return self.schedule.seats
+
+    @property
+    def question(self) -> Question | None:
+        """The open question, or None when the game is over. Time passes until there is one."""
+        game, schedule = self.game, self.schedule
+        while self._question is None and not game.is_over:
+            turn = schedule.next()
+            if turn is None:
+                if game.is_past:
+                    game.give_again()
+                if not game.is_past and schedule.next() is not None:
+                    continue
+                schedule.pass_time(game.last_day + 1)
+            else:
+                self._question = self._put(turn)
+        return self._question
+
+    def refresh(self) -> None:
+        """Forget the open question, after the game was changed, rewound or switched to another branch."""
+        self._question = None
+
+    def play(self, move: Move | str) -> None:
+        """Play a move of the open question, given as itself or by its id.
+
+        Raises:
+            IllegalMove: The move is not legal now. Nothing has changed, and the message names the legal moves.
+        """
+        id, question = move.id if isinstance(move, Move) else move, self.question
+        if question is None:
+            raise IllegalMove(id, "the game is over", ())
+        found = question.move(id)
+        if found is None:
+            raise IllegalMove(id, f"{question.seat} has no such move now", tuple(one.id for one in question.moves))
+        refusal = found.make()
+        if refusal is not None:
+            raise IllegalMove(id, refusal.text, tuple(one.id for one in question.moves if one is not found))
+        if found.ends_turn:
+            self.schedule.close(question.turn)
+        self._question = None
+
+    def play_out(self, player: Player) -> "Table":
+        """Let a function choose every remaining move, and return the table."""
+        while self.question is not None:
+            self.play(player(self))
+        return self
+
+    def score(self, seat: str) -> float:
+        """Return a seat's score so far, from 0 to 100."""
+        cabinet = self.game.cabinets[seat]
+        return 100.0 * sum(one.room >= 0.0 for one in cabinet.ledger.reached) / max(1, len(cabinet.ledger.aims))
+
+    def clone(self, blind: bool = False, sample: int = 0) -> "Table":
+        """Return an independent table at the same question. See `copy_of` for `blind` and `sample`."""
+        new = Table(copy_of(self.game, blind, sample), self.schedule.ask)
+        for own, other in ((self.schedule, new.schedule), (self.schedule.fights, new.schedule.fights)):
+            vars(other).update({name: copy(value) for name, value in vars(own).items() if isinstance(value, set | dict | str)})
+        return new
+
+    def _put(self, turn: Turn) -> Question | None:
+        """Return a turn's question. If it leaves nothing to choose, close the turn and return None."""
+        self.game.at_table = turn.seat if self.game.cabinets else ""
+        card = self.schedule.card_of(turn)
+        found, describe = self._listing(turn, card)
+        leave = partial(self._leave, turn, card)
+        legal = tuple(found)
+        if not legal:
+            leave()
+            self.schedule.close(turn)
+            return None
+        helpers = "commanders" if turn.kind == FIGHT else "ministers"
+        passing = Move(PASS, PASS, leave, lambda: (f"leave the rest to your {helpers}", {}), ends_turn=True)
+
+        def with_situation() -> Description:
+            (head, situation), (matter, facts) = descriptions.situation(self.game, turn.seat), describe()
+            return f"{head}\n{matter}", {**situation, **facts}
+
+        return Question(turn, self.game.today, (passing, *legal), with_situation)
+
+    def _listing(self, turn: Turn, card: str) -> Listing:
+        """Return a turn's moves, and the function that describes its matter."""
+        game = self.game
+        if card or turn.kind == HAND:
+            cabinet = game.cabinets[turn.seat]
+            if turn.kind == HAND and not cabinet.ledger.is_dealt:
+                cabinet.deal()
+            return moves.card_moves(cabinet, card), partial(descriptions.cards, cabinet, card)
+        serial = int(turn.subject)
+        if turn.kind == FIGHT:
+            self.schedule.fights.prepare(turn)
+            battle = Battle(game, serial, turn.seat)
+            found = moves.fight_moves(game, battle) if self.schedule.fights.needs_player(turn, battle) else ()
+            return found, partial(descriptions.theatre, game, serial)
+        decision = self.schedule.decision_of(turn)
+        assert decision is not None  # the schedule has just found it open
+        if turn.kind == VOTE:
+            return moves.decision_moves(game, decision), partial(descriptions.motion, game, turn.seat, serial)
+        return moves.decision_moves(game, decision), partial(descriptions.decision, decision)
+
+    def _leave(self, turn: Turn, card: str) -> None:
+        """Leave the rest of a turn to ministers."""
+        cabinet = self.game.cabinets.get(turn.seat)
+        if cabinet is not None and turn.kind == HAND:
+            cabinet.close()
+        elif cabinet is not None and card and cabinet.cards[card].is_by_itself and card not in cabinet.ledger.settled:
+            cabinet.leave(card)
