@@ -15,6 +15,7 @@ import numpy as np
 from sim.game.ai.planner import Computer
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.cards.cabinet import Cabinet
+from sim.game.cards.card_script import SeatScripts
 from sim.game.cards.ledger import Ledger
 from sim.game.core import event_details
 from sim.game.core.bookmarks import HOUR
@@ -77,7 +78,7 @@ class Game(GameClock):
         if beginning.begun is not None:
             self.cabinets = {state: Cabinet(self, state) for state in self.seats.people}
             self.at_table = self.seats.people[0]
-            self.desk.cards = self.cabinet
+            self.desk.cards = SeatScripts(self.cabinets)
             self.morning = self._start_day
             first = self.course.keyframes[0]
             self.course.keyframes[0] = first._replace(ledgers=self.ledgers_at(self.course, first))
@@ -392,7 +393,7 @@ class Game(GameClock):
         if not self.is_past and (self.ending is not None if begins else self.is_settled):
             return Refusal(None, "the game is over")
         if self.is_past:
-            refusal = give(Desk(self.space.fork(), self.setting, self.names, Orders(), self.cabinet))
+            refusal = give(Desk(self.space.fork(), self.setting, self.names, Orders(), self.desk.cards))
             if refusal is not None:
                 return refusal
             self.branch_here()

@@ -78,15 +78,10 @@ class Act(NamedTuple):
 
 
 class Cards(Protocol):
-    """A provider of compiled card effects (`sim.game.cards.evaluation`)."""
+    """A provider of compiled card effects (`sim.game.cards.card_script`)."""
 
-    @property
-    def setting(self) -> Setting:
-        """Static data whose instruction table holds the cards' effects."""
-        ...
-
-    def first(self, card: str, answer: str, part: str) -> int:
-        """Return the index of the first instruction of an answer's effects, or 0 if it has none."""
+    def effects_of(self, act: Act) -> tuple[Setting, int]:
+        """Return static data that holds an act's effects and the index of their first instruction, or 0 if it has none."""
         ...
 
 
@@ -124,9 +119,9 @@ def carry(space: StateBuffer, cards: Cards, states: tuple[str, ...], act: Act) -
         if act.part == "followed":
             change_leader(space, state)
         apply_meter_changes(space, state, states.index(act.whom) if act.whom else -1, act)
-        first = cards.first(act.card, act.answer, "works" if act.part == "left" else act.part)
+        setting, first = cards.effects_of(act)
         if first > 0:
-            call(apply_effects, world, cards.setting, first, -1)
+            call(apply_effects, world, setting, first, -1)
     world.now["orders"][0] += 1
     call(schedule_wakeup, world, int(world.now["day"][0]))
     return None

@@ -1,5 +1,7 @@
 """Vocabulary of the card game: meters, speakers, kinds of action and pictures."""
 
+from sim.vocab import kinds
+
 LEVELS = ("threat", "home", "trust")
 THREAT, HOME, TRUST = range(3)
 
@@ -10,7 +12,17 @@ OFFICES = (
 """The possible speakers. Each has a portrait (`sim.gui.kit.portraits`)."""
 
 ACTS = ("arms", "money", "home", "talk", "pledge", "aid", "law", "appeal")
-"""Kinds of action. Repeating a kind within a season has less effect."""
+"""Kinds of action. Each has an icon."""
+
+ME, WHOM, ALLIANCE, LEADER = "me", "whom", "alliance", "leader"
+"""Names that a card may use for the government asked, the state that the card is about, the alliance in focus and its leading
+power. An id of the scenario with the same spelling takes precedence."""
+
+ROLES = (
+    "ally", "close_ally", "ally_in_crisis", "party_to_a_war", "leader", "patron", "neighbour", "rival", "disputant", "attacker",
+    "presser", "creditor",
+)  # fmt: skip
+"""The roles by which a card's `whom` is found in the world (`sim.game.cards.roles`)."""
 
 
 FIGHTS = ("on", "lost", "held")
@@ -34,17 +46,31 @@ SCENES = ("pass", "masts", "column", "night", "drones", "square")
 CAPITAL, EDGE = "capital", "edge"
 """Locations for a card that can go to several governments: the capital of the one asked, or its border."""
 
-ANSWERED = ("appeal", "vote", "contribute", "consent", "renew", "escalate", "membership")
+ANSWERED = ("appeal", "vote", "contribute", "consent", "renew", "escalate", "membership", "sign", "choose")
 """The engine decisions that a card answer can resolve."""
+
+INITIATIVES = ("mediate", "pay", "press", "budget", "membership")
+"""The orders that a card answer can give without being asked."""
+
+ORDERS = {
+    "appeal": kinds.HELP, "vote": kinds.CHOICES[1:-1], "contribute": ("no", "yes"), "consent": ("no", "yes"),
+    "renew": ("no", "yes"), "sign": ("no", "yes"), "escalate": kinds.ESCALATIONS[1:], "membership": kinds.MEMBERSHIP_MOVES[1:],
+    "choose": (), "mediate": ("do",), "pay": ("price_discount", "aid"), "press": ("gas_cut", "trade_ban"), "budget": ("do",),
+}  # fmt: skip
+"""The options of each kind of order on a card. Those of `choose` are the options of the scenario's choice."""
+
+DECLINES = {"appeal": "none", "consent": "no", "contribute": "no"}
+"""The option with which a government declines a decision, by kind."""
 
 LEFT = "left"
 """The answer recorded for a card that the player had no time for."""
 
-PARTS = ("dealt", "taken", "works", "fails", "left", "kept", "broken", "aim", "closed", "spent", "followed")
+PARTS = ("dealt", "taken", "works", "fails", "left", "kept", "broken", "aim", "closed", "spent", "followed", "dropped")
 """The kinds of entry in a government's log of card actions.
 
 - `dealt`, `taken`: the card was dealt; an answer was chosen.
 - `works`, `fails`: the outcome of the answer.
+- `dropped`: the facts that the outcome assumed no longer held on its day, so nothing happened.
 - `left`: ministers decided it.
 - `kept`, `broken`: the outcome of a promise.
 - `aim`: the player chose the next goal.

@@ -8,7 +8,6 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.cards.catalog import IN_TROUBLE, WORD, hottest
 from sim.game.cards.collapse import BRINKS
 from sim.game.cards.generic_cards import ASKED, Binding, bindings, is_needed
@@ -18,7 +17,6 @@ from sim.game.cards.meters import unit
 from sim.game.cards.protocols import AdvisersView
 from sim.game.core.clock import next_month
 from sim.scenario.models.cards import CardEntry
-from sim.script.interpreter import truth
 from sim.vocab.calendar import NEVER
 from sim.vocab.cards import LEFT, LEVELS
 
@@ -128,8 +126,7 @@ def is_stale(cabinet: AdvisersView, name: str) -> bool:
 
 def holds(cabinet: AdvisersView, name: str, words: str) -> bool:
     """Return whether the condition of a card, or of one of its variants, holds."""
-    condition = cabinet.deck.conditions.get((name, words), 0)
-    return not condition or bool(call(truth, cabinet.game.space.world, cabinet.setting, condition))
+    return cabinet.script.holds(name, cabinet.whom_of(name), tuple(words.split()))
 
 
 def wording(cabinet: AdvisersView, name: str) -> str:

@@ -10,6 +10,7 @@ from typing import Any
 import numpy as np
 
 from sim.game.cards import dealing
+from sim.game.cards.card_script import CardScript
 from sim.game.cards.catalog import ON_SEATS, WORD
 from sim.game.cards.country_history import Past, past_of
 from sim.game.cards.generic_cards import ASKED, asked_kind, bindings, cards_of, is_needed, spot_in, worst_crisis_title
@@ -21,10 +22,11 @@ from sim.game.cards.saved_cards import with_saved_cards
 from sim.game.core.branch import GameBranch, Position
 from sim.game.core.objectives import localised_text
 from sim.game.core.protocols import GameView
+from sim.orders.card_actions import Act
 from sim.orders.dispatch import OpenDecision, open_decisions
 from sim.orders.order import Order
 from sim.report.phrases import with_article
-from sim.scenario.bytecode.compile_cards import Deck, Spot, compile_cards
+from sim.scenario.bytecode.compile_cards import Spot, spot_of
 from sim.scenario.models.cards import AnswerEntry, CardEntry
 from sim.utils.messages import Message
 from sim.world.layout import Setting
@@ -64,8 +66,7 @@ class Advisers:
         """(day, card) for the cards that appear on a fixed date."""
         self.sequels = [(name, card.follows) for name, card in self.cards.items() if card.follows is not None]
         """The follow-up cards, which appear some days after another card is answered."""
-        self.deck: Deck = compile_cards(scenario, names, more=found)
-        self.setting: Setting = self.deck.setting(game.setting)
+        self.script = CardScript(game, state, self.cards)
         self.place = game.names.state(state)
         self.seat_number = game.beginning.seats.people.index(state)
         self.book = LedgerBuilder(self.start, state, self.place, game.setup.seed, self.cards, self.price_of)
@@ -83,9 +84,19 @@ class Advisers:
         self._past: tuple[tuple[int, ...], Past] | None = None
         self._seat: tuple[tuple[int, int, str | None], Mapping[str, str]] | None = None
 
-    def first(self, card: str, answer: str, part: str) -> int:
-        """Return the index of an answer's first effect in the compiled deck, or 0 if it has none."""
-        return self.deck.effects.get((card, answer, part), 0)
+    @property
+    def setting(self) -> Setting:
+        """The static data, with the instructions of the cards compiled so far."""
+        return self.script.setting
+
+    def effects_of(self, act: Act) -> tuple[Setting, int]:
+        """Return the static data and the first instruction of an act's effects, which is 0 if it has none."""
+        return self.script.effects_of(act)
+
+    def spot(self, name: str, whom: str) -> Spot:
+        """Return the map location of a card."""
+        card = self.cards[name]
+        return spot_of(self.game.scenario, card) or spot_in(self, whom or self.state, card.place)
 
     def stamp(self) -> tuple[int, ...]:
         """Return the cache key of the current game position."""
@@ -274,7 +285,7 @@ class Advisers:
             words |= self.seat(whose)
         elif whose is not None:
             words["alliance"] = names.text("organisations", names.organisations.index(whose))
-        spot = self.deck.spots.get(name) or spot_in(self, whom or self.state, card.place)
+        spot = self.spot(name, whom)
         without = self.odds(name, None)
         aims = tuple(open_aims(ledger))
         offers = []

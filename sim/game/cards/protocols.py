@@ -5,6 +5,7 @@ from typing import Protocol
 
 import numpy as np
 
+from sim.game.cards.card_script import CardScript
 from sim.game.cards.country_history import Past
 from sim.game.cards.goal_odds import Outlook
 from sim.game.cards.ledger import Ledger, LedgerBuilder
@@ -12,7 +13,7 @@ from sim.game.core.protocols import GameView
 from sim.orders.card_actions import Act
 from sim.orders.dispatch import OpenDecision
 from sim.orders.edits import Refusal
-from sim.scenario.bytecode.compile_cards import Deck, Spot
+from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry, FollowsEntry
 from sim.world.layout import Setting
 
@@ -30,8 +31,7 @@ class AdvisersView(Protocol):
     calls: list[tuple[int, str]]
     sequels: list[tuple[str, FollowsEntry]]
     edges: dict[str, Spot]
-    deck: Deck
-    setting: Setting
+    script: CardScript
     book: LedgerBuilder
 
     @property
@@ -42,7 +42,9 @@ class AdvisersView(Protocol):
     def attention(self) -> int: ...
     @property
     def outlook(self) -> Outlook | None: ...
-    def first(self, card: str, answer: str, part: str) -> int: ...
+    @property
+    def setting(self) -> Setting: ...
+    def effects_of(self, act: Act) -> tuple[Setting, int]: ...
     def stamp(self) -> tuple[int, ...]: ...
     def answers(self, name: str) -> dict[str, AnswerEntry]: ...
     def waiting(self) -> list[OpenDecision]: ...

@@ -3,16 +3,17 @@
 The instructions are separate from the script's because cards are used only in games, never in a batch.
 """
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping, Sequence
 from types import MappingProxyType
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.errors import ScenarioError, did_you_mean, quote
 from sim.scenario.models.cards import CardEntry
+from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects.base import Encoder
+from sim.scenario.models.effects.entry import EffectEntry
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
@@ -20,16 +21,12 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.script import opcodes
 from sim.script.opcodes import A_TRUTH
-from sim.vocab.cards import ANSWERED, ASKED, CAPITAL, EDGE, LEFT, asked_kind
+from sim.vocab.cards import ALLIANCE, ANSWERED, ASKED, CAPITAL, EDGE, LEADER, LEFT, ME, ROLES, WHOM, asked_kind
 
-if TYPE_CHECKING:
-    from sim.world.layout import Setting
-
-ALLOWED = (
-    "shift", "set", "pressure", "intensify", "enlist", "end_crisis", "open_end", "ceasefire", "base", "guests",
-    "propose_amendment",
-)  # fmt: skip
-"""Effects allowed in an answer. For anything else, write an event that waits for a flag set by the answer."""
+OF_EVENTS = ("message", "poll", "rename", "recognition", "end_game")
+"""Effects whose text is stored with an event. A card sets a flag for such an event to wait for."""
+Key = tuple[str, ...]
+"""A part of a card: `()` for its own condition, or the path to a condition or to a list of effects."""
 
 
 class Spot(NamedTuple):
@@ -40,84 +37,143 @@ class Spot(NamedTuple):
     latitude: float
 
 
-@dataclass
 class Deck:
-    """The compiled cards of a scenario. Row index 0 means "none"."""
+    """Compiles cards for one government. A card is compiled when it is first needed for the state that it is about."""
 
-    rows: list[Instruction] = field(default_factory=lambda: [Instruction(opcodes.END)])
-    conditions: dict[tuple[str, str], int] = field(default_factory=dict)
-    """The first row of the condition of a card or a text variant, by (card, selector as in `CardEntry.worded`)."""
-    effects: dict[tuple[str, str, str], int] = field(default_factory=dict)
-    """The first row of an outcome's effects, by (card, answer, `works` or `fails`)."""
-    spots: dict[str, Spot] = field(default_factory=dict)
+    def __init__(self, scenario: Scenario, names: Names, state: str, first_row: int = 1) -> None:
+        """Start an empty deck for the government `state`, whose instructions are numbered from `first_row`."""
+        self.lookup, self.state, self.first_row = Lookup(scenario, names), state, first_row
+        self.rows: list[Instruction] = []
+        self._compiled: dict[tuple[str, str], dict[Key, int]] = {}
 
-    def setting(self, of: "Setting") -> "Setting":
-        """Return the static data with the cards' instructions in place of the script's."""
-        import numpy as np  # deferred: validating cards does not need NumPy
+    def parts(self, name: str, card: CardEntry, whom: str) -> Mapping[Key, int]:
+        """Return the first row of each condition and list of effects of a card. Errors are added to `lookup.missteps`."""
+        if (name, whom) not in self._compiled:
+            self.bind(whom)
+            self._compiled[name, whom] = dict(self._compile(("cards", name), card))
+        return self._compiled[name, whom]
 
-        instructions = np.zeros(len(self.rows), of.instructions.dtype)
-        for index, row in enumerate(self.rows):
-            instructions[index] = row
-        return type(of)(*(instructions if name == "instructions" else getattr(of, name) for name in of._fields))
+    def bind(self, whom: str) -> None:
+        """Let `me`, `whom`, `alliance` and `leader` stand for their ids."""
+        scenario = self.lookup.scenario
+        leader = scenario.organisations[scenario.focus].leading or self.state
+        states = {ME: self.state, LEADER: leader} | ({WHOM: whom} if whom else {})
+        self.lookup.aliases = {("state", word): state for word, state in states.items() if word not in scenario.states}
+        if ALLIANCE not in scenario.organisations:
+            self.lookup.aliases["organisation", ALLIANCE] = scenario.focus
+
+    def _put(self, rows: list[Instruction]) -> int:
+        self.rows += rows
+        return self.first_row + len(self.rows) - len(rows)
+
+    def _condition(self, text: str, path: KeyPath, sorts: tuple[str, ...] = (A_TRUTH,)) -> list[Instruction]:
+        return compile_condition(text, self.lookup, path, sorts)
+
+    def _compile(self, path: KeyPath, card: CardEntry) -> Iterator[tuple[Key, int]]:
+        conditions: list[tuple[KeyPath, str | None]] = [((), card.when)]
+        conditions += [(("variants", index), variant.when) for index, variant in enumerate(card.variants)]
+        effects: list[tuple[KeyPath, Sequence[EffectEntry]]] = [(("leave",), card.leave.do)]
+        for answer, entry in card.answers.items():
+            conditions.append((("answers", answer), entry.when))
+            for way, outcome in (("works", entry.works), ("fails", entry.fails)):
+                if outcome is not None:
+                    conditions.append((("answers", answer, way), outcome.when))
+                    effects.append((("answers", answer, way), outcome.do))
+        for where, text in conditions:
+            if text is not None:
+                yield tuple(map(str, where)), self._put(self._condition(text, (*path, *where, "when")))
+        for where, written in effects:
+            if written:
+                yield (*map(str, where), "do"), self._effects(written, (*path, *where, "do"))
+
+    def _effects(self, effects: Sequence[EffectEntry], path: KeyPath) -> int:
+        encoder = CardEncoder(self.lookup, put=self._put, compiled=self._condition)
+        for index, effect in enumerate(effects):
+            encoder.path = (*path, index, effect.key())
+            if effect.key() in OF_EVENTS:
+                encoder.misstep("effect-on-a-card", f"`{effect.key()}` needs an event: set a flag here for an event to wait for")
+            else:
+                effect.body().encode(encoder)
+        if encoder.later:
+            encoder.misstep("later-in-option", "a card cannot have an effect that expires: omit `days`, or use an event")
+        return self._put([*encoder.rows, Instruction(opcodes.END)])
+
+
+class CardEncoder(Encoder):
+    """Encodes effects that belong to no event."""
+
+    def ground(self, crisis: CrisisEffect) -> int:
+        """Return -1: a crisis opened by a card is fought over the default places, like a generated one."""
+        if crisis.places or crisis.by or crisis.ends or crisis.unless:
+            message = "a crisis with `places`, `by`, `ends` or `unless` needs an event: set a flag here for an event to wait for"
+            self.misstep("effect-on-a-card", message)
+        return -1
 
 
 def compile_cards(
     scenario: Scenario, names: Names, written: MergedSource | None = None, more: Mapping[str, CardEntry] = MappingProxyType({})
-) -> Deck:
-    """Compile the scenario's cards and the extra cards `more`, which are located at a capital.
+) -> None:
+    """Validate the scenario's cards and the generic cards `more` by compiling each for one of its governments.
 
     Raises:
-        ScenarioError: With every error in the conditions, effects and locations.
+        ScenarioError: With every error in the conditions, effects, orders and locations.
     """
-    deck, lookup = Deck(), Lookup(scenario, names)
-    towns = towns_of(scenario)
-
-    def put(rows: list[Instruction]) -> int:
-        deck.rows += rows
-        return len(deck.rows) - len(rows)
-
-    def compiled(text: str, path: KeyPath, sorts: tuple[str, ...]) -> list[Instruction]:
-        return compile_condition(text, lookup, path, sorts)
-
-    every = {**more, **scenario.cards}
+    every, towns = {**more, **scenario.cards}, towns_of(scenario) if scenario.cards else {}
+    missteps: list[ScriptError] = []
     for name, card in every.items():
         path: KeyPath = ("cards", name)
-        lookup.missteps += answers_unknown(card, path, every)
+        state = next((one for one in card.seats if one in scenario.states), names.states[0])
+        deck = Deck(scenario, names, state)
+        other = next((one for one in names.states if one != state), state)
+        deck.parts(name, card, card.about if card.about in scenario.states else other if card.about or card.follows else "")
+        check_names(card, path, deck.lookup)
+        missteps += [*map(explain_whom, deck.lookup.missteps), *answers_unknown(card, path, every)]
         if name in scenario.cards:
-            lookup.missteps += nothing_asked(name, card, path)
-        if card.when is not None:
-            deck.conditions[name, ""] = put(compiled(card.when, (*path, "when"), (A_TRUTH,)))
-        for place, variant in enumerate(card.variants):
-            if variant.when is not None:
-                found = compiled(variant.when, (*path, "variants", place, "when"), (A_TRUTH,))
-                deck.conditions[name, f"variants {place}"] = put(found)
-        own = scenario.bookmarks[card.bookmark].places if card.bookmark in scenario.bookmarks else {}
-        if card.place in own:
-            deck.spots[name] = Spot(card.place, *own[card.place])
-        elif card.place in towns:
-            deck.spots[name] = towns[card.place]
-        elif name in scenario.cards and card.place not in (CAPITAL, EDGE):
-            message = f"neither the bookmark nor a state has a place {quote(card.place)}"
-            lookup.missteps.append(
-                ScriptError("unknown-town", (*path, "place"), message, did_you_mean(card.place, [*own, *towns]))
-            )
-        for answer, entry in card.answers.items():
-            for way, outcome in (("works", entry.works), ("fails", entry.fails)):
-                if outcome is None or not outcome.do:
-                    continue
-                encoder = Encoder(lookup, put=put, compiled=compiled)
-                for index, effect in enumerate(outcome.do):
-                    encoder.path = (*path, "answers", answer, way, "do", index, effect.key())
-                    if effect.key() in ALLOWED:
-                        effect.body().encode(encoder)
-                    else:
-                        encoder.misstep("effect-on-a-card", f"an answer can have the effects {', '.join(ALLOWED)}")
-                if encoder.later:
-                    encoder.misstep("later-in-option", "a card cannot have an effect that expires: use an event")
-                deck.effects[name, answer, way] = put([*encoder.rows, Instruction(opcodes.END)])
-    if lookup.missteps:
-        raise ScenarioError(to_diagnostic(misstep, written) for misstep in lookup.missteps)
-    return deck
+            missteps += nothing_asked(name, card, path)
+            own = scenario.bookmarks[card.bookmark].places if card.bookmark in scenario.bookmarks else {}
+            if card.place not in (*own, *towns, CAPITAL, EDGE):
+                message = f"neither the bookmark nor a state has a place {quote(card.place)}"
+                missteps.append(ScriptError("unknown-town", (*path, "place"), message, did_you_mean(card.place, [*own, *towns])))
+    if missteps:
+        raise ScenarioError(to_diagnostic(misstep, written) for misstep in missteps)
+
+
+def explain_whom(misstep: ScriptError) -> ScriptError:
+    """Add the remedy to the error for `whom` on a card that is about no state."""
+    if misstep.message.endswith(quote(WHOM)):
+        return misstep._replace(suggestion="name a state or a role under the card's own key `whom`")
+    return misstep
+
+
+def check_names(card: CardEntry, path: KeyPath, lookup: Lookup) -> None:
+    """Report the unknown ids that a card has outside its conditions and effects."""
+    if card.whom is not None and card.whom not in ROLES and card.whom not in lookup.scenario.states:
+        hint = did_you_mean(card.whom, [*ROLES, *lookup.scenario.states]) or f"the roles are {', '.join(ROLES)}"
+        lookup.missteps.append(
+            ScriptError("unknown-state", (*path, "whom"), f"there is no state or role {quote(card.whom)}", hint)
+        )
+    lookup.place("state", card.speaker.of, (*path, "speaker", "of"))
+    for name, answer in card.answers.items():
+        where, order = (*path, "answers", name), answer.order
+        if answer.promise is not None:
+            lookup.place("state", answer.promise.to, (*where, "promise", "to"))
+        if order is None:
+            continue
+        needs_whom = order.kind in ("pay", "press") or (order.kind == "mediate" and order.of is None)
+        lookup.place("state", order.whom or (WHOM if needs_whom else None), (*where, "order", *(["whom"] if order.whom else [])))
+        lookup.place("organisation", order.organisation, (*where, "order", "organisation"))
+        if lookup.place("event", order.of, (*where, "order", "of")) >= 0 and order.kind == "choose":
+            options = lookup.options(order.of or "")
+            if order.option not in options:
+                message = f"{order.of} offers no choice with an option {quote(order.option)}"
+                hint = f"its options are {', '.join(options)}" if options else None
+                lookup.missteps.append(ScriptError("unknown-name", (*where, "order"), message, hint))
+
+
+def spot_of(scenario: Scenario, card: CardEntry) -> Spot | None:
+    """Return the fixed map location of a card, or None if that depends on the state that it is about."""
+    own = scenario.bookmarks[card.bookmark].places if card.bookmark in scenario.bookmarks else {}
+    return Spot(card.place, *own[card.place]) if card.place in own else towns_of(scenario).get(card.place)
 
 
 def answers_unknown(card: CardEntry, path: KeyPath, cards: Mapping[str, CardEntry]) -> Iterator[ScriptError]:

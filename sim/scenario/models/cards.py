@@ -32,7 +32,7 @@ else:
     Act = Literal[words.ACTS]
     Scene = Literal[words.SCENES]
     Fight = Literal[words.FIGHTS]
-    OrderKind = Literal[words.ANSWERED]
+    OrderKind = Literal[tuple(words.ORDERS)]
 
 
 Points = Annotated[float, Field(ge=-40, le=40)]
@@ -43,7 +43,7 @@ class SpeakerEntry(Strict):
     """The speaker on a card: always an office, never a named person."""
 
     office: Office
-    of: Identifier | None = Field(None, description="the state that the speaker represents; defaults to the player's")
+    of: Identifier | None = Field(None, description="the state that the speaker represents, or `whom`; defaults to the player's")
     flag: Annotated[str, Field(pattern=r"^[a-z]{2}$")] | None = Field(
         None, description="two-letter code of the speaker's home country, such as ie, if it differs from the state represented"
     )
@@ -62,6 +62,9 @@ class OutcomeEntry(Strict):
     """One possible outcome of an answer."""
 
     says: Said
+    when: str | None = Field(
+        None, description="facts that the outcome assumes; if they do not hold on its day, it is dropped and the player is told"
+    )
     threat: Points = 0.0
     home: Points = 0.0
     trust: Points = 0.0
@@ -99,16 +102,44 @@ class PastEntry(Strict):
 class PromiseEntry(Strict):
     """A promise that a government makes to another state."""
 
-    to: Identifier = Field(description="the state that receives the promise")
+    to: Identifier = Field(description="the state that receives the promise, or `whom`")
     what: Line
     months: Annotated[int, Field(ge=1, le=24)] = Field(description="after how many months it falls due")
 
 
 class OrderEntry(Strict):
-    """The order that a card answer gives for a pending decision of the engine."""
+    """The order that a card answer gives: the answer to an open decision, or an initiative at the engine's price."""
 
-    kind: OrderKind
-    option: str
+    kind: OrderKind = Field(description="the kind of decision or initiative")
+    option: str = Field("do", description="the option; for `choose`, the id of an option of the choice")
+    of: Identifier | None = Field(None, description="the event whose choice or crisis is meant; required for `choose`")
+    whom: Identifier | None = Field(
+        None, description="for `pay` and `press`, the other state; for `mediate`, a party. Defaults to the card's `whom`"
+    )
+    organisation: Identifier | None = Field(None, description="for `membership`; defaults to the alliance in focus")
+    value: Annotated[float, Field(gt=0, le=12)] | None = Field(
+        None,
+        description=(
+            "for `pay` and `press`, the strength (up to 1; default 0.4); for `budget`, months of discretionary funds (default "
+            "1); for `contribute`, the share of the troops requested (default 1)"
+        ),
+    )
+
+    @model_validator(mode="after")
+    def _lawful(self) -> "OrderEntry":
+        options = words.ORDERS[self.kind]
+        if options and self.option not in options:
+            raise ValueError(f"{self.kind} has no option {self.option}; write one of {', '.join(options)}")
+        if self.kind == "choose" and self.of is None:
+            raise ValueError("name the event that offers the choice under `of`")
+        if self.kind != "budget" and self.value is not None and self.value > 1:
+            raise ValueError(f"the value of {self.kind} is at most 1, not {self.value:g}")
+        return self
+
+    @property
+    def declines(self) -> bool:
+        """Whether the order turns its decision down."""
+        return words.DECLINES.get(self.kind) == self.option
 
     @property
     def asks_council(self) -> bool:
@@ -117,13 +148,14 @@ class OrderEntry(Strict):
 
 
 class AnswerEntry(Strict):
-    """An answer on a card. Its cost, delay and effect are shown in advance, so all are required."""
+    """An answer on a card. Its cost, delay and effects are shown in advance."""
 
     title: Annotated[Text, at_most_letters(44)]
     button: Title | None = Field(None, description="the label of the confirmation button, such as `Make the offer`")
-    act: Act = Field(description="the type of action; repeating a type within a season has less effect")
-    costs: Price
-    days: Annotated[int, Field(ge=0, le=120)] = Field(description="days until the answer resolves; 0 for immediately")
+    act: Act = Field("talk", description="the type of action, which selects the icon")
+    when: str | None = Field(None, description="condition for the answer to be offered")
+    costs: Price = Field(default_factory=Price, description="the cost, beside the engine's price for an `order`")
+    days: Annotated[int, Field(ge=0, le=120)] = Field(0, description="days until the answer resolves; 0 for immediately")
     chance: Annotated[float, Field(gt=0, le=1)] | Literal["judged"] = Field(
         1.0, description="probability of success; `judged` derives it from the speaker's state's relations with the player's"
     )
@@ -133,7 +165,7 @@ class AnswerEntry(Strict):
     promise: PromiseEntry | None = None
     past: PastEntry | None = Field(None, description="what must have happened for this answer to be available")
     order: OrderEntry | None = Field(
-        None, description="available only while the engine is asking this government for this decision"
+        None, description="an order; the answer is available only while its decision is open or its initiative is lawful"
     )
 
     @model_validator(mode="after")
@@ -145,6 +177,11 @@ class AnswerEntry(Strict):
         if not (any(self.works.moves) or self.works.season or self.works.do or self.promise or self.order):
             raise ValueError("it changes nothing: give `works` an effect on threat, home or trust, or effects under `do`")
         return self
+
+    @property
+    def is_real(self) -> bool:
+        """Whether the answer gives an order, makes a promise or has an effect beyond the three meters."""
+        return bool(self.order or self.promise or self.works.do)
 
     @property
     def calls_for_help(self) -> bool:
@@ -166,9 +203,10 @@ class AnswerEntry(Strict):
 
 
 class LeaveEntry(Strict):
-    """What happens if the player does not answer a card: a penalty, or an answer given by the ministers."""
+    """What happens if the player does not answer a card: nothing, an outcome, or an answer given by the ministers."""
 
-    says: Line
+    says: Said
+    do: list[PlainEffect] = Field(default_factory=list, description="effects, as in events")
     threat: Points = 0.0
     home: Points = 0.0
     trust: Points = 0.0
@@ -182,8 +220,8 @@ class LeaveEntry(Strict):
 
     @model_validator(mode="after")
     def _one_way(self) -> "LeaveEntry":
-        if (self.answer is None) != any(self.moves):
-            raise ValueError("give either a cost (`threat`, `home`, `trust`) or an `answer`, but not both")
+        if self.answer is not None and (any(self.moves) or self.do):
+            raise ValueError("give either an outcome (`threat`, `home`, `trust`, `do`) or an `answer`, but not both")
         return self
 
 
@@ -219,7 +257,15 @@ class CardEntry(Strict):
     bookmark: Identifier = Field(description="the bookmark in whose games it is dealt")
     also: list[Identifier] = Field(default_factory=list, description="further bookmarks in whose games it is dealt")
     seats: Annotated[list[Identifier], Field(min_length=1)] = Field(description="the states whose governments are asked")
-    calls: Level = Field(description="the meter whose poor state makes this card relevant")
+    calls: Level = Field("trust", description="the meter that the card is mainly about, which selects its colour")
+    whom: Identifier | None = Field(
+        None,
+        description=(
+            f"the state that the card is about: an id, or a role ({', '.join(words.ROLES)}), which binds the first state in "
+            "that role for which `when` holds. Defaults to the speaker's state"
+        ),
+    )
+    minor: bool = Field(False, description="a matter that only moves meters; such cards are dealt rarely")
     since: Day | None = None
     until: Day | None = None
     comes: Day | None = Field(
@@ -233,9 +279,7 @@ class CardEntry(Strict):
     past: PastEntry | None = Field(None, description="what must have happened in this game for it to be dealt")
     opens: bool = Field(False, description="always dealt in the first month, or in the month of `since`")
     once: bool = Field(False, description="dealt at most once per game")
-    calm: bool = Field(
-        False, description="postponed during fighting in the country and after a lost war, if other cards are available"
-    )
+    calm: bool = Field(False, description="a peacetime card: not dealt during fighting in the country or just after a lost war")
     after_fight: bool = Field(
         False,
         description=(
@@ -266,6 +310,12 @@ class CardEntry(Strict):
         return state in self.seats and bookmark in (self.bookmark, *self.also)
 
     @property
+    def about(self) -> str:
+        """The id or role of the state that the card is about, or "" if there is none."""
+        speaker = self.speaker.of if self.speaker.of not in (None, words.ME, words.WHOM) else ""
+        return self.whom or speaker or ""
+
+    @property
     def is_called(self) -> bool:
         """Whether the card is scheduled for a day, either fixed or set by an answer on another card."""
         return self.comes is not None or self.follows is not None
@@ -283,14 +333,14 @@ class CardEntry(Strict):
             raise ValueError("every answer has a `past` condition: at least one must be available in every game")
         worth = {name: one.expected for name, one in self.answers.items()}
         for (name, one), (other, better) in permutations(self.answers.items(), 2):
-            if one.order or better.order or one.works.do or better.works.do or better.past is not None:
+            if one.is_real or better.is_real or better.past is not None or better.when is not None:
                 continue
             if all(map(ge, worth[other], worth[name])):
                 raise ValueError(f"answer {name} is dominated: {other} costs no more and is better in every respect")
         threat, home, trust = self.leave.moves
         left = (-threat, home, trust, 0.0, 0.0, 0.0, float(self.leave.season))
         for name, one in self.answers.items():
-            free = self.leave.answer is not None or one.order or one.works.do
+            free = self.leave.answer is not None or self.leave.do or one.is_real
             if not free and all(map(ge, left, worth[name])):
                 raise ValueError(f"answer {name} is dominated: leaving the card is as good in every respect and takes no time")
         return self

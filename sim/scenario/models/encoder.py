@@ -54,6 +54,8 @@ class Lookup:
     scenario: ScenarioView
     names: NameIndex
     missteps: list[ScriptError] = field(default_factory=list)
+    aliases: dict[tuple[str, str], str] = field(default_factory=dict)
+    """Ids by (type, name that stands for them), such as a card's `me`."""
 
     def known(self, sort: str) -> tuple[str, ...]:
         """Return all ids of a type (`state`, `organisation`, `event`, `base`, `unit`, `piece`, `variable`, `flag`)."""
@@ -65,11 +67,12 @@ class Lookup:
 
     def neighbours(self, state: str) -> tuple[str, ...]:
         """Return a state's land neighbours in file order. A border declared by either side counts."""
-        states = self.scenario.states
+        states, state = self.scenario.states, self.aliases.get((STATE, state), state)
         return tuple(other for other, entry in states.items() if other in states[state].neighbours or state in entry.neighbours)
 
     def number(self, sort: str, name: str) -> int:
         """Return the index of an id, or -1 if it is unknown."""
+        name = self.aliases.get((sort, name), name)
         if sort in (FLAG, VARIABLE):
             return self.names.variable(name) if name in self.known(sort) else -1
         return self.names.place(f"{sort}s", name) if self.names.knows(f"{sort}s", name) else -1

@@ -60,8 +60,6 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("cards", ANY, "bookmark"), ("bookmarks",)),
     (("cards", ANY, "also", ANY), ("bookmarks",)),
     (("cards", ANY, "seats", ANY), STATES),
-    (("cards", ANY, "speaker", "of"), STATES),
-    (("cards", ANY, "answers", ANY, "promise", "to"), STATES),
     *(((*place, "past", key, ANY), STATES) for place in PASTS for key in ("came", "stayed_away", "sent")),
 )
 """The path pattern of each reference, with the sections in which its target must be a key."""

@@ -11,6 +11,7 @@ from sim.gui.kit.theme import with_alpha
 from sim.gui.screens.common.card_text import came_words, past_card_text
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.view_state import View
+from sim.scenario.bytecode.compile_cards import spot_of
 from sim.vocab.cards import LEFT
 
 SECONDS, RING = 4.5, 0.9
@@ -79,7 +80,7 @@ class Results:
 
     def place_of(self, told: CardResult) -> tuple[float, float]:
         """Return the (longitude, latitude) of a card: its own location, or else the capital of its subject state."""
-        spot = self.cabinet.deck.spots.get(told.card)
+        spot = spot_of(self.cabinet.game.scenario, self.cabinet.cards[told.card])
         if spot is not None:
             return spot.longitude, spot.latitude
         return self.ground.capitals[told.whom or self.cabinet.state][1]
