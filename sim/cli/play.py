@@ -36,16 +36,17 @@ def command(
         return FAULT
     from sim.gui.screens.flow.loading import Loading
     from sim.gui.screens.flow.main_menu import OpeningScreen
-    from sim.gui.screens.flow.scenario_picker import StartScreen
 
-    app.push(OpeningScreen(app))
-    if what is not None and what.endswith(ENDING):
+    if what is None:
+        app.push(OpeningScreen(app))
+    elif what.endswith(ENDING):
+        app.push(OpeningScreen(app))
         app.push(Loading.of_save(app, Path(what)))
-    elif what is not None:
+    else:
         from sim.scenario.reader.discovery import find
 
         find(what)  # a name that leads nowhere is told before a window opens on it
-        app.push(StartScreen(app, (what,)))
+        app.push(OpeningScreen(app, world=what))
     if watch and what is not None:
         from sim.gui.live_reload import ScenarioWatcher
 

@@ -185,7 +185,8 @@ class GameQueries:
         """Return the evaluation of a pending motion."""
         game, aims = self.game, self.aims(serial)
         return self.read(
-            ("motion", serial, id(aims)), lambda: motion_view.read(game.space, game.setting, game.names, serial, aims)
+            ("motion", serial, id(aims)),
+            lambda: motion_view.read(game.seen_by(self.seat), game.setting, game.names, serial, aims),
         )
 
     def levers(self, serial: int, state: str, about: str = "") -> list[Lever]:
@@ -212,10 +213,10 @@ class GameQueries:
         if self.running:
 
             def ask() -> Callable[[], list[Any]]:
-                return partial(weigh, game.space.fork(), game.setting, game.names)
+                return partial(weigh, game.seen_by(self.seat).fork(), game.setting, game.names)
 
-            return self.soundings.of(question, (self.moment(), state), ask) or []
-        found: list[Any] = self.read((question, state), lambda: weigh(game.space, game.setting, game.names))
+            return self.soundings.of(question, (self.moment(), self.seat, state), ask) or []
+        found: list[Any] = self.read((question, state), lambda: weigh(game.seen_by(self.seat), game.setting, game.names))
         self.soundings.answer(question, found)
         return found
 

@@ -12,9 +12,8 @@ from sim.game.storage.replay_after_edit import Relived, replay_in_current_scenar
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.flow.scenario_picker import StartScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.lint.check import report
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.reader.discovery import find
@@ -67,7 +66,7 @@ class ScenarioWatcher:
                 self.files = WatchedFiles([self.world])
                 self._read()
             screen = self.app.top
-            if self.saved > self.taken_up and self.ready is None and isinstance(screen, GameScreen | Briefing):
+            if self.saved > self.taken_up and self.ready is None and isinstance(screen, GameScreen):
                 self._prepare(screen)
 
     def _read(self, first: bool = False) -> None:
@@ -83,7 +82,7 @@ class ScenarioWatcher:
         if not slips and not first:
             self.saved += 1
 
-    def _prepare(self, screen: "GameScreen | Briefing") -> None:
+    def _prepare(self, screen: GameScreen) -> None:
         """Replay a screen's game in the new scenario."""
         game, saved = screen.view.game, self.saved
         screen.view.paused = True
@@ -101,11 +100,10 @@ class ScenarioWatcher:
             if top is self.ready.screen:
                 self._show(self.ready)
             self.ready = None
-        elif isinstance(top, StartScreen) and self.saved > self.taken_up:
+        elif isinstance(top, OpeningScreen) and self.saved > self.taken_up:
             self.taken_up = self.saved
             start_of.cache_clear()  # it holds the old files
-            start = StartScreen(self.app, (self.world,))
-            self.app.replace(start)
+            self.app.replace(OpeningScreen(self.app, top.chosen, top.seat, self.world))
             self._say(translate("Scenario reloaded."))
         words = self.fault or (self.word if self.app.now < self.until else "")
         if not words:
@@ -122,12 +120,9 @@ class ScenarioWatcher:
     def _show(self, ready: Ready) -> None:
         """Replace the current game with the replayed one."""
         game, old = ready.relived.game, ready.screen
-        if isinstance(old, Briefing):
-            self.app.replace(Briefing(self.app, game))
-        else:
-            screen = GameScreen(self.app, game)
-            screen.view.panel, screen.view.speed, screen.outliner_open = old.view.panel, old.view.speed, old.outliner_open
-            self.app.replace(screen)
+        screen = GameScreen(self.app, game)
+        screen.view.panel, screen.view.speed, screen.outliner_open = old.view.panel, old.view.speed, old.outliner_open
+        self.app.replace(screen)
         words = [translate("Scenario reloaded and replayed to {day}.", day=f"{game.today:%Y-%m-%d}")]
         if game.today != ready.relived.wanted:
             words = [translate("Scenario reloaded. It now ends before the day you had reached.")]

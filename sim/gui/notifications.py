@@ -1,9 +1,8 @@
-"""Decide which votes the player is asked about and which events are reported as notifications."""
+"""Decide which events are reported as notifications."""
 
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from sim.game.cards.vote_feedback import is_on_help
 from sim.game.core.event_details import is_swallowed
 from sim.game.session import Game
 from sim.gui.game_reader import GameQueries
@@ -16,10 +15,6 @@ from sim.vocab.events import EVENTS
 if TYPE_CHECKING:
     from sim.gui.app import App
 
-DOUBTFUL = 0.1
-"""A vote is in doubt if its chance is between this value and 1 minus this value."""
-BLOCKED = 0.02
-"""The player is not asked about a further motion on a crisis if its chance is below this."""
 BY_PERSON = kinds.DECIDERS[kinds.BY_PERSON]
 TAKEN_UP = EVENTS[kinds.E_PROPOSAL_OPENED].name
 INADMISSIBLE = EVENTS[kinds.E_INADMISSIBLE].name
@@ -48,17 +43,11 @@ def mediation_words(whom: str, has_worked: bool) -> str:
 
 
 class NotificationState(GameQueries):
-    """Extends `GameQueries` with the decisions and notifications that the player has been shown."""
+    """Extends `GameQueries` with the notifications that the player has been shown."""
 
     def __init__(self, app: "App", game: Game) -> None:
         super().__init__(app, game)
         self.messages: list[Message] = []
-        self.brought_up: set[int] = set()
-        """Serials of the decisions that were opened automatically."""
-        self.voted_on: set[int] = set()
-        """Serials of the crises for which a vote was opened automatically."""
-        self.called: set[int] = set()
-        """Motions on which the player has called the vote, and so is not asked to vote again."""
 
     def tell(self, text: str, kind: str = "info") -> None:
         """Show a temporary notification."""
@@ -68,59 +57,6 @@ class NotificationState(GameQueries):
     def stops(self) -> tuple[str, ...]:
         """Return the event kinds that pause the game. A card game has none, as it pauses only for decisions."""
         return () if self.game.cabinet is not None else kinds_with_policy(self.app.settings.policies, "pause")
-
-    def asked_first(self) -> str | None:
-        """Return the first human-played state with a decision worth pausing for today, or None if ministers handle them all."""
-        people = dict.fromkeys(str(one.state) for one in self.game.waiting())
-        return next((one for one in people if self.asks(one)), None)
-
-    def asks(self, state: str | None = None) -> bool:
-        """Return whether today's decisions are worth pausing for.
-
-        In a card game, near-certain votes are skipped, except the first vote on material help in a crisis: the player should
-        decide on an ally in need whatever the outcome.
-        """
-        state = state or self.seat or ""
-        cabinet = self.game.cabinets.get(state)
-        if cabinet is None:
-            return True
-        on_cards = cabinet.asked_on_cards()
-        due = [one for one in self.game.waiting(state) if one.deadline.toordinal() <= self.game.day and one.kind not in on_cards]
-        due = [
-            one for one in due if one.serial not in self.brought_up and not (one.kind == "vote" and one.subject in self.called)
-        ]
-        votes = [one.subject for one in due if one.kind == "vote"]
-        doubtful = [serial for serial in votes if DOUBTFUL <= self.motion(serial).chance <= 1.0 - DOUBTFUL]
-        doubtful = [serial for serial in doubtful if self.hangs_on(serial)]
-        is_mine = any(self.motion(serial).proposer == state for serial in votes)  # a proposer wants to see the count
-        return len(due) > len(votes) or bool(doubtful) or is_mine or any(self.is_grave(serial) for serial in votes)
-
-    def hangs_on(self, serial: int) -> bool:
-        """Return whether a vote matters: an ally in need will remember it, or it changes the forecast for the next year."""
-        if is_on_help(self.motion(serial).instrument):
-            return True
-        found: bool = self.read(("hangs", serial), lambda: self.game.foresight.hangs_on(serial))
-        return found
-
-    def is_grave(self, serial: int) -> bool:
-        """Return whether a motion on material help needs the player's own vote.
-
-        It does if the player has seen no vote on this crisis yet, or has refused help before, so that ministers do not decide the
-        weaker follow-up motion.
-        """
-        motion = self.motion(serial)
-        if not is_on_help(motion.instrument) or motion.crisis <= 0 or motion.refusal is not None:
-            return False
-        if motion.target != self.seat and motion.chance < BLOCKED:
-            return False  # the result is certain; the player is asked about the alternative and can see this one in the council
-        if motion.crisis not in self.voted_on:
-            return True
-        return self.has_refused(motion.crisis)
-
-    def has_refused(self, crisis: int) -> bool:
-        """Return whether the player personally voted anything but yes on help in the crisis with this serial."""
-        votes = (vote for ruling in self.game.rulings if ruling.crisis == crisis for vote in ruling.votes)
-        return any(vote.state == self.seat and vote.chosen_by == BY_PERSON and vote.choice != "yes" for vote in votes)
 
     def vote_message(self, event: ChronicleEvent) -> str:
         """Return a message on how ministers voted on a finished motion, or an empty string if the player voted."""

@@ -10,15 +10,16 @@ from sim.game.battles.battle import led_by
 from sim.game.cards.battle_summary import aftermath, ended_fights
 from sim.game.cards.generic_cards import generic_cards
 from sim.game.cards.hand import DealtCard
+from sim.game.core.bookmarks import FIRST_DAY, bookmarks_of
 from sim.game.core.setup import start_of
 from sim.game.session import THE_END, Game
 from sim.game.storage.saves import load
 from sim.gui.app import App
 from sim.gui.i18n import languages
 from sim.gui.screens.battle.result import NAME as AFTERMATH
-from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.downfall import ending_of
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.scenario_loader import world_of
 from sim.gui.screenshot_subjects import check_subject
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
@@ -45,7 +46,7 @@ PANELS = (
 )
 DIALOGS = ("menu", "settings", "save", "load", "decision", "amend", "count", "handover")
 SCREENS = ("opening", "start", "briefing", "tutorial")
-"""Full screens: the opening screen, scenario selection, the briefing and a tutorial step."""
+"""Full screens: the opening screen, the same with the list of scenarios or with the first day selected, and a tutorial step."""
 CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath")
 """Screens of a card game, whose bookmark is named after a colon.
 
@@ -92,10 +93,8 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     )  # fmt: skip
     app = App(wanted.size, headless=True, settings=settings)
     app.now = 10.0
-    if name == "start":
-        return start_screen(app, wanted)
-    if name == "opening":
-        return opening_screen(app, wanted, about)
+    if name in ("opening", "start", "briefing"):
+        return opening_screen(app, wanted, FIRST_DAY if name == "briefing" else about, name == "start")
     if name == "operations" and not about:
         screen = GameScreen(app, game_of(wanted))
         app.push(screen)
@@ -105,13 +104,9 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     if name == "tutorial":
         return tutorial_step(app, about or "answer")
     game = game_of(wanted)
-    if name == "briefing":
-        app.push(Briefing(app, game))
-        app.settle(4)
-        return app
     screen = GameScreen(app, game)
     app.push(screen)
-    open_place(screen, name, about)
+    open_place(screen, "actions" if name == "agenda" else name, about)
     app.settle(4)
     settle_forecasts(app, screen.view)
     settle_verdict(app, screen.view)
@@ -135,44 +130,30 @@ def game_of(wanted: ScreenshotRequest) -> Game:
     return game
 
 
-def start_screen(app: App, wanted: ScreenshotRequest) -> App:
-    """Show the start screen with the scenario and state selected."""
-    from sim.gui.screens.flow.scenario_picker import StartScreen
-    from sim.scenario.reader.discovery import find
+def opening_screen(app: App, wanted: ScreenshotRequest, bookmark: str, is_listing: bool = False) -> App:
+    """Show the opening screen with a scenario's starts, or the list of all scenarios. Raises ValueError for a wrong bookmark."""
+    from sim.gui.screens.flow.main_menu import OpeningScreen
 
-    find(wanted.scenario)
-    screen = StartScreen(app, (wanted.scenario,))
-    screen.seed = str(wanted.seed)
-    screen.seats = [wanted.seat] if wanted.seat else []
+    chosen = bookmark_in(start_of(wanted.scenario, (), "scripted", False).scenario, bookmark)
+    screen = OpeningScreen(app, bookmark and chosen, wanted.seat or "", wanted.scenario)
+    screen.is_listing = is_listing
     app.push(screen)
-    screen.worlds.wait()
+    app.settle(1)
+    if screen.thread is not None:
+        screen.thread.join()
+    if screen.listed is not None:
+        screen.listed.wait()
     app.settle(3)
     screen.previews.wait()
     app.settle(3)
     return app
 
 
-def opening_screen(app: App, wanted: ScreenshotRequest, bookmark: str) -> App:
-    """Show the opening screen with a scenario's bookmarks. Raises ValueError if it has none."""
-    from sim.gui.screens.flow.main_menu import OpeningScreen
-
-    chosen = bookmark_in(start_of(wanted.scenario, (), "scripted", False).scenario, bookmark)
-    screen = OpeningScreen(app, bookmark and chosen, wanted.seat or "", wanted.scenario)
-    app.push(screen)
-    app.settle(1)
-    if screen.thread is not None:
-        screen.thread.join()
-    app.settle(3)
-    return app
-
-
 def bookmark_in(scenario: Scenario, named: str) -> str:
     """Return the named bookmark, the bookmark of the named card, or by default the first. Raises ValueError if none exists."""
-    marks = scenario.bookmarks
+    marks = bookmarks_of(scenario)
     if named in scenario.cards:
         return scenario.cards[named].bookmark
-    if not marks:
-        raise ValueError(f"{scenario.id} has no day to come in, and so no cards: write one under `bookmarks`")
     if named and named not in marks:
         raise ValueError(f"{scenario.id} has no bookmark {named!r}, and no card of that name; it has {', '.join(marks)}")
     return named or next(iter(marks))
@@ -193,8 +174,8 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     chosen, card = bookmark_in(scenario, "" if is_general else about), scenario.cards.get(about)
     if is_general and wanted.seat is not None:
         chosen = next((name for name, mark in scenario.bookmarks.items() if wanted.seat in mark.seats), chosen)
-    seats = card.seats if card is not None else [*scenario.bookmarks[chosen].seats]
-    if wanted.seat is not None and wanted.seat not in seats:
+    seats = card.seats if card is not None else [*bookmarks_of(scenario)[chosen].seats] or world_of(scenario.id, scenario).meant
+    if card is not None and wanted.seat is not None and wanted.seat not in seats:
         raise ValueError(f"{about or chosen} is for {' or '.join(seats)}, not for {wanted.seat}")
     people = {wanted.seat or seats[0]: "person"}
     game = load(wanted.save) if wanted.save else Game.start(wanted.scenario, wanted.seed, people, bookmark=chosen)

@@ -4,16 +4,15 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from sim.game.auto_speed import is_quiet
-from sim.game.battles.battle import fights_of, next_turn
-from sim.game.cards.dealing import called, next_call
-from sim.game.session import AN_ANSWER, Game, next_month
+from sim.game.session import AN_ANSWER, AN_EVENT, AT_THE_DAY, Game
 from sim.game.storage.autosaves import Moment
+from sim.game.turns.questions import FIGHT, HAND, VOTE, Turn
+from sim.game.turns.schedule import Schedule, turn_of
 from sim.gui.i18n import translate, translate_term
 from sim.gui.notifications import NotificationState
 from sim.gui.save_slots import Autosave, autosaved
 from sim.orders.order import Order
 from sim.report.ruling_view import RulingView
-from sim.vocab.calendar import NEVER
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -77,14 +76,12 @@ class View(NotificationState):
         """Whether the tutorial controls what opens."""
         self.is_reading = False
         """Whether a card or dialog is open, which disables hovering on the map."""
-        self.taught_fight = ""
-        """The event whose battle the tutorial teaches. Other battles are left to their commanders."""
         self.fight_waits = False
         """Whether a battle turn is waiting for a human player's orders, which stops the clock."""
         self.to_be_counted: set[int] = set()
         """Motions whose vote count is shown whichever panel is open."""
-        self.has_fight: Callable[[], bool] = lambda: False
-        """Returns whether such a battle turn is due today."""
+        self.schedule = Schedule(game)
+        """Decides who is asked what, and when."""
 
     # -- panels -------------------------------------------------------------------------------------------------------
     def open(self, panel: str, shown: Any = None) -> None:
@@ -119,16 +116,47 @@ class View(NotificationState):
         """Whether the clock is running or has only just stopped, so that time-dependent blocks are redrawn in turn."""
         return self.running or self.app.now - self.passed_at < SETTLING
 
-    def next_fight(self) -> int:
-        """Return the day of the next turn in a human-led battle, tomorrow at the earliest. The clock never skips it."""
-        game = self.game
+    # -- turns --------------------------------------------------------------------------------------------------------
+    @property
+    def turn(self) -> Turn | None:
+        """The first turn that waits today and has not been presented."""
+        found: Turn | None = self.read(("turn", len(self.schedule.closed), self.game.is_past), self.schedule.next)
+        return found
 
-        def find() -> int:
-            fights = {serial for state in game.seats.people for serial in fights_of(game.space, game.names.state(state))}
-            return min((next_turn(game, serial) for serial in fights), default=NEVER)
+    def has_fight(self) -> bool:
+        """Return whether a battle turn is due today and may need orders."""
+        return not self.game.is_past and next(self.schedule.due_fights(), None) is not None
 
-        found: int = self.read("next fight", find)
-        return max(game.day + 1, found)
+    def asked_first(self) -> str | None:
+        """Return the player who is asked next about a card, a decision or a vote today, or None."""
+        turn = self.turn
+        return turn.seat if turn is not None and turn.kind not in (HAND, FIGHT) else None
+
+    def ask_next(self) -> bool:
+        """Pause and present the next card, decision or vote, handing over first if needed. Return whether there was one.
+
+        The card table presents the month's cards, and the battle screen the fights.
+        """
+        turn = self.turn
+        if turn is None or turn.kind in (HAND, FIGHT):
+            return False
+        self.paused = True
+        self.app.ui.sounds.append("telephone")
+        if turn.seat == self.seat:
+            self.present(turn)
+        else:
+            self.handing = turn.seat
+        return True
+
+    def present(self, turn: Turn) -> None:
+        """Open the card, council or dialog of one of the current player's turns. It is not put again today."""
+        self.schedule.close(turn)
+        if card := self.schedule.card_of(turn):
+            self.asked_card = card
+        elif turn.kind == VOTE:
+            self.open("council", turn.subject)
+        else:
+            self.dialog = ("decision", turn.subject)
 
     # -- acting -------------------------------------------------------------------------------------------------------
     def give(self, order: Order) -> bool:
@@ -147,7 +175,7 @@ class View(NotificationState):
     def pass_time(self, seconds: float) -> None:
         """Advance the game by `seconds` of real time at the current speed, if the clock is running."""
         self.wait_for_autosave(patient=False)
-        if not self.running or self.is_called():
+        if not self.running or self.ask_next():
             self.owed = 0.0
             return
         self.passed_at = self.app.now
@@ -155,30 +183,13 @@ class View(NotificationState):
         days = int(self.owed)
         if days > 0:
             self.owed -= days
-            calls = [next_call(cabinet) for cabinet in self.game.cabinets.values()]
-            until = min(self.game.day + days, self.counted_on(), self.next_fight(), *calls)
-            self.go(until if self.game.cabinet is None else min(until, next_month(self.game.day)))
+            self.go(min(self.game.day + days, self.counted_on()))
 
     def is_quiet(self) -> bool:
         """Return whether no human-led government has anything due in the coming days."""
         cabinets = [*self.game.cabinets.values()]
         found: bool = self.read("quiet", lambda: bool(cabinets) and all(is_quiet(cabinet) for cabinet in cabinets))
         return found
-
-    def is_called(self) -> bool:
-        """If a card is triggered today, pause, present it to its player and return True."""
-        state = next((state for state, cabinet in self.game.cabinets.items() if called(cabinet)), None)
-        if state is None or self.game.is_past:
-            return False
-        self.paused = True
-        if state != self.seat:
-            self.handing = state
-            return True
-        cabinet = self.game.cabinets[state]
-        self.asked_card = called(cabinet)
-        cabinet.put(self.asked_card)
-        self.app.ui.sounds.append("telephone")
-        return True
 
     def counted_on(self) -> int:
         """Return the day after the vote on the displayed motion, which the clock never skips, or else the end of the game."""
@@ -189,31 +200,26 @@ class View(NotificationState):
         return max(self.game.day + 1, pending[0]) if pending and self.panel == "council" else self.game.last_day + 1
 
     def go(self, until: int, stop: bool = True) -> str:
-        """Advance the game up to day `until` and return why it stopped."""
-        came = self.game.advance(until, self.stops() if stop else (), answers=True)
+        """Advance the game up to day `until`, or until a turn waits, and return why it stopped."""
+        if self.ask_next():
+            return AN_ANSWER
+        came = self.schedule.advance(until, self.stops() if stop else ())
         concerned = [ruling for ruling in came.rulings if ruling.organisation == self.focus]
-        asked = self.asked_first() if came.why == AN_ANSWER else None
-        if came.why == AN_ANSWER and asked is None:
-            return "day"  # ministers settle it
-        if came.why != "day":
+        if came.why not in (AT_THE_DAY, AN_ANSWER):
             self.paused = True
         self.autosave_monthly()
-        if came.why == AN_ANSWER:
-            self.app.ui.sounds.append("telephone")
-            if asked != self.seat:
-                self.handing = asked
-            else:
-                self.open_next_decision()
-        elif came.why == "event" and came.events:
+        if came.why == AN_EVENT and came.events:
             last = next((event for event in reversed(came.events) if event.kind in self.stops()), came.events[-1])
             self.app.ui.sounds.append("drum" if last.lane == "crises" else "telephone")
-        self.note(came.events, came.why == "event")
+        self.note(came.events, came.why == AN_EVENT)
         looked_at = {self.shown} if self.panel == "council" else set()
         counted = next((ruling for ruling in concerned if ruling.serial in looked_at | self.to_be_counted), None)
         if counted is not None:
             self.to_be_counted.discard(counted.serial)
             self.show_count(counted)
-        return came.why
+        if came.why not in (AT_THE_DAY, AN_ANSWER):
+            return came.why
+        return AN_ANSWER if counted is None and self.ask_next() else AT_THE_DAY
 
     def autosave_monthly(self) -> None:
         """Autosave on the first of every sixth month."""
@@ -229,25 +235,19 @@ class View(NotificationState):
         """Advance to the vote on a motion and show the count. Stops earlier if a player has a decision to make."""
         deadline = self.motion(serial).deadline.toordinal()
         self.open("council", serial)
+        self.schedule.close(Turn(self.seat or "", VOTE, serial), deadline)
         while self.game.day <= deadline and serial in self.motions() and not self.game.is_over:
-            mine = [one for one in self.waiting() if one.kind == "vote" and one.subject == serial]
-            due = [one for one in self.game.waiting() if one not in mine and one.deadline.toordinal() <= self.game.day]
-            if due and due[0].state != self.seat:
-                self.handing = str(due[0].state)  # hand over to the other hot-seat player
-                return
-            if due:
-                self.open_next_decision()
-                return
-            desk = self.game.cabinet is not None and self.game.cabinet.is_open
-            if desk or self.has_fight():
+            turn = self.turn
+            if turn is not None:
                 self.to_be_counted.add(serial)
-                self.called.add(serial)
-                self.leave()
-                self.paused = desk
-                first = translate("Your orders for the fight come first. Then the ballots are counted.")
-                self.tell(translate("This month's cards come first. Then the ballots are counted.") if desk else first)
+                if not self.ask_next():
+                    self.leave()
+                    self.paused = turn.kind == HAND
+                    first = translate("Your orders for the fight come first. Then the ballots are counted.")
+                    cards = translate("This month's cards come first. Then the ballots are counted.")
+                    self.tell(cards if self.paused else first)
                 return
-            came = self.game.advance(min(deadline + 1, self.game.day + 1), (), answers=False)
+            came = self.schedule.advance(self.game.day + 1)
             ruling = next((one for one in came.rulings if one.serial == serial), None)
             if ruling is not None:
                 self.show_count(ruling)
@@ -263,22 +263,12 @@ class View(NotificationState):
 
     def open_next_decision(self) -> None:
         """Open the panel or dialog of the decision that is due first."""
-        waiting = self.waiting()
-        if not waiting:
-            self.tell(translate("No decision is waiting for you."))
+        if self.asked_first() == self.seat and self.ask_next():
             return
-        first = waiting[0]
-        if self.game.cabinet is not None:  # decisions with a card precede same-day votes, and each opens only once
-            fresh = [one for one in waiting if one.serial not in self.brought_up] or waiting
-            first = min(fresh, key=lambda one: (one.deadline, one.kind == "vote"))
-            self.brought_up.add(first.serial)
-        if self.game.cabinet is not None and (name := self.game.cabinet.ask(first)):
-            self.asked_card = name
-        elif first.kind == "vote":
-            self.voted_on.add(self.motion(first.subject).crisis)
-            self.open("council", first.subject)
+        if waiting := self.waiting():
+            self.present(turn_of(min(waiting, key=lambda one: (one.deadline, one.kind == VOTE))))
         else:
-            self.dialog = ("decision", first.serial)
+            self.tell(translate("No decision is waiting for you."))
 
     def quick_save(self) -> None:
         """Start a quick save in the background."""
@@ -329,8 +319,7 @@ class View(NotificationState):
         self.messages.clear()
         for typed in ("votes.words", "tree.words", "save.words"):
             self.app.ui.memory.pop(typed, None)
-        cabinet = self.game.cabinet
-        if self.waiting() and (cabinet is None or (not cabinet.is_open and self.asks())):
+        if self.asked_first() == state or (self.game.cabinet is None and self.waiting()):
             self.open_next_decision()
 
     def quit(self) -> None:

@@ -20,7 +20,7 @@ from gui.stage import Stage
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.autosaves import autosave
-from sim.gui.screens.flow.scenario_picker import StartScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
 
 HERE = Path(__file__).parent
@@ -68,8 +68,8 @@ def test_without_a_sound_card_there_is_silence_and_a_word(tmp_path):
 
 def test_the_settings_say_that_no_sound_card_is_there(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
-    stage = Stage(StartScreen)
-    stage.click("start.settings")
+    stage = Stage(OpeningScreen)
+    stage.click("opening.settings")
     stage.click("settings.tab.1")
     assert stage.has("60 %")
     monkeypatch.setenv("SDL_AUDIODRIVER", "disk_that_is_not_there")

@@ -7,9 +7,8 @@ import pytest
 from gui.stage import Stage
 
 from sim.game.session import Game
-from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.flow.scenario_picker import StartScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
 
 LATE = str(Path(__file__).parents[1] / "worlds" / "late-gamma.yaml")
@@ -32,14 +31,13 @@ def stage():
 
 
 def test_before_a_game_it_is_said_when_the_state_comes():
-    made = Stage(lambda app: StartScreen(app, (LATE,)), size=(1600, 900))
-    made.app.top.worlds.wait()
-    made.step(count=3)
-    made.click("start.seat.GAM")
+    made = Stage(lambda app: OpeningScreen(app, seat="GAM", world=LATE), size=(1920, 1080))
+    made.until(lambda: made.ui.place_of("opening.seat.GAM") is not None)
     assert made.has(f"{TOLD}.")
-    made.app.close()
-    made = Stage(lambda app: Briefing(app, Game.start(LATE, 1, {"GAM": "person"})), size=(1600, 900))
-    assert made.has(f"{TOLD}; until then you are only watching.")
+    made.click("opening.begin")
+    made.until(lambda: isinstance(made.app.top, GameScreen))
+    made.step(count=3)
+    assert made.has(TOLD) and made.app.top.view.turn is None
     made.app.close()
 
 
@@ -57,7 +55,7 @@ def test_no_panel_has_figures_of_it_or_takes_its_orders(stage, panel):
     view = stage.app.top.view
     view.open(panel, "GAM" if panel == "state" else None)
     stage.step(count=3)
-    if panel in ("state", "actions", "agenda"):
+    if panel in ("state", "actions"):
         assert stage.has(f"{TOLD}.")
     ids = [note.id for note in stage.ui.notes if note.id.startswith(f"{panel}.") or note.id.startswith("charts.")]
     assert not any("GAM" in id or ".pay." in id for id in ids), ids

@@ -9,7 +9,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.widgets import button
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.loading import Loading
-from sim.gui.screens.flow.scenario_picker import StartScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.orders.order import Order
 
 
@@ -88,9 +88,9 @@ def test_what_a_click_opens_is_not_covered_by_a_tooltip_of_what_was_clicked():
 
 
 def test_enter_begins_the_game_after_a_state_was_clicked():
-    stage = Stage(StartScreen)
-    stage.until(lambda: stage.ui.place_of("start.seat.KAZ") is not None)
-    stage.click("start.seat.KAZ")
+    stage = Stage(OpeningScreen)
+    stage.until(lambda: stage.ui.place_of("opening.seat.KAZ") is not None)
+    stage.click("opening.seat.KAZ")
     start = stage.app.top
     stage.key("return")
     assert stage.app.top is not start, "the button says Enter"

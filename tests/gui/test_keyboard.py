@@ -4,11 +4,9 @@ import pytest
 from gui.stage import Stage
 
 from sim.game.session import Game
-from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.dialogs import SCENES
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
-from sim.gui.screens.flow.scenario_picker import StartScreen
 
 PRESSES = 400
 """More presses than any way through a screen takes."""
@@ -55,23 +53,15 @@ def press(stage, id: str) -> None:
     stage.key("return")
 
 
-def begin(stage) -> None:
-    """Choose the world and the state, begin, and read the briefing."""
-    stage.until(lambda: "tutorial" in stage.app.top.worlds.loaded)
-    press(stage, "start.world.tutorial")
-    assert stage.app.top.world == "tutorial"
-    for chosen in list(stage.app.top.seats):
-        press(stage, f"start.seat.{chosen}")
-    if stage.app.top.seats != ["VAL"]:
-        press(stage, "start.seat.VAL")
-    for other in [seat for seat in stage.app.top.seats if seat != "VAL"]:
-        press(stage, f"start.seat.{other}")
-    assert stage.app.top.seats == ["VAL"]
-    press(stage, "start.begin")
-    stage.until(lambda: isinstance(stage.app.top, Briefing))
-    assert stage.has("You govern Valden")
-    stage.key("return")
-    assert isinstance(stage.app.top, GameScreen)
+def test_a_world_a_state_and_a_length_are_chosen_with_the_keys():
+    stage = Stage(lambda app: OpeningScreen(app, world="tutorial"), size=(1280, 720))
+    stage.until(lambda: stage.ui.place_of("opening.seat.VAL") is not None)
+    press(stage, "opening.mark.first-day")
+    press(stage, "opening.seat.VAL")
+    press(stage, "opening.begin")
+    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    assert [*stage.app.top.view.game.cabinets] == ["VAL"]
+    stage.app.close()
 
 
 def play_to_the_end(stage) -> int:
@@ -98,9 +88,8 @@ def play_to_the_end(stage) -> int:
     return answered
 
 
-def test_from_the_start_screen_to_the_verdict():
-    stage = Stage(StartScreen, size=(1280, 720))
-    begin(stage)
+def test_a_game_without_cards_is_played_to_the_verdict():
+    stage = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1280, 720))
     assert play_to_the_end(stage) >= 4
     view = stage.app.top.view
     stage.step(count=3)

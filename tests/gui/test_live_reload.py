@@ -7,7 +7,7 @@ from sim.cli import main
 from sim.game.session import Game
 from sim.gui.live_reload import ScenarioWatcher
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.flow.scenario_picker import StartScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 
 
 @pytest.fixture
@@ -59,7 +59,7 @@ def test_a_saved_world_goes_on_at_the_same_day_and_a_slip_is_told(world, watched
 
 
 def test_the_start_screen_shows_the_world_as_saved(world):
-    stage = Stage(lambda app: StartScreen(app, (str(world),)))
+    stage = Stage(lambda app: OpeningScreen(app, "first-day", world=str(world)))
     workshop = ScenarioWatcher(stage.app, str(world))
     stage.app.above.append(workshop.draw)
     try:

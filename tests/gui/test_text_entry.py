@@ -14,9 +14,8 @@ from sim.gui.kit.graphemes import clean_line, digits, replace_surrogates, split_
 from sim.gui.kit.keys import command_name
 from sim.gui.kit.textfield import EditBuffer
 from sim.gui.save_slots import file_name, save_folder
-from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.flow.scenario_picker import StartScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 
 WRITTEN = {
     "a raised 2": "²",
@@ -38,7 +37,7 @@ WRITTEN = {
 }
 """Letters that have ended programs."""
 MIXTURE = "²٣e\u0301👍🏽🇦🇲 שلا ქไ日\u00a0/\u202e\x00\ue000"
-FIELDS = {"start.seed", "save.title", "amend.search", "log.search", "votes.search", "handbook.search", "tree.typed"}
+FIELDS = {"opening.seed", "save.title", "amend.search", "log.search", "votes.search", "handbook.search", "tree.typed"}
 
 
 @pytest.fixture(autouse=True)
@@ -73,7 +72,7 @@ def field(stage, id: str) -> None:
     stage.click(id)
 
 
-@pytest.mark.parametrize("id", sorted(FIELDS - {"start.seed"}))
+@pytest.mark.parametrize("id", sorted(FIELDS - {"opening.seed"}))
 def test_every_letter_can_be_written_moved_over_and_taken_away(game, id):
     """All fields are the same text field: one hears each text, the others a mixture."""
     field(game, id)
@@ -110,17 +109,17 @@ def test_the_longest_name_of_the_widest_letters_is_one_that_file_systems_take():
 
 
 def test_the_seed_takes_digits_alone():
-    stage = Stage(StartScreen, scale=0.75)
-    stage.until(lambda: "tutorial" in stage.app.top.worlds.loaded)
-    stage.click("start.world.tutorial")
-    stage.click("start.more")
+    stage = Stage(lambda app: OpeningScreen(app, world="tutorial"), scale=0.75)
+    stage.until(lambda: stage.ui.place_of("opening.options") is not None)
+    stage.click("opening.options")
     for text in WRITTEN.values():
-        stage.click("start.seed")
+        stage.click("opening.seed")
         stage.write(text)
-    assert stage.app.top.seed == "1347"
-    stage.click("start.begin")
-    stage.until(lambda: isinstance(stage.app.top, Briefing) or stage.app.top.fault)
-    assert isinstance(stage.app.top, Briefing)
+    assert stage.app.top.seed == "347"
+    stage.click("options.done")
+    stage.click("opening.begin")
+    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    assert stage.app.top.view.game.setup.seed == 347
     stage.app.close()
 
 

@@ -50,7 +50,7 @@ def bookmarks_of(scenario: Scenario) -> dict[str, BookmarkEntry]:
     about = scenario.summary or scenario.title
     scene = next((mark.scene for mark in scenario.bookmarks.values()), "night")
     entry = BookmarkEntry.model_construct(
-        day=first, until=until, title=scenario.title, line=about, story=about, scene=scene, seats={}
+        day=first, until=until, title=scenario.title, line=about, story=scenario.briefing or about, scene=scene, seats={}
     )
     return {**scenario.bookmarks, FIRST_DAY: scenario.bookmarks.get(FIRST_DAY, entry)}
 
@@ -58,7 +58,8 @@ def bookmarks_of(scenario: Scenario) -> dict[str, BookmarkEntry]:
 def with_seats(scenario: Scenario, bookmark: str, states: Iterable[str]) -> Scenario:
     """Return a scenario in which a bookmark exists and has a seat for each state. Added seats have no goals of their own."""
     entry = bookmarks_of(scenario)[bookmark]
-    added = {one: SeatStart.model_construct(line=scenario.states[one].name, aims={}) for one in states if one not in entry.seats}
+    missing = {one: scenario.states[one] for one in states if one not in entry.seats}
+    added = {id: SeatStart.model_construct(line=state.briefing or state.name, aims={}) for id, state in missing.items()}
     if not added:
         return scenario
     entry = entry.model_copy(update={"seats": {**entry.seats, **added}})

@@ -96,18 +96,29 @@ def action(action: Action) -> Description:
     return f"{action.label} ({action.price.text})", {"whom": action.order.whom, "price": str(action.price.text)}
 
 
-def theatre(game: Game, serial: int) -> Description:
-    """Describe a fight: its locations and units."""
-    seen = game.theatre(serial)
+def theatre(game: Game, battle: Battle) -> Description:
+    """Describe a fight: its locations with the enemy last seen there, and the units of the seat's side."""
+    serial, rows = battle.serial, battle.space.world.formations[battle.slot]
+    seen, is_enemy = game.theatre(serial), rows["side"] == 1 - battle.side
     if seen is None:
         raise ValueError(f"crisis {serial} has no fight")
-    places = [{"name": one.name, "status": one.status, "threatened": bool(one.is_threatened)} for one in seen.places]
+    places = [
+        {
+            "place": place, "name": one.name, "status": one.status, "threatened": place == battle.threatened,
+            "enemy": round(float(rows["men"][is_enemy & (rows["stood"] == place)].sum())),
+        }
+        for place, one in zip(battle.places, seen.places, strict=True)
+    ]  # fmt: skip
     units: list[dict[str, Any]] = [
         {"unit": one.row, "owner": one.owner, "men": round(one.men), "place": one.place, "task": one.task}
         for one in seen.formations
+        if not is_enemy[one.row]
     ]
     lines = [f"{seen.title}, turn {seen.turn}, {seen.dead:.0f} dead."]
-    lines += [f"{one['name']}: {one['status']}{', attack reported' if one['threatened'] else ''}." for one in places]
+    lines += [
+        "{name}: {status}, {enemy} enemy troops".format(**one) + (", attack reported." if one["threatened"] else ".")
+        for one in places
+    ]
     lines += ["Unit {unit} ({owner}): {men} men at {place}, {task}.".format(**one) for one in units]
     return "\n".join(lines), {"fight": {"crisis": serial, "dead": round(seen.dead), "places": places, "units": units}}
 

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 from sim.game.battles.battle import next_turn
 from sim.game.cards import dealing
 from sim.game.core.clock import next_month
-from sim.game.session import Game
+from sim.game.session import AN_ANSWER, AT_THE_DAY, AdvanceResult, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, VOTE, Turn
 from sim.game.turns.votes import is_worth_asking
@@ -105,12 +105,27 @@ class Schedule:
         decision = self.decision_of(turn) if turn.kind == DECISION else None
         return cabinet.ask(decision) if cabinet is not None and decision is not None else ""
 
+    def advance(self, until: int, stop_for: Iterable[str] = ()) -> AdvanceResult:
+        """Like `pass_time`, and also return the new events and rulings."""
+        game = self.game
+        events, rulings = game.seen_events, game.seen_rulings
+        return AdvanceResult(self.pass_time(until, stop_for), game.events[events:], game.rulings[rulings:])
+
     def pass_time(self, until: int, stop_for: Iterable[str] = ()) -> str:
-        """Leave today's open turns to ministers, and advance to `until` or to the first day on which a turn may wait.
+        """Leave today's open turns to ministers, and advance to `until` or to the next day on which a turn waits.
 
         Returns:
             Why the clock stopped (`Game.advance`).
         """
+        while True:
+            why = self._stretch(until, stop_for)
+            if why not in (AT_THE_DAY, AN_ANSWER) or self.next() is not None:
+                return why
+            if self.game.day >= until:
+                return AT_THE_DAY
+
+    def _stretch(self, until: int, stop_for: Iterable[str]) -> str:
+        """Advance to `until`, or to the first day on which a turn may wait."""
         game, seats = self.game, self.seats
         cabinets = [game.cabinets[seat] for seat in seats if seat in game.cabinets]
         if game.cabinets and HAND in self.ask:

@@ -148,7 +148,7 @@ class Table:
             self.schedule.fights.prepare(turn)
             battle = Battle(game, serial, turn.seat)
             found = moves.fight_moves(game, battle) if self.schedule.fights.needs_player(turn, battle) else ()
-            return found, partial(descriptions.theatre, game, serial)
+            return found, partial(descriptions.theatre, game, battle)
         decision = self.schedule.decision_of(turn)
         assert decision is not None  # the schedule has just found it open
         if turn.kind == VOTE:

@@ -15,7 +15,6 @@ from sim.gui.notifications import BLOCKED
 from sim.gui.screens.flow.epilogue import Epilogue, remember
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
-from sim.gui.screens.flow.scenario_picker import StartScreen
 from sim.orders.order import Order
 from sim.report.events import ChronicleEvent
 
@@ -120,9 +119,10 @@ def test_other_worlds_are_one_step_away_and_so_is_the_way_back():
     stage.click("opening.world.siberia")
     assert stage.has("Begin as Nicaragua")
     stage.click("opening.worlds")
-    assert isinstance(stage.app.top, StartScreen)
-    stage.click("start.quit")
-    assert isinstance(stage.app.top, OpeningScreen)
+    assert stage.has("Choose a scenario")
+    stage.click("opening.world.real-timeline")
+    assert stage.has("Begin as Kazakhstan")
+    stage.app.close()
 
 
 def test_the_screens_are_drawn_without_a_window():
@@ -136,13 +136,12 @@ def test_the_screens_are_drawn_without_a_window():
 
 
 def test_the_cards_of_another_world_are_reached_from_the_list_of_worlds():
-    stage = Stage(StartScreen)
-    stage.until(lambda: "ecowas" in stage.app.top.worlds.loaded)
-    stage.app.top.world = "ecowas"
+    stage = Stage(OpeningScreen)
+    stage.click("opening.worlds")
+    stage.until(lambda: "ecowas" in stage.app.top.listed.loaded)
     stage.step(count=2)
-    stage.click("start.months")
-    assert isinstance(stage.app.top, OpeningScreen)
-    stage.until(lambda: stage.app.top.scenario is not None)
+    stage.click("opening.all.ecowas")
+    stage.until(lambda: stage.ui.place_of("opening.begin") is not None)
     assert stage.has("A Telephone in Conakry") and stage.has("Begin as Sierra Leone")
     stage.key("return")
     stage.until(lambda: isinstance(stage.app.top, GameScreen))

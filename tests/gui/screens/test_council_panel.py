@@ -73,14 +73,9 @@ def test_beside_the_outliner_each_part_is_one_press_away_and_needs_no_scrolling(
     stage.app.close()
 
 
-def test_the_agenda_leads_a_vote_to_the_council_in_the_council_s_words():
+def test_the_dialog_of_a_vote_uses_the_council_s_words():
     stage = stage_on("2022-01-06", size=(1600, 1000), reduced_motion=True)
     view = stage.app.top.view
-    view.open("agenda")
-    stage.step(count=3)
-    assert stage.has("Aye") and stage.has("Nay")
-    stage.click("agenda.0.yes")
-    assert view.panel == "council" and view.dialog is None
     view.dialog = ("decision", next(one.serial for one in view.waiting() if one.kind == "vote"))
     stage.step(count=3)
     assert stage.has("CSTO · Peacekeepers for Kazakhstan") and stage.has("Vote against. Under consensus, this blocks the motion.")

@@ -11,7 +11,6 @@ from sim.gui import i18n, screenshot
 from sim.gui.screens.flow import main_menu as opening
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.scenario_loader import ScenarioList
-from sim.gui.screens.flow.scenario_picker import StartScreen
 from sim.scenario.load import load
 
 
@@ -30,10 +29,8 @@ def test_the_days_of_a_world_are_there_although_no_rule_is_compiled(monkeypatch)
     monkeypatch.setattr(opening, "begun_at", compiles)
     stage = Stage(lambda app: OpeningScreen(app, world="fourteen-votes"))
     stage.until(lambda: stage.app.top.scenario is not None)
-    marks = load("fourteen-votes").scenario.bookmarks
+    marks = [*load("fourteen-votes").scenario.bookmarks, "first-day"]
     assert [note.id for note in stage.ui.notes if note.id.startswith("opening.mark.")] == [f"opening.mark.{id}" for id in marks]
-    stage.click("opening.quit")
-    assert stage.app.running and stage.app.top.home == opening.WORLD, "the way out leads over the first screen"
     stage.app.close()
 
 
@@ -89,9 +86,9 @@ def test_how_the_others_play_is_kept_from_game_to_game(monkeypatch):
 
 
 @pytest.mark.parametrize(("language", "opening_words"), [("en", "Adapted, with changes"), ("ru", "По мотивам")])
-@pytest.mark.parametrize("screen", [lambda app: OpeningScreen(app, world="siberia"), lambda app: StartScreen(app, ("siberia",))])
-def test_both_start_screens_show_the_scenarios_credit(screen, language, opening_words):
-    stage = Stage(screen, language=language)
+@pytest.mark.parametrize("start", ["", "first-day"])
+def test_every_start_shows_the_scenarios_credit(start, language, opening_words):
+    stage = Stage(lambda app: OpeningScreen(app, start, world="siberia"), language=language)
     try:
         stage.until(lambda: any(opening_words in text for text in stage.ui.texts()))
         shown = " ".join(stage.ui.texts())

@@ -172,10 +172,9 @@ def test_the_council_votes_before_the_night_and_its_ballots_are_counted():
     stage.until(lambda: stage.ui.place_of("operations.begin") is not None)  # the first night is shown in any case
     stage.click("operations.begin")
     stage.until(lambda: view.panel == "council")
-    assert stage.has("Win votes now") and view.fight_waits
+    assert view.has_fight()
     stage.click("council.vote.yes")
     stage.click("council.call")
-    stage.app.top.operations.heard.clear()  # as if he had gone to the council himself: it is called once all the same
     stage.until(lambda: view.panel == PANEL and stage.ui.place_of("operations.begin") is not None)
     stage.click("operations.begin")
     stage.until(lambda: view.count is not None)

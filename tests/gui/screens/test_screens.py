@@ -6,10 +6,9 @@ from gui.games import next_day, stage_on
 from gui.stage import Stage
 
 from sim.gui import screenshot
-from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.dialogs import DIALOGS
 from sim.gui.screens.flow.game_screen import OPENINGS, GameScreen
-from sim.gui.screens.flow.scenario_picker import StartScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.report.names import display_name
 
@@ -39,26 +38,25 @@ def view_of(stage):
 
 
 def test_start_screen_offers_worlds_states_and_begins(tmp_path):
-    stage = Stage(StartScreen, size=(1600, 900))
-    stage.app.top.worlds.wait()
-    stage.step(count=3)
-    assert stage.has("Article 4") and stage.has("The Collective Security Treaty, 1992 to 2024")
-    stage.click("start.world.real-timeline")
+    stage = Stage(OpeningScreen, size=(1600, 900))
+    opening = stage.app.top
+    stage.click("opening.worlds")
+    stage.until(lambda: opening.scenario is not None and "ballot-2010" in opening.listed.loaded)
+    stage.step(count=2)
     assert stage.has("The law of December 2010 comes in May"), "a card says what is changed in its world"
-    stage.click("start.seat.RUS")
-    stage.click("start.seat.KAZ")
-    assert stage.app.top.seats == ["KAZ"], "who presses a state governs that one, not one more"
-    stage.click("start.shared")
-    stage.click("start.seat.ARM")
-    assert stage.app.top.seats == ["KAZ", "ARM"] and stage.has("2 players take turns at this screen.")
-    stage.click("start.shared")
-    assert stage.app.top.seats == ["KAZ"]
-    assert "disabled: there is no saved game" in stage.note("start.continue").state
-    stage.click("start.begin")
-    stage.until(lambda: isinstance(stage.app.top, Briefing))
-    assert stage.has("You govern Kazakhstan")
-    stage.click("briefing.go")
-    assert isinstance(stage.app.top, GameScreen) and stage.app.top.view.seat == "KAZ"
+    stage.click("opening.all.real-timeline")
+    stage.click("opening.seat.RUS")
+    stage.click("opening.seat.KAZ")
+    assert (opening.seat, opening.beside) == ("KAZ", set()), "who presses a state governs that one, not one more"
+    stage.click("opening.shared")
+    stage.click("opening.seat.ARM")
+    assert stage.has("Begin as Kazakhstan and Armenia")
+    stage.click("opening.shared")
+    assert opening.beside == set()
+    assert "disabled: there is no saved game" in stage.note("opening.continue").state
+    stage.click("opening.begin")
+    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    assert stage.app.top.view.seat == "KAZ"
     stage.app.close()
 
 
@@ -361,16 +359,15 @@ def test_palettes_and_text_sizes_draw(stage):
         assert stage.ui.colours == PALETTES[palette]
 
 
-def test_two_people_read_whose_objective_is_whose_and_how_time_passes():
-    from sim.game.session import Game
-
-    game = Game.start("real-timeline", 7, {"KAZ": "person", "RUS": "person"})
-    stage = Stage(lambda app: Briefing(app, game), size=(1920, 1080))
-    assert stage.has("You govern Kazakhstan and Russia")
-    words = stage.ui.texts()
-    whose = [word for word in words if word in ("Kazakhstan", "Russia")]
-    assert whose[:2] == ["Kazakhstan", "Russia"], "each state's objectives stand below its name"
-    stage.click("briefing.go")
+def test_an_observer_starts_on_the_first_day_and_reads_how_time_passes():
+    stage = Stage(OpeningScreen, size=(1920, 1080))
+    stage.until(lambda: stage.ui.place_of("opening.watch") is not None)
+    stage.click("opening.watch")
+    stage.click("opening.begin")
+    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    stage.step(count=3)
+    game = stage.app.top.view.game
+    assert not game.seats.people and game.today == game.scenario.span.first
     assert stage.has("Paused. Press Space to resume or pause.") and stage.has("paused")
     stage.key("1")
     assert stage.has("speed 1")

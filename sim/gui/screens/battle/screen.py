@@ -6,12 +6,12 @@ A player who hands a battle to the General Staff is not asked about it again. In
 before the day is simulated.
 """
 
-from sim.game.battles.battle import HANDED_OVER, MATTERS, Battle, fight, fights_of, has_ordered, is_left, next_turn, steady
+from sim.game.battles.battle import HANDED_OVER, Battle, fight, fights_of, is_left, next_turn
+from sim.game.turns.questions import FIGHT, Turn
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import button
-from sim.gui.notifications import BLOCKED
 from sim.gui.screens.battle.battle_map import TheatreMap
 from sim.gui.screens.battle.layout import battle_layout
 from sim.gui.screens.battle.news import News, draw_news, news_of
@@ -24,15 +24,10 @@ from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.screens.hud.topbar import HEIGHT
 from sim.gui.view_state import View
 from sim.orders.order import Order
-from sim.orders.troop_orders import theatre_of
 from sim.report.theatres import TheatreView
 
 PANEL = "operations"
 
-NIGHTS, DEADLY = 4, 20.0
-"""The first `NIGHTS` turns of a battle at home are always shown if at least `DEADLY` more deaths are expected."""
-CERTAIN = 0.98
-"""The chance from which an end is as good as decided."""
 PATIENCE = 0.6
 """Seconds that the clock may stall before a message is shown."""
 
@@ -45,22 +40,16 @@ class Operations:
         self.map = TheatreMap(ground)
         self.front: BattleView | None = None
         self.front_of: tuple[object, ...] = ()
-        self.settled: set[tuple[object, ...]] = set()
-        """Turns (branch, day, crisis, state) that need no more input."""
         self.opened: set[tuple[object, ...]] = set()
-        self.steadied: set[tuple[object, ...]] = set()
-        """Turns whose commanders' plans have been checked against holding position."""
+        """Turns (branch, day, crisis, state) that have been shown."""
         self.stepping = False
         """Whether the player asked for the next day while a turn was still pending."""
-        self.heard: set[int] = set()
-        """Motions on battles that were shown to the player before the turn."""
         self.before: dict[tuple[int, str], TheatreView] = {}
         """The state of each battle at the start of its last turn, for reporting changes."""
         self.news: dict[tuple[object, ...], News | None] = {}
         """The news at the start of each turn, until it is dismissed."""
         self.weighed: tuple[tuple[object, ...], float] = ((), 0.0)
         """The turn being evaluated, and since when."""
-        view.has_fight = lambda: self.due() is not None
 
     def look_on(self, ground: MapLayer) -> None:
         """Switch to a rebuilt map, for example after a language change."""
@@ -74,30 +63,9 @@ class Operations:
 
     # -- whose turn it is ---------------------------------------------------------------------------------------------
     def due(self) -> tuple[int, str] | None:
-        """Return the (crisis, state) whose turn is due today and needs input, the current player's first.
-
-        During the tutorial, only the tutorial's battle counts.
-        """
-        view, game = self.view, self.view.game
-
-        def find() -> tuple[int, str] | None:
-            people = sorted(game.seats.people, key=lambda state: state != view.seat)
-            for state in people:
-                for serial in fights_of(game.space, game.names.state(state)):
-                    if view.guided and self.event_of(serial) != view.taught_fight:
-                        continue
-                    if next_turn(game, serial) <= game.day and self.turn(serial, state) not in self.settled:
-                        return serial, state
-            return None
-
-        found: tuple[int, str] | None = view.read(("fight", len(self.settled)), find)
-        return found
-
-    def event_of(self, serial: int) -> str:
-        """Return the scenario event that started a battle, or an empty string for a random crisis."""
-        game = self.view.game
-        event = int(game.space.world.theatres["event"][theatre_of(game.space, serial)])
-        return game.names.events[event] if event >= 0 else ""
+        """Return the (crisis, state) whose turn is next, if that is a turn of a fight."""
+        turn = self.view.turn
+        return (int(turn.subject), turn.seat) if turn is not None and turn.kind == FIGHT else None
 
     def turn(self, serial: int, state: str) -> tuple[object, ...]:
         """Return the key that identifies a player's turn."""
@@ -110,8 +78,6 @@ class Operations:
         view.fight_waits = found is not None
         if view.panel != PANEL:
             self.map.looked = None  # the camera may have moved, so recentre on the battle next time
-        if found is not None and view.panel == "council" and view.shown in self.heard:
-            return  # the turn waits for the council
         is_new = found is not None and view.panel != PANEL and self.turn(*found) not in self.opened
         if found is not None and is_new and view.paused and not self.stepping and not is_left(game, *found):
             return  # it opens when the player unpauses
@@ -130,23 +96,11 @@ class Operations:
         front, turn = self.front, self.turn(*found)
         if front is None or front.weighing.best is None or turn in self.opened:
             return
-        if front.is_left and view.panel != PANEL:
-            order = front.weighing.best[0]
-            if order is not None and not has_ordered(game, *found):
-                game.give(order._replace(by="policy"))
-            self.settled.add(turn)
-        elif view.panel != PANEL and not view.guided and not self.is_worth_time(front, turn):
-            self.settled.add(turn)  # the local commanders do just as well
+        asked, best = Turn(front.state, FIGHT, front.serial), front.weighing.best
+        if view.panel != PANEL and not view.schedule.fights.needs_player(asked, front.battle, lambda: best):
+            view.schedule.close(asked)
         elif front.state != view.seat:
             view.handing = front.state
-        elif view.dialog is None and view.count is None and (motion := self.before_the_council(front)) is not None:
-            self.heard.add(motion)
-            view.to_be_counted.add(motion)
-            self.stepping = True  # open the battle afterwards
-            view.leave()
-            view.open("council", motion)
-            view.tell(translate("The council votes today. Win votes now, then give your orders before the count."))
-            view.app.ui.sounds.append("telephone")
         elif view.dialog is None and view.count is None:
             self.stepping = False
             self.opened.add(turn)
@@ -154,49 +108,10 @@ class Operations:
             view.open(PANEL, front.serial)
             view.app.ui.sounds.append("drum")
 
-    def is_worth_time(self, front: BattleView, turn: tuple[object, ...]) -> bool:
-        """Return whether to ask the player about a turn.
-
-        That requires an open outcome or many deaths, and either an order that beats the commanders' plans or a grave turn
-        (`is_grave`).
-        """
-        plain, best = front.plain, front.weighing.best
-        if plain is not None and plain.dead < DEADLY and max(end.value for end in plain.ends.values()) >= CERTAIN:
-            return False
-        return (best is not None and best[1] >= MATTERS) or self.is_grave(front, turn)
-
-    def is_grave(self, front: BattleView, turn: tuple[object, ...]) -> bool:
-        """Return whether to show a turn even though no order would do better.
-
-        That applies when a war starts at home, a location has fallen, or it is one of the first deadly turns, so that the player
-        sees the results of earlier orders.
-        """
-        news, plain = self.news.get(turn), front.plain
-        shown = sum((branch, serial, state) == (turn[0], *turn[2:]) for branch, _day, serial, state in self.opened)
-        if front.battle.is_party and shown < NIGHTS and plain is not None and plain.dead >= DEADLY:
-            return True
-        return front.battle.is_party and news is not None and news.colour == "danger"
-
-    def before_the_council(self, front: BattleView) -> int | None:
-        """Return a motion on this battle that is due before its next turn and that the player has not seen or called."""
-        view, day = self.view, self.view.game.day
-        rows = view.game.space.world.proposals
-        for serial in view.motions():
-            row = rows[rows["serial"] == serial][0]
-            soon = day <= int(row["deadline"]) <= day + front.seen.turn_days
-            if int(row["crisis"]) == front.serial and soon and serial not in self.heard | view.called:
-                if front.serial in view.voted_on and view.motion(serial).chance < BLOCKED:
-                    continue  # a follow-up motion that is certain to fail
-                view.voted_on.add(front.serial)
-                return serial
-        return None
-
     def face(self, serial: int, state: str) -> None:
         """Load today's state of a battle, after its commanders have dropped any plan that is worse than holding position."""
-        turn = self.turn(serial, state)
-        if turn not in self.steadied and next_turn(self.view.game, serial) <= self.view.game.day and not self.view.game.is_past:
-            self.steadied.add(turn)
-            steady(self.view.game, serial, state)
+        if next_turn(self.view.game, serial) <= self.view.game.day and not self.view.game.is_past:
+            self.view.schedule.fights.prepare(Turn(state, FIGHT, serial))
         key = (*self.turn(serial, state), self.view.game.given_today)
         if self.front is not None and self.front_of == key:
             return
@@ -214,13 +129,13 @@ class Operations:
         view, front = self.view, self.front
         if front is None:
             return
-        turn, is_due = self.turn(front.serial, front.state), next_turn(view.game, front.serial) <= view.game.day
+        is_due = next_turn(view.game, front.serial) <= view.game.day
         refusal = fight(view.game, front.serial, front.state, front.orders)
         if refusal is not None:
             view.tell(translate_term(refusal.text), "refusal")
             return
         self.before[front.serial, front.state] = front.seen
-        self.settled.add(turn)
+        view.schedule.close(Turn(front.state, FIGHT, front.serial))
         self.go_on(is_due)
 
     def leave_to_staff(self) -> None:

@@ -156,7 +156,6 @@ class CardTable:
             view.leave()
             if self.hand():
                 ui.sounds.append("decision")
-            self.call_for_help()
         if not cabinet.ledger.hand and not cabinet.next_aims():
             running = self.was_running
             view.tell(translate("Nothing in {month} needs you: your ministers can handle it.", month=month_name(view.game.today)))
@@ -169,16 +168,6 @@ class CardTable:
             self.looking.live()
             self.cabinet.weigh_all()
             _ = self.view.game.place_names  # preload: there are many, and the first battle needs them
-
-    def call_for_help(self) -> None:
-        """Open an appeal that is due on the day the cards are dealt, because the player would miss it in the alerts."""
-        view, cabinet = self.view, self.cabinet
-        due = [one for one in view.waiting() if one.kind == "appeal" and one.deadline.toordinal() <= view.game.day]
-        answers = [offer.entry.order for card in cabinet.hand for offer in card.offers]
-        asked = {order.option for order in answers if order is not None and order.kind == "appeal"}
-        if due and asked <= {"consultation"} and not view.guided:  # otherwise a dealt card already offers the appeal
-            view.brought_up.add(due[0].serial)
-            view.asked_card = cabinet.ask(due[0])
 
     def ask(self) -> None:
         """Keep the game paused until the pending decision's card is answered or left to the ministers."""

@@ -85,7 +85,11 @@ class Previews:
             self.asked = key
             self.worker.want(lambda: (key, render_preview(land, size, key[2], ui.theme.scale)))
         ui.hit(
-            "start.map", box, focusable=False, text=translate("map of the first day"), state="drawn" if picture else "being drawn"
+            "opening.map",
+            box,
+            focusable=False,
+            text=translate("map of the first day"),
+            state="drawn" if picture else "being drawn",
         )
         if picture is None:
             ui.box(box, c.bar, 6, c.line)

@@ -59,7 +59,8 @@ class GameScreen:
         self.last = app.now
         self.outliner_open: bool | None = None
         self.tutorial = tutorial
-        self.view.guided, self.view.taught_fight = tutorial is not None, TAUGHT_FIGHT if tutorial is not None else ""
+        self.view.guided = tutorial is not None
+        self.view.schedule.fights.only_event = TAUGHT_FIGHT if tutorial is not None else ""
         self.was_over = game.is_over
         self.opened: tuple[Any, ...] = ()
         self.surprised_at = -STARTLED
@@ -121,6 +122,8 @@ class GameScreen:
             view.paused = True  # no days are left
         if ui.action("hide"):
             view.hidden = not view.hidden
+        if view.seat and view.game.is_out(view.seat) and not view.game.is_over:  # the other players go on
+            view.handing = next(one for one in view.game.seats.people if not view.game.is_out(one))
         if view.handing is not None:
             handover(ui, view, view.handing)
             return
@@ -249,7 +252,7 @@ class GameScreen:
         """Draw the panel shortcuts at the right edge, when no panel is open."""
         x = places["screen"].w - 54
         for place, (panel, icon, action, name) in enumerate(OPENINGS):
-            if panel in ("actions", "agenda") and self.view.seat is None:
+            if (panel == "actions" and self.view.seat is None) or (panel == "agenda" and self.table is None):
                 continue
             box = Box(x, HEIGHT + 16 + place * 48, 42, 42)
             ui.panel(box, 8, 225)
@@ -324,6 +327,7 @@ class GameScreen:
         if panel == "agenda" and self.table is not None:
             view.leave()  # the cards are on the map
             return
+        panel = "actions" if panel == "agenda" else panel
         about: Any = {"state": view.seat or view.game.names.states[0], "organisation": view.focus}.get(panel)
         sight = about
         if panel == "council":

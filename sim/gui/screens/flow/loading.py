@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 
 from sim.compiler.sources import rules_digest
 from sim.engine.compiling import ABOUT_SECONDS, compile_rules, is_compiled
-from sim.game.core.players import DIFFICULTIES, seats_for
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.save_file import SaveError
@@ -76,21 +75,6 @@ class Loading:
         self.since = app.now
         self.compiles = False
         self.thread = start_background_thread(self._work, "loading")
-
-    @classmethod
-    def of_world(cls, app: "App", start: Any, world: Any) -> "Loading":
-        """Load a new game with the start screen's options."""
-        from sim.gui.screens.flow.briefing import Briefing
-
-        crises = ("scripted", "drawn", "both")[start.crises]
-        codes = tuple(code for code, _ in world.states)
-        governors = seats_for(codes, start.seats, DIFFICULTIES[start.difficulty], codes).governors
-        seed = int(start.seed or 1)
-        return cls(
-            app,
-            lambda: Game.start(world.id, seed, governors, crises, start.uncertain),
-            lambda game: Briefing(app, game),
-        )
 
     @classmethod
     def of_save(cls, app: "App", path: Path) -> "Loading":

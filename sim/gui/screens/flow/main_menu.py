@@ -1,32 +1,38 @@
-"""The opening screen, where the player chooses a starting date, a game length and a state."""
+"""The opening screen, where the player chooses a world, a start, a game length and one or more states."""
 
 import secrets
 import threading
 import traceback
 from datetime import date
+from functools import partial
 from typing import TYPE_CHECKING
 
 from sim.engine.compiling import is_compiled
-from sim.game.core.bookmarks import LENGTHS, begun_at, last_day
+from sim.game.core.bookmarks import FIRST_DAY, LENGTHS, begun_at, bookmarks_of, last_day
 from sim.game.core.players import DIFFICULTIES, seats_for
 from sim.game.core.setup import start_of
 from sim.game.session import Game
 from sim.game.storage.saves import SaveInfo
 from sim.gui.background import start_background_thread
-from sim.gui.date_format import format_month
+from sim.gui.date_format import format_day, format_month
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.flags import flag_code
+from sim.gui.kit.lists import scroll
 from sim.gui.kit.scenes import draw_night, draw_scene
 from sim.gui.kit.theme import mix_colours
+from sim.gui.kit.widgets import button
 from sim.gui.save_slots import cards_seen
 from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.common.map_preview import Previews
 from sim.gui.screens.flow.loading import Loading
-from sim.gui.screens.flow.main_menu_countries import details, stars
-from sim.gui.screens.flow.main_menu_entries import WHAT_IF, WORLD, menu
-from sim.gui.screens.flow.routes import game_screen
+from sim.gui.screens.flow.main_menu_countries import details, options_dialog, stars
+from sim.gui.screens.flow.main_menu_entries import menu
+from sim.gui.screens.flow.routes import RunningGameScreen, game_screen
 from sim.gui.screens.flow.save_dialogs import draw_load, list_saves
+from sim.gui.screens.flow.scenario_loader import ScenarioList, ScenarioSummary, world_of
+from sim.gui.screens.flow.scenario_picker import FEATURED, WORLD, all_worlds, featured_worlds, world_map
 from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.settings import won_on
 from sim.history.recorded_decisions import RecordError
@@ -34,6 +40,7 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import shipped
+from sim.vocab.kinds import CRISES_MODES
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -52,66 +59,102 @@ class OpeningScreen:
     """The first screen."""
 
     def __init__(self, app: "App", bookmark: str = "", seat: str = "", world: str = WORLD) -> None:
+        """Preselect a scenario (an id or a path), one of its bookmarks and a state."""
         self.app = app
         self.read: dict[str, Scenario] = {}
         """The loaded scenarios by id."""
-        self.home = world
-        """The scenario whose bookmarks are shown in the centre."""
+        self.summaries: dict[str, ScenarioSummary] = {}
+        self.faults: dict[str, str] = {}
+        """Why a scenario could not be loaded."""
         self.world = world
-        """The scenario of the selected bookmark."""
-        self.fault = ""
-        self.chosen = bookmark or FIRST
+        self.chosen = bookmark
+        """The selected bookmark; empty until the scenario is loaded."""
         self.seat = seat
         self.shared = False
         """Whether several people take turns at this screen."""
         self.beside: set[str] = set()
         """The states of the other hot-seat players."""
+        self.watching = False
+        """Whether nobody plays. An observer sees the whole scenario, from its first day."""
         self.length = LENGTHS[0]
         kept_rivals = app.settings.rivals
         self.rivals = [*DIFFICULTIES].index(kept_rivals) if kept_rivals in DIFFICULTIES else 0
         self.seed = ""
         """The seed for the next game. If empty, each game gets a random one."""
+        self.crises, self.uncertain = 0, False
+        """The index of the crisis mode in `CRISES_MODES`, and whether uncertain parameters are sampled."""
         self.dialog = ""
         self.saves: list[SaveInfo] = list_saves()
         self.worlds = shipped()
+        self.is_listing = False
+        """Whether the list of all scenarios is shown instead of the selected one's starts."""
+        self.listed: ScenarioList | None = None
+        self.named = (world,)
+        """The scenarios that head the list."""
+        self.previews = Previews()
         self.closed = False
         self.thread: threading.Thread | None = None
-        """Loads the scenarios. It starts on the first frame, so not while this screen is hidden under another."""
+        """Loads scenarios. It starts on the first frame, so not while this screen is hidden under another."""
 
     def _load(self) -> None:
-        """Load the scenarios, the main one first, and simulate up to the selected bookmark so that the game starts at once.
+        """Load the selected scenario, then the featured ones."""
+        while not self.closed:
+            wanted = (self.world, *(id for id in FEATURED if id in self.worlds))
+            world = next((id for id in wanted if id not in self.read and id not in self.faults), None)
+            if world is None:
+                return
+            try:
+                self._load_one(world)
+            except (ScenarioError, RecordError, ValueError, OSError) as error:
+                self.faults[world] = str(error).splitlines()[0]
+            except Exception as error:
+                traceback.print_exc()
+                self.faults[world] = translate("Something went wrong: {error}", error=repr(error))
+
+    def _load_one(self, world: str) -> None:
+        """Load a scenario and, if it is selected, simulate up to its bookmark so that the game starts at once.
 
         If that would need compiling, it is left to the loading screen, which shows progress.
         """
-        try:
-            start = start_of(self.home, (), "scripted", False)
-            if self.chosen not in start.scenario.bookmarks:
-                self.chosen = next(iter(start.scenario.bookmarks))
-            self.read[self.home] = start.scenario
-            if not self.closed and is_compiled():
-                begun_at(start, self.home, self.chosen, self.length)
-            for world, *_ in WHAT_IF:
-                if not self.closed and world in self.worlds:
-                    self.read[world] = start_of(world, (), "scripted", False).scenario
-        except (ScenarioError, RecordError, ValueError, OSError) as error:
-            self.fault = str(error).splitlines()[0]
-        except Exception as error:
-            traceback.print_exc()
-            self.fault = translate("Something went wrong: {error}", error=repr(error))
+        start = start_of(world, (), "scripted", False)
+        self.summaries[world] = world_of(world, start.scenario)
+        self.read[world] = start.scenario
+        if world == self.world and not self.closed and is_compiled():
+            begun_at(start, world, self._start_in(start.scenario), self.length)
+
+    def _start_in(self, scenario: Scenario) -> str:
+        """Return the selected bookmark if the scenario has it, otherwise its default."""
+        marks = bookmarks_of(scenario)
+        return next(id for id in (self.chosen, FIRST, *marks) if id in marks)
 
     @property
     def scenario(self) -> Scenario | None:
-        """The scenario of the selected bookmark, or None until it is loaded."""
+        """The selected scenario, or None until it is loaded."""
         return self.read.get(self.world)
 
+    def choose_world(self, world: str) -> None:
+        """Select a scenario and show its starts."""
+        if world != self.world:
+            self.world, self.chosen, self.seat, self.beside, self.watching = world, "", "", set(), False
+        self.is_listing = False
+
+    def choose_start(self, bookmark: str) -> None:
+        """Select a bookmark of the selected scenario."""
+        if bookmark != self.chosen:
+            self.chosen, self.seat, self.beside, self.watching = bookmark, "", set(), False
+
     def close(self) -> None:
-        """Ask the loading thread to stop after its current scenario."""
+        """Stop the loading threads after their current scenario."""
         self.closed = True
+        self.previews.close()
+        if self.listed is not None:
+            self.listed.close()
 
     # -- a frame ------------------------------------------------------------------------------------------------------
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
-        if self.thread is None:
+        is_missing = self.world not in self.read and self.world not in self.faults
+        if self.thread is None or (is_missing and not self.thread.is_alive()):
             self.thread = start_background_thread(self._load, "opening")
         screen = ui.screen
         draw_night(ui)
@@ -121,12 +164,23 @@ class OpeningScreen:
         menu(ui, self, Box(edge, 40, left, screen.h - 64))
         middle = Box(edge + left + gap, 40, screen.w - 2 * edge - left - right - 2 * gap, screen.h - 64)
         chosen = Box(screen.w - edge - right, 40, right, screen.h - 76)
-        if self.scenario is None:
-            words = self.fault or translate("Loading …")
-            ui.text(middle.centre[0], middle.centre[1], words, 17, ui.colours.second, align="middle", most=middle.w)
+        row = middle._replace(h=84.0 if screen.h > 900 else 56.0)
+        featured_worlds(ui, self, row)
+        middle = Box(middle.x, row.bottom + 12, middle.w, middle.bottom - row.bottom - 12)
+        scenario = self.scenario
+        if scenario is not None:
+            self.chosen = self._start_in(scenario)
+            details(ui, self, scenario, self.summaries[self.world], chosen)
+        if self.is_listing:
+            self.listed = self.listed or ScenarioList(self.named)
+            all_worlds(ui, self, self.listed, middle)
+        elif scenario is not None and scenario is self.scenario:
+            self.bookmarks(ui, scenario, middle)
         else:
-            self.bookmarks(ui, self.read[self.home], middle)
-            details(ui, self, self.scenario, chosen)
+            words = self.faults.get(self.world) or translate("Loading …")
+            ui.text(middle.centre[0], middle.centre[1], words, 17, ui.colours.second, align="middle", most=middle.w)
+        if self.dialog == "options" and options_dialog(ui, self):
+            self.dialog = ""
         if (self.dialog == "settings" and draw_settings(ui, self.app)) or (self.dialog == "load" and draw_load(ui, self.app)):
             self.dialog = ""
 
@@ -137,15 +191,13 @@ class OpeningScreen:
 
     @property
     def is_aside(self) -> bool:
-        """Whether this is not the root screen: it is above another screen, or shows a non-default scenario."""
-        return len(self.app.stack) > 1 or self.home != WORLD
+        """Whether this screen is above another one."""
+        return len(self.app.stack) > 1
 
     def leave(self) -> None:
-        """Go back to the root screen, or quit if this is it."""
-        if len(self.app.stack) > 1:
+        """Go back to the screen below, or quit if there is none."""
+        if self.is_aside:
             self.app.pop()
-        elif self.is_aside:
-            self.app.replace(OpeningScreen(self.app))
         else:
             self.app.running = False
 
@@ -154,19 +206,32 @@ class OpeningScreen:
         """Draw the bookmarks and the game lengths."""
         c = ui.colours
         ui.text(box.x, box.y + 6, translate("Where do you start?"), 25, c.text, "medium", most=box.w)
-        below = 178.0
-        marks = list(scenario.bookmarks.items())
-        rows = max(1, (len(marks) + 2) // 3)
-        high = min(342.0, (box.h - 52 - below - 15 * (rows - 1)) / rows)
-        wide = (box.w - 30) / 3
-        for place, (id, mark) in enumerate(marks):
-            row, column = divmod(place, 3)
-            spot = Box(box.x + column * (wide + 15), box.y + 52 + row * (high + 15), wide, high)
-            self.tile(ui, id, mark, spot)
-        y = box.y + 52 + rows * (high + 15) + 8
+        marks = bookmarks_of(scenario)
+        tiles = [*scenario.bookmarks.items()] or [*marks.items()]
+        has_bar = len(tiles) < len(marks)
+        area = Box(box.x, box.y + 46, box.w, box.h - 46 - (150.0 if box.h > 700 else 122.0) - (54.0 if has_bar else 0.0))
+        rows, wide = (len(tiles) + 2) // 3, (box.w - 30) / 3
+        high = min(342.0, max(130.0, (area.h - 15 * (rows - 1)) / rows))
+        with scroll(ui, "opening.starts", area, rows * (high + 15) - 15) as top:
+            for place, (id, mark) in enumerate(tiles):
+                row, column = divmod(place, 3)
+                self.tile(ui, id, mark, Box(box.x + column * (wide + 15), top + row * (high + 15), wide, high))
+        beside = Box(box.x + wide + 15, area.y, box.w - wide - 15, area.h)
+        free = beside if len(tiles) == 1 else Box(box.x, area.y + high + 15, box.w, area.h - high - 15)
+        if rows == 1 and free.h > 140:
+            world_map(ui, self.previews, self.summaries[self.world], free)
+        y = area.bottom + 12
+        if has_bar:
+            words = translate("From the first day, {day}", day=format_day(scenario.span.first))
+            bar = Box(box.x, y, box.w, 42)
+            if button(ui, f"opening.mark.{FIRST_DAY}", bar, words, "calendar", on=self.chosen == FIRST_DAY, size=16):
+                self.choose_start(FIRST_DAY)
+            y += 54
+        if self.watching:
+            ui.text(box.x, y, translate("You watch; the computer governs every state."), 17, c.second, most=box.w)
+            return
         ui.text(box.x, y, translate("How long have you got?"), 21, c.text, "medium", most=box.w)
-        scenario = self.read[self.world]
-        chosen = scenario.bookmarks[self.chosen]
+        chosen = marks[self.chosen]
         days: dict[str, date] = {}
         for length in LENGTHS:
             until = last_day(scenario, chosen, length)
@@ -180,14 +245,14 @@ class OpeningScreen:
 
     def tile(self, ui: Ui, id: str, mark: BookmarkEntry, box: Box) -> None:
         """A bookmark with its picture."""
-        c, on = ui.colours, (self.home, id) == (self.world, self.chosen)
+        c, on = ui.colours, id == self.chosen
         title = scenario_text(mark.title, id)
         hit = ui.hit(f"opening.mark.{id}", box, text=title, state="on" if on else "", group="opening.marks")
         edge = c.gold if on else c.edge if hit.hovered else c.line
         ui.box(box, c.panel, 9, edge, 2.4 if on else 1.0)
         words = 112.0 if box.h > 240 else 88.0
         scene = Box(box.x + 2, box.y + 2, box.w - 4, box.h - words)
-        draw_scene(ui, mark.scene, scene, 8, 0.35)
+        draw_scene(ui, mark.scene if mark.seats else self.summaries[self.world].scene, scene, 8, 0.35)
         size = 48 if box.h > 240 else 36
         ui.text(box.x + 19, scene.bottom - size * 1.22, str(mark.day.year), size, (10, 16, 24), "bold")
         ui.text(box.x + 18, scene.bottom - size * 1.25, str(mark.day.year), size, c.gold if on else (250, 250, 244), "bold")
@@ -196,7 +261,7 @@ class OpeningScreen:
         for place, line in enumerate(ui.lines_of(scenario_text(mark.line), box.w - 30, 14)[:2]):
             ui.text(box.x + 18, y + 29 + 18 * place, line, 14, c.second, most=box.w - 26)
         x = box.x + 18
-        if box.h > 240:
+        if box.h > 240 and mark.seats:
             for code in mark.seats:
                 x += ui.flag(flag_code(code, day=mark.day), x, box.bottom - 30, 12) + 10
             for flame in range(3):
@@ -204,15 +269,15 @@ class OpeningScreen:
             told = translate(HEAT_WORDS[mark.heat])
             if box.right - 84 - x > ui.text_width(told, 13):
                 ui.text(box.right - 82, box.bottom - 34, told, 13, c.bad, align="right")
-        reached = max(self.app.settings.won.get(won_on(self.home, id, seat), 0) for seat in mark.seats)
+        reached = max((self.app.settings.won.get(won_on(self.world, id, seat), 0) for seat in mark.seats), default=0)
         stars(ui, box.x + 14, box.y + 14, reached, 20)
         if on:
             ui.circle(box.right - 22, box.y + 23, 13, c.gold)
             ui.icon("check", box.right - 22, box.y + 23, 16, c.dark, centre=True)
         ui.focus_ring(f"opening.mark.{id}", box, 9)
         if hit.clicked:
-            self.world, self.chosen, self.seat = self.home, id, ""
-            if hit.double:
+            self.choose_start(id)
+            if hit.double and self.seat:
                 self.begin()
 
     def how_long(self, ui: Ui, length: str, mark: BookmarkEntry, until: date, box: Box) -> None:
@@ -246,18 +311,20 @@ class OpeningScreen:
 
     def begin(self) -> None:
         """Begin the chosen game."""
-
         if self.scenario is None:
             return
-        world, seat, mark, length = self.world, self.seat, self.chosen, self.length
-        states = tuple(self.scenario.states)
-        governors = dict(seats_for(states, (seat, *sorted(self.beside)), DIFFICULTIES[self.rivals], states).governors)
-        seed = int(self.seed) if self.seed else secrets.randbelow(10**9)
-        self.app.push(
-            Loading(
-                self.app,
-                lambda: Game.start(world, seed, governors, bookmark=mark, length=length, known=cards_seen()),
-                lambda game: game_screen(self.app, game),
-                self.scenario.bookmarks[mark],
-            )
-        )
+        states, people = tuple(self.scenario.states), () if self.watching else (self.seat, *sorted(self.beside))
+        make = partial(
+            Game.start, self.world, int(self.seed) if self.seed else secrets.randbelow(10**9),
+            seats_for(states, people, DIFFICULTIES[self.rivals], states).governors, CRISES_MODES[self.crises], self.uncertain,
+            bookmark="" if self.watching else self.chosen, length=self.length,
+        )  # fmt: skip
+        mark = bookmarks_of(self.scenario)[self.chosen]
+        self.app.push(Loading(self.app, lambda: make(known=cards_seen()), self._show, mark))
+
+    def _show(self, game: Game) -> RunningGameScreen:
+        """Return the screen of a new game. Without cards to start with, say how the clock runs."""
+        screen = game_screen(self.app, game)
+        if not screen.view.game.cabinets or not screen.view.schedule.seats:
+            screen.view.tell(translate("Paused. Press {key} to resume or pause.", key=self.app.ui.hint("pause")))
+        return screen

@@ -1,29 +1,17 @@
-"""The opening screen's left column: main menu, volume and alternative-history scenarios."""
+"""The opening screen's left column: title, main menu and volume."""
 
 from sim.game.storage.saves import SaveInfo
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.scenes import draw_scene
 from sim.gui.kit.theme import mix_colours
-from sim.gui.kit.widgets import button, slider
+from sim.gui.kit.widgets import slider
 from sim.gui.save_slots import title_of
-from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.protocols import MenuState
-from sim.gui.screens.flow.scenario_picker import StartScreen
 from sim.vocab.number_format import percent
-
-WORLD = "real-timeline"
-"""The default scenario of the opening screen."""
-WHAT_IF = (
-    ("siberia", 2009, "sib", "lake", "An Ocean Away", "The bombs fell in 1983. Siberia looks for friends."),
-    ("preserved-ussr", 1991, "su", "square", "The Union That Stayed", "Eight republics sign, and mean it."),
-    ("ukraine-intervention", 2022, "kz", "steppe", "Behind the War", "The front is elsewhere. The coffins are not."),
-)
-"""The featured alternative scenarios: id, year, flag, picture, title and description."""
 
 
 def continued(last: SaveInfo) -> str:
@@ -33,7 +21,7 @@ def continued(last: SaveInfo) -> str:
 
 
 def menu(ui: Ui, opening: MenuState, box: Box) -> None:
-    """Draw the emblem, title, main menu and alternative scenarios."""
+    """Draw the emblem, title, main menu and volume."""
     c = ui.colours
     emblem(ui, box.x + 34, box.y + 46, 1.9)
     ui.text(box.x + 82, box.y + 14, "Article 4", min(52.0, (box.w - 84) / 4.1), c.text, "bold")
@@ -51,27 +39,12 @@ def menu(ui: Ui, opening: MenuState, box: Box) -> None:
         ""),
     )  # fmt: skip
     y = max(box.y + 184, y + 16)
-    is_tight = box.h < 1000  # compact the menu to leave space for the scenarios
+    is_tight = box.h < 700
     for id, text, icon, below in entries:
         high = (56.0 if below else 42.0) if is_tight else 64.0 if below else 48.0
         entry(ui, opening, id, Box(box.x, y, box.w, high), text, icon, below)
         y += high + (7 if is_tight else 11)
     volume(ui, opening, Box(box.x, y, box.w, 30))
-    y += 34 if is_tight else 40
-    if box.bottom - y < 50:
-        return
-    if box.bottom - y > 138:
-        ui.text(box.x, y, translate("What if").upper(), 14, c.second, "bold", spacing=1.4)
-    y += 26
-    for id, year, flag, scene, title, about in WHAT_IF:
-        if y + 76 > box.bottom - 50 or id not in opening.worlds:
-            break
-        other_world(ui, opening, Box(box.x, y, box.w, 78), id, year, flag, scene, title, about)
-        y += 85 if is_tight else 89
-    more = Box(box.x, box.bottom - 44, box.w, 44)
-    words = translate("{n} more scenarios, and your own", n=len(opening.worlds) - len(WHAT_IF) - 1)
-    if button(ui, "opening.worlds", more, words, "globe", size=15, align="left"):
-        opening.app.push(StartScreen(opening.app, () if opening.home == WORLD else (opening.home,)))
 
 
 def volume(ui: Ui, opening: MenuState, box: Box) -> None:
@@ -113,28 +86,3 @@ def entry(ui: Ui, opening: MenuState, id: str, box: Box, text: str, icon: str, b
         opening.leave()
     else:
         opening.dialog = id
-
-
-def other_world(ui: Ui, opening: MenuState, box: Box, id: str, year: int, flag: str, scene: str, title: str,
-                about: str) -> None:  # fmt: skip
-    """Draw an alternative scenario's tile, translated once the scenario has loaded."""
-    c = ui.colours
-    for mark in [*opening.read[id].bookmarks.values()][:1] if id in opening.read else ():
-        title, about, year = scenario_text(mark.title, title), scenario_text(mark.line, about), mark.day.year
-    on = id == opening.world
-    hit = ui.hit(f"opening.world.{id}", box, text=title, state="on" if on else "", group="opening.what if")
-    ui.box(box, c.panel, 7, c.gold if on else c.edge if hit.hovered else c.line, 2.0 if on else 1.0)
-    draw_scene(ui, scene, box.inset(2), 6, 0.0, c.panel, 0.5 if on or hit.hovered else 0.64)
-    ui.flag(flag, box.x + 14, box.y + 14, 14)
-    ui.text(box.x + 46, box.y + 9, title, ui.fitting(title, 16, box.w - 92, "medium"), c.text, "medium", most=box.w - 92)
-    ui.text(box.right - 12, box.y + 10, str(year), 14, c.gold, "medium", "right")
-    ui.paragraph(Box(box.x + 14, box.y + 35, box.w - 28, 40), about, 14, c.text)
-    ui.focus_ring(f"opening.world.{id}", box)
-    if not hit.clicked:
-        return
-    if id in opening.read and opening.read[id].bookmarks:
-        opening.world, opening.chosen, opening.seat = id, next(iter(opening.read[id].bookmarks)), ""
-        if hit.double:
-            opening.begin()
-        return
-    opening.app.push(StartScreen(opening.app, (id,)))

@@ -21,13 +21,17 @@ class MenuState(Protocol):
 
     app: App
     read: dict[str, Scenario]
-    home: str
     world: str
     chosen: str
     seat: str
     shared: bool
     beside: set[str]
+    watching: bool
     rivals: int
+    seed: str
+    crises: int
+    uncertain: bool
+    is_listing: bool
     dialog: str
 
     @property
@@ -36,6 +40,7 @@ class MenuState(Protocol):
     def last(self) -> SaveInfo | None: ...
     @property
     def is_aside(self) -> bool: ...
+    def choose_world(self, world: str) -> None: ...
     def begin(self) -> None: ...
     def leave(self) -> None: ...
 

@@ -1,4 +1,4 @@
-"""Routes to the two screens that navigation comes back to.
+"""The route to the game screen, which navigation comes back to.
 
 Navigation is circular: the main menu opens the game screen, whose menu leads back to the main menu. A screen imports the
 screens that it leads to. Where that would close a cycle, it goes through this module, which looks the target up by name.
@@ -13,7 +13,6 @@ from sim.gui.screens.flow.tutorial import Tutorial
 from sim.gui.view_state import View
 
 GAME_SCREEN = "sim.gui.screens.flow.game_screen:GameScreen"
-MAIN_MENU = "sim.gui.screens.flow.main_menu:OpeningScreen"
 
 
 class RunningGameScreen(Screen, Protocol):
@@ -25,10 +24,4 @@ class RunningGameScreen(Screen, Protocol):
 def game_screen(app: App, game: Game, tutorial: Tutorial | None = None) -> RunningGameScreen:
     """Create the screen for a game, with an optional tutorial. The caller puts it on the screen stack."""
     screen: RunningGameScreen = pkgutil.resolve_name(GAME_SCREEN)(app, game, tutorial)
-    return screen
-
-
-def main_menu(app: App, scenario: str) -> Screen:
-    """Create the main menu with a scenario selected. The caller puts it on the screen stack."""
-    screen: Screen = pkgutil.resolve_name(MAIN_MENU)(app, world=scenario)
     return screen

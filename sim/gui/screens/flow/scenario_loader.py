@@ -7,13 +7,11 @@ from typing import NamedTuple
 
 import yaml
 
-from sim.game.core.objectives import Objective
 from sim.gui.background import start_background_thread
 from sim.gui.i18n import chosen, translate
 from sim.gui.kit.flags import flag_code
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.map_preview import PreviewData, land_of
-from sim.gui.screens.common.objective_text import aims_of
 from sim.report.names import sentence_case
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
@@ -43,14 +41,11 @@ class ScenarioSummary(NamedTuple):
     states: tuple[tuple[str, str], ...]
     """Ids and names of the states that can be governed, those meant to be played first."""
     meant: tuple[str, ...]
-    objectives: dict[str, tuple[Objective, ...]]
     later: dict[str, date | None]
     """The states that do not exist on the first day, with their founding date if it is certain."""
     land: PreviewData
     flags: dict[str, str]
     """What the flag of each state is drawn from."""
-    has_cards: bool
-    """Whether it has bookmarks for a card game."""
     scene: str
     """Its picture (`assets/scenes/`)."""
     credit: str = ""
@@ -142,7 +137,6 @@ def world_of(id: str, scenario: Scenario) -> ScenarioSummary:
     members = tuple(code for code in present if code in focus.members)
     order = list(dict.fromkeys((*meant, *members, *present)))
     names = tuple((code, localised_name(scenario.states[code].name) or code) for code in order)
-    objectives = {code: aims_of(scenario, code) for code in order}
     later = {
         code: day_of_beginning(scenario, code)
         for code, entry in scenario.states.items()
@@ -150,8 +144,8 @@ def world_of(id: str, scenario: Scenario) -> ScenarioSummary:
     }
     return ScenarioSummary(
         id, localised_name(scenario.title) or id, localised_name(scenario.summary), scenario.span.first, scenario.span.last,
-        localised_name(focus.name), names, meant or members or tuple(present), objectives, later,
+        localised_name(focus.name), names, meant or members or tuple(present), later,
         land_of(scenario, tuple(code for code in present if code not in later)),
         {code: flag_code(code, svg_of(entry.flag)) for code, entry in scenario.states.items()},
-        bool(scenario.bookmarks), scene_of(id, scenario), localised_name(scenario.credit),
+        scene_of(id, scenario), localised_name(scenario.credit),
     )  # fmt: skip

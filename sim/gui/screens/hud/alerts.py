@@ -16,7 +16,6 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.common.decision_text import motion_title, title_of
 from sim.gui.screens.common.icons import hexagon, severity, triangle
-from sim.gui.screens.inspectors.agenda import matters
 from sim.gui.view_state import View
 
 DISAPPOINTED = 0.45
@@ -37,7 +36,7 @@ class Alert(NamedTuple):
 
 def alerts(view: View) -> list[Alert]:
     """All alerts that are not snoozed, the gravest first."""
-    found = [alert for alert in (crises(view), decisions(view), motions(view), snubbed(view), agenda_choice(view)) if alert]
+    found = [alert for alert in (crises(view), decisions(view), motions(view), snubbed(view)) if alert]
     return [alert for alert in found if alert.id not in view.app.settings.snoozed]
 
 
@@ -110,18 +109,6 @@ def snubbed(view: View) -> Alert | None:
         translate("Disappointed members"),
         rows,
         lambda: view.open("organisation", view.focus),
-    )
-
-
-def agenda_choice(view: View) -> Alert | None:
-    """Return an alert for the agenda items that no other alert covers."""
-
-    found = [matter for matter in matters(view) if matter.sort not in ("answer", "motion")]
-    if not found:
-        return None
-    told = tuple((matter.title, "") for matter in found)
-    return Alert(
-        "agenda", "circle", "calendar-days", len(found), translate("This month's agenda"), told, lambda: view.open("agenda")
     )
 
 

@@ -27,7 +27,9 @@ def handover(ui: Ui, view: View, state: str) -> None:
         waiting = len(view.game.waiting(state))
         words = translate_plural("One decision is waiting", "{n} decisions are waiting", waiting)
         words = words if waiting else translate("No decisions are waiting")
-        ui.text(box.x + box.w / 2, box.y + 192, words, 14, c.second, align="middle")
+        if view.seat and view.game.is_out(view.seat):
+            words = translate("{state} is out of the game. The others play on.", state=view.state_name(view.seat))
+        ui.text(box.x + box.w / 2, box.y + 192, words, 14, c.second, align="middle", most=box.w - 24)
         place = Box(box.x + box.w / 2 - 120, box.bottom - 74, 240, 48)
         if button(ui, "handover.go", place, translate("I am ready"), "user-round", primary=True, default=True, size=17):
             view.take_seat(state)

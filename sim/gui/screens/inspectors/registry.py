@@ -5,7 +5,6 @@ from collections.abc import Callable
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.screens.inspectors.actions import actions_panel
-from sim.gui.screens.inspectors.agenda import agenda_panel
 from sim.gui.screens.inspectors.branches import tree_panel
 from sim.gui.screens.inspectors.charts import charts_panel
 from sim.gui.screens.inspectors.crisis import crisis_panel
@@ -33,5 +32,4 @@ PANELS: dict[str, Callable[[Ui, View, Box], None]] = {
     "verdict": verdict_panel,
     "comparison": comparison_panel,
     "tree": tree_panel,
-    "agenda": agenda_panel,
 }
