@@ -175,7 +175,7 @@ class View(NotificationState):
     def pass_time(self, seconds: float) -> None:
         """Advance the game by `seconds` of real time at the current speed, if the clock is running."""
         self.wait_for_autosave(patient=False)
-        if not self.running or self.ask_next():
+        if not self.running or self.ask_next() or self.turn is not None:
             self.owed = 0.0
             return
         self.passed_at = self.app.now

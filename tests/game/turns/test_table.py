@@ -55,7 +55,7 @@ def test_an_illegal_move_changes_nothing_and_names_the_legal_ones():
     table = january()
     question = table.question
     before = table.game.digest(), len(table.game.course.entries)
-    with pytest.raises(IllegalMove, match="'resign' cannot be played.*Legal moves: pass, ") as raised:
+    with pytest.raises(IllegalMove, match=r"'resign' cannot be played.*Legal moves: pass, ") as raised:
         table.play("resign")
     assert raised.value.legal == tuple(move.id for move in question.moves)
     assert table.question is question and (table.game.digest(), len(table.game.course.entries)) == before
