@@ -71,6 +71,7 @@ def clash(world: WorldRows, setting: SettingRows, dispute: int, hazard: int, rat
     decay = decay_of(setting, row.kind)
     record.last_clash = world.now[0].day
     record.tension = share(record.tension + p.tension_clash)
+    record.usual_tension = share(record.usual_tension + p.tension_clash)
     open_crisis(
         world,
         row.kind,
@@ -198,7 +199,9 @@ def cool(world: WorldRows, setting: SettingRows) -> None:
     retention = world.retention[0]
     for dispute in range(world.disputes.shape[0]):
         record = world.disputes[dispute]
-        if record.tension > p.tension_floor:
-            record.tension = p.tension_floor + (record.tension - p.tension_floor) * retention.tension
+        excess = record.tension - record.usual_tension
+        if record.usual_tension > p.tension_floor:
+            record.usual_tension = p.tension_floor + (record.usual_tension - p.tension_floor) * retention.tension
+        record.tension = share(record.usual_tension + excess * retention.tension)
     for state in range(world.states.shape[0]):
         world.states[state].boldness *= retention.boldness

@@ -9,16 +9,32 @@ from sim.world.tables import setting as layout_setting
 
 
 @rule
+def note_usual_levels(world: WorldRows) -> None:
+    """Take today's legitimacy, stability and tension as the usual ones. Only deviations from them change any risk."""
+    for state in range(world.states.shape[0]):
+        government = world.governments[state]
+        government.usual_legitimacy, government.usual_stability = world.states[state].legitimacy, world.states[state].stability
+    for dispute in range(world.disputes.shape[0]):
+        world.disputes[dispute].usual_tension = world.disputes[dispute].tension
+
+
+@rule
 def monthly(world: WorldRows, setting: SettingRows) -> None:
-    """Move stability towards its documented series, less the effect of protest, and legitimacy towards its resting level."""
+    """Move stability towards its documented series, less the effect of protest, and legitimacy towards its resting level.
+
+    The usual levels take the same steps, so they differ from the actual ones only by what is left of past shocks.
+    """
     p = setting.parameters[0]
     for state in range(world.states.shape[0]):
-        record = world.states[state]
+        record, government = world.states[state], world.governments[state]
         due = documented(world, setting, state, layout_setting.T_STABILITY, record.stability)
         change = p.stability_pull * (due - record.stability) - p.stability_protest * record.protest
         record.stability = clamp(record.stability + change * MONTH, 0.0, 1.0)
+        change = p.stability_pull * (due - government.usual_stability) - p.stability_protest * record.protest
+        government.usual_stability = clamp(government.usual_stability + change * MONTH, 0.0, 1.0)
         rest = p.legitimacy_floor + p.legitimacy_democracy * record.democracy
         record.legitimacy += p.legitimacy_pull * MONTH * (rest - record.legitimacy)
+        government.usual_legitimacy += p.legitimacy_pull * MONTH * (rest - government.usual_legitimacy)
 
 
 @rule

@@ -5,6 +5,7 @@ from sim.charter.appeals import refer_government_crises
 from sim.compiler import entry, rule
 from sim.dynamics import aftermath, crises, decay, diplomacy, logistics, operations, statistics, trends
 from sim.dynamics.monthly import monthly
+from sim.dynamics.stability import note_usual_levels
 from sim.dynamics.weekly import weekly
 from sim.judgement import membership
 from sim.judgement.answers import answer_due
@@ -12,6 +13,7 @@ from sim.judgement.initiatives import take_monthly_initiatives, work_on_motions
 from sim.judgement.secretariat import consider_official_actions
 from sim.living import consequences, record, schedule
 from sim.script import triggers as script
+from sim.script.recorded_events import weigh_recorded
 from sim.theatre.commands import obey
 from sim.theatre.lifecycle import advance_theatres
 from sim.vocab import kinds
@@ -30,6 +32,7 @@ OF_NOBODY, OF_PEOPLE, OF_ANYBODY = range(3)
 def begin(world: World, setting: Setting) -> None:
     """Initialise the world state from the scenario's dated values. Call once, before simulating the first day."""
     trends.start(world, setting)
+    note_usual_levels(world)
     decay.begin(world, setting)
     membership.begin(world, setting)
     statistics.start(world)
@@ -70,7 +73,7 @@ def simulate_day(world, setting):
         is_busy = schedule.weigh_due(world, setting) or is_busy
     dated = now.next_dated
     if is_scripted and is_living:
-        record.weigh_recorded(world, setting)
+        weigh_recorded(world, setting)
     if is_scripted:
         is_busy = script.fire_due(world, setting) or is_busy
     if is_living and now.next_dated > dated:

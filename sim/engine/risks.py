@@ -6,8 +6,9 @@ import numpy as np
 
 from sim.compiler import entry
 from sim.living.attack import assess, assess_allies, attack_chance
-from sim.living.governments import chance_at_home, exit_chance, home_chance
+from sim.living.governments import chance_at_home, exit_chance, home_log_odds
 from sim.vocab import history
+from sim.vocab.arithmetic import logistic
 from sim.world.disputes import dispute_between
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -23,7 +24,8 @@ def raise_to_present_chances(world: WorldRows, setting: SettingRows, force: Chan
     """
     for first in range(world.states.shape[0]):
         for column in range(at_home.shape[1]):
-            at_home[first, column] = max(at_home[first, column], chance_at_home(world, first, history.FALL + column))
+            chance = chance_at_home(world, setting, first, history.FALL + column)
+            at_home[first, column] = max(at_home[first, column], chance)
         for second in range(world.states.shape[0]):
             dispute = dispute_between(world, first, second)
             if dispute >= 0 or setting.roads[first, second].neighbours == 1:
@@ -44,4 +46,4 @@ def chance_for_state(world: WorldRows, state: int, risk: int, year: int, conflic
     """Return a state's yearly chance of a risk at home, from its rows as the caller has filled them."""
     if risk >= history.SUCCESSION:
         return exit_chance(world.states[state], world.governments[state], risk, world.now[0].day)
-    return home_chance(world.states[state], world.governments[state], risk, year, conflict)
+    return logistic(home_log_odds(world.states[state], world.governments[state], risk, year, conflict))

@@ -8,6 +8,7 @@ import sim.world
 from sim.compiler.tables import WORDS
 from sim.world.fields import Table
 from sim.world.layout import SETTING, WORLD, Setting, World
+from sim.world.tables.history import SPARE
 
 TARGET = Path(sim.world.__file__).with_name("row_types.py")
 FAMILIES = {World.__name__: WORLD, Setting.__name__: SETTING}
@@ -39,7 +40,7 @@ class Rows(Protocol[Index, Item]):
 def row_name(table: str) -> str:
     """Return the name of a table's row type: `CrisisRow` for `crises`, `TheatreSideRow` for `theatre_sides`."""
     plural, singular = next((pair for pair in PLURAL_ENDINGS if table.endswith(pair[0])), ("", ""))
-    return (table.removesuffix(plural) + singular).title().replace("_", "") + "Row"
+    return (table.removeprefix(SPARE).removesuffix(plural) + singular).title().replace("_", "") + "Row"
 
 
 def _row_class(family: str, table: Table) -> Iterator[str]:
@@ -74,6 +75,8 @@ def module_source(families: Mapping[str, Sequence[Table]] = FAMILIES) -> str:
     parts, owners = [HEADER], {}
     for family, tables in families.items():
         for table in tables:
+            if table.name.startswith(SPARE):  # it has the rows of the table that it is named after
+                continue
             name = row_name(table.name)
             if name in owners:
                 raise ValueError(f"tables {owners[name]} and {table.name} would both have the row type {name}: rename one")

@@ -22,10 +22,12 @@ from sim.game.core.bookmarks import HOUR
 from sim.game.core.branch import GameBranch, Keyframe, Position
 from sim.game.core.clock import A_FAULT, AN_ANSWER, AN_EVENT, AT_THE_DAY, THE_END, GameClock, next_month
 from sim.game.core.forks import give_order
+from sim.game.core.meters import Cause, causes_of, explain_meters
 from sim.game.core.monthly_samples import History
 from sim.game.core.players import LOOK_AHEAD, OBJECTIVES
 from sim.game.core.setup import GameStart, Setup
 from sim.game.core.snapshot import Snapshot
+from sim.game.core.trust_ledger import TrustLedger, trust_ledger
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.actions import AmendableClause, actions, clauses
 from sim.game.diplomacy.agenda import Matter, agenda
@@ -37,6 +39,7 @@ from sim.game.forecasting.service import Foresight
 from sim.orders.card_actions import Act
 from sim.orders.dispatch import OpenDecision, open_decisions
 from sim.orders.edits import Refusal
+from sim.orders.meter_readings import Meters, read_meters
 from sim.orders.order import Order
 from sim.orders.order_log import Desk, Orders
 from sim.orders.prices import price_of_reward
@@ -266,6 +269,18 @@ class Game(GameClock):
     def digest(self) -> str:
         """Return the SHA-256 of the current world state."""
         return self.space.digest()
+
+    def meters(self, state: str) -> Meters:
+        """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.living.meters`)."""
+        return read_meters(self.space.world, self.setting, self.names.state(state))
+
+    def meter_causes(self, state: str) -> list[Cause]:
+        """Return what makes up a state's meters today. The causes of each meter add up to its reading."""
+        return causes_of(explain_meters(self.space, self.setting, self.names, state))
+
+    def trust_ledger(self, state: str) -> TrustLedger:
+        """Return how each ally would vote on troops if the state were attacked, and why."""
+        return trust_ledger(self.space, self.setting, self.names, state)
 
     def motions(self) -> list[int]:
         """Return the serials of the open motions."""

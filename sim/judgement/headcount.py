@@ -10,7 +10,7 @@ from sim.judgement.vote import is_away, odds
 from sim.vocab import kinds
 from sim.vocab.arithmetic import logistic, ratio, square_root
 from sim.world.aid_costs import part_of_bill
-from sim.world.pools import crisis_slot
+from sim.world.pools import IMAGINED, crisis_slot
 from sim.world.queries import is_in_voting_body
 
 HALF = 0.5
@@ -51,7 +51,7 @@ def expected(world, setting, motion, state):
     vote = world.votes[motion, state]
     if vote.choice != kinds.NO_CHOICE:
         return (1.0 if vote.choice == kinds.YES else 0.0), (0.0 if vote.choice == kinds.NO else 1.0)
-    if world.states[state].played == 1:
+    if world.states[state].played == 1 and world.proposals[motion].serial != IMAGINED:  # deterrence treats all states alike
         return HALF, 1.0
     return odds(world, setting, motion, state, vote.utility)
 

@@ -23,7 +23,6 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
     """Write what an attack depends on into `world.situation`, except the target's allies (`assess_allies`)."""
     situation, today = world.situation[0], world.now[0].day
     borders = setting.roads[attacker, target].neighbours
-    last = max(world.feuds[attacker, target].last_attack, world.feuds[target, attacker].last_attack)
     own, other = strength(world, attacker), strength(world, target)
     situation.land_border = float(borders)
     situation.sea_border = 1.0 if borders == 0 and dispute >= 0 else 0.0
@@ -32,8 +31,13 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
     situation.disputed = 1.0 if dispute >= 0 else 0.0
     situation.gravity = ratio(world.disputes[dispute].severity, 1.0 + world.disputes[dispute].severity) if dispute >= 0 else 0.0
     situation.power_share = ratio(own, own + other)
-    situation.heat = world.feuds[attacker, target].heat
-    situation.peace_years = min(LONGEST_PEACE, float(today - last) / DAYS_IN_YEAR)
+    situation.tension = world.disputes[dispute].tension - world.disputes[dispute].usual_tension if dispute >= 0 else 0.0
+    if world.feuds.shape[0] == world.states.shape[0]:
+        last = max(world.feuds[attacker, target].last_attack, world.feuds[target, attacker].last_attack)
+        situation.heat = world.feuds[attacker, target].heat
+        situation.peace_years = min(LONGEST_PEACE, float(today - last) / DAYS_IN_YEAR)
+    else:  # a scripted scenario keeps no feuds, and its meters assume those of a first day
+        situation.heat, situation.peace_years = 0.0, 0.0 if dispute >= 0 else float(history.PEACE_BEFORE)
     situation.democracy = min(world.states[attacker].democracy, world.states[target].democracy)
     situation.own_conflict = 1.0 if has_conflict(world, attacker) else 0.0
     has_fallen = float(today - world.governments[target].last_fall) < 2.0 * DAYS_IN_YEAR
@@ -86,7 +90,7 @@ def motive_of(situation: SituationRow, setting: SettingRows, question: int, moti
     if question == history.FORCE and motive == history.REACH:
         return term + coefficients.SEA_REACH * situation.sea_border
     if question == history.FORCE and motive == history.STAKES:
-        return term + p.attack_dispute * situation.gravity
+        return term + p.attack_dispute * situation.gravity + p.attack_tension * situation.tension
     if question == history.WAR and motive == history.STAKES:
         return term + p.war_dispute * situation.gravity
     if question == history.WAR and motive == history.DETERRENCE:

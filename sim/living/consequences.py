@@ -12,7 +12,7 @@ from sim.world.lasting import hold_series, shift_affinity_for_good
 from sim.world.pools import crisis_slot
 from sim.world.rng import L_LEADER, L_RECORD, derive_key, normal, random_uniform
 from sim.world.row_types import ChronicleRow, SettingRows, WorldRows
-from sim.world.succession import count_fall, install_leader
+from sim.world.succession import count_fall, install_leader, lose_office
 from sim.world.tables import setting as layout_setting
 
 REGIME, ORIENTATION, RIVALRY = 1, 2, 3
@@ -133,6 +133,7 @@ def note_outcome(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> N
     crisis = crisis_slot(world, row.subject)
     if crisis >= 0 and world.crises[crisis].kind == kinds.COUP and world.crises[crisis].event < 0:
         if row.detail == theatre.HELD_OUT:
+            lose_office(world, row.who, history.BY_COUP)
             install_leader(world, row.who, event=-1, how=kinds.DEPOSED, backer=-1, stability=0.0)
     if crisis >= 0 and world.crises[crisis].ground >= 0 and world.crises[crisis].kind == kinds.AGGRESSION:
         ends = setting.grounds[world.crises[crisis].ground].ends

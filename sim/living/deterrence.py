@@ -12,12 +12,10 @@ from sim.judgement.vote import leader_leaning, weigh
 from sim.vocab import kinds
 from sim.vocab.arithmetic import logistic, ratio
 from sim.vocab.calendar import NEVER
-from sim.world.pools import clear_vote
+from sim.world.pools import IMAGINED, clear_vote
 from sim.world.queries import appeal_organisation, is_in_voting_body, is_member, strength
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
-IMAGINED = 2**62
-"""The serial of the imagined crisis and motion. No run reaches it."""
 WAR_INTENSITY = 0.7
 """The intensity of the imagined war: the middle of the range of generated wars."""
 
@@ -36,8 +34,8 @@ def allies_strength(world: WorldRows, attacker: int, target: int) -> float:
 
 @rule
 def imagine_crisis(crisis: CrisisRow, organisation: int, attacker: int, target: int) -> None:
-    """Fill a free row with a war in which the target has asked for troops."""
-    crisis.serial, crisis.stage, crisis.kind = IMAGINED, kinds.CRISIS_OPEN, kinds.AGGRESSION
+    """Fill a free row with a war in which the target has asked for troops. Attacker -1 means armed groups from abroad."""
+    crisis.serial, crisis.stage, crisis.kind = IMAGINED, kinds.CRISIS_OPEN, kinds.AGGRESSION if attacker >= 0 else kinds.INSURGENCY
     crisis.target, crisis.aggressor, crisis.organisation = target, attacker, organisation
     crisis.intensity, crisis.peak, crisis.external = WAR_INTENSITY, WAR_INTENSITY, 1.0
     crisis.event, crisis.dispute, crisis.ground, crisis.theatre, crisis.until = -1, -1, -1, -1, NEVER

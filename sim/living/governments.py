@@ -3,9 +3,26 @@
 from sim.compiler import rule
 from sim.living import coefficients
 from sim.vocab import history, kinds
-from sim.vocab.arithmetic import clamp, log, logistic
+from sim.vocab.arithmetic import clamp, exp, log, logistic, ratio
 from sim.vocab.calendar import DAYS_IN_YEAR, year_of
-from sim.world.row_types import GovernmentRow, StateRow, WorldRows
+from sim.world.row_types import GovernmentRow, SettingRows, StateRow, WorldRows
+
+PRICE_YEAR, INFLATION = 2010, 0.025
+"""GDP is given at current prices, and the regressions use constant dollars. This approximates US inflation since 1990."""
+LEAST_INCOME = 100.0
+"""USD. A floor for states whose GDP is not given."""
+
+
+@rule
+def price_level(year: int) -> float:
+    """Return the prices of a year, with those of `PRICE_YEAR` as 1."""
+    return exp(INFLATION * float(year - PRICE_YEAR))
+
+
+@rule
+def income_of(state: StateRow, prices: float) -> float:
+    """Return a state's GDP a head in constant dollars."""
+    return max(LEAST_INCOME, ratio(state.gdp, state.population * prices))
 
 
 @rule
@@ -22,14 +39,16 @@ def has_conflict(world: WorldRows, state: int) -> bool:
 
 
 @rule
-def home_chance(state: StateRow, government: GovernmentRow, risk: int, year: int, conflict: float) -> float:
-    """Return the chance of a `FALL`, `RISING` or `COUP` in a year. `conflict` is 1 after a year with an armed conflict."""
+def home_log_odds(state: StateRow, government: GovernmentRow, risk: int, year: int, conflict: float) -> float:
+    """Return the fitted yearly log-odds of a `FALL`, `RISING` or `COUP`. `conflict` is 1 after a year with an armed conflict."""
     row = (risk - history.FALL) * coefficients.COLUMNS
     heat = government.fall_heat
     if risk != history.FALL:
         heat = government.rising_heat if risk == history.RISING else government.coup_heat
     mixed = 2.0 * state.democracy * 2.0 * (1.0 - state.democracy)
-    income = log(government.income) - coefficients.USUAL_LOG_INCOME
+    # The income is first noted during the first day, and never in a scripted scenario.
+    income = log(government.income if government.income > 0.0 else income_of(state, price_level(year)))
+    income -= coefficients.USUAL_LOG_INCOME
     population = log(1.0 + state.population) - coefficients.USUAL_LOG_POPULATION
     growth = clamp(government.growth / coefficients.GROWTH_SCALE, -1.0, 1.0)
     total = coefficients.HOME_WEIGHTS[row + coefficients.CONSTANT]
@@ -42,7 +61,25 @@ def home_chance(state: StateRow, government: GovernmentRow, risk: int, year: int
     total += coefficients.HOME_WEIGHTS[row + coefficients.POPULATION] * population
     if year >= coefficients.COLD_WAR_OVER:
         total += coefficients.AFTER_COLD_WAR[risk - history.FALL]
-    return logistic(total)
+    return total
+
+
+@rule
+def fitted_log_odds(world: WorldRows, state: int, risk: int, conflict: float) -> float:
+    """Return `home_log_odds` for a state today."""
+    return home_log_odds(world.states[state], world.governments[state], risk, year_of(world.now[0].day), conflict)
+
+
+@rule
+def discontent(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return what a government's legitimacy, against its usual level, adds to the log-odds of every risk at home."""
+    return setting.parameters[0].hold_legitimacy * (world.governments[state].usual_legitimacy - world.states[state].legitimacy)
+
+
+@rule
+def disorder(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return what a state's stability, against its usual level, adds to the log-odds of a fall, a rising and a coup."""
+    return setting.parameters[0].hold_stability * (world.governments[state].usual_stability - world.states[state].stability)
 
 
 @rule
@@ -59,10 +96,30 @@ def exit_chance(state: StateRow, government: GovernmentRow, risk: int, day: int)
 
 
 @rule
-def chance_at_home(world: WorldRows, state: int, risk: int) -> float:
+def chance_at_home(world: WorldRows, setting: SettingRows, state: int, risk: int) -> float:
     """Return a state's present yearly chance of any risk that is not an attack."""
     today = world.now[0].day
     if risk >= history.SUCCESSION:
         return exit_chance(world.states[state], world.governments[state], risk, today)
     conflict = 1.0 if has_conflict(world, state) else 0.0
-    return home_chance(world.states[state], world.governments[state], risk, year_of(today), conflict)
+    fitted = fitted_log_odds(world, state, risk, conflict)
+    return logistic(fitted + discontent(world, setting, state) + disorder(world, setting, state))
+
+
+@rule
+def usual_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return the part of the yearly chance of a `SUCCESSION` that is a lost election; 0 outside a democracy."""
+    if world.governments[state].regime != history.DEMOCRACY:
+        return 0.0
+    return setting.parameters[0].election_share * chance_at_home(world, setting, state, history.SUCCESSION)
+
+
+@rule
+def uprising_chance(setting: SettingRows, fall: float, rising: float, coup: float) -> float:
+    """Return the chance of a mass uprising that makes governments fall as often as the data say, given the three fitted chances.
+
+    A fall is an outcome. Coups and armed risings account for part of it, and the fighting decides each uprising, so that help
+    from allies still matters.
+    """
+    p = setting.parameters[0]
+    return max(0.0, fall - min(p.coup_succeeds, p.coup_holds) * coup - p.rising_topples * rising) / p.protest_topples

@@ -3,10 +3,10 @@
 from sim.compiler import rule
 from sim.dynamics.hazards import decay_of, is_running
 from sim.living.attack import answer_to, assess, assess_allies, attack_chance, log_motives
-from sim.living.governments import chance_at_home
+from sim.living.governments import chance_at_home, discontent, uprising_chance, usual_defeat_chance
 from sim.living.record import diverge, fidelity, joint_fidelity, reference_year, unrecorded_chance
 from sim.vocab import history, kinds
-from sim.vocab.arithmetic import share
+from sim.vocab.arithmetic import exp, share
 from sim.vocab.calendar import NEVER, year_of
 from sim.world.chronicle import log_event
 from sim.world.disputes import dispute_between
@@ -15,7 +15,7 @@ from sim.world.pools import open_crisis
 from sim.world.queries import at_war_with, can_attack
 from sim.world.rng import L_OUTBREAK, derive_key, random_uniform
 from sim.world.row_types import OpeningRow, SettingRows, WorldRows
-from sim.world.succession import install_leader
+from sim.world.succession import install_leader, lose_office
 
 LOWEST = (0.0, 0.1, 0.3, 0.55, 0.5, 0.25, 0.4)
 HIGHEST = (0.0, 0.2, 0.5, 0.85, 0.8, 0.7, 0.7)
@@ -87,15 +87,21 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
 
 
 @rule
+def may_attack(world: WorldRows, setting: SettingRows, attacker: int, target: int, dispute: int) -> bool:
+    """Return whether a state has an occasion to attack another: a border or their open `dispute`, and no fighting yet."""
+    if dispute < 0 and setting.roads[attacker, target].neighbours == 0:
+        return False
+    if dispute >= 0 and world.disputes[dispute].first_initiates == 1 and world.disputes[dispute].first != attacker:
+        return False
+    return world.states[attacker].present == 1 and world.states[target].present == 1 and not at_war_with(world, attacker, target)
+
+
+@rule
 def consider_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
     """Let a computer state decide on an attack. A player's state attacks only where the scenario has it do so."""
     attacker, target = opening.first, opening.second
     dispute = dispute_between(world, attacker, target)
-    if world.states[attacker].played == 1 or world.states[target].present == 0 or at_war_with(world, attacker, target):
-        return
-    if dispute >= 0 and world.disputes[dispute].first_initiates == 1 and world.disputes[dispute].first != attacker:
-        return
-    if dispute < 0 and setting.roads[attacker, target].neighbours == 0:  # their dispute was settled this year
+    if world.states[attacker].played == 1 or not may_attack(world, setting, attacker, target, dispute):
         return
     risk = gravest_attack(world, setting, opening, dispute)
     if risk == history.NO_RISK or not can_attack(world, setting, attacker, KINDS[risk], intensity_of(world, opening, risk)):
@@ -114,23 +120,17 @@ def unrecorded_at_home(world: WorldRows, setting: SettingRows, state: int, risk:
     """Return a state's chance of a `FALL`, `RISING` or `COUP` this year that the record does not have."""
     row = setting.state_reference[state, reference_year(world, setting)]
     reference = row.fall if risk == history.FALL else row.rising if risk == history.RISING else row.coup
-    return unrecorded_chance(world, fidelity(world, setting, state), chance_at_home(world, state, risk), reference)
+    return unrecorded_chance(world, fidelity(world, setting, state), chance_at_home(world, setting, state, risk), reference)
 
 
 @rule
 def chance_of_uprising(world: WorldRows, setting: SettingRows, state: int) -> float:
-    """Return the chance of a mass uprising that makes governments fall as often as the data say.
-
-    A fall is an outcome. Coups and armed risings account for part of it, and the fighting decides each uprising, so that help
-    from allies still matters.
-    """
-    p = setting.parameters[0]
-    falls = unrecorded_at_home(world, setting, state, history.FALL)
-    if falls == 0.0:
+    """Return a state's chance of a mass uprising this year that the record does not have."""
+    fall = unrecorded_at_home(world, setting, state, history.FALL)
+    if fall == 0.0:
         return 0.0
-    falls -= min(p.coup_succeeds, p.coup_holds) * unrecorded_at_home(world, setting, state, history.COUP)
-    falls -= p.rising_topples * unrecorded_at_home(world, setting, state, history.RISING)
-    return falls / p.protest_topples
+    rising = unrecorded_at_home(world, setting, state, history.RISING)
+    return uprising_chance(setting, fall, rising, unrecorded_at_home(world, setting, state, history.COUP))
 
 
 @rule
@@ -149,13 +149,38 @@ def attempt_coup(world: WorldRows, setting: SettingRows, opening: OpeningRow) ->
 
 
 @rule
+def has_recorded_leader(world: WorldRows, setting: SettingRows, state: int) -> bool:
+    """Return whether the record still names a state's leaders."""
+    return world.governments[state].on_record == 1 and fidelity(world, setting, state) > 0.0
+
+
+@rule
+def election_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return the yearly chance that a government is voted out.
+
+    The record has the elections that its leaders lost. While it names them, only the excess that discontent causes is left.
+    """
+    usual = usual_defeat_chance(world, setting, state)
+    if usual == 0.0:
+        return 0.0
+    odds = exp(discontent(world, setting, state)) * usual / (1.0 - usual)
+    chance = odds / (1.0 + odds)
+    return max(0.0, (chance - usual) / (1.0 - usual)) if has_recorded_leader(world, setting, state) else chance
+
+
+@rule
 def consider_exit(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
-    """Replace a leader regularly or after a death, once the record no longer names the leaders. A player stays in office."""
-    state = opening.first
-    is_named = world.governments[state].on_record == 1 and fidelity(world, setting, state) > 0.0
-    if is_named or world.states[state].played == 1 or opening.draw >= chance_at_home(world, state, opening.risk):
+    """Replace a leader after a lost election or, once the record no longer names the leaders, regularly or after a death."""
+    state, how = opening.first, kinds.DIED
+    chance, defeat = chance_at_home(world, setting, state, opening.risk), 0.0
+    if opening.risk == history.SUCCESSION:
+        defeat, how = election_defeat_chance(world, setting, state), kinds.TERM_ENDED
+        chance += defeat - usual_defeat_chance(world, setting, state)
+    if opening.draw < defeat:
+        how = kinds.VOTED_OUT
+        lose_office(world, state, history.BY_ELECTION)
+    elif has_recorded_leader(world, setting, state) or opening.draw >= chance:
         return
-    how = kinds.DIED if opening.risk == history.DEATH else kinds.TERM_ENDED
     log_event(world, kinds.E_LEADER_LEFT, who=state, subject=-1, detail=how)
     install_leader(world, state, event=-1, how=how, backer=-1, stability=0.0)
 
@@ -173,9 +198,10 @@ def consider_opening(world: WorldRows, setting: SettingRows, opening: OpeningRow
     elif not is_running(world, KINDS[risk], state, -1):
         is_fall = risk == history.FALL
         chance = chance_of_uprising(world, setting, state) if is_fall else unrecorded_at_home(world, setting, state, risk)
-        if opening.draw >= chance or (risk == history.COUP and world.states[state].played == 1):
+        if opening.draw >= chance:
             return
-        log_event(world, kinds.E_RISK_WEIGHED, who=state, subject=-1, detail=risk, value=chance_at_home(world, state, risk))
+        chance = chance_at_home(world, setting, state, risk)
+        log_event(world, kinds.E_RISK_WEIGHED, who=state, subject=-1, detail=risk, value=chance)
         if risk == history.COUP:
             attempt_coup(world, setting, opening)
         else:

@@ -9,15 +9,12 @@ with it.
 from sim.compiler import rule
 from sim.living.attack import assess, assess_allies, attack_chance, log_motives
 from sim.living.governments import chance_at_home
-from sim.script.interpreter import truth
-from sim.script.opcodes import BY_DATE
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import exp, ratio
 from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, year_of
 from sim.world.chronicle import log_event
 from sim.world.disputes import dispute_between
 from sim.world.lasting import hold_series
-from sim.world.rng import L_RECORD, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
 LN_2 = 0.6931471805599453
@@ -70,7 +67,7 @@ def chance_of_recorded(world: WorldRows, setting: SettingRows, event: int) -> fl
     """Return and log today's yearly chance of the risk that a recorded event is an instance of."""
     recorded = setting.recorded[event]
     if recorded.risk > history.WAR:
-        chance = chance_at_home(world, recorded.first, recorded.risk)
+        chance = chance_at_home(world, setting, recorded.first, recorded.risk)
         log_event(world, kinds.E_RISK_WEIGHED, who=recorded.first, subject=event, detail=recorded.risk, value=chance)
         return chance
     dispute = dispute_between(world, recorded.first, recorded.second)
@@ -94,22 +91,6 @@ def chance_of_repeating(world: WorldRows, setting: SettingRows, event: int) -> f
     if is_replayed or recorded.chance == 0.0:
         return 1.0
     return joint_fidelity(world, setting, recorded.first, recorded.second) * min(1.0, chance / recorded.chance)
-
-
-@rule
-def weigh_recorded(world: WorldRows, setting: SettingRows) -> None:
-    """Decide which of today's conditioned events do not happen. The script then skips them. `requires` stays a hard condition."""
-    now = world.now[0]
-    for event in range(now.next_dated, setting.script.shape[0]):
-        entry, recorded = setting.script[event], setting.recorded[event]
-        if entry.trigger != BY_DATE or entry.at > now.day:
-            return
-        if recorded.risk != history.NO_RISK and world.events[event].cancelled == 0 and truth(world, setting, entry.requires):
-            chance = chance_of_repeating(world, setting, event)
-            if random_uniform(now.seed, L_RECORD, entry.number, 0, 0) >= chance:
-                world.events[event].averted = 1
-                if recorded.risk != history.SUCCESSION and now.crises_mode != kinds.DRAWN:
-                    log_event(world, kinds.E_AVERTED, who=recorded.first, whom=recorded.second, subject=event, value=chance)
 
 
 @rule

@@ -6,10 +6,10 @@ and on that day the event happens if its chance, in the world as it then is, exc
 
 from sim.compiler import rule
 from sim.living import coefficients
+from sim.living.governments import income_of, price_level
 from sim.living.outbreaks import consider_opening
 from sim.living.record import joint_fidelity
 from sim.vocab import history, kinds
-from sim.vocab.arithmetic import exp, ratio
 from sim.vocab.calendar import NEVER, ordinal, year_of
 from sim.world.chronicle import log_event
 from sim.world.disputes import dispute_between
@@ -17,10 +17,6 @@ from sim.world.rng import L_DISPUTE, L_OPENING, derive_key, partial_key, random_
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.tables.setting import T_GDP
 
-PRICE_YEAR, INFLATION = 2010, 0.025
-"""GDP is given at current prices, and the regressions use constant dollars. This approximates US inflation since 1990."""
-LEAST_INCOME = 100.0
-"""USD. A floor for states whose GDP is not given."""
 SETTLEMENT = 7
 """The RNG step of a dispute's end."""
 DAYS = 365
@@ -76,12 +72,12 @@ def draw_openings(world: WorldRows, setting: SettingRows, year: int) -> None:
 @rule
 def update_states(world: WorldRows, year: int, retention: float) -> None:
     """Let the past fade by `retention`, and note each state's income and growth."""
-    prices = exp(INFLATION * float(year - PRICE_YEAR))
+    prices = price_level(year)
     for state in range(world.states.shape[0]):
         government, record = world.governments[state], world.states[state]
         if government.prices == 0.0 or world.stretches[state, T_GDP].until < NEVER:
             government.prices = prices  # after its last dated value GDP stays flat, which must not read as a recession
-        income = max(LEAST_INCOME, ratio(record.gdp, record.population * government.prices))
+        income = income_of(record, government.prices)
         government.growth = 100.0 * (income / government.income - 1.0) if government.income > 0.0 else 0.0
         government.income = income
         government.fall_heat *= retention

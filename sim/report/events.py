@@ -43,7 +43,8 @@ def event_from_row(row: np.record, names: Names, asked: Asked = NOTHING_KNOWN, m
     """Convert a chronicle row to a `ChronicleEvent`. For `asked` and `motion`, see `sim.report.sentences.sentence`."""
     serial, day, kind, who, whom, organisation, subject, detail, value = row.item()
     is_nameless = kind == kinds.E_HAPPENED and not script_text(names, "events", subject)  # an internal event
-    is_successor = kind == kinds.E_LEADER and detail in (kinds.DIED, kinds.TERM_ENDED)  # the line about the exit says so
+    # The line about the exit already says that there is a successor.
+    is_successor = kind == kinds.E_LEADER and detail in (kinds.DIED, kinds.TERM_ENDED, kinds.VOTED_OUT)
     return ChronicleEvent(
         serial,
         day,

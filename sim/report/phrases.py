@@ -263,9 +263,11 @@ CONCERNS = {
 """Reasons for acting without a request, indexed by `kinds.CONCERNS`."""
 
 EXITS = {
-    "en": {kinds.DIED: "dies in office", kinds.RESIGNED: "resigns", kinds.OUSTED: "is ousted", kinds.DEPOSED: "is deposed"},
-    "ru": {kinds.DIED: "умирает", kinds.RESIGNED: "уходит в отставку", kinds.OUSTED: "свергнут", kinds.DEPOSED: "смещён"},
-}
+    "en": {kinds.DIED: "dies in office", kinds.RESIGNED: "resigns", kinds.OUSTED: "is ousted", kinds.DEPOSED: "is deposed",
+           kinds.VOTED_OUT: "is voted out"},
+    "ru": {kinds.DIED: "умирает", kinds.RESIGNED: "уходит в отставку", kinds.OUSTED: "свергнут", kinds.DEPOSED: "смещён",
+           kinds.VOTED_OUT: "проигрывает выборы"},
+}  # fmt: skip
 CLAIMS = {
     "en": {kinds.OWNER: "now belongs to", kinds.CONTROL: "is now held by"},
     "ru": {kinds.OWNER: "переходит в собственность", kinds.CONTROL: "переходит под контроль"},

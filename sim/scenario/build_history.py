@@ -22,8 +22,6 @@ from sim.world.tables.setting import TREND_NAMES
 
 DEMOCRATIC = 0.5
 """The democracy index from which a state without a stated regime is a democracy."""
-PEACE_BEFORE = 10
-"""Years of peace assumed before the first day, for two states without a dispute. Those with one have had none."""
 
 
 def birthday(year: int) -> int:
@@ -44,7 +42,7 @@ def fill_governments(world: World, scenario: Scenario, names: Names) -> None:
     world.openings["first"] = world.openings["second"] = NOBODY
     world.now["history_due"] = first_day if scenario.history == "living" else NEVER
     if scenario.history == "living":
-        world.feuds["last_attack"] = max(LONG_AGO, first_day - int(PEACE_BEFORE * DAYS_IN_YEAR))
+        world.feuds["last_attack"] = max(LONG_AGO, first_day - int(history.PEACE_BEFORE * DAYS_IN_YEAR))
         for dispute in scenario.disputes.values():
             if dispute.since is None or dispute.since <= scenario.span.first:
                 world.feuds["last_attack"][tuple(map(names.state, dispute.between))] = first_day

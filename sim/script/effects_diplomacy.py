@@ -13,7 +13,7 @@ from sim.script.opcodes import (
     SET_BASE,
     YES_OR_NO,
 )
-from sim.vocab import kinds
+from sim.vocab import history, kinds
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER
 from sim.world.bases import set_base
@@ -21,7 +21,7 @@ from sim.world.chronicle import log_event
 from sim.world.pools import open_decision, open_proposal
 from sim.world.queries import in_force
 from sim.world.rng import derive_key
-from sim.world.succession import count_fall, install_leader
+from sim.world.succession import count_fall, install_leader, lose_office
 
 
 @rule
@@ -52,6 +52,9 @@ def change_leader(world, step, event):
     state.stability = share(state.stability + step.x)
     if step.b == kinds.OUSTED or step.b == kinds.DEPOSED:
         count_fall(world, step.a)
+        lose_office(world, step.a, history.BY_OVERTHROW if step.b == kinds.OUSTED else history.BY_COUP)
+    elif step.b == kinds.VOTED_OUT:
+        lose_office(world, step.a, history.BY_ELECTION)
     if step.op == LEADER:
         install_leader(world, step.a, event=event, how=kinds.NO_EXIT, backer=-1, stability=step.x)
         government = world.governments[step.a]

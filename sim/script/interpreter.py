@@ -5,6 +5,7 @@ zeroed after each evaluation, so equal states have equal bytes. `and` and `or` s
 """
 
 from sim.compiler import rule
+from sim.living.meters import home_meter, threat_meter, trust_meter
 from sim.script import opcodes
 from sim.script.quantities import quantity
 from sim.vocab import kinds
@@ -92,6 +93,12 @@ def reading(world, setting, op, a, b):
     """Evaluate a function of the expression language: a registered quantity or a computed value."""
     if op <= opcodes.LAST_QUANTITY:
         return quantity(world, setting, op, a, b)
+    if op == opcodes.THREAT_METER:
+        return threat_meter(world, setting, a)
+    if op == opcodes.HOME_METER:
+        return home_meter(world, setting, a)
+    if op == opcodes.TRUST_METER:
+        return trust_meter(world, setting, a)
     return answer(world, op, a, b)
 
 

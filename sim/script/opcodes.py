@@ -162,6 +162,18 @@ OUTCOME = question(
     example='outcome(osh) == "held"', high=len(OUTCOMES) - 1.0,
 )  # fmt: skip
 DISPUTED = question("disputed", PAIR, A_TRUTH, "whether the two states have an open dispute")
+THREAT_METER = question(
+    "threat_meter", (STATE,), A_NUMBER, "the Threat meter, 0 to 100: the risk of an invasion or a rising, and present fighting",
+    example="threat_meter(KGZ) > 50", high=100.0,
+)  # fmt: skip
+HOME_METER = question(
+    "home_meter", (STATE,), A_NUMBER, "the Home meter, 0 to 100: the government's hold on power",
+    example="home_meter(KGZ) > 50", high=100.0,
+)  # fmt: skip
+TRUST_METER = question(
+    "trust_meter", (STATE,), A_NUMBER, "the Trust meter, 0 to 100: the chance that allies send troops against an attack",
+    example="trust_meter(KGZ) > 50", high=100.0,
+)  # fmt: skip
 LAST_READING = len(OPCODES) - 1
 """Conditions read quantities and questions: the op-codes from `FIRST_QUANTITY` to this one."""
 

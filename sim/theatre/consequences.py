@@ -5,7 +5,7 @@ The magnitudes are assumptions (the `mark_...` parameters). For a recorded outco
 
 from sim.compiler import rule
 from sim.theatre.setup import DRAW_HIDDEN, ground_of
-from sim.vocab import kinds
+from sim.vocab import history, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.world.bases import clear_bases
@@ -13,7 +13,7 @@ from sim.world.chronicle import log_event
 from sim.world.disputes import leave_dispute
 from sim.world.memberships import move_affinity, move_credibility, raise_grievance, register_for_decay
 from sim.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
-from sim.world.succession import install_leader
+from sim.world.succession import install_leader, lose_office
 
 FLED_CONTESTED, FLED_LOST = 1.0 / 3.0, 2.0 / 3.0
 """Share of a location's exposed population that flees if it is contested or lost."""
@@ -97,12 +97,13 @@ def new_leader(world, theatre, state):
 
 @rule
 def oust(world, setting, theatre, target):
-    """Sample whether a leader who ceded territory loses office. For a player's state, the game decides instead."""
+    """Sample whether a leader who ceded territory loses office."""
     contest = world.theatres[theatre]
-    if contest.ends == words.TERRITORY_LOST or world.states[target].played == 1:
+    if contest.ends == words.TERRITORY_LOST:
         return
     key = partial_key(world.now[0].seed, L_COURSE, derive_key(contest.occasion, DRAW_HIDDEN, 0))
     if uniform_for_key(key, DRAW_OUSTED, 0) < setting.parameters[0].mark_ousted:
+        lose_office(world, target, history.BY_DEFEAT)
         new_leader(world, theatre, target)
 
 
@@ -127,6 +128,8 @@ def blame(world, setting, theatre, crisis):
 def change_government(world, setting, theatre, target, winner):
     """Replace a fallen government with a leader who favours the winner's backers and resents the loser's."""
     p, contest = setting.parameters[0], world.theatres[theatre]
+    if contest.kind != kinds.COUP:  # a junta's defeat restores the government
+        lose_office(world, target, history.BY_OVERTHROW)
     if contest.ends != words.GOVERNMENT_FALLEN:
         new_leader(world, theatre, target)
     if winner >= 0 and winner != target:

@@ -375,8 +375,8 @@ FAULTS = (
     FULL_THEATRES,
 ) = range(11)
 
-EXITS = ("none", "died", "resigned", "ousted", "term_ended", "deposed")
-NO_EXIT, DIED, RESIGNED, OUSTED, TERM_ENDED, DEPOSED = range(6)
+EXITS = ("none", "died", "resigned", "ousted", "term_ended", "deposed", "voted_out")
+NO_EXIT, DIED, RESIGNED, OUSTED, TERM_ENDED, DEPOSED, VOTED_OUT = range(7)
 """How a leader leaves office."""
 
 OUTCOMES = ("none", "won", "lost", "drawn")

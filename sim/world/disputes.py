@@ -40,6 +40,7 @@ def heat_dispute(world: WorldRows, setting: SettingRows, target: int, winner: in
             record.since, record.until = min(record.since, world.now[0].day), NEVER
             record.delimited = 0
             record.tension = max(record.tension, setting.parameters[0].mark_tension)
+            record.usual_tension = max(record.usual_tension, setting.parameters[0].mark_tension)
             found = True
     return found
 

@@ -68,6 +68,12 @@ class World(Tables):
     track_records: np.ndarray
     openings: np.ndarray
     situation: np.ndarray
+    spare_situation: np.ndarray
+    spare_crises: np.ndarray
+    spare_proposals: np.ndarray
+    spare_votes: np.ndarray
+    spare_deployments: np.ndarray
+    spare_contingents: np.ndarray
     reals: np.ndarray
     wholes: np.ndarray
 

@@ -13,6 +13,9 @@ from sim.world.queries import has_measure, hearing_organisation, help_on_ladder,
 from sim.world.row_types import CrisisRow
 from sim.world.yearly_counters import count_crisis
 
+IMAGINED = 2**62
+"""The serial of an imagined crisis and motion (`sim.living.deterrence`). No run reaches it."""
+
 
 @rule
 def crisis_slot(world, serial):

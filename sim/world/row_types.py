@@ -43,6 +43,7 @@ class NowRow:
     theatre_due: int
     chronicle_written: int
     chronicle_drained: int
+    chronicle_urgent: int
     rulings_written: int
     rulings_drained: int
     history_due: int
@@ -234,6 +235,7 @@ class DisputeRow:
     severity: float
     delimited: int
     tension: float
+    usual_tension: float
     last_clash: int
     first_initiates: int
     rivals: int
@@ -794,6 +796,10 @@ class GovernmentRow:
     income: float
     prices: float
     growth: float
+    usual_legitimacy: float
+    usual_stability: float
+    lost_on: int
+    lost_by: int
 
 
 class FeudRow:
@@ -829,6 +835,7 @@ class SituationRow:
     rivals: float
     disputed: float
     gravity: float
+    tension: float
     power_share: float
     heat: float
     peace_years: float
@@ -940,6 +947,18 @@ class WorldTables(Protocol):
     def openings(self) -> Rows[int, OpeningRow]: ...
     @property
     def situation(self) -> Rows[int, SituationRow]: ...
+    @property
+    def spare_situation(self) -> Rows[int, SituationRow]: ...
+    @property
+    def spare_crises(self) -> Rows[int, CrisisRow]: ...
+    @property
+    def spare_proposals(self) -> Rows[int, ProposalRow]: ...
+    @property
+    def spare_votes(self) -> Rows[tuple[int, int], VoteRow]: ...
+    @property
+    def spare_deployments(self) -> Rows[int, DeploymentRow]: ...
+    @property
+    def spare_contingents(self) -> Rows[tuple[int, int], ContingentRow]: ...
     @property
     def reals(self) -> Rows[int, float]: ...
     @property
@@ -1448,6 +1467,10 @@ class ParameterRow:
     deterrence_plain_reading: float
     orientation_after_fall: float
     orientation_after_succession: float
+    hold_legitimacy: float
+    hold_stability: float
+    attack_tension: float
+    election_share: float
     war_lasting_affinity: float
     dispute_end_rate: float
     attack_dispute: float

@@ -8,6 +8,8 @@ from sim.world.row_types import WorldRows
 
 AGE_AT_ACCESSION = 54.0
 """Years. The age of a new leader whose date of birth is not given."""
+ONE_UPHEAVAL = 62
+"""Days within which two losses of office count as one, as when a scripted exit follows the fight that caused it."""
 
 
 @rule
@@ -33,3 +35,18 @@ def count_fall(world: WorldRows, state: int) -> None:
     government = world.governments[state]
     government.fall_heat += 1.0
     government.last_fall = world.now[0].day
+
+
+@rule
+def lose_office(world: WorldRows, state: int, how: int) -> None:
+    """Record that a state's government lost office today (`history.LOSSES`). Call it before logging the change of leader.
+
+    Its successors inherit neither the blame nor the credit. If a person governs the state, the run pauses after today.
+    """
+    now, government = world.now[0], world.governments[state]
+    if government.lost_on > 0 and now.day - government.lost_on < ONE_UPHEAVAL:
+        return
+    government.lost_on, government.lost_by = now.day, how
+    world.states[state].legitimacy = government.usual_legitimacy
+    if world.states[state].played == 1:
+        now.chronicle_urgent = now.chronicle_written + 1

@@ -289,7 +289,12 @@ def test_what_is_stored_nowhere_is_computed_each_week_or_when_the_chronicle_has_
     others = {row for row in opcodes.OPCODES[opcodes.FIRST_QUANTITY : opcodes.LAST_READING + 1] if row.stored_in is None}
     assert {row.name for row in others if row.in_chronicle} == {"at_war", "crisis_open", "crises", "members"}
     with_time = {"allied", "chosen", "days_since", "deployed", "disputed", "formed", "in_force", "leader_days", "month", "year"}
-    assert {row.name for row in others if not row.in_chronicle} == with_time | {"outcome"}
+    assert {row.name for row in others if not row.in_chronicle} == with_time | {
+        "outcome",
+        "threat_meter",
+        "home_meter",
+        "trust_meter",
+    }
 
 
 def test_a_condition_is_not_checked_while_its_reading_stays_on_one_side_of_its_level():

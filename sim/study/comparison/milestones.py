@@ -102,7 +102,7 @@ class MilestoneReader:
 
     def _new_leader(self, row: Row) -> Milestone:
         # A regular succession says so. Every other unscripted change of leader is a lost fight or a coup.
-        is_regular = row.detail in (kinds.DIED, kinds.RESIGNED, kinds.TERM_ENDED)
+        is_regular = row.detail in (kinds.DIED, kinds.RESIGNED, kinds.TERM_ENDED, kinds.VOTED_OUT)
         state = self._state(row.who)
         text = sentence_case(
             f"{state} gets a new leader (generated)" if is_regular else f"the government of {state} is overthrown"

@@ -1,6 +1,7 @@
 """The tables of living history. Those sized `f`, `o` or `y` have a single row in a scenario that does not opt in."""
 
 from sim.world.fields import UNIT, Table, day, flag, index, integer, real
+from sim.world.tables.polity import CONTINGENTS, CRISES, DEPLOYMENTS, PROPOSALS, VOTES
 
 HEAT = "earlier years with {}, each counting half as much every five years"
 
@@ -22,6 +23,10 @@ GOVERNMENTS = Table(
         real("income", "USD of 2010", "0..", "GDP a head on the last 1 January"),
         real("prices", "index", "0..", "the price level at which its GDP is given, with 2010 as 1"),
         real("growth", "per cent", "", "its change over the year before"),
+        real("usual_legitimacy", "index", UNIT, "the legitimacy that it would have without events and decisions"),
+        real("usual_stability", "index", UNIT, "the same for stability"),
+        integer("lost_on", "0..", "day on which a government last lost office against its will; 0 for never", "day"),
+        integer("lost_by", "0..4", "how it did (`history.LOSSES`)"),
     ),
 )
 
@@ -63,6 +68,7 @@ SITUATION = Table(
         real("rivals", "", UNIT, "whether they are rivals"),
         real("disputed", "", UNIT, "whether they have an open dispute"),
         real("gravity", "share", UNIT, "that dispute's severity s, as s / (1 + s); 0 without one"),
+        real("tension", "index", "-1..1", "that dispute's tension above its usual level"),
         real("power_share", "share", UNIT, "the attacker's share of both strengths"),
         real("heat", "years", "0..", HEAT.format("an attack in this direction")),
         real("peace_years", "years", "0..50", "years since either used force against the other"),
@@ -131,5 +137,17 @@ CONSEQUENCES = Table(
     ),
 )
 
-WORLD_TABLES = (GOVERNMENTS, FEUDS, TRACK_RECORDS, OPENINGS, SITUATION)
+SPARE = "spare_"
+SPARE_TABLES = tuple(
+    Table(
+        SPARE + table.name,
+        ("2", *table.shape[1:]),
+        f"Holds a row of `{table.name}` while a meter is read; else zero.",
+        table.fields,
+    )
+    for table in (SITUATION, CRISES, PROPOSALS, VOTES, DEPLOYMENTS, CONTINGENTS)
+)
+"""Compiled code cannot allocate, so `sim.living.borrowed_rows` saves here the rows that an imagined attack overwrites."""
+
+WORLD_TABLES = (GOVERNMENTS, FEUDS, TRACK_RECORDS, OPENINGS, SITUATION, *SPARE_TABLES)
 SETTING_TABLES = (HISTORY, RECORDED, PAIR_REFERENCE, STATE_REFERENCE, CONSEQUENCES)

@@ -1,0 +1,166 @@
+"""Break Threat, Home and Trust, and their changes, down into causes that add up.
+
+Each meter is a function of a sum of terms: yearly rates for Threat, log-odds for Home, and logarithms of chances for Trust. A
+reading, or a change of it, is divided among the terms in proportion to their size.
+"""
+
+import math
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from sim.compiler import call
+from sim.game.core.trust_ledger import TrustLedger, trust_ledger
+from sim.living import meters
+from sim.living.governments import chance_at_home, discontent, disorder, fitted_log_odds, has_conflict
+from sim.living.outbreaks import election_defeat_chance
+from sim.orders.meter_readings import read_meters
+from sim.scenario.models.name_index import Names
+from sim.vocab import history, kinds
+from sim.vocab.cards import LEVELS
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting, World
+
+Term = tuple[str, str]
+"""A kind of cause (`Cause.sort`) and what it is about."""
+LEAST_CHANCE = 1e-4
+"""Stands for a chance of zero, whose logarithm would be infinite."""
+TINY = 1e-9
+
+
+class Cause(NamedTuple):
+    """One contribution to a meter, or to its change, in points."""
+
+    level: str
+    sort: str
+    """Threat: `invasion`, `deterrence`, `uprising`, `rising`, `fighting`.
+    Home: `middle`, `regime`, `growth`, `conflict`, `falls`, `legitimacy`, `stability`, `election`, `fighting`.
+    Trust: `treaty`, `no_treaty`, `no_troops`, `ally`, `lead`, and `attacker` for a change of the attacker that it assumes."""
+    about: str
+    """The id of a state, for `fighting` the kind of crisis, or ""."""
+    by: float
+
+
+class Explanation(NamedTuple):
+    """A meter with the probability behind it and its terms."""
+
+    level: str
+    reading: float
+    chance: float
+    terms: Mapping[Term, float]
+    base: Cause | None = None
+    """The reading if all terms were zero, unless that is 0."""
+    against: str = ""
+    """For Trust, the attacker that it assumes, or "" for armed groups."""
+
+
+def explain_meters(space: StateBuffer, setting: Setting, names: Names, state: str) -> tuple[Explanation, ...]:
+    """Return the explanations of a state's Threat, Home and Trust. They have no terms if the state does not exist."""
+    world, place = space.fork().world, names.state(state)
+    if not world.states["present"][place]:
+        return tuple(Explanation(level, 0.0, 0.0, {}) for level in LEVELS)
+    threat, home, trust = read_meters(world, setting, place)
+    return (
+        Explanation(
+            "threat", threat, float(call(meters.threat_risk, world, setting, place)), _threats(world, setting, names, place)
+        ),
+        _explain_home(world, setting, place, home),
+        _explain_trust(trust_ledger(space, setting, names, state), trust),
+    )
+
+
+def causes_of(explanations: tuple[Explanation, ...]) -> list[Cause]:
+    """Return the causes of the readings: for each meter its base, then the others by size."""
+    found = []
+    for one in explanations:
+        base = [one.base] if one.base is not None else []
+        found += base + _divide(one.level, one.reading - sum(cause.by for cause in base), one.terms)
+    return found
+
+
+def causes_of_change(before: Explanation, after: Explanation) -> list[Cause]:
+    """Return the causes of a meter's change between two days, largest first."""
+    change = after.reading - before.reading
+    if after.level == "trust" and not (before.terms and after.terms):
+        gone = next((one.base for one in (after, before) if not one.terms and one.base is not None), None)
+        return [Cause("trust", gone.sort if gone and change < 0 else "treaty", "", change)] if change else []
+    if before.against != after.against:
+        return [Cause(after.level, "attacker", after.against, change)]
+    terms = {term: after.terms.get(term, 0.0) - before.terms.get(term, 0.0) for term in {**before.terms, **after.terms}}
+    return _divide(after.level, change, terms)
+
+
+def _divide(level: str, points: float, terms: Mapping[Term, float]) -> list[Cause]:
+    total = sum(terms.values())
+    if abs(total) < TINY:
+        return []
+    found = [Cause(level, sort, about, points * term / total) for (sort, about), term in terms.items() if abs(term) > TINY]
+    return sorted(found, key=lambda cause: -abs(cause.by))
+
+
+def _rate(chance: float) -> float:
+    return float(call(meters.rate_of, float(chance)))
+
+
+def _log_odds(chance: float) -> float:
+    chance = min(chance, meters.CERTAIN)
+    return math.log(chance / (1.0 - chance))
+
+
+def _threats(world: World, setting: Setting, names: Names, place: int) -> dict[Term, float]:
+    terms = {
+        ("uprising", ""): _rate(call(meters.protest_chance, world, setting, place)),
+        ("rising", ""): _rate(call(chance_at_home, world, setting, place, history.RISING)),
+        ("deterrence", ""): 0.0,
+    }
+    for other, code in enumerate(names.states):
+        alone = _rate(call(meters.war_chance, world, setting, other, place, 0))
+        if alone > 0.0:
+            terms["invasion", code] = alone
+            terms["deterrence", ""] += _rate(call(meters.war_chance, world, setting, other, place, 1)) - alone
+    for crisis in range(int(world.now["crises_used"][0])):
+        term = "fighting", kinds.CRISIS_KINDS[int(world.crises["kind"][crisis])]
+        terms[term] = terms.get(term, 0.0) + _rate(call(meters.danger_of, world, crisis, place))
+    return terms
+
+
+def _explain_home(world: World, setting: Setting, place: int, reading: float) -> Explanation:
+    """Explain Home. This changes the government's row, so `world` must be a copy."""
+    risk = float(call(meters.home_risk, world, setting, place))
+    terms = {
+        ("legitimacy", ""): float(call(discontent, world, setting, place)),
+        ("stability", ""): float(call(disorder, world, setting, place)),
+    }
+    so_far = float(call(chance_at_home, world, setting, place, history.FALL))
+    others = [(("election", ""), call(election_defeat_chance, world, setting, place))]
+    for crisis in range(int(world.now["crises_used"][0])):
+        kind = kinds.CRISIS_KINDS[int(world.crises["kind"][crisis])]
+        others.append((("fighting", kind), call(meters.toppling_chance, world, setting, crisis, place)))
+    for term, chance in others:
+        before, so_far = so_far, 1.0 - (1.0 - so_far) * (1.0 - float(chance))
+        terms[term] = terms.get(term, 0.0) + _log_odds(so_far) - _log_odds(before)
+    fitted = float(call(fitted_log_odds, world, place, history.FALL, float(call(has_conflict, world, place))))
+    for sort, field in (("conflict", ""), ("growth", "growth"), ("falls", "fall_heat")):
+        if field:
+            world.governments[field][place] = 0.0
+        before, fitted = fitted, float(call(fitted_log_odds, world, place, history.FALL, 0.0))
+        terms[sort, ""] = before - fitted
+    terms["regime", ""] = fitted - _log_odds(meters.MIDDLE_RISK)
+    return Explanation("home", reading, risk, terms, Cause("home", "middle", "", meters.FULL / 2))
+
+
+def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
+    if not ledger.allies:
+        base = Cause("trust", "no_troops" if ledger.organisation else "no_treaty", "", 0.0)
+        return Explanation("trust", reading, ledger.chance, {}, base._replace(sort="treaty", by=reading) if reading else base)
+
+    def doubt(chance: float) -> float:
+        return -math.log(max(LEAST_CHANCE, chance))
+
+    terms = {("lead", ledger.leading): doubt(ledger.sends)}
+    terms |= {("ally", ally.state): doubt(1.0 - ally.blocks) for ally in ledger.allies}
+    # What vetoes do not explain is the risk of missing a majority. It falls on the allies by their reluctance.
+    rest = doubt(ledger.chance) - sum(terms.values())
+    reluctance = sum(1.0 - ally.yes for ally in ledger.allies)
+    for ally in ledger.allies if rest > TINY and reluctance > 0.0 else ():
+        terms["ally", ally.state] += rest * (1.0 - ally.yes) / reluctance
+    return Explanation("trust", reading, ledger.chance, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker)

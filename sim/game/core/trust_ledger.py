@@ -1,0 +1,81 @@
+"""The ledger behind Trust: how each ally would vote on troops for a state under attack, and why."""
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from sim.compiler import call
+from sim.judgement.headcount import expected, has_a_say
+from sim.judgement.terms import can_block
+from sim.living.deterrence import chance_of_lead
+from sim.living.meters import assumed_attacker, help_chance
+from sim.scenario.models.name_index import Names
+from sim.vocab import kinds
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
+from sim.world.pools import IMAGINED
+from sim.world.queries import appeal_organisation
+
+
+class AllyAccount(NamedTuple):
+    """One ally's stance on troops for the state."""
+
+    state: str
+    yes: float
+    """The chance that it votes yes."""
+    blocks: float
+    """The chance that it stops the motion by itself; 0 if the voting rule does not let it."""
+    terms: Mapping[str, float]
+    """Every motive of its vote in logits, by the names of `kinds.VOTE_TERMS`. Their sum decides `yes`."""
+    affinity: float
+    """Its affinity for the state, from -1 to 1, which enters the motive of solidarity."""
+    debt: float
+    """What it owes the state for votes, troops and favours, from -1 to 1, which enters the motive of reciprocity."""
+    grievance: float
+    """What it holds against the state, from 0 to 1, which enters the same motive."""
+
+
+class TrustLedger(NamedTuple):
+    """The council's answer to an imagined attack. `allies` is empty without an alliance, or if its charter allows no troops."""
+
+    organisation: str = ""
+    attacker: str = ""
+    """The state that is assumed to attack, or "" for armed groups from abroad."""
+    chance: float = 0.0
+    """The chance that troops come, which is Trust."""
+    leading: str = ""
+    sends: float = 1.0
+    """The chance that the leading power sends troops once they are granted."""
+    allies: tuple[AllyAccount, ...] = ()
+
+
+def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str) -> TrustLedger:
+    """Return a state's trust ledger, computed on a copy of the world."""
+    world, place = space.fork().world, names.state(state)
+    organisation = int(call(appeal_organisation, world, place))
+    if organisation < 0 or not world.states["present"][place]:
+        return TrustLedger()
+    attacker, motion = int(call(assumed_attacker, world, setting, place, organisation)), int(world.now["proposals_used"][0])
+    if motion >= len(world.proposals):
+        return TrustLedger(names.organisations[organisation])
+    world.proposals["crisis"][motion] = 0
+    chance = float(call(help_chance, world, setting, attacker, place))
+    found = TrustLedger(names.organisations[organisation], names.states[attacker] if attacker >= 0 else "", chance)
+    if world.proposals["crisis"][motion] != IMAGINED:  # no motion was lawful
+        return found
+    # The imagined motion and its crisis are still in their rows. Reopen them to read the votes.
+    crisis = int(world.now["crises_used"][0])
+    world.proposals["serial"][motion] = world.crises["serial"][crisis] = IMAGINED
+    world.now["crises_used"] += 1
+    needs_yes = world.procedures["rule"][organisation, kinds.USE_OF_FORCE] in (kinds.UNANIMITY, kinds.LEADING_POWER)
+    allies = []
+    for ally, code in enumerate(names.states):
+        if ally != place and call(has_a_say, world, motion, ally):
+            yes, bearable = map(float, call(expected, world, setting, motion, ally))
+            has_veto = bool(call(can_block, world, organisation, kinds.USE_OF_FORCE, ally))
+            vote, pair = world.votes[motion, ally], world.pairs[ally, place]
+            terms = {name.removeprefix("term_"): float(vote[name]) for name in vote.dtype.names if name.startswith("term_")}
+            blocks = 1.0 - (yes if needs_yes else bearable) if has_veto else 0.0
+            allies.append(AllyAccount(code, yes, blocks, terms, *(float(pair[one]) for one in ("affinity", "debt", "grievance"))))
+    leading = int(world.organisations["leading"][organisation])
+    sends = float(call(chance_of_lead, world, setting, organisation, attacker, place))
+    return found._replace(leading=names.states[leading] if leading >= 0 else "", sends=sends, allies=tuple(allies))

@@ -1,0 +1,23 @@
+"""A state's three meters, as Python reads them from the world (`sim.living.meters`)."""
+
+from typing import NamedTuple
+
+from sim.living.meters import home_meter, threat_meter, trust_meter
+from sim.world.layout import Setting, World
+
+
+class Meters(NamedTuple):
+    """Threat, Home and Trust, each from 0 to 100, or a change of them."""
+
+    threat: float
+    home: float
+    trust: float
+
+    def since(self, before: "Meters") -> "Meters":
+        """Return the change from an earlier reading."""
+        return Meters(self.threat - before.threat, self.home - before.home, self.trust - before.trust)
+
+
+def read_meters(world: World, setting: Setting, state: int) -> Meters:
+    """Return the meters of the state with this index. The world must be writable, but is left unchanged."""
+    return Meters(*(float(meter(world, setting, state)) for meter in (threat_meter, home_meter, trust_meter)))
