@@ -34,7 +34,7 @@ def allies_strength(world: WorldRows, attacker: int, target: int) -> float:
 
 @rule
 def imagine_crisis(crisis: CrisisRow, organisation: int, attacker: int, target: int) -> None:
-    """Fill a free row with a war in which the target has asked for troops. Attacker -1 means armed groups from abroad."""
+    """Fill a free row with a war in which the target has asked for troops. Attacker -1 is armed groups from abroad."""
     crisis.serial, crisis.stage, crisis.kind = IMAGINED, kinds.CRISIS_OPEN, kinds.AGGRESSION if attacker >= 0 else kinds.INSURGENCY
     crisis.target, crisis.aggressor, crisis.organisation = target, attacker, organisation
     crisis.intensity, crisis.peak, crisis.external = WAR_INTENSITY, WAR_INTENSITY, 1.0
