@@ -18,6 +18,8 @@ from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 WAR_INTENSITY = 0.7
 """The intensity of the imagined war: the middle of the range of generated wars."""
+FOREIGN_HAND_IN_RISING = 0.3
+"""The evidence of foreign involvement in a generated armed rising."""
 
 
 @rule
@@ -35,7 +37,8 @@ def allies_strength(world: WorldRows, attacker: int, target: int) -> float:
 @rule
 def imagine_crisis(crisis: CrisisRow, organisation: int, attacker: int, target: int) -> None:
     """Fill a free row with a war in which the target has asked for troops. Attacker -1 is armed groups from abroad."""
-    crisis.serial, crisis.stage, crisis.kind = IMAGINED, kinds.CRISIS_OPEN, kinds.AGGRESSION if attacker >= 0 else kinds.INSURGENCY
+    crisis.serial, crisis.stage = IMAGINED, kinds.CRISIS_OPEN
+    crisis.kind = kinds.AGGRESSION if attacker >= 0 else kinds.INSURGENCY
     crisis.target, crisis.aggressor, crisis.organisation = target, attacker, organisation
     crisis.intensity, crisis.peak, crisis.external = WAR_INTENSITY, WAR_INTENSITY, 1.0
     crisis.event, crisis.dispute, crisis.ground, crisis.theatre, crisis.until = -1, -1, -1, -1, NEVER
@@ -98,6 +101,7 @@ def chance_of_troops(world: WorldRows, setting: SettingRows, attacker: int, targ
     """Return the chance that the target's organisation would send troops against the attacker, under today's law and relations.
 
     `delimited` and `covered` are 1 if the war would be across an agreed border, and on territory that the treaty covers.
+    For armed groups, `delimited` is 1 if they plainly come from abroad.
     """
     now, organisation = world.now[0], appeal_organisation(world, target)
     crisis = now.crises_used
@@ -108,6 +112,8 @@ def chance_of_troops(world: WorldRows, setting: SettingRows, attacker: int, targ
     record.opened, record.reviewed = now.day, now.day
     record.delimited, record.treaty_territory = delimited, covered
     record.clarity = p.drawn_clarity if record.delimited == 1 else p.disputed_clarity
+    if attacker < 0 and delimited == 0:
+        record.delimited, record.external = 1, FOREIGN_HAND_IN_RISING
     now.crises_used += 1
     record.owed = 1 if owes_help(world, organisation, crisis) else 0
     measure, chance = strongest_lawful_force(world, organisation, crisis), 0.0
@@ -120,18 +126,25 @@ def chance_of_troops(world: WorldRows, setting: SettingRows, attacker: int, targ
 
 
 @rule
-def belief_in_help(world: WorldRows, setting: SettingRows, attacker: int, target: int, dispute: int, covered: int) -> float:
-    """Return the attacker's belief that troops would come: `chance_of_troops`, corrected by the organisation's track record.
+def chance_of_help(world: WorldRows, setting: SettingRows, attacker: int, target: int, dispute: int, covered: int) -> float:
+    """Return `chance_of_troops` where nobody knows beforehand how the allies would read the attack.
 
-    `dispute` is the index of their open dispute, or -1. If its border is not delimited, the attacker cannot know whether the
-    allies would see a border quarrel or an aggression. `covered` is as for `chance_of_troops`.
+    `dispute` is the index of the two states' open dispute, or -1. If its border is not delimited, the allies may see a border
+    quarrel instead of an aggression. They may likewise see a domestic affair in an attack by armed groups.
     """
+    chance = chance_of_troops(world, setting, attacker, target, delimited=1, covered=covered)
+    if attacker < 0 or (dispute >= 0 and world.disputes[dispute].delimited == 0):
+        as_quarrel = chance_of_troops(world, setting, attacker, target, delimited=0, covered=covered)
+        chance = as_quarrel + setting.parameters[0].deterrence_plain_reading * (chance - as_quarrel)
+    return chance
+
+
+@rule
+def belief_in_help(world: WorldRows, setting: SettingRows, attacker: int, target: int, dispute: int, covered: int) -> float:
+    """Return the attacker's belief that troops would come: `chance_of_help`, corrected by the organisation's track record."""
     organisation = appeal_organisation(world, target)
     if organisation < 0:
         return 0.0
     p, record = setting.parameters[0], world.track_records[organisation]
-    chance = chance_of_troops(world, setting, attacker, target, delimited=1, covered=covered)
-    if dispute >= 0 and world.disputes[dispute].delimited == 0:
-        as_quarrel = chance_of_troops(world, setting, attacker, target, delimited=0, covered=covered)
-        chance = as_quarrel + p.deterrence_plain_reading * (chance - as_quarrel)
+    chance = chance_of_help(world, setting, attacker, target, dispute, covered=covered)
     return ratio(p.deterrence_charter_cases * chance + record.came, p.deterrence_charter_cases + record.asked)

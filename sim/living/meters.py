@@ -10,7 +10,7 @@ The three `..._meter` functions leave the world unchanged. The others may overwr
 from sim.compiler import entry, rarely_called, rule
 from sim.living.attack import assess, assess_allies, attack_chance
 from sim.living.borrowed_rows import borrow_rows, return_rows
-from sim.living.deterrence import chance_of_troops
+from sim.living.deterrence import chance_of_help
 from sim.living.governments import chance_at_home, uprising_chance
 from sim.living.outbreaks import election_defeat_chance, may_attack
 from sim.vocab import history, kinds
@@ -120,8 +120,7 @@ def help_chance(world: WorldRows, setting: SettingRows, attacker: int, state: in
     `attacker` is -1 for armed groups from abroad.
     """
     dispute = dispute_between(world, attacker, state) if attacker >= 0 else -1
-    delimited = world.disputes[dispute].delimited if dispute >= 0 else 1
-    return chance_of_troops(world, setting, attacker, state, delimited=delimited, covered=1)
+    return chance_of_help(world, setting, attacker, state, dispute, covered=1)
 
 
 @rule

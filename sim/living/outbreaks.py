@@ -3,6 +3,7 @@
 from sim.compiler import rule
 from sim.dynamics.hazards import decay_of, is_running
 from sim.living.attack import answer_to, assess, assess_allies, attack_chance, log_motives
+from sim.living.deterrence import FOREIGN_HAND_IN_RISING
 from sim.living.governments import chance_at_home, discontent, uprising_chance, usual_defeat_chance
 from sim.living.record import diverge, fidelity, joint_fidelity, reference_year, unrecorded_chance
 from sim.vocab import history, kinds
@@ -20,7 +21,7 @@ from sim.world.succession import install_leader, lose_office
 LOWEST = (0.0, 0.1, 0.3, 0.55, 0.5, 0.25, 0.4)
 HIGHEST = (0.0, 0.2, 0.5, 0.85, 0.8, 0.7, 0.7)
 """The range of a generated crisis's intensity, by risk. Assumed from the recorded crises of the real timeline."""
-FOREIGN_HAND = (0.0, 1.0, 1.0, 1.0, 0.1, 0.3, 0.0)
+FOREIGN_HAND = (0.0, 1.0, 1.0, 1.0, 0.1, FOREIGN_HAND_IN_RISING, 0.0)
 """Its evidence of foreign involvement, likewise."""
 KINDS = (kinds.NO_CRISIS, kinds.BORDER_CLASH, kinds.BORDER_CLASH, kinds.AGGRESSION, kinds.UNREST, kinds.INSURGENCY, kinds.COUP)
 INTENSITY, SUCCESS = 1, 2

@@ -34,7 +34,7 @@ class Cause(NamedTuple):
     sort: str
     """Threat: `invasion`, `deterrence`, `uprising`, `rising`, `fighting`.
     Home: `middle`, `regime`, `growth`, `conflict`, `falls`, `legitimacy`, `stability`, `election`, `fighting`.
-    Trust: `treaty`, `no_treaty`, `no_troops`, `ally`, `lead`, and `attacker` for a change of the attacker that it assumes."""
+    Trust: `treaty`, `no_treaty`, `no_troops`, `ally`, `lead`, `border`, `domestic`, and `attacker` when it assumes another."""
     about: str
     """The id of a state, for `fighting` the kind of crisis, or ""."""
     by: float
@@ -159,8 +159,9 @@ def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
     terms = {("lead", ledger.leading): doubt(ledger.sends)}
     terms |= {("ally", ally.state): doubt(1.0 - ally.blocks) for ally in ledger.allies}
     # What vetoes do not explain is the risk of missing a majority. It falls on the allies by their reluctance.
-    rest = doubt(ledger.chance) - sum(terms.values())
+    rest = doubt(ledger.plain) - sum(terms.values())
     reluctance = sum(1.0 - ally.yes for ally in ledger.allies)
     for ally in ledger.allies if rest > TINY and reluctance > 0.0 else ():
         terms["ally", ally.state] += rest * (1.0 - ally.yes) / reluctance
+    terms["border" if ledger.attacker else "domestic", ""] = doubt(ledger.chance) - doubt(ledger.plain)
     return Explanation("trust", reading, ledger.chance, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker)

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from sim.compiler import call
 from sim.judgement.headcount import expected, has_a_say
 from sim.judgement.terms import can_block
-from sim.living.deterrence import chance_of_lead
+from sim.living.deterrence import chance_of_lead, chance_of_troops
 from sim.living.meters import assumed_attacker, help_chance
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
@@ -42,6 +42,8 @@ class TrustLedger(NamedTuple):
     """The state that is assumed to attack, or "" for armed groups from abroad."""
     chance: float = 0.0
     """The chance that troops come, which is Trust."""
+    plain: float = 0.0
+    """The same if the allies see a plain attack from abroad, not a border quarrel or a domestic affair. `allies` vote on this."""
     leading: str = ""
     sends: float = 1.0
     """The chance that the leading power sends troops once they are granted."""
@@ -57,9 +59,10 @@ def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str)
     attacker, motion = int(call(assumed_attacker, world, setting, place, organisation)), int(world.now["proposals_used"][0])
     if motion >= len(world.proposals):
         return TrustLedger(names.organisations[organisation])
-    world.proposals["crisis"][motion] = 0
     chance = float(call(help_chance, world, setting, attacker, place))
-    found = TrustLedger(names.organisations[organisation], names.states[attacker] if attacker >= 0 else "", chance)
+    world.proposals["crisis"][motion] = 0
+    plain = float(call(chance_of_troops, world, setting, attacker, place, 1, 1))
+    found = TrustLedger(names.organisations[organisation], names.states[attacker] if attacker >= 0 else "", chance, plain)
     if world.proposals["crisis"][motion] != IMAGINED:  # no motion was lawful
         return found
     # The imagined motion and its crisis are still in their rows. Reopen them to read the votes.
