@@ -6,6 +6,7 @@ changed. To keep that cheap, January is compressed whole and the other months st
 
 import zlib
 from bisect import bisect_left, bisect_right
+from collections.abc import Callable
 from datetime import date
 from functools import lru_cache
 from typing import Any, Literal, NamedTuple
@@ -107,9 +108,29 @@ class GameBranch:
         self.rulings: list[Ruling] = []
         self.samples: list[Sample] = []
         self.keyframes: list[Keyframe] = []
-        self.tip = Keyframe(forked_on, b"", 0, 0, 0)
+        self._tip: Keyframe | Callable[[], Keyframe] = Keyframe(forked_on, b"", 0, 0, 0)
+        self.tip_day = forked_on
         self.thins = False
         """Whether monthly checkpoints older than `RECENT` are dropped."""
+
+    @property
+    def tip(self) -> Keyframe:
+        """The checkpoint of the latest position."""
+        if not isinstance(self._tip, Keyframe):
+            self._tip = self._tip()
+        return self._tip
+
+    @tip.setter
+    def tip(self, frame: Keyframe) -> None:
+        self._tip, self.tip_day = frame, frame.day
+
+    def follow(self, day: int, take: Callable[[], Keyframe]) -> None:
+        """Move the tip to a game's present position. The world state is copied only when the tip is read, by calling `take`."""
+        self._tip, self.tip_day = take, day
+
+    def detach(self) -> None:
+        """Copy the tip now, because the game is about to leave it."""
+        self.tip = self.tip
 
     def compressed(self, frame: Keyframe) -> Keyframe:
         """Return a checkpoint in the form in which it would be stored after the last one."""

@@ -90,11 +90,12 @@ class GameClock:
     @property
     def is_past(self) -> bool:
         """Whether the current position is before the tip of the branch."""
-        return self.day < self.course.tip.day or self.given_today < len(self.course.orders_on(self.day))
+        return self.day < self.course.tip_day or self.given_today < len(self.course.orders_on(self.day))
 
     def branch_here(self, name: str | None = None) -> GameBranch:
         """Create a branch at the current position, without the later orders, switch to it and return it."""
         number = len(self.courses)
+        self.course.detach()
         new = self.course.branch(
             number, name or f"branch {number} of {self.today}", self.day, self.seen_events, self.seen_rulings,
             self.seen_samples, self.given_today,
@@ -265,7 +266,7 @@ class GameClock:
     def _keep_tip(self) -> None:
         """Update the tip of the branch, unless the position is in its past."""
         if not self.is_past:
-            self.course.tip = self._frame()
+            self.course.follow(self.day, self._frame)
 
     def rewind(self, to: int | date) -> None:
         """Go to the start of an earlier day of this branch, before that day's orders. Nothing is lost.
@@ -291,6 +292,7 @@ class GameClock:
         """Go to the tip of a branch. Raises ValueError for one that does not exist."""
         if not 0 <= number < len(self.courses):
             raise ValueError(f"there is no branch {number}; there are {len(self.courses)}")
+        self.course.detach()
         self.course = self.courses[number]
         tip = self.course.tip
         if tip.content:
@@ -318,6 +320,7 @@ class GameClock:
 
     def _return_to(self, frame: Keyframe) -> None:
         """Restore the world state and counters from a checkpoint."""
+        self.course.detach()
         self.space.take(frame.unpacked())
         self.seen_events, self.seen_rulings, self.seen_samples = frame.events, frame.rulings, frame.samples
         self._use_names(self.names)
@@ -331,6 +334,7 @@ class GameClock:
 
     def resume(self, courses: list[GameBranch], number: int, position: Position) -> None:
         """Replace all branches with loaded ones, and go to the checkpoint of branch `number` at `position`."""
+        self.course.detach()
         self.courses, self.course = courses, courses[number]
         self._return_to(self.course.before(*position))
 

@@ -35,6 +35,7 @@ def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
 
 def _branch_copy(branch: GameBranch) -> GameBranch:
     """Copy a branch's lists. Their items are never modified, so they are shared."""
+    branch.detach()
     new = copy(branch)
     vars(new).update({name: value.copy() for name, value in vars(branch).items() if isinstance(value, list)})
     return new

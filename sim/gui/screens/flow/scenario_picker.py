@@ -43,8 +43,10 @@ def featured_tile(ui: Ui, opening: MenuState, id: str, box: Box) -> None:
     """Draw one scenario of the row."""
     c, scenario, on = ui.colours, opening.read.get(id), id == opening.world and not opening.is_listing
     if id in FEATURED:
-        scene, title = FEATURED[id][0], translate(FEATURED[id][1])
-        if id != WORLD and scenario is not None and scenario.bookmarks:
+        scene, title = FEATURED[id]
+        if id == WORLD:
+            title = translate("The real timeline")
+        elif scenario is not None and scenario.bookmarks:
             title = scenario_text(next(iter(scenario.bookmarks.values())).title, title)
     else:
         scene, title = (scene_of(id, scenario), localised_name(scenario.title)) if scenario is not None else ("night", id)
