@@ -40,6 +40,7 @@ nav:
       - how-to/write-cards.md
       - how-to/debug-a-scenario.md
       - how-to/screenshots.md
+      - how-to/play-from-a-program.md
   - Reference:
       - scenarios/README.md
       - reference/game.md
