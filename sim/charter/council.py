@@ -1,6 +1,7 @@
 """Decide motions: count the votes, log the ruling, and apply it or fall back to the next lower rung."""
 
 from sim.charter.appeals import conclude, log_answer
+from sim.charter.business import conclude_business
 from sim.charter.charter_07_joint_measures_and_bases import settle_base
 from sim.charter.charter_12_decisions import collect_votes, is_bound, tally, verdict_on
 from sim.charter.charter_20_suspension import seat_refusal, settle_seat
@@ -12,11 +13,12 @@ from sim.charter.powers import is_troops, measure_refusal
 from sim.charter.rulings import count, give_answer, log_votes, write_ruling
 from sim.charter.sanctions import impose, sanction_refusal
 from sim.compiler import rule
-from sim.vocab import kinds, law
+from sim.vocab import deals, kinds, law
 from sim.vocab.theatre import GOVERNMENT_FALLEN
 from sim.world.chronicle import log_event
 from sim.world.memberships import raise_grievance
 from sim.world.pools import free_proposal
+from sim.world.promises import settle_votes
 from sim.world.queries import in_force, is_sanction
 
 NOTHING_MORE = -1
@@ -51,6 +53,10 @@ def decide(world, setting, motion, crisis):
     announce(world, motion, adopted, yes)
     if adopted and no > 0:
         resent(world, setting, motion)
+    is_counted = proposal.verdict != kinds.NO_VERDICT and not is_withdrawn
+    settle_votes(world, setting, motion, is_counted)
+    if is_counted and proposal.business != deals.NO_BUSINESS:
+        conclude_business(world, setting, motion, adopted)
     rung = NOTHING_MORE
     if proposal.crisis == 0:
         carry_motion(world, setting, motion, adopted)
@@ -147,6 +153,7 @@ def log_motion(world, motion, crisis, adopted):
         return row
     world.rulings[row].subject = proposal.subject
     world.rulings[row].value = proposal.value
+    world.rulings[row].business = proposal.business
     last = 1
     if crisis >= 0:
         below = next_rung(world, world.crises[crisis].organisation, proposal.instrument)

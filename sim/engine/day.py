@@ -1,5 +1,8 @@
 """The simulation loop: what happens in a day, and in which order. Batches, Mesa, forecasts and the game all use it."""
 
+from sim.bargaining.agenda import table_routine_business
+from sim.bargaining.bidding import bid_for_votes
+from sim.bargaining.keeping import answer_deals, review_promises
 from sim.charter import enact as charter
 from sim.charter.appeals import refer_government_crises
 from sim.compiler import entry, rule
@@ -65,6 +68,7 @@ def simulate_day(world, setting):
     if is_due:
         diplomacy.apply_due_initiatives(world, setting)
         obey(world, setting)
+        answer_deals(world, setting)
         answer_due(world, setting)
         charter.enact(world, setting)
         script.take_answers(world, setting)
@@ -94,12 +98,16 @@ def simulate_day(world, setting):
         now.month_due = month_start_from(today + 1)
         monthly(world, setting)
         take_monthly_initiatives(world, setting)
+        table_routine_business(world, setting)
     if is_due or is_moving:
         logistics.move(world, setting)
     if is_busy:
         work_on_motions(world, setting)
+        bid_for_votes(world, setting)
         consider_official_actions(world, setting)
         refer_government_crises(world)  # states react on the next day
+    if is_busy or is_month:
+        review_promises(world, setting)
     if is_living and now.history_heard < now.chronicle_written:
         consequences.note_events(world, setting)
     if is_busy or is_troubled:

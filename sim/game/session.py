@@ -32,6 +32,7 @@ from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.actions import AmendableClause, actions, clauses
 from sim.game.diplomacy.agenda import Matter, agenda
 from sim.game.diplomacy.available_orders import Action
+from sim.game.diplomacy.bargains import Bargaining
 from sim.game.diplomacy.crisis_status import chances
 from sim.game.diplomacy.levers import Lever, Mover, levers, movers
 from sim.game.diplomacy.motion_view import Aims, MotionReading
@@ -61,7 +62,7 @@ class AdvanceResult(NamedTuple):
     rulings: list[RulingView]
 
 
-class Game(GameClock):
+class Game(Bargaining, GameClock):
     """One game. Make one with `Game.start` or `sim.game.storage.saves.load`."""
 
     def __init__(self, beginning: GameStart) -> None:

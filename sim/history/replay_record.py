@@ -28,8 +28,8 @@ from sim.world.layout import Setting
 
 PAST = 0
 """The fixed seed of the replay, so that unrecorded details are the same in every run."""
-UNDOCUMENTED = ("exit_rate", "apply_rate", "freeze_rate", "thaw_rate", "boycott_rate")
-"""Parameters set to 0 during the replay, so that membership changes only as documented."""
+UNDOCUMENTED = ("exit_rate", "apply_rate", "freeze_rate", "thaw_rate", "boycott_rate", "bargaining", "routine_business")
+"""Parameters set to 0 during the replay, so that membership changes only as documented and no deal or motion is invented."""
 NOT_DRAWN = "hidden_spread"
 """Set to 0 during the replay: each forecast run samples the hidden values of a new crisis itself."""
 ANSWER_AT = (NONE, NONE, WORDS, MISSION, AID, TROOPS, TROOPS, TROOPS, MISSION, MISSION, *(MISSION,) * 6)

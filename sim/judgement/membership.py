@@ -7,6 +7,7 @@ from sim.vocab.arithmetic import clamp, exp, hazard_probability, log, logistic
 from sim.vocab.calendar import YEARS_IN_WEEK, week_of
 from sim.world.layout import Setting, World
 from sim.world.pools import open_decision
+from sim.world.promises import pull_to_stay
 from sim.world.queries import is_member, is_open_for_signature
 from sim.world.rng import L_MEMBERSHIP, L_RENEWAL, derive_key, partial_key, random_uniform, uniform_for_key
 
@@ -57,6 +58,7 @@ def tie(world, setting, organisation, state):
     total = p.tie_threat * outside_fear(world, organisation, state) + p.tie_opinion * (seat.opinion - 0.5)
     total += p.tie_credibility * (group.credibility - 0.5)
     total -= p.tie_grievance * seat.grievance + p.tie_patron * world.states[state].outside_patron
+    total += pull_to_stay(world, setting, organisation, state)
     if leading >= 0 and leading != state:
         pair = world.pairs[state, leading]
         total += p.tie_dependence * clamp(pair.dependence + 0.5 * pair.pressure, 0.0, 1.0) + p.tie_affinity * pair.affinity

@@ -5,7 +5,7 @@ number makes the vote monotone in every term, so paired runs differ only where a
 """
 
 from sim.compiler import rule
-from sim.judgement import pledges, terms
+from sim.judgement import interests, pledges, terms
 from sim.judgement.beneficiary import concerned, outlay, service
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, logistic
@@ -93,6 +93,8 @@ def weigh(world: WorldRows, setting: SettingRows, motion: int, voter: int, leani
         external=external,
         weight=weight,
     )
+    vote.term_interest = interests.interest(world, setting, motion, voter, served)
+    vote.term_promises = interests.promises(world, setting, motion, voter, abstention_band(world, setting, motion))
     plainness = terms.resolve(setting, proposal.matter, voter, leading)
     if plainness != 1.0:
         scale_terms(vote, plainness)
@@ -105,7 +107,7 @@ def weigh(world: WorldRows, setting: SettingRows, motion: int, voter: int, leani
 
 @rule
 def scale_terms(vote: VoteRow, plainness: float) -> None:
-    """Multiply every term of a vote by `plainness`."""
+    """Multiply every term of a vote by `plainness`, except promises, whose price already reflects it."""
     vote.term_habit *= plainness
     vote.term_solidarity *= plainness
     vote.term_shared_threat *= plainness
@@ -121,6 +123,7 @@ def scale_terms(vote: VoteRow, plainness: float) -> None:
     vote.term_prospects *= plainness
     vote.term_entrapment *= plainness
     vote.term_anticipation *= plainness
+    vote.term_interest *= plainness
 
 
 @rule
@@ -149,7 +152,7 @@ def total(vote: VoteRow) -> float:
     second = vote.term_ties_to_aggressor + vote.term_sovereignty + vote.term_cost + vote.term_overstretch
     third = vote.term_opinion + vote.term_legality + vote.term_credibility + vote.term_reciprocity
     fourth = vote.term_prospects + vote.term_entrapment + vote.term_anticipation
-    return first + second + third + fourth
+    return first + second + third + fourth + vote.term_interest + vote.term_promises
 
 
 @rule

@@ -11,6 +11,7 @@ from typing import NamedTuple, Protocol
 
 import numpy as np
 
+from sim.orders.deal_orders import check_answer, enter_answer
 from sim.orders.edits import Refusal
 from sim.orders.initiatives import OPTIONS, Ask, take_initiative
 from sim.orders.prices import today
@@ -21,6 +22,7 @@ from sim.world.layout import Setting
 
 ANSWERS = (
     kinds.APPEAL, kinds.VOTE, kinds.CONTRIBUTE, kinds.CONSENT, kinds.ESCALATE, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE,
+    kinds.DEAL, kinds.KEEP,
 )  # fmt: skip
 """Kinds of decision that are opened with a deadline. An invitation to join is answered in the same way."""
 
@@ -118,6 +120,11 @@ def order(
     if refusal is not None:
         return refusal
     place = decision_place(space, ask)
+    if place >= 0 and ask.kind in (kinds.DEAL, kinds.KEEP):  # final at once, since the other state acts on it
+        refusal = check_answer(space, setting, ask.kind, ask.subject, ask.option) or answer(space, place, ask, by)
+        if refusal is None:
+            enter_answer(space.world, setting, place)
+        return refusal
     if place >= 0:
         return answer(space, place, ask, by)
     if ask.kind in ANSWERS:

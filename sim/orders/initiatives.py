@@ -5,12 +5,13 @@ model's own initiatives, and `sim.dynamics` or `sim.charter` applies it. A chart
 """
 
 from collections.abc import Callable
-from typing import NamedTuple
 
 import numpy as np
 
 from sim.charter.charter_19_membership import move_refusal
 from sim.compiler import entry
+from sim.orders import deal_orders
+from sim.orders.ask import Ask, check_whom
 from sim.orders.edits import REFERS, Refusal, field_value_error, is_ring_full
 from sim.orders.prices import (
     free_influence,
@@ -24,9 +25,10 @@ from sim.orders.prices import (
 )
 from sim.orders.troop_orders import check_command
 from sim.utils.messages import Message
-from sim.vocab import kinds, law, theatre
+from sim.vocab import deals, kinds, law, theatre
 from sim.vocab.calendar import week_of
 from sim.world.buffer import StateBuffer
+from sim.world.chronicle import schedule_wakeup
 from sim.world.fields import Field
 from sim.world.law import CLAUSE, CLAUSES, clause_name
 from sim.world.layout import Setting, World
@@ -55,21 +57,14 @@ OPTIONS: dict[int, tuple[str, ...]] = {
     kinds.BUDGET: NOTHING_OR_DO,
     kinds.SIGN_TREATY: NO_OR_YES,
     kinds.COMMAND: theatre.COMMANDS,
+    kinds.OFFER: deals.EXCHANGE_NAMES,
+    kinds.DEMAND: deals.EXCHANGE_NAMES,
+    kinds.DEAL: NO_OR_YES,
+    kinds.KEEP: NO_OR_YES,
+    kinds.PROPOSE: deals.BUSINESS[: deals.AMENDMENT],
     kinds.CHOOSE: tuple(f"option_{number}" for number in range(1, 13)),
 }
 """The option names for each kind of decision. An option's number is its index."""
-
-
-class Ask(NamedTuple):
-    """A requested initiative."""
-
-    state: int
-    kind: int
-    subject: int
-    option: int
-    value: float
-    whom: int
-    organisation: int
 
 
 def check_option(ask: Ask, *lawful: int) -> Refusal | None:
@@ -85,19 +80,6 @@ def check_option(ask: Ask, *lawful: int) -> Refusal | None:
             )
         ),
     )
-
-
-def check_whom(space: StateBuffer, ask: Ask) -> Refusal | None:
-    """Refuse an action directed at no state, at the acting state, or at a state that does not exist yet."""
-    if ask.whom < 0:
-        return Refusal(None, "another state must be chosen")
-    if ask.whom == ask.state:
-        return Refusal(None, "a state cannot do this to itself")
-    if space.world.states["ended"][ask.whom]:
-        return Refusal(None, "the other state no longer exists")
-    if space.world.states["present"][ask.whom] == 0:
-        return Refusal(None, "the other state does not exist yet")
-    return None
 
 
 def check_lobby(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
@@ -245,7 +227,7 @@ def enter_amendment(world: World, setting: Setting, state: int, organisation: in
     deadline = now.day + max(1, int(world.charters[organisation].days))
     occasion = derive_key(derive_key(group.number, clause, 0), week_of(now.day), world.states[state].number)
     none = kinds.NO_INSTRUMENT
-    open_proposal(
+    motion = open_proposal(
         world,
         organisation,
         matter=kinds.AMENDMENT,
@@ -260,6 +242,9 @@ def enter_amendment(world: World, setting: Setting, state: int, organisation: in
         occasion=occasion,
         attempt=0,
     )
+    if motion >= 0:
+        world.proposals[motion].business = deals.AMENDMENT
+        schedule_wakeup(world, max(now.day, deadline - 1))
     now.orders += 1
 
 
@@ -361,6 +346,15 @@ def check_troops(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | No
     return check_command(space, setting, ask.state, ask.subject, ask.option, ask.value)
 
 
+def check_business(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
+    """Check a routine motion. A statement must name another state."""
+    refusal = check_option(ask, *range(deals.STATEMENT, deals.AMENDMENT))
+    refusal = refusal or (check_whom(space, ask) if ask.option == deals.STATEMENT else None)
+    if refusal is None and lacks_motion_capacity(space):
+        refusal = Refusal(None, "too many motions are pending")
+    return refusal or deal_orders.check_business(space, setting, ask)
+
+
 CHECKS: dict[int, Callable[[StateBuffer, Setting, Ask], Refusal | None]] = {
     kinds.AMEND: check_amend,
     kinds.LOBBY: check_lobby,
@@ -370,6 +364,9 @@ CHECKS: dict[int, Callable[[StateBuffer, Setting, Ask], Refusal | None]] = {
     kinds.CHANGE_MEMBERSHIP: check_membership,
     kinds.BUDGET: check_budget,
     kinds.COMMAND: check_troops,
+    kinds.OFFER: deal_orders.check_deal,
+    kinds.DEMAND: deal_orders.check_deal,
+    kinds.PROPOSE: check_business,
 }
 """The legal and cost check for each kind of initiative."""
 
@@ -384,6 +381,9 @@ def take_initiative(space: StateBuffer, setting: Setting, ask: Ask, by: int) -> 
         return refusal
     if ask.kind == kinds.AMEND and ask.option == TABLE_AMENDMENT:
         enter_amendment(space.world, setting, ask.state, ask.organisation, ask.subject, ask.value)
+        return None
+    if ask.kind in (kinds.OFFER, kinds.DEMAND, kinds.PROPOSE):
+        deal_orders.enter(space, setting, ask)
         return None
     if ask.kind in (kinds.LOBBY, kinds.AMEND):
         ask = ask._replace(organisation=int(space.world.proposals["organisation"][open_motion_index(space, ask.subject)]))

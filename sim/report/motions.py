@@ -5,10 +5,11 @@ from collections.abc import Iterable
 import numpy as np
 
 from sim.engine.run import Ruling
+from sim.report.deals import BUSINESS
 from sim.report.names import base_words, describe_clause, display_name, state_or
 from sim.report.phrases import MEASURES
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 
 SEATS = {
     kinds.MEMBER: "admission of {state}",
@@ -110,6 +111,9 @@ def asked_words(matter: int, instrument: int, target: int, names: Names) -> str:
 
 def describe_motion(row: np.record, names: Names) -> str:
     """Describe a row of `proposals` or `rulings`: "suspension of Russia", "material aid for Armenia"."""
+    if int(row.business) in BUSINESS["en"]:
+        named = names.text("states", int(row.subject)) if row.business == deals.STATEMENT else ""
+        return BUSINESS[names.language][int(row.business)].format(state=names.text("states", int(row.target)), named=named)
     if names.language == "ru":
         return in_russian(row, names)
     matter, subject = int(row.matter), int(row.subject)

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.report.deals import payment_words, term_words
 from sim.report.history_phrases import OF_LIVING_HISTORY, REWORDED, SUCCESSION
 from sim.report.motions import motion_phrase
 from sim.report.names import date_text, describe_clause, display_name, sentence_case, state_or
@@ -28,7 +29,7 @@ from sim.report.phrases import (
     with_article,
 )
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 from sim.vocab.events import EVENTS
 from sim.vocab.number_format import percent
 from sim.world.tables.log import CHRONICLE
@@ -66,6 +67,8 @@ def motion_words_of(told: EventContext) -> str:
     """Describe the motion that an event is about, as far as its row identifies it."""
     row, names = told.row, told.names
     if row.kind == kinds.E_PROPOSAL_OPENED:
+        if told.motion and row.detail == kinds.NO_INSTRUMENT and row.value in (kinds.AID, kinds.PROCEDURE):
+            return told.motion  # routine business, which the row does not identify
         matter = int(row.value) if 0 <= row.value < len(kinds.MATTERS) else kinds.PROCEDURE
         return motion_phrase(matter, int(row.detail), int(row.whom), names)
     if row.kind == kinds.E_INADMISSIBLE:
@@ -144,6 +147,9 @@ WORDS: dict[str, Callable[[EventContext], str]] = {
     ),
     "concern": lambda told: CONCERNS[told.language][int(told.row.value)] if told.row.kind in UNASKED else "",
     "motion": motion_words_of,
+    "payment": lambda told: payment_words(int(told.row.detail) // deals.TERM_BASE, float(told.row.value), told.language),
+    "request": lambda told: term_words(int(told.row.detail) % deals.TERM_BASE, told.language),
+    "promise": lambda told: term_words(int(told.row.detail), told.language),
     "strength": strength_words,
     "share": lambda told: percent(float(told.row.value)),
     "troops": lambda told: f"{told.row.value:,.0f}" if told.row.value >= 0.5 else "",

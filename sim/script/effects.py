@@ -2,13 +2,14 @@
 
 from sim.compiler import rule
 from sim.script.effects_crises import change_crises
+from sim.script.effects_deals import make_deal
 from sim.script.effects_diplomacy import apply_diplomatic_effect
 from sim.script.effects_organisations import change_organisation
 from sim.script.effects_seats import change_seat
 from sim.script.effects_stage import change_stage
 from sim.script.effects_states import change_state
 from sim.script.ended_states import names_ended_state
-from sim.script.opcodes import APPEAR, CHOICE, CRISIS, DISSOLVE, END, MORE, RENAME, RENEWAL, SET, SET_BASE, SHIFT, SIGN
+from sim.script.opcodes import APPEAR, CHOICE, CRISIS, DEAL, DISSOLVE, END, MORE, RENAME, RENEWAL, SET, SET_BASE, SHIFT, SIGN
 from sim.script.quantities import change_quantity
 from sim.vocab import kinds
 from sim.world.chronicle import fail
@@ -32,6 +33,8 @@ def apply_effects(world, setting, first, event):
             pass
         elif step.op == SHIFT or step.op == SET:
             change_quantity(world, setting, step)
+        elif step.op == DEAL:
+            make_deal(world, setting, line)
         elif DISSOLVE <= step.op <= RENAME:
             change_state(world, setting, line, event)
         elif step.op >= APPEAR:

@@ -8,11 +8,12 @@ from sim.compiler import rule
 from sim.living.meters import home_meter, threat_meter, trust_meter
 from sim.script import opcodes
 from sim.script.quantities import quantity
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import ratio
 from sim.vocab.calendar import NEVER, civil
 from sim.world.disputes import dispute_between
 from sim.world.pools import crisis_slot
+from sim.world.promises import owes
 from sim.world.queries import allied, at_war_with, in_force, is_member, member_count
 from sim.world.row_types import WorldRows
 
@@ -121,6 +122,8 @@ def answer(world, op, a, b):
         return float(crises_of(world, a))
     if op == opcodes.DEPLOYED:
         return deployed(world, a)
+    if op == opcodes.PROMISES_KEPT or op == opcodes.PROMISES_BROKEN:
+        return float(world.dealings[a].kept if op == opcodes.PROMISES_KEPT else world.dealings[a].broken)
     if op == opcodes.OUTCOME:
         return float(outcome_of(world, a))
     return 1.0 if holds(world, op, a, b) else 0.0
@@ -174,6 +177,8 @@ def holds(world, op, a, b):
         return at_war_with(world, a, b)
     if op == opcodes.DISPUTED:
         return dispute_between(world, a, b) >= 0
+    if op == opcodes.OWES:
+        return owes(world, a, b, deals.NOTHING)
     if op == opcodes.ALLIED:
         return allied(world, a, b)
     if op == opcodes.CRISIS_OPEN:

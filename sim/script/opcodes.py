@@ -162,6 +162,9 @@ OUTCOME = question(
     example='outcome(osh) == "held"', high=len(OUTCOMES) - 1.0,
 )  # fmt: skip
 DISPUTED = question("disputed", PAIR, A_TRUTH, "whether the two states have an open dispute")
+OWES = question("owes", PAIR, A_TRUTH, "whether the first state owes the second a promise", example="owes(ARM, RUS)")
+PROMISES_KEPT = question("promises_kept", (STATE,), A_NUMBER, "how many promises the state has kept")
+PROMISES_BROKEN = question("promises_broken", (STATE,), A_NUMBER, "how many promises the state has broken")
 THREAT_METER = question(
     "threat_meter", (STATE,), A_NUMBER, "the Threat meter, 0 to 100: the risk of an invasion or a rising, and present fighting",
     example="threat_meter(KGZ) > 50", high=100.0,
@@ -328,6 +331,11 @@ CHOICE = effect(
 )
 END_GAME = effect("end_game", ("a: state, -1 all", "b: outcome (`kinds.OUTCOMES`)"), "ends the game with a verdict")
 SETTLE = effect("settle", ("a: state", "b: state"), "two states end their disputes, rivalry and feud")
+DEAL = effect(
+    "deal",
+    ("a: from", "b: state", "c: both terms (`deals.TERM_BASE`)", "x: million USD", "y: months, 0 as usual", "more a: base"),
+    "two states make a deal, or one makes a promise",
+)
 
 WITHOUT_RESERVE, WITH_RESERVE, AD_HOC = range(3)
 """How a member contributes to the joint force: by treaty, by treaty subject to approval of each use, or only ad hoc."""

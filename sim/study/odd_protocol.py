@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from sim import __version__
 from sim.batch.data_dictionary import TABLES
 from sim.charter.articles import ARTICLES
-from sim.judgement import terms
+from sim.judgement import interests, terms
 from sim.report.law import sentences
 from sim.scenario.build import Start
 from sim.scenario.models.amendments import charter_on
@@ -178,7 +178,10 @@ def _submodels(start: Start) -> list[str]:
         ("article", "title", "how well its text is known"), [(a.label, a.title, a.status.replace("_", " ")) for a in ARTICLES]
     )
     found += ["### Decision terms", ""]
-    judged = [(name, _first(getattr(terms, {"opinion": "home_opinion"}.get(name, name)).__doc__)) for name in kinds.VOTE_TERMS]
+    judged = [
+        (name, _first((vars(interests) | vars(terms))[{"opinion": "home_opinion"}.get(name, name)].__doc__))
+        for name in kinds.VOTE_TERMS
+    ]
     found += [*_table(("term", "what it weighs"), judged), "### Parameters", ""]
     values = start.setting.parameters[0]
     rows = [(p.name, f"{float(values[p.name]):g}", f"{p.low:g} to {p.high:g}", p.unit, p.meaning, p.source) for p in PARAMETERS]

@@ -20,6 +20,7 @@ WHEN = {
     "is_moving": "on Mondays while a force is deployed",
     "is_due or is_moving": "when something is due or a force is deployed",
     "is_busy": "after any of the above",
+    "is_busy or is_month": "after any of the above, and on the first of a month",
     "is_busy or is_troubled": "after any of the above, and while a crisis is open",
 }
 """A description of each scheduling condition, keyed by its source text."""

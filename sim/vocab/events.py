@@ -676,6 +676,48 @@ E_DISPUTE_SETTLED = event(
     "{who} и {whom} урегулируют спор",
     Hook("dispute_settled", "two states settle their dispute", "the first side", "the second side"),
 )
+E_OFFER = event(
+    "deal offered", "diplomacy",
+    "{who} offers {whom} {payment} for {request}",
+    "{who} предлагает сделку ({whom}): {payment}, а взамен {request}",
+)
+E_DEMAND = event(
+    "price demanded", "diplomacy",
+    "{who} asks {whom} for {payment} in return for {request}",
+    "{who} называет цену ({whom}): {payment}, а взамен {request}",
+)
+E_DEAL = event(
+    "deal made", "diplomacy",
+    "{who} gives {whom} {payment}[ in return for {request}]",
+    "Сделка ({who}, {whom}): {payment}[, а взамен {request}]",
+    Hook("deal_made", "two states make a deal", "the state that pays", "the state that is paid"),
+)
+E_DEAL_REFUSED = event(
+    "deal refused", "diplomacy",
+    "{who} and {whom} do not agree on {payment} for {request}",
+    "{who} и {whom} не договорились: {payment}, а взамен {request}",
+    is_quiet=True,
+)
+E_PROMISE_KEPT = event(
+    "promise kept", "diplomacy",
+    "{who} keeps its promise to {whom}: {promise}",
+    "{who} держит слово ({whom}): {promise}",
+    Hook("promise_kept", "a state keeps a promise", "the state that promised", "the state that was promised"),
+    detail="term", is_quiet=True,
+)
+E_PROMISE_BROKEN = event(
+    "promise broken", "diplomacy",
+    "{who} breaks its promise to {whom}: {promise}",
+    "{who} нарушает обещание ({whom}): {promise}",
+    Hook("promise_broken", "a state breaks a promise", "the state that promised", "the state that was promised"),
+    detail="term",
+)
+E_PROMISE_LAPSED = event(
+    "promise lapsed", "diplomacy",
+    "The promise of {who} to {whom} lapses: {promise}",
+    "Обещание теряет силу ({who}, {whom}): {promise}",
+    detail="term", is_quiet=True,
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

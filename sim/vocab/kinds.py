@@ -4,7 +4,7 @@ A name's number is its index in the tuple. Numbers are stored in world states an
 are defined in `sim.vocab.events`; their numbers are also available here as `E_...`.
 """
 
-from sim.vocab import history, theatre
+from sim.vocab import deals, history, theatre
 from sim.vocab.events import *  # noqa: F403
 
 CRISIS_KINDS = (
@@ -236,12 +236,18 @@ DECISION_KINDS = (
     "choose",
     "speak",
     "command",
+    "offer",
+    "demand",
+    "deal",
+    "keep",
+    "propose",
 )
 """The kinds of decision, which are the only ways in which a government acts.
 
 The first six after `none` are answers with a deadline, followed by the initiatives. `edit` is a manual change. `sign` and
 `choose` answer a scenario's treaty signing or choice. `command` is an order to troops in a crisis. `speak` is an official's
-unrequested statement or mediation; it is recorded under the official's home state.
+unrequested statement or mediation; it is recorded under the official's home state. `offer` and `demand` propose a deal, which
+`deal` answers. `keep` decides whether a promised base is delivered. `propose` tables routine business.
 """
 (
     NO_DECISION,
@@ -263,7 +269,12 @@ unrequested statement or mediation; it is recorded under the official's home sta
     CHOOSE,
     SPEAK,
     COMMAND,
-) = range(19)
+    OFFER,
+    DEMAND,
+    DEAL,
+    KEEP,
+    PROPOSE,
+) = range(24)
 
 DECIDERS = ("nobody", "judgement", "person", "policy", "script")
 BY_NOBODY, BY_JUDGEMENT, BY_PERSON, BY_POLICY, BY_SCRIPT = range(5)
@@ -323,6 +334,8 @@ VOTE_TERMS = (
     "prospects",
     "entrapment",
     "anticipation",
+    "interest",
+    "promises",
 )
 """The named terms whose sum is the utility of saying yes."""
 (
@@ -341,7 +354,9 @@ VOTE_TERMS = (
     T_PROSPECTS,
     T_ENTRAPMENT,
     T_ANTICIPATION,
-) = range(15)
+    T_INTEREST,
+    T_PROMISES,
+) = range(17)
 
 CONCERNS = ("none", "both are members", "a member is attacked", "many die")
 """Reasons why an official speaks, or brings a crisis before the council, without a request."""
@@ -359,6 +374,7 @@ FAULTS = (
     "rulings overran",
     "too many steps in a script",
     "too many crises fought at once",
+    "too many unfinished deals",
 )
 """The errors that fail a run. A full pool is an error, never a silent loss of data."""
 (
@@ -373,7 +389,8 @@ FAULTS = (
     RULINGS_OVERRUN,
     SCRIPT_OVERRUN,
     FULL_THEATRES,
-) = range(11)
+    FULL_DEALS,
+) = range(12)
 
 EXITS = ("none", "died", "resigned", "ousted", "term_ended", "deposed", "voted_out")
 NO_EXIT, DIED, RESIGNED, OUSTED, TERM_ENDED, DEPOSED, VOTED_OUT = range(7)
@@ -400,5 +417,6 @@ DETAILS = {
     "risk": history.RISKS,
     "motive": history.ATTACK_MOTIVES,
     "regime": history.REGIMES,
+    "term": deals.TERMS,
 }
 """The vocabularies that an event's `detail` can index, by the name used in `sim.vocab.events`."""

@@ -74,6 +74,10 @@ class World(Tables):
     spare_votes: np.ndarray
     spare_deployments: np.ndarray
     spare_contingents: np.ndarray
+    deals: np.ndarray
+    promises: np.ndarray
+    dealings: np.ndarray
+    interests: np.ndarray
     reals: np.ndarray
     wholes: np.ndarray
 

@@ -1,7 +1,7 @@
 """All tables of the world state and the static data, in buffer order (see `sim.world.layout`)."""
 
 from sim.world.fields import Field, Table
-from sim.world.tables import history
+from sim.world.tables import deals, history
 from sim.world.tables.log import CHRONICLE, RULING_VOTES, RULINGS, YEAR_SEATS, YEARS
 from sim.world.tables.polity import (
     BASES,
@@ -110,6 +110,7 @@ WORLD: tuple[Table, ...] = (
     GRANTS,
     SCRATCH,
     *history.WORLD_TABLES,
+    *deals.WORLD_TABLES,
 )
 
 

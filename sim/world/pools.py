@@ -295,6 +295,7 @@ def open_proposal(
             proposal.opened = world.now[0].day
             proposal.deadline = deadline
             proposal.attempt = attempt
+            proposal.business = 0
             proposal.verdict = kinds.NO_VERDICT
             proposal.reason = kinds.NO_REASON
             proposal.article = 0
@@ -342,6 +343,8 @@ def clear_vote(vote):
     vote.term_prospects = 0.0
     vote.term_entrapment = 0.0
     vote.term_anticipation = 0.0
+    vote.term_interest = 0.0
+    vote.term_promises = 0.0
 
 
 @rule

@@ -50,6 +50,7 @@ LUCK_KINDS = (
     "record",
     "opening",
     "outbreak",
+    "deal",
 )
 (
     L_NONE,
@@ -83,7 +84,8 @@ LUCK_KINDS = (
     L_RECORD,
     L_OPENING,
     L_OUTBREAK,
-) = range(31)
+    L_DEAL,
+) = range(32)
 
 FIRST_MIX = np.uint64(0xBF58476D1CE4E5B9)
 SECOND_MIX = np.uint64(0x94D049BB133111EB)

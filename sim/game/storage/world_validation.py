@@ -14,9 +14,10 @@ REFERENCES = {
         disputes.first disputes.second crises.target crises.aggressor actors.sponsor actors.refuge theatre_sides.state
         formations.owner proposals.target proposals.proposer decisions.state decisions.whom deployments.host units.owner
         units.home bases.host bases.holder rulings.target rulings.aggressor chronicle.who chronicle.whom pieces.owner
-        pieces.control fading.first fading.second openings.first openings.second""",
+        pieces.control fading.first fading.second openings.first openings.second deals.giver deals.taker deals.proposer
+        promises.debtor promises.creditor""",
     "organisations": """now.focus charters.arbiter crises.organisation proposals.organisation decisions.organisation
-        deployments.organisation units.organisation rulings.organisation chronicle.organisation""",
+        deployments.organisation units.organisation rulings.organisation chronicle.organisation deals.organisation""",
     "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event",
     "disputes": "crises.dispute",
     "grounds": "crises.ground",
@@ -30,7 +31,7 @@ REFERENCES = {
 COUNTS = {
     "now.crises_used": "crises", "now.proposals_used": "proposals", "now.decisions_used": "decisions",
     "now.deployments_used": "deployments", "now.pairs_fading": "fading", "now.year_count": "years", "now.next_dated": "events",
-    "now.openings_used": "openings",
+    "now.openings_used": "openings", "now.deals_used": "deals",
 }  # fmt: skip
 """Fields that count the used rows of a table."""
 MAY_BE_ORGANISATIONS = ("bases.holder", "chronicle.who", "chronicle.whom")

@@ -69,6 +69,7 @@ RULINGS = Table(
         day("asked_on", "day on which the motion was tabled"),
         index("subject", "what the motion is about: the status of a member, a clause, a base, a state"),
         real("value", "", "", "the new text of a clause, or how far a statement falls short"),
+        integer("business", "0..5", "its kind, if it is routine business (`deals.BUSINESS`)"),
     ),
 )
 

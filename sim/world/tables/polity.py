@@ -19,6 +19,11 @@ NOW = Table(
         integer("proposals_used", "0..", "the same for `proposals`"),
         integer("decisions_used", "0..", "the same for `decisions`"),
         integer("deployments_used", "0..", "the same for `deployments`"),
+        integer("deals_used", "0..", "rows of `deals` that have been used"),
+        integer("deals_open", "0..", "offers that await an answer, and deals of which something is owed"),
+        integer("deals_proposed", "0..", "offers and deals so far; the number of the latest"),
+        real("business_owed", "motions", "", "routine motions that are due by their rate, less those that were tabled"),
+        integer("last_business", "0..5", "the latest routine motion of a computer state (`deals.BUSINESS`)"),
         integer("seats_awaited", "0..", "memberships with a pending date: signatories, and members under notice"),
         day("wake", "next day on which a decision, a legal step or a deployment is due"),
         day("events_due", "earliest day on which an undated event can be due; recomputed on that day"),
@@ -338,6 +343,7 @@ PROPOSALS = Table(
         integer("article", "0..", "the article that applies (`sim.charter.articles`)"),
         identity("occasion", "random key, derived from cause, rung and attempt"),
         integer("organ", "0..9", "the organ that votes on it, counted from 1; 0 or 9 for all members"),
+        integer("business", "0..5", "its kind, if it is routine business (`deals.BUSINESS`)"),
     ),
 )
 
@@ -364,7 +370,7 @@ DECISIONS = Table(
     (
         integer("serial", "0..", "unique serial number; 0 for a free slot"),
         index("state", "who decides"),
-        integer("kind", "0..18", "`kinds.DECISION_KINDS`"),
+        integer("kind", f"0..{len(kinds.DECISION_KINDS) - 1}", "`kinds.DECISION_KINDS`"),
         integer("subject", "0..", "serial of the crisis or proposal, or index of the base or state"),
         index("organisation", "the organisation concerned"),
         day("opened", "day on which it arose"),

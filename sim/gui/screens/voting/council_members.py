@@ -311,6 +311,8 @@ TERM_MEANINGS = {
     "entrapment": "Fear of being drawn into somebody else's war.",
     "anticipation": "A member that cannot block a motion follows the others. If abstaining would block it, a member that is "
     "not opposed votes aye.",
+    "interest": "The government's goals, its share of the bill, and what it would lose by a change of the rules.",
+    "promises": "What it has promised in a deal. Breaking its word costs it the trust of every member.",
     "aims": "The government's own goals. It looks ahead, and if one vote clearly serves them better, it ignores its other "
     "motives.",
 }

@@ -21,6 +21,8 @@ FOR_WORDS = {
     "reciprocity": ("We owe you one.", "You came when we called.", "We have not forgotten who helped."),
     "prospects": ("With us it can be held.", "Alone you lose. Together you do not.", "It can be won. So let us win it."),
     "anticipation": ("We will not stand in the way.", "Count us in.", "We have nothing against it."),
+    "interest": ("It serves us well.", "It is what we have worked for.", "It is good for us. We say so."),
+    "promises": ("We gave our word.", "A deal is a deal.", "As agreed."),
     AIMS: ("It serves us well.", "It is what we have worked for.", "It is good for us. We say so."),
 }
 """Lines for an aye, by reason."""
@@ -38,6 +40,8 @@ AGAINST_WORDS = {
     "prospects": ("This cannot be won.", "We would only lose with you.", "Too late, and too little."),
     "entrapment": ("That is not our war.", "We will not be dragged into it.", "And if they come for us next?"),
     "anticipation": ("It will come to nothing.", "Why stand up for a lost motion?", "The others will not have it."),
+    "interest": ("It does not suit us.", "We want something else.", "Our plans are different."),
+    "promises": ("We have other commitments.", "Somebody asked us first.", "Our word is given elsewhere."),
     AIMS: ("It does not suit us.", "We want something else.", "Our plans are different."),
 }  # fmt: skip
 """Lines for a nay or an abstention, by reason."""

@@ -1,0 +1,116 @@
+"""Which routine motion a member may table, and which one computer states table each month."""
+
+from sim.bargaining.offers import TABLING
+from sim.bargaining.wants import MODERATE, clause_wanted, want
+from sim.charter.business import table_business
+from sim.compiler import rule
+from sim.judgement.interests import need_for_help
+from sim.judgement.terms import outside_fear
+from sim.vocab import deals, kinds
+from sim.vocab.calendar import week_of
+from sim.world.business import is_election_near
+from sim.world.promises import binds, deals_to_scan
+from sim.world.queries import in_force, is_boycotting, is_member, member_count
+from sim.world.rng import L_DEAL, derive_key, random_uniform
+from sim.world.row_types import SettingRows, WorldRows
+
+MONTH = 1.0 / 12.0
+SMALLEST_COUNCIL = 3
+"""Two allies settle their business without a vote."""
+MAY_TABLE, NOT_SEATED, TOO_SOON, IS_PENDING, NO_ELECTION = range(5)
+"""Results of `tabling_obstacle`."""
+
+
+@rule
+def tabling_obstacle(world: WorldRows, setting: SettingRows, organisation: int, state: int, business: int) -> int:
+    """Return why a state cannot table a routine motion today, or `MAY_TABLE`."""
+    is_seated = in_force(world, organisation) and world.seats[organisation, state].status == kinds.MEMBER
+    if not is_seated or is_boycotting(world, organisation, state):
+        return NOT_SEATED
+    if world.now[0].day - world.dealings[state].tabled_on < setting.parameters[0].business_pause_days:
+        return TOO_SOON
+    if business == deals.SECRETARY and (
+        not is_election_near(world, organisation) or world.organisations[organisation].secretary == state
+    ):
+        return NO_ELECTION
+    for motion in range(world.now[0].proposals_used):
+        proposal = world.proposals[motion]
+        if proposal.serial > 0 and proposal.organisation == organisation and proposal.business == business:
+            return IS_PENDING
+    return MAY_TABLE
+
+
+@rule
+def rival_of(world: WorldRows, organisation: int, state: int) -> int:
+    """Return the outside state that a member fears most, or -1."""
+    found, worst = -1, 0.0
+    for other in range(world.states.shape[0]):
+        if world.pairs[state, other].threat > worst and world.states[other].present == 1:
+            if not is_member(world, organisation, other):
+                found, worst = other, world.pairs[state, other].threat
+    return found
+
+
+@rule
+def desire(world: WorldRows, setting: SettingRows, organisation: int, state: int, business: int) -> tuple[float, int, float]:
+    """Return (strength, subject, value) of a member's wish to table a routine motion. Votes that it is owed add to it."""
+    strength, subject, value, leads = 0.0, -1, 0.0, world.organisations[organisation].leading == state
+    if business == deals.STATEMENT:
+        subject = rival_of(world, organisation, state)
+        strength = outside_fear(world, organisation, state) if subject >= 0 else 0.0
+    elif business == deals.EXERCISE:
+        strength = MODERATE if leads else MODERATE * need_for_help(world, organisation, state)
+    elif business == deals.PROGRAMME:
+        strength = 0.0 if leads else 1.0 - world.states[state].stability
+    elif business == deals.SECRETARY:
+        strength, _, _ = want(world, setting, organisation, state, deals.OFFICE, motion=-1, giver=-1)
+    else:
+        strength, subject, value = clause_wanted(world, setting, organisation, state)
+    own = deals.CLAUSE if business == deals.AMENDMENT else deals.OFFICE if business == deals.SECRETARY else deals.SUPPORT
+    for deal in range(deals_to_scan(world)):
+        for side in range(2):
+            promise = world.promises[deal, side]
+            if promise.creditor == state and promise.term == own and binds(world, promise, promise.debtor):
+                strength *= 2.0
+    return strength, subject, value
+
+
+@rule
+def is_business_tabled(world: WorldRows, setting: SettingRows) -> bool:
+    """Return True if computer states table routine motions in this run (parameter `routine_business`)."""
+    mode = int(setting.parameters[0].routine_business)
+    if mode != deals.WHILE_PLAYED:
+        return mode == deals.ALWAYS_TABLED
+    for state in range(world.states.shape[0]):
+        if world.states[state].played == 1:
+            return True
+    return False
+
+
+@rule
+def table_routine_business(world: WorldRows, setting: SettingRows) -> None:
+    """Let the computer state with the strongest wish, weighted by chance, table a routine motion in the focus organisation."""
+    if not is_business_tabled(world, setting):
+        return
+    p, now = setting.parameters[0], world.now[0]
+    focus = now.focus
+    cause = derive_key(world.organisations[focus].number, week_of(now.day), TABLING)
+    # Months are sampled systematically, so that the council has neither idle years nor crowded ones.
+    now.business_owed += p.business_rate * MONTH
+    if random_uniform(now.seed, L_DEAL, cause, 0, 0) >= now.business_owed:
+        return
+    now.business_owed -= 1.0
+    sponsor, chosen, best = -1, deals.NO_BUSINESS, 0.0
+    for state in range(world.states.shape[0] if member_count(world, focus) >= SMALLEST_COUNCIL else 0):
+        if world.states[state].played == 0 and world.states[state].influence >= p.lobby_cost:
+            for business in range(deals.STATEMENT, deals.AMENDMENT + 1):
+                if business != now.last_business and tabling_obstacle(world, setting, focus, state, business) == MAY_TABLE:
+                    strength, _, _ = desire(world, setting, focus, state, business)
+                    strength *= random_uniform(now.seed, L_DEAL, cause, world.states[state].number, business)
+                    if strength > best:
+                        sponsor, chosen, best = state, business, strength
+    if sponsor >= 0:
+        _, subject, value = desire(world, setting, focus, sponsor, chosen)
+        world.states[sponsor].influence -= p.lobby_cost
+        now.last_business = chosen
+        table_business(world, setting, focus, sponsor, business=chosen, subject=subject, value=value)

@@ -1,0 +1,148 @@
+"""Computer states bid for votes on the eve of a count: the sponsor for a yes, and the strongest opponent for a no.
+
+Each buys the votes that add most to its chance per unit of price, and stops when the outcome is likely enough. Under consensus
+that means every doubtful member; under a ballot, only the cheapest majority.
+"""
+
+from sim.bargaining import prices
+from sim.bargaining.obstacles import payment_obstacle, request_obstacle
+from sim.bargaining.offers import BID, draft, submit
+from sim.bargaining.wants import want
+from sim.compiler import rule
+from sim.judgement.headcount import chance_of_adoption, has_a_say
+from sim.judgement.terms import can_block
+from sim.vocab import deals, kinds
+from sim.vocab.arithmetic import ratio
+from sim.world.deals import is_paid_in_money
+from sim.world.pools import crisis_slot
+from sim.world.rng import L_DEAL, derive_key, random_uniform
+from sim.world.row_types import SettingRows, WorldRows
+
+MOST_BIDS = 3
+"""Bids that one state makes on one motion."""
+
+
+@rule
+def bid_for_votes(world: WorldRows, setting: SettingRows) -> None:
+    """On the day before a vote, let its sponsor and its strongest opponent offer deals to pivotal members."""
+    if setting.parameters[0].bargaining == 0.0:
+        return
+    for motion in range(world.now[0].proposals_used):
+        proposal = world.proposals[motion]
+        is_tomorrow = proposal.serial > 0 and proposal.stage == kinds.PROPOSAL_OPEN and proposal.deadline == world.now[0].day + 1
+        if is_tomorrow and proposal.instrument != kinds.CONSULTATION and not is_being_withdrawn(world, proposal.serial):
+            prices.poll(world, setting, motion)
+            campaign(world, setting, motion, proposal.proposer, deals.YES)
+            campaign(world, setting, motion, opponent_of(world, motion), deals.NO)
+
+
+@rule
+def is_being_withdrawn(world: WorldRows, serial: int) -> bool:
+    """Return True if a motion's sponsor has decided to withdraw it."""
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        if decision.serial > 0 and decision.kind == kinds.AMEND and decision.subject == serial:
+            if decision.option == kinds.WITHDRAW:
+                return True
+    return False
+
+
+@rule
+def opponent_of(world: WorldRows, motion: int) -> int:
+    """Return the state that would pay to defeat a motion, or -1: the one that it accuses, else the member most against it.
+
+    A member with a veto has no need to pay.
+    """
+    proposal = world.proposals[motion]
+    crisis, found, lowest = crisis_slot(world, proposal.crisis), -1, 0.0
+    if crisis >= 0:
+        found = world.crises[crisis].aggressor
+    elif proposal.matter == kinds.DECLARATION:
+        found = proposal.subject
+    if found < 0:
+        for state in range(world.states.shape[0]):
+            if world.votes[motion, state].utility < lowest and world.states[state].played == 0:
+                found, lowest = state, world.votes[motion, state].utility
+    if found >= 0 and has_a_say(world, motion, found) and can_block(world, proposal.organisation, proposal.matter, found):
+        return -1
+    return found
+
+
+@rule
+def campaign(world: WorldRows, setting: SettingRows, motion: int, buyer: int, term: int) -> None:
+    """Let a computer state bid for votes of one kind (`deals.YES` or `deals.NO`) while that is worth the price."""
+    if buyer < 0 or world.states[buyer].played == 1 or world.states[buyer].present == 0:
+        return
+    p, proposal = setting.parameters[0], world.proposals[motion]
+    u = random_uniform(world.now[0].seed, L_DEAL, derive_key(proposal.occasion, term, BID), world.states[buyer].number, 0)
+    wish = prices.stake(world, setting, motion, buyer) * (1.0 if term == deals.YES else -1.0)
+    for _ in range(MOST_BIDS):
+        if u >= p.deal_will * wish or world.states[buyer].influence < p.deal_influence:
+            return
+        chance = chance_of_adoption(world, setting, motion)
+        is_safe = (chance if term == deals.YES else 1.0 - chance) >= p.deal_enough
+        seller, gain, price = cheapest_vote(world, setting, motion, buyer, term, is_safe)
+        if seller < 0 or u >= p.deal_will * wish * gain:
+            return
+        give, money, cost = cheapest_payment(world, setting, motion, buyer, seller, price + p.deal_margin)
+        if give == deals.NOTHING or cost > wish * gain:
+            return
+        deal = draft(
+            world, setting, proposal.organisation, buyer, seller, proposer=buyer, give=give, get=term, subject=proposal.serial,
+            money=money,
+        )  # fmt: skip
+        submit(world, setting, deal)
+        prices.poll(world, setting, motion)
+
+
+@rule
+def has_approached(world: WorldRows, buyer: int, seller: int, serial: int) -> bool:
+    """Return True if two states have already bargained over a vote on a motion."""
+    for deal in range(world.now[0].deals_used):
+        record = world.deals[deal]
+        if record.giver == buyer and record.taker == seller and world.promises[deal, deals.GET].subject == serial:
+            return True
+    return False
+
+
+@rule
+def cheapest_vote(
+    world: WorldRows, setting: SettingRows, motion: int, buyer: int, term: int, is_safe: bool
+) -> tuple[int, float, float]:
+    """Return (member, gain in probability, reservation price) of the best vote to buy; the member is -1 if there is none.
+
+    If the outcome looks safe, only a played state's vote is still in doubt, since the head count cannot predict it.
+    """
+    p, proposal = setting.parameters[0], world.proposals[motion]
+    found, best, best_gain, best_price = -1, 0.0, 0.0, 0.0
+    for seller in range(world.states.shape[0]):
+        if seller == buyer or (is_safe and world.states[seller].played == 0) or not has_a_say(world, motion, seller):
+            continue
+        obstacle = request_obstacle(world, setting, proposal.organisation, buyer, seller, term=term, subject=proposal.serial)
+        if obstacle != deals.NO_OBSTACLE or has_approached(world, buyer, seller, proposal.serial):
+            continue
+        price = prices.reluctance(world, setting, proposal.organisation, seller, term, proposal.serial)
+        price += prices.leverage(world, setting, seller, term, proposal.serial) - prices.relations(world, setting, seller, buyer)
+        price, gain = max(0.0, price), prices.swing(world, setting, motion, seller, term)
+        if price < p.deal_most_worth and gain > best * (price + p.deal_margin):
+            found, best, best_gain, best_price = seller, ratio(gain, price + p.deal_margin), gain, price
+    return found, best_gain, best_price
+
+
+@rule
+def cheapest_payment(
+    world: WorldRows, setting: SettingRows, motion: int, buyer: int, seller: int, worth: float
+) -> tuple[int, float, float]:
+    """Return (term, money, cost to the buyer) of the cheapest payment with a given worth; `deals.NOTHING` if it has none."""
+    organisation, found, spent, lowest = world.proposals[motion].organisation, deals.NOTHING, 0.0, 0.0
+    for term in range(deals.MONEY, deals.BASE_CLOSED + 1):
+        if payment_obstacle(world, setting, organisation, buyer, seller, term=term, motion=motion) == deals.NO_OBSTACLE:
+            fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=term, motion=motion)
+            money = ratio(max(0.0, worth - fixed), rate)
+            _, subject, value = want(world, setting, organisation, seller, term, motion=motion, giver=buyer)
+            cost = prices.promise_cost(world, setting, organisation, buyer, term, subject=subject, value=value)
+            cost += ratio(money, prices.unit_price(world, setting, buyer))
+            is_affordable = money <= world.states[buyer].treasury and (money > 0.0 or not is_paid_in_money(term))
+            if is_affordable and (found == deals.NOTHING or cost < lowest):
+                found, spent, lowest = term, money, cost
+    return found, spent, lowest

@@ -1,0 +1,120 @@
+"""What cannot be offered, and what is not for sale at any price (`deals.OBSTACLES`)."""
+
+from sim.bargaining.wants import can_deliver_base, want
+from sim.charter.charter_12_decisions import vote_bar
+from sim.charter.charter_19_membership import move_refusal
+from sim.compiler import rule
+from sim.judgement.vote import is_away
+from sim.vocab import deals, kinds
+from sim.world.deals import is_base, is_vote
+from sim.world.pools import crisis_slot, deployment_slot, proposal_slot
+from sim.world.promises import binds, choice_promised, deals_to_scan, is_aimed_at, owes
+from sim.world.queries import at_war_with, is_in_voting_body, is_member, is_sanction, keeps_troops_home
+from sim.world.row_types import SettingRows, WorldRows
+
+SUPPLIER = 0.15
+"""Dependence on a state above which it can supply cheap gas. An assumption."""
+RESERVED_ROWS = 12
+"""Rows of the table that offers leave free for the deals of a scenario's events."""
+
+
+@rule
+def request_obstacle(
+    world: WorldRows, setting: SettingRows, organisation: int, buyer: int, seller: int, term: int, subject: int
+) -> int:
+    """Return why a state cannot buy something (`deals.REQUESTS`) from another, or `deals.NO_OBSTACLE`."""
+    if setting.parameters[0].bargaining == 0.0:
+        return deals.SWITCHED_OFF
+    if at_war_with(world, buyer, seller):
+        return deals.AT_WAR
+    if world.now[0].deals_open >= world.deals.shape[0] - RESERVED_ROWS:
+        return deals.TOO_MANY
+    if is_vote(term):
+        return vote_obstacle(world, setting, proposal_slot(world, subject), seller, term)
+    if owes(world, seller, buyer, term):
+        return deals.ALREADY_PROMISED
+    if is_base(term):
+        is_known = subject < world.bases.shape[0] and can_deliver_base(world, subject, term, seller)
+        return deals.NO_OBSTACLE if is_known else deals.NO_SUCH_BASE
+    if term == deals.TROOPS:
+        force = deployment_slot(world, subject)
+        is_asked = subject == 0 or (force >= 0 and world.contingents[force, seller].asked > 0.0)
+        has_answered = force >= 0 and world.contingents[force, seller].answer != 0
+        can_send = is_member(world, organisation, seller) and not keeps_troops_home(world, setting, seller)
+        return deals.NO_OBSTACLE if can_send and is_asked and not has_answered else deals.NO_TROOPS
+    if term == deals.SUPPORT:
+        return deals.NO_OBSTACLE if is_member(world, organisation, seller) else deals.NO_VOTE
+    return seat_obstacle(world, setting, organisation, seller, term)
+
+
+@rule
+def seat_obstacle(world: WorldRows, setting: SettingRows, organisation: int, seller: int, term: int) -> int:
+    """Return why a state cannot be paid to stay, join or leave. A leading power and a neutral state are not for sale."""
+    move = kinds.APPLY if term == deals.JOIN else kinds.GIVE_NOTICE if term == deals.LEAVE else kinds.UNFREEZE
+    reason, _ = move_refusal(world, setting, organisation, seller, move)
+    is_neutral = term == deals.JOIN and (setting.traits[seller].neutral == 1 or setting.traits[seller].great_power == 1)
+    is_pending = world.seats[organisation, seller].status == kinds.APPLICANT
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        is_pending = is_pending or (decision.serial > 0 and decision.state == seller and decision.kind == kinds.CHANGE_MEMBERSHIP)
+    if reason != kinds.NO_REASON or is_neutral or is_pending or world.organisations[organisation].leading == seller:
+        return deals.MEMBERSHIP_BARRED
+    return deals.NO_OBSTACLE
+
+
+@rule
+def vote_obstacle(world: WorldRows, setting: SettingRows, motion: int, seller: int, term: int) -> int:
+    """Return why a member's vote on a motion cannot be bought. A played state draws its own red lines."""
+    if motion < 0 or world.proposals[motion].stage != kinds.PROPOSAL_OPEN:
+        return deals.NO_MOTION
+    reason, _ = vote_bar(world, motion, seller)
+    if reason != kinds.NO_REASON or not is_in_voting_body(world, motion, seller):
+        return deals.NO_VOTE
+    if is_away(world, motion, seller):
+        return deals.STAYS_AWAY
+    for deal in range(deals_to_scan(world)):
+        promise = world.promises[deal, deals.GET]
+        if binds(world, promise, seller) and is_vote(promise.term):
+            if choice_promised(world, deal, deals.GET, motion) != kinds.NO_CHOICE:
+                return deals.ALREADY_PROMISED
+    proposal = world.proposals[motion]
+    if proposal.proposer == seller:
+        return deals.OWN_MOTION
+    if term == deals.YES and is_aimed_at(world, motion, seller):
+        return deals.AGAINST_ITSELF
+    if term == deals.NO or world.states[seller].played == 1:
+        return deals.NO_OBSTACLE
+    crisis, opponent = crisis_slot(world, proposal.crisis), -1
+    if is_sanction(world, motion):
+        opponent = proposal.target
+    elif crisis >= 0 and proposal.matter == kinds.USE_OF_FORCE:
+        opponent = proposal.target if world.crises[crisis].against == 1 else world.crises[crisis].aggressor
+    if opponent >= 0 and world.pairs[seller, opponent].affinity >= setting.parameters[0].deal_red_line:
+        return deals.AGAINST_A_PARTNER
+    return deals.NO_OBSTACLE
+
+
+@rule
+def payment_obstacle(
+    world: WorldRows, setting: SettingRows, organisation: int, buyer: int, seller: int, term: int, motion: int
+) -> int:
+    """Return why a state cannot pay another in this way (`deals.PAYMENTS`), leaving its treasury aside."""
+    if term == deals.MONEY:
+        return deals.NO_OBSTACLE
+    can_deliver = True
+    if term == deals.GAS:
+        can_deliver = world.pairs[seller, buyer].dependence >= SUPPLIER
+    elif term == deals.ARMS:
+        can_deliver = world.states[buyer].active_military > world.states[seller].active_military
+    elif term == deals.SHORTER_MANDATE:
+        can_deliver = motion >= 0 and world.proposals[motion].proposer == buyer
+    elif deals.SUPPORT <= term <= deals.TROOPS:
+        can_deliver = is_member(world, organisation, buyer) and not (
+            term == deals.TROOPS and keeps_troops_home(world, setting, buyer)
+        )
+    if not can_deliver:
+        return deals.CANNOT_DELIVER
+    if owes(world, buyer, seller, term):
+        return deals.ALREADY_PROMISED
+    strength, _, _ = want(world, setting, organisation, seller, term, motion=motion, giver=buyer)
+    return deals.NO_OBSTACLE if strength > 0.0 else deals.NOT_WANTED

@@ -1,0 +1,145 @@
+"""Propose a deal, and answer one. Players and computer states use the same functions."""
+
+from sim.bargaining import prices
+from sim.bargaining.obstacles import request_obstacle
+from sim.bargaining.wants import want
+from sim.compiler import rule
+from sim.vocab import deals, kinds
+from sim.vocab.arithmetic import logistic, ratio
+from sim.vocab.calendar import year_of
+from sim.world.deals import NO_OR_YES, is_vote, log_deal, open_deal, refuse, set_term, strike
+from sim.world.pools import open_decision, proposal_slot
+from sim.world.rng import L_DEAL, derive_key, random_uniform
+from sim.world.row_types import SettingRows, WorldRows
+
+ANSWER_DAYS = 7
+"""Days that a played state has to answer an offer that no other decision depends on."""
+ANSWER, BID, KEEPING, TABLING = range(4)
+"""RNG steps of bargaining."""
+
+
+@rule
+def motion_of(world: WorldRows, term: int, subject: int) -> int:
+    """Return the index of the motion on which a vote is requested, or -1 for any other request."""
+    return proposal_slot(world, subject) if is_vote(term) else -1
+
+
+@rule
+def draft(
+    world: WorldRows,
+    setting: SettingRows,
+    organisation: int,
+    buyer: int,
+    seller: int,
+    proposer: int,
+    give: int,
+    get: int,
+    subject: int,
+    money: float,
+) -> int:
+    """Record an offer with the motives of the state that is to answer it. Return its index.
+
+    The offer must have no obstacle. For a vote, this requires `prices.poll`.
+    """
+    deal = open_deal(world, setting, buyer, taker=seller, proposer=proposer, organisation=organisation, money=money)
+    _, wanted, value = want(world, setting, organisation, seller, give, motion=motion_of(world, get, subject), giver=buyer)
+    set_term(world, setting, deal, deals.GIVE, term=give, subject=wanted, value=value)
+    set_term(world, setting, deal, deals.GET, term=get, subject=subject, value=0.0)
+    appraise(world, setting, deal)
+    return deal
+
+
+@rule
+def appraise(world: WorldRows, setting: SettingRows, deal: int) -> None:
+    """Write an offer's motives and its probability of acceptance.
+
+    A seller sets the payment against its reservation price. A buyer that faces a demand sets the vote's expected benefit against
+    the cost, and resists paying more than the going price.
+    """
+    p, record = setting.parameters[0], world.deals[deal]
+    give, get = world.promises[deal, deals.GIVE], world.promises[deal, deals.GET]
+    organisation, buyer, seller, motion = record.organisation, record.giver, record.taker, motion_of(world, get.term, get.subject)
+    fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=give.term, motion=motion)
+    worth = fixed + rate * record.money
+    get.compensated = prices.reluctance(world, setting, organisation, seller, get.term, get.subject)
+    rent = prices.leverage(world, setting, seller, get.term, get.subject)
+    if record.proposer == buyer:
+        record.motive_worth, record.motive_reluctance, record.motive_leverage = (
+            min(p.deal_most_worth, worth),
+            -get.compensated,
+            -rent,
+        )
+        record.motive_relations = prices.relations(world, setting, seller, buyer)
+    else:
+        wish = prices.stake(world, setting, motion, buyer) * (1.0 if get.term == deals.YES else -1.0)
+        cost = prices.promise_cost(world, setting, organisation, buyer, give.term, subject=give.subject, value=give.value)
+        benefit = (
+            wish * prices.swing(world, setting, motion, seller, get.term) * world.states[seller].reputation / prices.MIDDLING
+        )
+        record.motive_worth = min(benefit, 2.0 * p.deal_margin) if wish > 0.0 else wish - p.deal_margin
+        record.motive_reluctance = -cost - ratio(record.money, prices.unit_price(world, setting, buyer))
+        record.motive_leverage = -max(0.0, worth - get.compensated - rent)
+        record.motive_relations = min(0.0, prices.relations(world, setting, buyer, seller))
+    utility = record.motive_worth + record.motive_reluctance + record.motive_leverage + record.motive_relations
+    record.probability = logistic(p.deal_sharpness * utility)
+
+
+@rule
+def submit(world: WorldRows, setting: SettingRows, deal: int) -> None:
+    """Put an offer to the other state at the proposer's cost. A computer state answers at once; a played one gets a decision."""
+    record, get = world.deals[deal], world.promises[deal, deals.GET]
+    other = record.taker if record.proposer == record.giver else record.giver
+    proposer = world.states[record.proposer]
+    proposer.influence = max(0.0, proposer.influence - setting.parameters[0].deal_influence)
+    if world.states[other].played == 0:
+        conclude(world, setting, deal, accepts(world, deal))
+        return
+    deadline = world.now[0].day + ANSWER_DAYS
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        is_meant = decision.kind == (kinds.VOTE if is_vote(get.term) else kinds.CONTRIBUTE) and get.term != deals.BASE_OPEN
+        if decision.serial > 0 and is_meant and decision.subject == get.subject and get.term != deals.BASE_CLOSED:
+            deadline = decision.deadline
+    log_deal(world, deal, kinds.E_OFFER if record.proposer == record.giver else kinds.E_DEMAND, record.proposer)
+    question = open_decision(
+        world, other, kind=kinds.DEAL, subject=record.number, organisation=record.organisation, deadline=deadline, legal=NO_OR_YES
+    )
+    if question >= 0:
+        decision = world.decisions[question]
+        decision.whom, decision.value, decision.probability = record.proposer, record.money, record.probability
+
+
+@rule
+def accepts(world: WorldRows, deal: int) -> bool:
+    """Return a government's answer to an offer.
+
+    The random number stands for its true reservation price. It is keyed by the request, so repeating an offer changes nothing
+    and only a better one can succeed.
+    """
+    record, get = world.deals[deal], world.promises[deal, deals.GET]
+    motion = motion_of(world, get.term, get.subject)
+    cause = derive_key(world.organisations[record.organisation].number, year_of(world.now[0].day), ANSWER)
+    if motion >= 0:
+        cause = world.proposals[motion].occasion
+    giver, taker = world.states[record.giver].number, world.states[record.taker].number
+    return random_uniform(world.now[0].seed, L_DEAL, derive_key(cause, get.term, ANSWER), giver, taker) < record.probability
+
+
+@rule
+def standing_obstacle(world: WorldRows, setting: SettingRows, deal: int) -> int:
+    """Return why a waiting offer can no longer be accepted, or `deals.NO_OBSTACLE`."""
+    record, get = world.deals[deal], world.promises[deal, deals.GET]
+    giver = world.states[record.giver]
+    if giver.present == 0 or world.states[record.taker].present == 0 or giver.treasury < record.money:
+        return deals.CANNOT_DELIVER
+    found = request_obstacle(world, setting, record.organisation, record.giver, record.taker, term=get.term, subject=get.subject)
+    return deals.NO_OBSTACLE if found == deals.TOO_MANY else found
+
+
+@rule
+def conclude(world: WorldRows, setting: SettingRows, deal: int, is_accepted: bool) -> None:
+    """Strike an offer if it is accepted and still possible; otherwise record its refusal."""
+    if is_accepted and standing_obstacle(world, setting, deal) == deals.NO_OBSTACLE:
+        strike(world, setting, deal)
+    else:
+        refuse(world, deal)

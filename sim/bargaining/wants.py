@@ -1,0 +1,134 @@
+"""What a government wants, from its situation and its goals. A strength of 1 is a pressing want."""
+
+from sim.compiler import rule
+from sim.judgement.interests import need_for_help
+from sim.judgement.terms import outside_fear
+from sim.vocab import deals, kinds
+from sim.vocab.arithmetic import clamp, ratio, share
+from sim.world.business import RULE_CLAUSES, is_election_near
+from sim.world.law import value_of_clause
+from sim.world.queries import is_member
+from sim.world.row_types import SettingRows, WorldRows
+
+MAIN_GOAL = 2.0
+"""The weight, in logits, of an interest that makes a pressing want."""
+MODERATE = 0.5
+"""The strength of an ordinary want."""
+COMFORTABLE = 6000.0
+"""GDP per head, in USD, above which a government has no special need of money. An assumption."""
+HALF = 0.5
+STRONGEST = 1.5
+
+
+@rule
+def want(
+    world: WorldRows, setting: SettingRows, organisation: int, state: int, term: int, motion: int, giver: int
+) -> tuple[float, int, float]:
+    """Return (strength, subject, value) of a state's want for a payment of one kind.
+
+    Args:
+        motion: The index of the motion under discussion, or -1. Its votes must have been weighed.
+        giver: The state that would provide it, or -1 for any.
+    """
+    if term == deals.CLAUSE:
+        return clause_wanted(world, setting, organisation, state)
+    if term == deals.BASE_OPEN or term == deals.BASE_CLOSED:
+        strength, base = base_wanted(world, setting, state, term, giver)
+        return strength, base, 0.0
+    strength, subject = situation(world, setting, organisation, state, term, motion), 0
+    if term == deals.SHORTER_MANDATE and motion >= 0:
+        subject = world.proposals[motion].serial
+    if term != deals.OFFICE or strength > 0.0:
+        for slot in range(world.interests.shape[1]):
+            if world.interests[state, slot].kind == term:
+                strength += world.interests[state, slot].weight / MAIN_GOAL
+    return clamp(strength, 0.0, STRONGEST), subject, 0.0
+
+
+@rule
+def situation(world: WorldRows, setting: SettingRows, organisation: int, state: int, term: int, motion: int) -> float:
+    """Return how much a state's situation makes it want money, goods, troops, votes, an office or a shorter mandate."""
+    record, group = world.states[state], world.organisations[organisation]
+    if term == deals.MONEY:
+        return MODERATE * share(1.0 - ratio(record.gdp, record.population) / COMFORTABLE)
+    if term == deals.DEBT_RELIEF:
+        return share(world.seats[organisation, state].arrears)
+    if term == deals.OFFICE:
+        may_stand = is_election_near(world, organisation) and is_member(world, organisation, state)
+        return MODERATE if may_stand and group.secretary != state and group.leading != state else 0.0
+    if term == deals.SHORTER_MANDATE:
+        if motion < 0 or world.proposals[motion].matter != kinds.USE_OF_FORCE:
+            return 0.0
+        vote, is_cut = world.votes[motion, state], world.proposals[motion].burden <= setting.parameters[0].lowest_burden
+        return 0.0 if is_cut else share(-(vote.term_cost + vote.term_overstretch) / MAIN_GOAL)
+    if not is_member(world, organisation, state) and (term == deals.SUPPORT or term == deals.TROOPS):
+        return 0.0
+    if term == deals.SUPPORT:  # a leading power needs followers
+        return MODERATE if group.leading == state else need_for_help(world, organisation, state)
+    if group.leading < 0 or group.leading == state:
+        return 0.0
+    if term == deals.GAS:
+        return world.pairs[state, group.leading].dependence * (1.0 - max(0.0, world.pairs[state, group.leading].pressure))
+    fear = outside_fear(world, organisation, state)
+    return fear * (STRONGEST - record.readiness) if term == deals.ARMS else fear
+
+
+@rule
+def clause_wanted(world: WorldRows, setting: SettingRows, organisation: int, state: int) -> tuple[float, int, float]:
+    """Return (strength, clause, value) of the amendment that a member wants most.
+
+    Without a goal, a member whose appeals have failed wants troops decided by majority, and so does the leading power. A member
+    that is aggrieved under majority voting wants its veto back.
+    """
+    if not is_member(world, organisation, state):
+        return 0.0, 0, 0.0
+    for slot in range(world.interests.shape[1]):
+        goal = world.interests[state, slot]
+        if goal.kind == deals.CLAUSE and goal.weight > 0.0 and value_of_clause(world, organisation, goal.subject) != goal.value:
+            return min(STRONGEST, goal.weight / MAIN_GOAL), goal.subject, goal.value
+    procedure, seat = world.procedures[organisation, kinds.USE_OF_FORCE], world.seats[organisation, state]
+    leads, clause = world.organisations[organisation].leading == state, RULE_CLAUSES[kinds.USE_OF_FORCE]
+    if procedure.rule > kinds.UNANIMITY:
+        return (0.0 if leads else seat.grievance), clause, float(kinds.CONSENSUS)
+    ballot = kinds.SIMPLE_MAJORITY if procedure.majority <= HALF else kinds.QUALIFIED_MAJORITY
+    let_down = seat.grievance if seat.asked > seat.helped else 0.0
+    return (MODERATE * MODERATE if leads else let_down), clause, float(ballot)
+
+
+@rule
+def can_deliver_base(world: WorldRows, base: int, term: int, state: int) -> bool:
+    """Return True if a state can open or close a base. Either party can close it; only the host can grant it."""
+    record = world.bases[base]
+    if record.number == 0 or record.host < 0 or record.holder < 0:
+        return False
+    if term == deals.BASE_CLOSED:
+        return record.status == kinds.BASE_OPEN and (state < 0 or state == record.host or state == record.holder)
+    exists = world.states[record.holder].present == 1 and world.states[record.host].present == 1
+    return exists and record.status != kinds.BASE_OPEN and (state < 0 or state == record.host)
+
+
+@rule
+def base_wanted(world: WorldRows, setting: SettingRows, state: int, term: int, giver: int) -> tuple[float, int]:
+    """Return (strength, base) of the base that a state most wants opened or closed, among those that `giver` can deliver.
+
+    Without a goal, a host wants an unwelcome guest gone, the leading power wants outsiders' bases on members' soil closed, and a
+    holder wants the base that it was refused.
+    """
+    best, found, focus = 0.0, 0, world.now[0].focus
+    for base in range(world.bases.shape[0]):
+        if can_deliver_base(world, base, term, giver):
+            record, strength = world.bases[base], 0.0
+            if term == deals.BASE_OPEN:
+                strength = MODERATE if record.holder == state and record.status == kinds.BASE_REFUSED else 0.0
+            elif record.host == state or (
+                world.organisations[focus].leading == state
+                and is_member(world, focus, record.host)
+                and not is_member(world, focus, record.holder)
+            ):
+                strength = share(setting.parameters[0].welcome_affinity - world.pairs[state, record.holder].affinity)
+            for slot in range(world.interests.shape[1]):
+                if world.interests[state, slot].kind == term and world.interests[state, slot].subject == base:
+                    strength += world.interests[state, slot].weight / MAIN_GOAL
+            if strength > best:
+                best, found = strength, base
+    return min(STRONGEST, best), found

@@ -1,0 +1,177 @@
+"""The offers that a state can make today, each with its price, its chance of acceptance and its effect on the motion.
+
+Everything is computed in forks by the rules that decide the real offer. The other state's true reservation price stays hidden.
+"""
+
+import math
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.engine import quotes
+from sim.game.diplomacy.deal_view import motion_index, motives_of, sides_of
+from sim.game.diplomacy.motion_view import Aims, MotionFork
+from sim.orders import deal_orders
+from sim.orders.ask import Ask, check_whom
+from sim.orders.edits import Refusal
+from sim.orders.order import Order
+from sim.orders.prices import free_influence, free_money, refuse_if_unaffordable
+from sim.scenario.models.name_index import Names
+from sim.utils.messages import Message
+from sim.vocab import deals, kinds
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
+
+DRAWS = 1000
+"""Vote samples per offer. With common random numbers, gains are more precise than the probabilities themselves."""
+ASKING = 0.3
+"""How far a demand exceeds the seller's own reservation price, in logits."""
+
+
+class Offer(NamedTuple):
+    """A possible offer or demand.
+
+    Attributes:
+        order: The order that makes it. Its `value` may be changed to pay another amount.
+        whom: The other state.
+        give: The payment (`deals.TERMS`), with `money` in million USD. `text` describes both.
+        get: What is requested.
+        influence: The points that making it costs.
+        acceptance: The probability that a computer state accepts.
+        gain: The change in the motion's chance of passing if it is accepted; 0 without a motion.
+        motives: The other state's motives (`deals.MOTIVES`) in logits, strongest first.
+        refusal: Why it cannot be made, or None.
+    """
+
+    order: Order
+    whom: str
+    give: str
+    get: str
+    money: float
+    influence: float
+    text: str
+    acceptance: float
+    gain: float
+    motives: tuple[tuple[str, float], ...]
+    refusal: Refusal | None
+
+
+def rounded(money: float, most: float) -> float:
+    """Round million USD up to two significant digits, or down if that would exceed `most`."""
+    if min(money, most) <= 0.0:
+        return 0.0
+    step = 10.0 ** (math.floor(math.log10(min(money, most))) - 1)
+    return min(most, round(min(math.ceil(money / step), math.floor(most / step)) * step, 9))
+
+
+class OfferDesk:
+    """Prices one state's offers and demands. The world state is never modified."""
+
+    def __init__(self, space: StateBuffer, setting: Setting, names: Names, state: str) -> None:
+        """Prepare offers by the state with this id."""
+        self.space, self.setting, self.names, self.index = space, setting, names, names.state(state)
+        self.fork = space.fork()
+        self.influence = float(setting.parameters["deal_influence"][0])
+
+    def on_motion(self, serial: int, get: int, whom: str | None, aims: Aims | None) -> list[Offer]:
+        """Return the offers for a yes or a no (`get`) of one voter or of all, best first."""
+        reading = MotionFork(self.space, self.setting, serial, aims)
+        voters = [voter for voter in reading.votes() if voter != self.index] if whom is None else [self.names.state(whom)]
+        base = reading.chance(draws=DRAWS)
+        found = [offer for voter in voters for offer in self.priced(kinds.OFFER, voter, get, serial, reading, base)]
+        sign = 1.0 if get == deals.YES else -1.0
+        # Rounding lets offers of about the same effect be ordered by price.
+        return sorted(found, key=lambda one: (one.refusal is not None, -round(sign * one.gain * one.acceptance * 20), one.money))
+
+    def demands(self, serial: int, aims: Aims | None) -> list[Offer]:
+        """Return the prices that the state can ask for its own vote: a yes from the sponsor, a no from the keenest opponent."""
+        reading, motion = MotionFork(self.space, self.setting, serial, aims), motion_index(self.space, serial)
+        utility = reading.space.world.votes["utility"][motion]
+        against = [voter for voter in reading.votes() if voter != self.index and utility[voter] < 0.0]
+        buyers = ((int(reading.proposal.proposer), deals.YES), (min(against, key=utility.__getitem__, default=-1), deals.NO))
+        base = reading.chance(draws=DRAWS)
+        found = [
+            offer
+            for buyer, get in buyers
+            if buyer not in (-1, self.index)
+            for offer in self.priced(kinds.DEMAND, buyer, get, serial, reading, base)
+        ]
+        return sorted(found, key=lambda one: (one.refusal is not None, -one.acceptance))
+
+    def on_membership(self, whom: str) -> list[Offer]:
+        """Return the offers for another state to stay in or leave the focus organisation, or to apply to it."""
+        other, focus = self.names.state(whom), int(self.space.world.now["focus"][0])
+        is_member = int(self.space.world.seats["status"][focus, other]) in kinds.IN
+        return [offer for get in ((deals.STAY, deals.LEAVE) if is_member else (deals.JOIN,)) for offer in self.request(whom, get)]
+
+    def request(self, whom: str, get: int, subject: int = 0) -> list[Offer]:
+        """Return the offers for any request other than a vote (`deals.REQUESTS`), likeliest first."""
+        found = self.priced(kinds.OFFER, self.names.state(whom), get, subject)
+        return sorted(found, key=lambda one: (one.refusal is not None, -round(one.acceptance, 1), one.money))
+
+    def priced(
+        self, kind: int, other: int, get: int, subject: int, reading: MotionFork | None = None, base: float = 0.0
+    ) -> list[Offer]:
+        """Return one offer or demand for each possible payment, or a single refused one that says why there is none."""
+        ask = Ask(self.index, kind, subject, deals.EXCHANGES.index((deals.MONEY, get)), 0.0, other, -1)
+        (buyer, seller), organisation, world = (
+            deal_orders.parties(ask),
+            deal_orders.organisation_of(self.space, ask),
+            self.fork.world,
+        )
+        self.reset(reading)
+        obstacle = int(quotes.read_request(world, self.setting, organisation, buyer, seller, get, subject))
+        if obstacle != deals.NO_OBSTACLE or other == self.index or not world.states["present"][other]:
+            return [self.refused(ask, check_whom(self.space, ask) or Refusal(None, deal_orders.OBSTACLES[obstacle]))]
+        margin = float(self.setting.parameters["deal_margin"][0]) if kind == kinds.OFFER else ASKING
+        purse, asks = max(0.0, free_money(self.space, self.setting, buyer)), []
+        for give in deals.PAYMENTS:
+            price = quotes.read_price(world, self.setting, organisation, buyer, seller, give, get, subject, margin)
+            money = rounded(price, purse)
+            if price >= 0.0 and (money > 0.0 or give > deals.ARMS):
+                asks.append(ask._replace(option=deals.EXCHANGES.index((give, get)), value=money))
+        gains: dict[bool, float] = {}
+        found = [self.appraised(one, reading, base, gains) for one in asks]
+        return found or [self.refused(ask, Refusal(None, Message("there is nothing to pay with")))]
+
+    def reset(self, reading: MotionFork | None) -> None:
+        """Make the fork a copy of the world again, with the votes on the motion weighed."""
+        np.copyto(self.fork.buffer, self.space.buffer)
+        if reading is not None:
+            quotes.poll_members(self.fork.world, self.setting, reading.slot)
+
+    def order_of(self, ask: Ask) -> Order:
+        """Return the order for an offer or a demand."""
+        states = self.names.states
+        return Order(
+            states[ask.state],
+            kinds.DECISION_KINDS[ask.kind],
+            deals.EXCHANGE_NAMES[ask.option],
+            ask.subject,
+            ask.value,
+            states[ask.whom],
+        )
+
+    def refused(self, ask: Ask, refusal: Refusal) -> Offer:
+        """Return an offer that cannot be made."""
+        get = deals.TERMS[deals.EXCHANGES[ask.option][1]]
+        return Offer(self.order_of(ask), self.names.states[ask.whom], "none", get, 0.0, 0.0, "", 0.0, 0.0, (), refusal)
+
+    def appraised(self, ask: Ask, reading: MotionFork | None, base: float, gains: dict[bool, float]) -> Offer:
+        """Draft an offer in the fork and measure it. `gains` caches the gain, which only a shorter mandate changes."""
+        give, get = deals.EXCHANGES[ask.option]
+        self.reset(None)
+        place = deal_orders.drafted(self.fork, self.setting, ask)
+        row, is_shorter = self.fork.world.deals[place], give == deals.SHORTER_MANDATE
+        acceptance, motives, (text, _) = float(row.probability), motives_of(row), sides_of(self.fork, self.names, place)
+        if reading is not None and is_shorter not in gains:
+            quotes.suppose_accepted(self.fork.world, self.setting, place)
+            after = MotionFork(self.fork, self.setting, ask.subject, reading.aims)
+            gains[is_shorter] = after.chance(draws=DRAWS) - base
+        refusal = deal_orders.check_turn(self.space, ask) or refuse_if_unaffordable(
+            self.influence, free_influence(self.space, self.setting, self.index), "influence points"
+        )
+        return Offer(
+            self.order_of(ask), self.names.states[ask.whom], deals.TERMS[give], deals.TERMS[get], ask.value, self.influence, text,
+            acceptance, gains.get(is_shorter, 0.0), motives, refusal,
+        )  # fmt: skip
