@@ -32,6 +32,11 @@ class NowRow:
     proposals_used: int
     decisions_used: int
     deployments_used: int
+    deals_used: int
+    deals_open: int
+    deals_proposed: int
+    business_owed: float
+    last_business: int
     seats_awaited: int
     wake: int
     events_due: int
@@ -428,6 +433,7 @@ class ProposalRow:
     article: int
     occasion: int
     organ: int
+    business: int
 
 
 class VoteRow:
@@ -455,6 +461,8 @@ class VoteRow:
     term_prospects: float
     term_entrapment: float
     term_anticipation: float
+    term_interest: float
+    term_promises: float
 
 
 class DecisionRow:
@@ -594,6 +602,7 @@ class RulingRow:
     asked_on: int
     subject: int
     value: float
+    business: int
 
 
 class RulingVoteRow:
@@ -621,6 +630,8 @@ class RulingVoteRow:
     term_prospects: float
     term_entrapment: float
     term_anticipation: float
+    term_interest: float
+    term_promises: float
 
 
 class ChronicleRow:
@@ -846,6 +857,58 @@ class SituationRow:
     belief: float
 
 
+class DealRow:
+    """A row of `world.deals`."""
+
+    number: int
+    stage: int
+    giver: int
+    taker: int
+    proposer: int
+    organisation: int
+    money: float
+    opened: int
+    first_serial: int
+    probability: float
+    motive_worth: float
+    motive_reluctance: float
+    motive_leverage: float
+    motive_relations: float
+
+
+class PromiseRow:
+    """A row of `world.promises`."""
+
+    term: int
+    debtor: int
+    creditor: int
+    subject: int
+    value: float
+    status: int
+    due: int
+    compensated: float
+
+
+class DealingRow:
+    """A row of `world.dealings`."""
+
+    made: int
+    kept: int
+    broken: int
+    paid: float
+    received: float
+    tabled_on: int
+
+
+class InterestRow:
+    """A row of `world.interests`."""
+
+    kind: int
+    subject: int
+    value: float
+    weight: float
+
+
 class WorldTables(Protocol):
     """The tables of a `World`. Annotate with `WorldRows`."""
 
@@ -959,6 +1022,14 @@ class WorldTables(Protocol):
     def spare_deployments(self) -> Rows[int, DeploymentRow]: ...
     @property
     def spare_contingents(self) -> Rows[tuple[int, int], ContingentRow]: ...
+    @property
+    def deals(self) -> Rows[int, DealRow]: ...
+    @property
+    def promises(self) -> Rows[tuple[int, int], PromiseRow]: ...
+    @property
+    def dealings(self) -> Rows[int, DealingRow]: ...
+    @property
+    def interests(self) -> Rows[tuple[int, int], InterestRow]: ...
     @property
     def reals(self) -> Rows[int, float]: ...
     @property
@@ -1487,6 +1558,41 @@ class ParameterRow:
     resolve_party_rule: float
     resolve_disputed_land: float
     fall_stability: float
+    bargaining: float
+    deal_price: float
+    deal_promise_worth: float
+    deal_promise_cost: float
+    deal_base_cost: float
+    deal_seat_cost: float
+    deal_most_worth: float
+    deal_veto_rent: float
+    deal_goodwill: float
+    deal_sharpness: float
+    deal_margin: float
+    deal_honour: float
+    deal_red_line: float
+    deal_will: float
+    deal_enough: float
+    deal_influence: float
+    deal_months: float
+    deal_base_days: float
+    deal_kept_favour: float
+    deal_kept_reputation: float
+    deal_broken_grievance: float
+    deal_broken_witness: float
+    deal_broken_reputation: float
+    routine_business: float
+    business_rate: float
+    business_days: float
+    business_pause_days: float
+    business_bill: float
+    business_gain: float
+    business_offence: float
+    business_slight: float
+    secretary_influence: float
+    interest_bill: float
+    interest_veto: float
+    interest_status_quo: float
 
 
 class TraitRow:
