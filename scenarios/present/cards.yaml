@@ -1,389 +1,578 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Armenia's cards. They are fiction on the questions that were open in March 2026; none reports an event.
+# Cards of the start of March 2026: Armenia, Tajikistan and Kazakhstan.
+# Occasions follow the record where there is one. The speakers' words, the alternatives and the sizes of effects are invented.
 
 cards:
   the-invoice:
     bookmark: the-empty-chair
     seats: [ARM]
     calls: trust
-    once: true
     opens: true
-    when: "status(ARM, CSTO) == \"frozen\""
+    when: 'status(ARM, CSTO) == "frozen" and arrears(ARM, CSTO) > 0'
+    once: true
     place: capital
     speaker: {office: secretary general}
-    title: {en: "The invoice", ru: "Счёт"}
-    text: {en: "The alliance has sent its bill again, with last year's attached. The covering letter mentions the article on arrears, twice.", ru: "Союз снова прислал счёт и приложил прошлогодний. В письме дважды упомянута статья о долгах."}
-    stake: {en: "Whether Moscow still counts you in", ru: "Считает ли Москва вас своими"}
+    title: {en: "The alliance sends its bill", ru: "Союз прислал счёт"}
+    text:
+      en: "You froze your membership in 2024 and have paid no dues since. The alliance has sent the bill again, and mentions the article on arrears twice. Paying would be a first step back. Publishing it would be a step out."
+      ru: "В 2024 году вы заморозили членство и с тех пор не платите взносов. Союз снова прислал счёт и дважды упомянул статью о долгах. Оплата станет первым шагом назад. Публикация станет шагом к выходу."
+    stake: {en: "Back in, or further out", ru: "Назад в союз или дальше от него"}
     answers:
-      explain:
-        title: {en: "Send an envoy to explain", ru: "Послать объясниться"}
-        act: talk
-        costs: {influence: 1}
-        days: 14
-        works: {says: {en: "They listened, and put the letter in a drawer.", ru: "Выслушали и убрали письмо в стол."}, trust: 8, home: -2}
-      publish:
-        title: {en: "Publish it, with your old appeal", ru: "Опубликовать рядом со старой просьбой"}
-        act: home
-        costs: {}
-        days: 3
-        works: {says: {en: "The two pages were on every telephone by noon.", ru: "К полудню обе страницы были в каждом телефоне."}, home: 6, trust: -5}
-    leave: {says: {en: "A third copy arrives.", ru: "Приходит третья копия."}, trust: -4}
-
-  flowers-at-the-border:
-    bookmark: the-empty-chair
-    seats: [ARM]
-    calls: trust
-    once: true
-    place: capital
-    speaker: {office: minister}
-    title: {en: "Flowers at the border", ru: "Цветы на границе"}
-    text: {en: "Russian inspectors have found an insect in your roses. They found it the day after your minister spoke in Brussels. Forty lorries are waiting.", ru: "Российские инспекторы нашли в ваших розах насекомое. Нашли на другой день после речи вашего министра в Брюсселе. Сорок фур ждут."}
-    stake: {en: "The market that buys most of what you grow", ru: "Рынок, который покупает почти весь урожай"}
-    answers:
-      call:
-        title: {en: "Telephone the Kremlin", ru: "Позвонить в Кремль"}
-        act: talk
-        costs: {influence: 1}
-        days: 10
-        works: {says: {en: "The insect has been reclassified.", ru: "Насекомое признано безвредным."}, trust: 8, home: -2}
       pay:
-        title: {en: "Pay the growers to sell elsewhere", ru: "Доплатить за вывоз на другие рынки"}
+        title: {en: "Pay two years' dues", ru: "Заплатить взносы за два года"}
         act: money
         costs: {treasury: 2}
-        days: 30
-        works: {says: {en: "The roses flew west, at your expense.", ru: "Розы улетели на запад, за ваш счёт."}, home: 7, trust: -2}
-    leave: {says: {en: "The roses wilt in the queue.", ru: "Розы вянут в очереди."}, trust: -4, home: -3}
-
-  the-lease:
-    bookmark: the-empty-chair
-    seats: [ARM]
-    calls: trust
-    once: true
-    place: capital
-    speaker: {office: ambassador}
-    title: {en: "A question about the base", ru: "Вопрос о базе"}
-    text: {en: "A deputy of your party has asked what the Russian base is for. The ambassador would like to know whether the question was yours.", ru: "Депутат вашей партии спросил, зачем нужна российская база. Посол хотел бы знать, не ваш ли это вопрос."}
-    stake: {en: "The last thing that Moscow takes for granted", ru: "Последнее, в чём Москва уверена"}
-    answers:
-      disown:
-        title: {en: "Say that the lease stands", ru: "Сказать, что договор в силе"}
-        act: pledge
-        costs: {}
-        days: 2
-        works: {says: {en: "The ambassador thanked you. Your voters did not.", ru: "Посол поблагодарил. Избиратели нет."}, trust: 8, home: -5}
-      visit:
-        title: {en: "Visit the garrison without cameras", ru: "Посетить гарнизон без камер"}
-        act: talk
-        costs: {influence: 1}
-        days: 12
-        works: {says: {en: "The commander showed you the canteen, and reported it.", ru: "Командир показал столовую и доложил наверх."}, trust: 5}
-    leave: {says: {en: "Your silence is taken for an answer.", ru: "Молчание сочли ответом."}, trust: -6}
+        works:
+          says: {en: "Your arrears fall, and a return is easier. Your voters ask what they have bought.", ru: "Долг уменьшился, вернуться стало проще. Избиратели спрашивают, что они купили."}
+          home: -4
+          do:
+            - shift: {arrears: [ARM, CSTO], by: -2}
+            - shift: {grievance_with: [ARM, CSTO], by: -0.2}
+            - shift: {grievance: [RUS, ARM], by: -0.1}
+      publish:
+        title: {en: "Publish it beside your appeal of 2022", ru: "Опубликовать рядом с просьбой 2022 года"}
+        act: home
+        works:
+          says: {en: "Armenians like the alliance even less. Moscow resents it.", ru: "Армянам союз нравится ещё меньше. Москва обижена."}
+          home: 4
+          do:
+            - shift: {opinion: [ARM, CSTO], by: -0.06}
+            - shift: {grievance_with: [ARM, CSTO], by: 0.08}
+            - shift: {grievance: [RUS, ARM], by: 0.1}
+    leave: {says: {en: "Ministers will publish it beside your appeal of 2022.", ru: "Министры решат опубликовать рядом с просьбой 2022 года."}, answer: publish}
 
   an-invitation:
     bookmark: the-empty-chair
     seats: [ARM]
     calls: trust
+    since: 2026-05-01
+    when: "member(ARM, CSTO)"
     once: true
     place: capital
     speaker: {office: foreign minister}
-    title: {en: "Two invitations", ru: "Два приглашения"}
-    text: {en: "There is a summit in Moscow and a summit in Brussels, on the same day. Both hosts say that this is a coincidence.", ru: "В один и тот же день саммит в Москве и саммит в Брюсселе. Оба хозяина говорят, что это совпадение."}
-    stake: {en: "Which photograph you are in", ru: "На какой фотографии будете вы"}
+    title: {en: "Two summits on one day", ru: "Два саммита в один день"}
+    text:
+      en: "Moscow and Brussels have invited you for the same day, and both call it a coincidence. Moscow would talk about why the alliance failed you. Brussels would talk about visas and markets, but not about soldiers."
+      ru: "Москва и Брюссель пригласили вас на один и тот же день, и обе стороны зовут это совпадением. Москва готова говорить о том, почему союз вас подвёл. Брюссель готов говорить о визах и рынках, но не о солдатах."
+    stake: {en: "Which way you face", ru: "Куда вы повернётесь"}
     answers:
       east:
         title: {en: "Fly to Moscow", ru: "Лететь в Москву"}
         act: talk
         costs: {influence: 1}
-        days: 7
-        works: {says: {en: "You were placed in the front row.", ru: "Вас поставили в первый ряд."}, trust: 9, home: -3}
+        works:
+          says: {en: "You are less bitter about the alliance, and a return is easier.", ru: "Обида на союз слабеет, вернуться стало проще."}
+          home: -4
+          do:
+            - shift: {grievance_with: [ARM, CSTO], by: -0.2}
+            - shift: {opinion: [ARM, CSTO], by: 0.06}
+            - shift: {affinity: [ARM, RUS], by: 0.1, lasting: true}
       west:
         title: {en: "Fly to Brussels", ru: "Лететь в Брюссель"}
-        act: pledge
+        act: talk
         costs: {influence: 1}
-        days: 7
-        works: {says: {en: "You came home with a road map and applause.", ru: "Вы привезли дорожную карту и аплодисменты."}, home: 8, trust: -5}
-    leave: {says: {en: "Both hosts note your absence.", ru: "Оба хозяина заметили ваше отсутствие."}, trust: -3}
+        works:
+          says: {en: "You are closer to the West and a little freer of Russia, which resents it.", ru: "Вы ближе к Западу и чуть свободнее от России, а она обижена."}
+          home: 4
+          do:
+            - shift: {affinity: [ARM, USA], by: 0.12, lasting: true}
+            - shift: {dependence: [ARM, RUS], by: -0.05}
+            - shift: {grievance: [RUS, ARM], by: 0.15}
+    leave: {says: {en: "You have a cold that day.", ru: "В этот день у вас простуда."}}
 
-  the-railway:
+  the-empty-chair:
     bookmark: the-empty-chair
     seats: [ARM]
     calls: trust
-    once: true
-    when: "not at_war(ARM, AZE)"
-    place: capital
-    speaker: {office: envoy}
-    title: {en: "Whose railway?", ru: "Чья железная дорога?"}
-    text: {en: "A Russian company runs your railway. The new line in the south is to be built with Americans, and the company has sent its lawyers.", ru: "Вашей железной дорогой управляет российская компания. Новую линию на юге будут строить с американцами, и компания прислала юристов."}
-    stake: {en: "Moscow's share in the peace", ru: "Доля Москвы в этом мире"}
-    answers:
-      share:
-        title: {en: "Offer it the northern branch", ru: "Предложить ей северную ветку"}
-        act: law
-        costs: {influence: 1}
-        days: 30
-        works: {says: {en: "The lawyers left, and surveyors came.", ru: "Юристы уехали, приехали геодезисты."}, trust: 7}
-      buy:
-        title: {en: "Buy out the disputed stretch", ru: "Выкупить спорный участок"}
-        act: money
-        costs: {treasury: 2}
-        days: 45
-        works: {says: {en: "It was expensive, and nobody lost face.", ru: "Вышло дорого, зато никто не потерял лица."}, trust: 4, home: 4}
-    leave: {says: {en: "The case goes to arbitration.", ru: "Дело уходит в арбитраж."}, trust: -4}
-
-  the-preamble:
-    bookmark: the-empty-chair
-    seats: [ARM]
-    calls: threat
-    once: true
+    since: 2026-11-01
     opens: true
-    when: "not at_war(ARM, AZE)"
+    when: 'status(ARM, CSTO) == "frozen"'
+    once: true
     place: capital
-    speaker: {office: foreign minister}
-    title: {en: "One sentence", ru: "Одна фраза"}
-    text: {en: "Baku will sign the peace when one reference has left your constitution. Only a referendum can remove it, and you might lose one.", ru: "Баку подпишет мир, когда из вашей конституции исчезнет одна ссылка. Убрать её может только референдум, а его можно проиграть."}
-    stake: {en: "A signature under the peace", ru: "Подпись под миром"}
+    speaker: {office: secretary general}
+    title: {en: "The empty chair", ru: "Пустое кресло"}
+    text:
+      en: "The allies ask you to make up your mind before their summit. You can return only if your government has got over its grievance, and give notice only if it has not. Nobody else has offered you a guarantee."
+      ru: "Союзники просят вас определиться до саммита. Вернуться можно, только если ваше правительство забыло обиду, а уведомить о выходе, только если не забыло. Других гарантий вам никто не предлагал."
+    stake: {en: "Your membership", ru: "Ваше членство"}
     answers:
-      draft:
-        title: {en: "Publish a draft without it", ru: "Опубликовать проект без неё"}
+      return:
+        title: {en: "Take your seat again", ru: "Снова занять своё место"}
+        act: pledge
+        costs: {influence: 1}
+        order: {kind: membership, option: unfreeze}
+        works:
+          says: {en: "You are a full member again, and Moscow owes you for it.", ru: "Вы снова полноправный участник, и Москва вам за это обязана."}
+          home: -7
+          do:
+            - shift: {debt: [RUS, ARM], by: 0.35}
+            - shift: {boldness: AZE, by: -0.05}
+      notice:
+        title: {en: "Give notice to leave", ru: "Уведомить о выходе"}
         act: law
         costs: {influence: 2}
-        days: 40
-        works: {says: {en: "Baku called it a step. The opposition called it dictation.", ru: "В Баку это назвали шагом. Оппозиция назвала диктантом."}, threat: -12, home: -7, do: [{shift: {affinity: [ARM, AZE], by: 0.1}}]}
-      court:
-        title: {en: "Ask the court to call it harmless", ru: "Просить суд признать её безвредной"}
+        order: {kind: membership, option: give_notice}
+        works:
+          says: {en: "You have given notice. Washington is interested, and Moscow is furious.", ru: "Уведомление отправлено. Вашингтон заинтересован, Москва в ярости."}
+          home: 6
+          do:
+            - shift: {grievance: [RUS, ARM], by: 0.35}
+            - shift: {affinity: [ARM, USA], by: 0.12, lasting: true}
+      wait:
+        title: {en: "Leave the chair empty", ru: "Оставить кресло пустым"}
         act: talk
-        costs: {influence: 1}
-        days: 25
-        works: {says: {en: "The ruling ran to ninety pages. Baku read the first.", ru: "В решении девяносто страниц. В Баку прочли первую."}, threat: -4}
-    leave: {says: {en: "Baku repeats its condition, louder.", ru: "Баку повторяет условие, громче."}, threat: 6}
+        works:
+          says: {en: "Nothing is decided. Moscow is losing patience.", ru: "Ничего не решено. Москва теряет терпение."}
+          home: -2
+          do:
+            - shift: {grievance: [RUS, ARM], by: 0.08}
+            - shift: {cohesion: CSTO, by: -0.03}
+    leave: {says: {en: "Ministers will leave the chair empty.", ru: "Министры решат оставить кресло пустым."}, answer: wait}
+
+  the-lease:
+    bookmark: the-empty-chair
+    seats: [ARM]
+    calls: trust
+    since: 2026-08-01
+    when: "base_open(gyumri)"
+    once: true
+    place: Gyumri
+    speaker: {office: minister}
+    title: {en: "The base at Gyumri", ru: "База в Гюмри"}
+    text:
+      en: "Your own deputies ask what the Russian base at Gyumri is for. Your generals say that it is there against Turkey, and that it should go only after peace with both neighbours. The lease runs until 2044."
+      ru: "Ваши собственные депутаты спрашивают, зачем нужна российская база в Гюмри. Генералы отвечают, что она стоит против Турции и уйти должна только после мира с обоими соседями. Аренда действует до 2044 года."
+    stake: {en: "Your last tie to Moscow", ru: "Ваша последняя связь с Москвой"}
+    answers:
+      close:
+        title: {en: "Close the base", ru: "Закрыть базу"}
+        act: law
+        costs: {influence: 3}
+        works:
+          says: {en: "The base is closed. You are far freer of Russia, and Baku is much bolder.", ru: "База закрыта. Вы гораздо свободнее от России, а Баку гораздо смелее."}
+          home: 6
+          do:
+            - base: {base: gyumri, state: close}
+            - shift: {grievance: [RUS, ARM], by: 0.5}
+            - shift: {affinity: [ARM, RUS], by: -0.3, lasting: true}
+            - shift: {dependence: [ARM, RUS], by: -0.15}
+            - shift: {affinity: [ARM, USA], by: 0.15, lasting: true}
+            - shift: {boldness: AZE, by: 0.2}
+      disown:
+        title: {en: "Say that the lease stands", ru: "Заявить, что аренда в силе"}
+        act: pledge
+        works:
+          says: {en: "Moscow is mollified. Your voters are not.", ru: "Москва смягчилась. Ваши избиратели нет."}
+          home: -4
+          do:
+            - shift: {grievance: [RUS, ARM], by: -0.15}
+            - shift: {debt: [RUS, ARM], by: 0.15}
+            - shift: {grievance_with: [ARM, CSTO], by: -0.08}
+    leave: {says: {en: "Ministers will say that the lease stands.", ru: "Министры решат заявить, что аренда в силе."}, answer: disown}
 
   the-road-south:
     bookmark: the-empty-chair
     seats: [ARM]
     calls: threat
+    opens: true
+    when: "disputed(ARM, AZE) and not at_war(ARM, AZE)"
     once: true
-    when: "not at_war(ARM, AZE)"
     place: Meghri
-    speaker: {office: envoy}
-    title: {en: "Who checks the lorries?", ru: "Кто досмотрит фуры?"}
-    text: {en: "The road to Nakhchivan will cross your land. Baku wants its drivers never to meet your officers. Your officers want to meet them.", ru: "Дорога в Нахичевань пройдёт по вашей земле. Баку хочет, чтобы его водители не встречали ваших офицеров. Офицеры хотят встретиться."}
-    stake: {en: "A road that is no pretext for war", ru: "Дорога, которая не станет поводом к войне"}
+    speaker: {office: envoy, of: USA}
+    title: {en: "The road to Nakhchivan", ru: "Дорога в Нахичевань"}
+    text:
+      en: "An American company is to run the road from Azerbaijan to Nakhchivan across your land. Baku wants its drivers never to meet your officers. Russia and Iran want no Americans on that border at all."
+      ru: "Дорогой из Азербайджана в Нахичевань через вашу землю должна управлять американская компания. Баку хочет, чтобы его водители не встречали ваших офицеров. Россия и Иран вообще не хотят американцев на этой границе."
+    stake: {en: "A step towards peace, and who guards it", ru: "Шаг к миру и кто его охраняет"}
     answers:
       scanners:
-        title: {en: "Buy scanners and hide the officers", ru: "Купить сканеры и спрятать офицеров"}
-        act: money
-        costs: {treasury: 2}
-        days: 45
-        works: {says: {en: "The drivers meet a screen. The screen is yours.", ru: "Водители видят экран. Экран ваш."}, threat: -8, home: -2}
+        title: {en: "Accept, with scanners instead of officers", ru: "Согласиться на сканеры вместо офицеров"}
+        act: talk
+        costs: {treasury: 1}
+        works:
+          says: {en: "Baku and Washington are warmer, and a treaty is nearer. Moscow and Tehran are not pleased.", ru: "Баку и Вашингтон потеплели, договор ближе. Москва и Тегеран недовольны."}
+          home: -4
+          do:
+            - shift: {affinity: [ARM, AZE], by: 0.25, lasting: true}
+            - shift: {affinity: [ARM, USA], by: 0.1, lasting: true}
+            - shift: {grievance: [RUS, ARM], by: 0.12}
+            - shift: {affinity: [ARM, IRN], by: -0.15}
+      russians:
+        title: {en: "Give Russia a share in the road", ru: "Дать России долю в дороге"}
+        act: pledge
+        works:
+          says: {en: "Moscow owes you, and you depend on it more. Washington is annoyed.", ru: "Москва вам обязана, а вы больше от неё зависите. Вашингтон раздражён."}
+          home: -3
+          do:
+            - shift: {debt: [RUS, ARM], by: 0.3}
+            - shift: {grievance_with: [ARM, CSTO], by: -0.1}
+            - shift: {dependence: [ARM, RUS], by: 0.06}
+            - shift: {affinity: [ARM, USA], by: -0.15}
       flag:
-        title: {en: "Insist on a post with a flag", ru: "Настоять на посту с флагом"}
+        title: {en: "Insist on your own checkpoint", ru: "Настоять на собственном посте"}
         act: home
-        costs: {}
-        days: 5
-        works: {says: {en: "The flag looks well on television.", ru: "Флаг хорошо смотрится по телевизору."}, home: 6, threat: 4}
-    leave: {says: {en: "The word corridor is heard again.", ru: "Снова слышно слово «коридор»."}, threat: 4}
+        works:
+          says: {en: "The flag looks well on television. Baku is losing patience.", ru: "Флаг хорошо смотрится по телевизору. Баку теряет терпение."}
+          home: 4
+          do:
+            - shift: {affinity: [ARM, AZE], by: -0.12, lasting: true}
+            - shift: {boldness: AZE, by: 0.1}
+    leave: {says: {en: "Ministers will insist on your own checkpoint.", ru: "Министры решат настоять на собственном посте."}, answer: flag}
+
+  the-preamble:
+    bookmark: the-empty-chair
+    seats: [ARM]
+    calls: home
+    since: 2026-09-01
+    opens: true
+    when: "disputed(ARM, AZE) and not at_war(ARM, AZE) and affinity(ARM, AZE) > -0.3"
+    once: true
+    place: capital
+    speaker: {office: foreign minister}
+    title: {en: "One line in the constitution", ru: "Одна строка в конституции"}
+    text:
+      en: "Baku will sign the peace treaty once your constitution no longer refers to union with Karabakh. Only a referendum can remove the line, and you might lose it. With peace you would hardly need an alliance."
+      ru: "Баку подпишет мирный договор, когда из вашей конституции исчезнет отсылка к объединению с Карабахом. Убрать её может только референдум, и его можно проиграть. С миром союз вам будет почти не нужен."
+    stake: {en: "Peace with Azerbaijan", ru: "Мир с Азербайджаном"}
+    answers:
+      campaign:
+        title: {en: "Call the referendum, and campaign hard", ru: "Назначить референдум и бороться за него"}
+        act: law
+        chance: 0.75
+        costs: {influence: 3, treasury: 3}
+        works:
+          says: {en: "The referendum passes, and the dispute with Azerbaijan is over. You need Russia less.", ru: "Референдум выигран, спор с Азербайджаном окончен. Россия вам нужна меньше."}
+          home: -4
+          do:
+            - settle: {between: [ARM, AZE]}
+            - shift: {affinity: [ARM, AZE], by: 0.2, lasting: true}
+            - shift: {affinity: [ARM, TUR], by: 0.2, lasting: true}
+            - shift: {dependence: [ARM, RUS], by: -0.08}
+        fails:
+          says: {en: "The voters say no. Baku is colder, and bolder.", ru: "Избиратели сказали «нет». Баку холоднее и смелее."}
+          home: -10
+          do:
+            - shift: {affinity: [ARM, AZE], by: -0.2}
+            - shift: {boldness: AZE, by: 0.1}
+      draft:
+        title: {en: "Call it, and keep your distance", ru: "Назначить его и держаться в стороне"}
+        act: law
+        chance: 0.45
+        costs: {influence: 1}
+        works:
+          says: {en: "The referendum passes, and the dispute with Azerbaijan is over. You need Russia less.", ru: "Референдум выигран, спор с Азербайджаном окончен. Россия вам нужна меньше."}
+          home: -4
+          do:
+            - settle: {between: [ARM, AZE]}
+            - shift: {affinity: [ARM, AZE], by: 0.2, lasting: true}
+            - shift: {affinity: [ARM, TUR], by: 0.2, lasting: true}
+            - shift: {dependence: [ARM, RUS], by: -0.08}
+        fails:
+          says: {en: "The voters say no. Baku is colder, and bolder.", ru: "Избиратели сказали «нет». Баку холоднее и смелее."}
+          home: -5
+          do:
+            - shift: {affinity: [ARM, AZE], by: -0.2}
+            - shift: {boldness: AZE, by: 0.1}
+      court:
+        title: {en: "Refuse to rewrite it for Baku", ru: "Отказаться переписывать её ради Баку"}
+        act: home
+        works:
+          says: {en: "Your people approve. Peace is further off.", ru: "Граждане довольны. Мир стал дальше."}
+          home: 3
+          do:
+            - shift: {affinity: [ARM, AZE], by: -0.1, lasting: true}
+            - shift: {boldness: AZE, by: 0.08}
+    leave: {says: {en: "Ministers will refuse to rewrite it for Baku.", ru: "Министры решат отказаться переписывать её ради Баку."}, answer: court}
 
   the-marker:
     bookmark: the-empty-chair
     seats: [ARM]
-    calls: threat
+    calls: home
+    when: "disputed(ARM, AZE) and not at_war(ARM, AZE)"
     once: true
-    when: "not at_war(ARM, AZE)"
     place: edge
-    speaker: {office: commander}
-    title: {en: "The map of 1976", ru: "Карта 1976 года"}
-    text: {en: "The border commission has reached a village whose orchard is on the wrong side of the old map. The villagers are sitting in the orchard.", ru: "Комиссия по границе дошла до села, чей сад по старой карте лежит на той стороне. Жители сидят в саду."}
-    stake: {en: "Twelve more kilometres of agreed border", ru: "Ещё двенадцать километров согласованной границы"}
+    speaker: {office: minister}
+    title: {en: "An orchard on the wrong side", ru: "Сад не с той стороны"}
+    text:
+      en: "The border commission has reached a village whose orchard lies on Azerbaijan's side of the Soviet map. The villagers are sitting in the orchard. Baku is watching to see whether you mean what you sign."
+      ru: "Комиссия по границе дошла до села, чей сад по советской карте лежит на стороне Азербайджана. Сельчане сидят в саду. Баку смотрит, выполняете ли вы то, что подписываете."
+    stake: {en: "Apricots, or a treaty", ru: "Абрикосы или договор"}
     answers:
       yield:
-        title: {en: "Follow the map and compensate them", ru: "Следовать карте и заплатить людям"}
+        title: {en: "Follow the map, and compensate them", ru: "Следовать карте и заплатить сельчанам"}
         act: money
-        costs: {treasury: 1}
-        days: 20
-        works: {says: {en: "The markers stand. So does the grudge.", ru: "Столбы стоят. Обида тоже."}, threat: -8, home: -5}
-      swap:
-        title: {en: "Negotiate a swap of fields", ru: "Договориться об обмене полями"}
-        act: talk
-        costs: {influence: 2}
-        days: 50
-        works: {says: {en: "You gave a hillside and kept the apricots.", ru: "Вы отдали склон и сохранили абрикосы."}, threat: -6, home: 2}
-    leave: {says: {en: "Both armies send a patrol to the orchard.", ru: "Обе армии шлют в сад патруль."}, threat: 4}
-
-  drones-from-the-south:
-    bookmark: the-empty-chair
-    seats: [ARM]
-    calls: threat
-    once: true
-    place: Meghri
-    speaker: {office: chief of staff}
-    title: {en: "Not our drone", ru: "Чужой беспилотник"}
-    text: {en: "A drone has come down in a vineyard near the Iranian border. Nobody claims it, and your radar did not see it.", ru: "У иранской границы в виноградник упал беспилотник. Никто его своим не признал, а ваш радар его не видел."}
-    stake: {en: "The sky over the south", ru: "Небо над югом"}
-    answers:
-      radar:
-        title: {en: "Order radars from a new supplier", ru: "Заказать радары у нового поставщика"}
-        act: arms
         costs: {treasury: 2}
-        days: 60
-        works: {says: {en: "They work. The old supplier has noticed.", ru: "Работают. Старый поставщик заметил."}, threat: -9, trust: -4}
-      notes:
-        title: {en: "Ask all the neighbours, politely", ru: "Вежливо спросить всех соседей"}
-        act: talk
-        costs: {influence: 1}
-        days: 10
-        works: {says: {en: "Nobody confessed, but no second one came.", ru: "Никто не признался, но второй не прилетел."}, threat: -4}
-    leave: {says: {en: "Another one passes over at night.", ru: "Ночью пролетает ещё один."}, threat: 4}
-
-  the-observers:
-    bookmark: the-empty-chair
-    seats: [ARM]
-    calls: threat
-    once: true
-    when: "not at_war(ARM, AZE)"
-    place: edge
-    speaker: {office: ambassador}
-    title: {en: "Binoculars", ru: "Бинокли"}
-    text: {en: "Baku wants the European observers off the border. The villages want them to stay: nobody has fired at a white car.", ru: "Баку хочет убрать с границы европейских наблюдателей. Сёла хотят их оставить: по белым машинам не стреляли."}
-    stake: {en: "Who watches the border", ru: "Кто смотрит за границей"}
-    answers:
-      hotline:
-        title: {en: "Trade them for a military hotline", ru: "Обменять их на прямую связь штабов"}
-        act: talk
-        costs: {influence: 1}
-        days: 30
-        works: {says: {en: "Two colonels now talk every morning.", ru: "Два полковника теперь созваниваются каждое утро."}, threat: -6, trust: 3, home: -3}
-      posts:
-        title: {en: "Build your own observation posts", ru: "Построить свои посты наблюдения"}
-        act: arms
-        costs: {treasury: 2}
-        days: 50
-        works: {says: {en: "The binoculars are now yours.", ru: "Бинокли теперь ваши."}, threat: -5, home: 2}
-    leave: {says: {en: "A patrol is stopped at a checkpoint.", ru: "Патруль остановили на посту."}, threat: 3}
-
-  keys-to-no-house:
-    bookmark: the-empty-chair
-    seats: [ARM]
-    calls: home
-    once: true
-    opens: true
-    place: capital
-    speaker: {office: minister}
-    title: {en: "Keys to no house", ru: "Ключи без дома"}
-    text: {en: "The families from Karabakh still carry their old keys. Their rent allowance is ending, and some have begun to price tickets abroad.", ru: "Семьи из Карабаха всё ещё носят старые ключи. Пособие на жильё кончается, и кое-кто уже смотрит билеты за границу."}
-    stake: {en: "Whether they stay", ru: "Останутся ли они"}
-    answers:
-      build:
-        title: {en: "Pay for houses", ru: "Оплатить дома"}
-        act: money
-        costs: {treasury: 3}
-        days: 60
-        works: {says: {en: "There are new keys on the old rings.", ru: "На старых связках появились новые ключи."}, home: 11}
-      extend:
-        title: {en: "Extend the allowance until spring", ru: "Продлить пособие до весны"}
+        works:
+          says: {en: "Baku trusts you more, and a treaty is nearer.", ru: "Баку верит вам больше, договор ближе."}
+          home: -3
+          do:
+            - shift: {affinity: [ARM, AZE], by: 0.18, lasting: true}
+      stop:
+        title: {en: "Halt the commission", ru: "Остановить комиссию"}
         act: home
-        costs: {treasury: 1}
-        days: 7
-        works: {says: {en: "The question is postponed until spring.", ru: "Вопрос отложен до весны."}, home: 4}
-    leave: {says: {en: "They bring the keys to your door.", ru: "Они приносят ключи к вашей двери."}, home: -6}
-
-  the-sermon:
-    bookmark: the-empty-chair
-    seats: [ARM]
-    calls: home
-    once: true
-    place: capital
-    speaker: {office: minister}
-    title: {en: "The sermon", ru: "Проповедь"}
-    text: {en: "A bishop has preached on rulers who give away what is not theirs. He named nobody. The congregation walked to your office afterwards.", ru: "Епископ прочёл проповедь о правителях, которые раздают чужое. Имён он не называл. После службы паства пришла к вашим окнам."}
-    stake: {en: "The church and the street", ru: "Церковь и улица"}
-    answers:
-      receive:
-        title: {en: "Receive him, and listen", ru: "Принять его и выслушать"}
-        act: talk
-        costs: {influence: 1}
-        days: 5
-        works: {says: {en: "He spoke for two hours. The crowd went home to eat.", ru: "Он говорил два часа. Толпа разошлась обедать."}, home: 6}
-      answer:
-        title: {en: "Answer him on television", ru: "Ответить ему по телевизору"}
-        act: home
-        costs: {}
-        days: 2
-        works: {says: {en: "Your side was delighted. Moscow prayed for him.", ru: "Ваши в восторге. В Москве за него помолились."}, home: 4, trust: -4}
-    leave: {says: {en: "Next Sunday the church is too small.", ru: "В следующее воскресенье храм уже мал."}, home: -4}
+        works:
+          says: {en: "The village keeps its apricots. Baku is colder.", ru: "Абрикосы остаются селу. Баку охладел."}
+          home: 3
+          do:
+            - shift: {affinity: [ARM, AZE], by: -0.1, lasting: true}
+            - shift: {boldness: AZE, by: 0.05}
+    leave: {says: {en: "Ministers will halt the commission.", ru: "Министры решат остановить комиссию."}, answer: stop}
 
   the-reactor:
     bookmark: the-empty-chair
-    seats: [ARM]
+    seats: [ARM, KAZ]
     calls: home
+    since: 2027-01-01
+    calm: true
+    when: "dependence(me, RUS) > 0.1"
     once: true
-    place: Metsamor
+    place: capital
     speaker: {office: minister of energy}
-    title: {en: "The old reactor", ru: "Старый реактор"}
-    text: {en: "The reactor is older than most of its engineers. Russians and Americans both offer a new one, and each offer comes with sixty years of friendship.", ru: "Реактор старше большинства своих инженеров. Новый предлагают и русские, и американцы, и к каждому прилагается шестьдесят лет дружбы."}
-    stake: {en: "The price of light", ru: "Цена света"}
+    title: {en: "Who builds the reactor?", ru: "Кто построит реактор?"}
+    text:
+      en: "You need another nuclear power station. Russia would build it on credit and supply its fuel for sixty years. The Americans want cash. Either offer comes with sixty years of friendship."
+      ru: "Вам нужна ещё одна атомная станция. Россия построит её в кредит и будет шестьдесят лет поставлять топливо. Американцы хотят живых денег. К каждому предложению прилагаются шестьдесят лет дружбы."
+    stake: {en: "Sixty years of dependence", ru: "Шестьдесят лет зависимости"}
     answers:
       repair:
-        title: {en: "Have the Russians repair it", ru: "Поручить ремонт русским"}
-        act: money
-        costs: {treasury: 2}
-        days: 45
-        works: {says: {en: "It will run for some more years. So will the friendship.", ru: "Он проработает ещё несколько лет. Дружба тоже."}, home: 5, trust: 5}
+        title: {en: "Take the Russian offer", ru: "Принять российское предложение"}
+        act: pledge
+        works:
+          says: {en: "Moscow is pleased. You depend on it much more.", ru: "Москва довольна. Вы гораздо больше от неё зависите."}
+          home: 2
+          do:
+            - shift: {dependence: [me, RUS], by: 0.1}
+            - shift: {grievance: [RUS, me], by: -0.15}
       tender:
-        title: {en: "Announce an open tender", ru: "Объявить открытый конкурс"}
-        act: law
-        costs: {influence: 1}
-        days: 30
-        works: {says: {en: "People liked being courted.", ru: "Людям понравилось, что за ними ухаживают."}, home: 6, trust: -4}
-    leave: {says: {en: "The tariff goes up.", ru: "Тариф растёт."}, home: -3}
+        title: {en: "Pay for the American one", ru: "Заплатить за американскую"}
+        act: money
+        costs: {treasury: 4}
+        works:
+          says: {en: "You depend much less on Russia, which resents it.", ru: "Вы гораздо меньше зависите от России, а она обижена."}
+          do:
+            - shift: {dependence: [me, RUS], by: -0.1}
+            - shift: {affinity: [me, USA], by: 0.12, lasting: true}
+            - shift: {grievance: [RUS, me], by: 0.15}
+    leave: {says: {en: "Ministers will take the Russian offer.", ru: "Министры решат принять российское предложение."}, answer: repair}
 
-  the-prisoners:
+  shots-across-the-panj:
     bookmark: the-empty-chair
-    seats: [ARM]
-    calls: home
+    seats: [TJK]
+    calls: threat
+    opens: true
+    when: "member(TJK, CSTO) and disputed(AFG, TJK)"
     once: true
-    when: "not at_war(ARM, AZE)"
-    place: capital
-    speaker: {office: envoy}
-    title: {en: "Photographs at the gate", ru: "Фотографии у ворот"}
-    text: {en: "The mothers of the men held in Baku stand at your gate with photographs. They ask why the peace has no line about their sons.", ru: "Матери тех, кого держат в Баку, стоят у ваших ворот с фотографиями. Они спрашивают, почему в мирном договоре нет строки об их сыновьях."}
-    stake: {en: "What the peace is worth at home", ru: "Чего стоит этот мир дома"}
+    place: edge
+    speaker: {office: commander}
+    title: {en: "Shots across the Panj", ru: "Выстрелы из-за Пянджа"}
+    text:
+      en: "Gunmen from Afghanistan have killed Chinese workers on your side of the river. Beijing wants to guard its people itself. The alliance has promised you a fortified border since 2013, and has so far delivered a plan."
+      ru: "Боевики из Афганистана убили китайских рабочих на вашем берегу. Пекин хочет сам охранять своих людей. Союз обещает вам укреплённую границу с 2013 года и пока поставил только план."
+    stake: {en: "Who guards your border", ru: "Кто охраняет вашу границу"}
     answers:
+      china:
+        title: {en: "Let China man the posts", ru: "Пустить на посты китайцев"}
+        act: pledge
+        works:
+          says: {en: "Your border is better guarded. You depend on China, and Moscow resents it.", ru: "Граница охраняется лучше. Вы зависите от Китая, а Москва обижена."}
+          home: -2
+          do:
+            - shift: {readiness: TJK, by: 0.08}
+            - shift: {dependence: [TJK, CHN], by: 0.12}
+            - shift: {affinity: [TJK, CHN], by: 0.12, lasting: true}
+            - shift: {grievance: [RUS, TJK], by: 0.18}
+      allies:
+        title: {en: "Call the allies to exercise on the river", ru: "Позвать союзников на учения у реки"}
+        act: appeal
+        costs: {influence: 1, treasury: 1}
+        works:
+          says: {en: "The exercise is called. Each ally decides whether to come.", ru: "Учения объявлены. Каждый союзник решит, приезжать ли."}
+          do:
+            - exercise: {organisation: CSTO, host: TJK, troops: 3000}
+            - shift: {dependence: [TJK, RUS], by: 0.04}
+      taliban:
+        title: {en: "Talk to the Taliban at last", ru: "Наконец заговорить с талибами"}
+        act: talk
+        works:
+          says: {en: "Relations with Kabul improve. You had sworn never to do this.", ru: "Отношения с Кабулом лучше. Вы клялись никогда этого не делать."}
+          home: -4
+          do:
+            - shift: {affinity: [TJK, AFG], by: 0.25, lasting: true}
+            - shift: {boldness: AFG, by: -0.1}
+    leave: {says: {en: "Ministers will talk to the Taliban at last.", ru: "Министры решат наконец заговорить с талибами."}, answer: taliban}
+
+  raids-on-the-hostels:
+    bookmark: the-empty-chair
+    seats: [TJK]
+    calls: home
+    since: 2026-06-01
+    when: "dependence(TJK, RUS) > 0.2 and base_open(base-201)"
+    once: true
+    place: capital
+    speaker: {office: ambassador}
+    title: {en: "Raids on the hostels", ru: "Облавы в общежитиях"}
+    text:
+      en: "Russian police are raiding Tajik workers' hostels and offering a choice between deportation and the army. Their wages keep your country fed. Your one lever is Russia's largest base abroad, which stands on your soil."
+      ru: "Российская полиция устраивает облавы в общежитиях таджикских рабочих и предлагает выбор: высылка или армия. На их заработки живёт ваша страна. Ваш единственный рычаг: крупнейшая зарубежная база России стоит на вашей земле."
+    stake: {en: "Your workers, and Russia's base", ru: "Ваши рабочие и российская база"}
+    answers:
+      protest:
+        title: {en: "Protest, and question the lease", ru: "Протестовать и усомниться в аренде"}
+        act: talk
+        costs: {influence: 1}
+        works:
+          says: {en: "Your people are proud of you, and cooler towards the alliance. Moscow resents it.", ru: "Граждане горды вами и холоднее к союзу. Москва обижена."}
+          home: 5
+          do:
+            - shift: {grievance: [RUS, TJK], by: 0.18}
+            - shift: {opinion: [TJK, CSTO], by: -0.08}
+            - shift: {grievance_with: [TJK, CSTO], by: 0.1}
+      close:
+        title: {en: "Close the base", ru: "Закрыть базу"}
+        act: law
+        costs: {influence: 3, treasury: 2}
+        works:
+          says: {en: "The base is closed and Moscow is furious. You face Afghanistan with fewer friends.", ru: "База закрыта, Москва в ярости. Перед Афганистаном у вас стало меньше друзей."}
+          home: 4
+          do:
+            - base: {base: base-201, state: close}
+            - shift: {grievance: [RUS, TJK], by: 0.5}
+            - shift: {affinity: [TJK, RUS], by: -0.3, lasting: true}
+            - shift: {affinity: [TJK, CHN], by: 0.15, lasting: true}
+            - shift: {stability: TJK, by: -0.05}
+            - shift: {boldness: AFG, by: 0.2}
       quiet:
-        title: {en: "Ask Washington to ask", ru: "Попросить Вашингтон попросить"}
+        title: {en: "Say nothing", ru: "Промолчать"}
+        act: pledge
+        works:
+          says: {en: "Moscow owes you a favour. Every family has noticed your silence.", ru: "Москва вам обязана. Ваше молчание заметила каждая семья."}
+          home: -5
+          do:
+            - shift: {debt: [RUS, TJK], by: 0.25}
+    leave: {says: {en: "Ministers will say nothing.", ru: "Министры решат промолчать."}, answer: quiet}
+
+  before-the-succession:
+    bookmark: the-empty-chair
+    seats: [TJK, KAZ]
+    calls: home
+    since: 2026-10-01
+    opens: true
+    when: 'status(me, CSTO) == "member"'
+    once: true
+    place: capital
+    speaker: {office: minister}
+    title: {en: "Insurance for a succession", ru: "Страховка на время транзита"}
+    text:
+      en: "Power here will change hands before long, and that is when risings happen. The charter promises no troops against a revolt. You can try to write them in, or pay for a guard of your own."
+      ru: "Власть у вас скоро перейдёт в другие руки, а восстания случаются именно тогда. Против восстаний устав войск не обещает. Можно попытаться их туда вписать или заплатить за собственную гвардию."
+    stake: {en: "What the alliance may do inside a member", ru: "Что союзу можно внутри страны-участницы"}
+    answers:
+      troops:
+        title: {en: "Propose troops against revolts", ru: "Предложить войска против восстаний"}
+        act: law
+        costs: {influence: 2}
+        works:
+          says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
+          home: -3
+          do:
+            - propose_amendment: {organisation: CSTO, by: me, set: {in_case_of: {revolt: force}}}
+      guard:
+        title: {en: "Build up your own guard", ru: "Усилить собственную гвардию"}
+        act: arms
+        costs: {treasury: 3}
+        works:
+          says: {en: "Your rule is steadier, and your troops readier.", ru: "Ваша власть устойчивее, а войска готовы лучше."}
+          do:
+            - shift: {stability: me, by: 0.05}
+            - shift: {readiness: me, by: 0.04}
+    leave: {says: {en: "You leave the succession to chance.", ru: "Транзит останется делом случая."}}
+
+  a-bridge-to-yerevan:
+    bookmark: the-empty-chair
+    seats: [KAZ, TJK]
+    calls: trust
+    since: 2026-04-01
+    opens: true
+    when: 'status(ARM, CSTO) == "frozen" and status(me, CSTO) == "member"'
+    once: true
+    place: Yerevan
+    speaker: {office: secretary general}
+    title: {en: "What to do about Armenia", ru: "Что делать с Арменией"}
+    text:
+      en: "Armenia has not attended or paid for two years. It might return if an ally admitted that it was attacked in 2022 and left alone. Saying so would offend Azerbaijan, whose ports carry Central Asia's trade to the west."
+      ru: "Армения два года не приезжает и не платит. Она могла бы вернуться, если бы кто-то из союзников признал, что в 2022 году на неё напали, а её бросили. Это оскорбит Азербайджан, через чьи порты Центральная Азия торгует с Западом."
+    stake: {en: "Six members, or five", ru: "Шесть участников или пять"}
+    answers:
+      admit:
+        title: {en: "Say that the alliance failed Armenia", ru: "Сказать, что союз подвёл Армению"}
         act: talk
         costs: {influence: 2}
-        days: 45
-        works: {says: {en: "Three came home. The other mothers are still there.", ru: "Трое вернулись. Остальные матери стоят по-прежнему."}, home: 9}
-      loud:
-        title: {en: "Demand their release in public", ru: "Публично потребовать освобождения"}
-        act: home
-        costs: {}
-        days: 2
-        works: {says: {en: "You were applauded here, and answered there.", ru: "Здесь вам аплодировали, там ответили."}, home: 5, threat: 4}
-    leave: {says: {en: "You leave by the other gate.", ru: "Вы уезжаете через другие ворота."}, home: -4}
+        works:
+          says: {en: "Armenia is much less bitter. Baku is offended, and Moscow embarrassed.", ru: "Армения заметно смягчилась. Баку оскорблён, а Москве неловко."}
+          home: -2
+          do:
+            - shift: {grievance_with: [ARM, CSTO], by: -0.3}
+            - shift: {opinion: [ARM, CSTO], by: 0.1}
+            - shift: {debt: [ARM, me], by: 0.25}
+            - shift: {affinity: [me, AZE], by: -0.25, lasting: true}
+            - shift: {grievance: [RUS, me], by: 0.08}
+      push:
+        title: {en: "Tell it to pay or go", ru: "Велеть ей платить или уходить"}
+        act: talk
+        works:
+          says: {en: "Baku is pleased. Armenia is closer to leaving.", ru: "Баку доволен. Армения ближе к выходу."}
+          home: 2
+          do:
+            - shift: {grievance_with: [ARM, CSTO], by: 0.15}
+            - shift: {opinion: [ARM, CSTO], by: -0.05}
+            - shift: {affinity: [me, AZE], by: 0.12, lasting: true}
+            - shift: {grievance: [ARM, me], by: 0.2}
+    leave: {says: {en: "The chair stays empty.", ru: "Кресло останется пустым."}}
 
-  the-conscripts:
+  an-army-of-turkic-states:
     bookmark: the-empty-chair
-    seats: [ARM]
-    calls: home
+    seats: [KAZ]
+    calls: trust
+    since: 2026-07-01
+    when: "member(KAZ, CSTO) and present(TUR)"
     once: true
-    when: "not at_war(ARM, AZE)"
     place: capital
-    speaker: {office: chief of staff}
-    title: {en: "Eighteen months", ru: "Полтора года"}
-    text: {en: "If there is peace, parents ask, why do their sons serve so long? The general staff asks who will stand on the ridge if they do not.", ru: "Если мир, спрашивают родители, зачем сыновьям служить так долго? Генштаб спрашивает, кто тогда будет стоять на хребте."}
-    stake: {en: "The first dividend of the peace", ru: "Первый доход от мира"}
+    speaker: {office: envoy, of: TUR}
+    title: {en: "An offer from Ankara", ru: "Предложение из Анкары"}
+    text:
+      en: "Turkey proposes joint exercises of the Turkic states, and a drone factory in Kazakhstan. It is a NATO member, and Moscow would see the beginnings of a rival alliance. Your generals have seen what those drones can do."
+      ru: "Турция предлагает совместные учения тюркских государств и завод дронов в Казахстане. Она состоит в НАТО, и Москва увидит в этом зачаток союза-соперника. Ваши генералы видели, на что способны эти дроны."
+    stake: {en: "A second alliance", ru: "Второй союз"}
     answers:
-      shorten:
-        title: {en: "Shorten the service", ru: "Сократить службу"}
-        act: law
-        costs: {}
-        days: 20
-        works: {says: {en: "The barracks are quieter, and so are the parents.", ru: "В казармах стало тише, и родители притихли."}, home: 8, threat: 5}
-      contract:
-        title: {en: "Hire professionals for the ridge", ru: "Нанять на хребет контрактников"}
+      both:
+        title: {en: "Accept both", ru: "Принять и то и другое"}
         act: arms
-        costs: {treasury: 2}
-        days: 60
-        works: {says: {en: "The ridge is held by men who chose it.", ru: "Хребет держат те, кто сам это выбрал."}, home: 5, threat: -2}
-    leave: {says: {en: "The opposition promises it instead.", ru: "Вместо вас это обещает оппозиция."}, home: -3}
+        costs: {treasury: 2, influence: 1}
+        works:
+          says: {en: "Your army is much readier, and freer of Russia. Moscow resents it.", ru: "Ваша армия гораздо лучше готова и свободнее от России. Москва обижена."}
+          home: 3
+          do:
+            - shift: {readiness: KAZ, by: 0.1}
+            - shift: {affinity: [KAZ, TUR], by: 0.2, lasting: true}
+            - shift: {dependence: [KAZ, RUS], by: -0.07}
+            - shift: {grievance: [RUS, KAZ], by: 0.22}
+            - shift: {opinion: [KAZ, CSTO], by: -0.08}
+      factory:
+        title: {en: "Buy the factory, and skip the exercises", ru: "Купить завод, но без учений"}
+        act: money
+        costs: {treasury: 3}
+        works:
+          says: {en: "Your army is readier. Moscow grumbles.", ru: "Ваша армия готова лучше. Москва ворчит."}
+          do:
+            - shift: {readiness: KAZ, by: 0.06}
+            - shift: {grievance: [RUS, KAZ], by: 0.06}
+      decline:
+        title: {en: "Decline, and tell Moscow so", ru: "Отказаться и сообщить об этом Москве"}
+        act: talk
+        works:
+          says: {en: "Moscow owes you a favour. Ankara is cooler.", ru: "Москва вам обязана. Анкара охладела."}
+          home: -2
+          do:
+            - shift: {debt: [RUS, KAZ], by: 0.2}
+            - shift: {affinity: [KAZ, TUR], by: -0.1}
+    leave: {says: {en: "Ministers will decline, and tell Moscow so.", ru: "Министры решат отказаться и сообщить об этом Москве."}, answer: decline}

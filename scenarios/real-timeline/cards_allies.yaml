@@ -1,297 +1,299 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# An ally is attacked, and everybody looks at the strongest: Russia's player is asked the next day. Days, places and
-# occasions are those of record/decisions.yaml; people, words and numbers of men on the cards are invented.
+# Cards that several members face, 2021 to 2023: the war in Ukraine, the voting rule and membership.
+# Occasions follow the record where there is one. The speakers' words, the alternatives and the sizes of effects are invented.
 
 cards:
-  jermuk-under-fire:
+  three-buttons-in-new-york:
     bookmark: bloody-january
-    seats: [RUS]
+    also: [forty-four-days]
+    seats: [KAZ, KGZ, ARM, BLR]
     calls: trust
-    comes: 2022-09-13
-    when: fired(armenia_sept_2022)
-    past: {member: true}
-    place: Jermuk
-    speaker: {office: foreign minister, of: ARM, line: {en: "This is the third time that I ring. It is still dark.", ru: "Я звоню третий раз. Ещё темно."}}
-    title: {en: "Armenia is attacked", ru: "На Армению напали"}
-    text: {en: "Since midnight Azerbaijan has been firing at Jermuk, Goris and Sotk: not at disputed valleys, at Armenia. Article 4 says that this is an attack on you as well. Yerevan has rung three times, and four other allies wait to see what you do.", ru: "С полуночи Азербайджан стреляет по Джермуку, Горису и Сотку: не по спорным долинам, а по Армении. В статье 4 написано, что это нападение и на вас. Ереван звонил трижды, а ещё четыре союзника смотрят, что сделаете вы."}
-    stake: {en: "What Article 4 is worth, before everybody's eyes", ru: "Чего стоит статья 4, у всех на глазах"}
+    since: 2022-03-01
+    until: 2022-04-30
+    opens: true
+    when: "crisis_open(ukraine_2022) and member(me, CSTO) and member(RUS, CSTO)"
+    once: true
+    place: capital
+    speaker: {office: ambassador, called: {en: "Your ambassador in New York", ru: "Ваш посол в Нью-Йорке"}, line: {en: "I have three buttons, and two telephones that ring.", ru: "У меня три кнопки и два звонящих телефона."}}
+    title: {en: "Three buttons in New York", ru: "Три кнопки в Нью-Йорке"}
+    text:
+      en: "The UN General Assembly is voting on a demand that Russia leave Ukraine. Russia is your ally and your largest market. Ukraine has done nothing to you, and you have borders of your own. Your ambassador has three buttons."
+      ru: "Генассамблея ООН голосует за требование к России уйти с Украины. Россия ваш союзник и крупнейший рынок. Украина вам ничего не сделала, и границы есть у вас самих. Перед вашим послом три кнопки."
+    stake: {en: "Whose side you are seen on", ru: "На чьей стороне вас увидят"}
     answers:
-      baku:
-        title: {en: "Ring Baku, and ask it to stop tonight", ru: "Позвонить в Баку: пусть остановятся"}
-        button: {en: "Ring Baku", ru: "Позвонить в Баку"}
+      red:
+        title: {en: "Vote with Russia", ru: "Голосовать вместе с Россией"}
+        act: pledge
+        works:
+          says: {en: "Moscow owes you. Washington and Kyiv count you on its side.", ru: "Москва вам обязана. Вашингтон и Киев числят вас на её стороне."}
+          home: -4
+          do:
+            - shift: {debt: [RUS, me], by: 0.3}
+            - shift: {affinity: [me, USA], by: -0.15, lasting: true}
+            - shift: {affinity: [me, UKR], by: -0.2, lasting: true}
+      white:
+        title: {en: "Abstain", ru: "Воздержаться"}
         act: talk
-        costs: {influence: 1}
-        days: 1
-        chance: 0.6
-        works: {says: {en: "Baku has stopped. It keeps the hills on which it stands.", ru: "Баку остановился. Высоты, на которых стоит, оставил себе."}, trust: 6, threat: -2, do: [ceasefire: {between: [ARM, AZE]}]}
-        fails: {says: {en: "Baku listened to you politely. One could hear the guns.", ru: "Баку вежливо вас выслушал. Было слышно орудия."}, trust: -4}
-      regiment:
-        title: {en: "Send your regiment from Gyumri to the hills", ru: "Послать на высоты свой полк из Гюмри"}
-        button: {en: "Send the regiment", ru: "Послать полк"}
-        act: arms
-        costs: {influence: 2}
-        days: 2
-        chance: 0.65
-        works: {says: {en: "Your men stand on the road. Nobody wants to hit them, and so the guns have stopped.", ru: "Ваши стоят на дороге. Попасть в них никто не хочет, и орудия замолчали."}, trust: 15, home: -4, threat: 4, do: [ceasefire: {between: [ARM, AZE]}]}
-        fails: {says: {en: "Two of your lorries were hit. Baku is sorry, and fires on.", ru: "Попали в два ваших грузовика. Баку сожалеет и стреляет дальше."}, trust: 3, home: -7, threat: 5}
-      delegation:
-        title: {en: "Offer a delegation, with a retired general", ru: "Предложить делегацию с генералом в отставке"}
-        button: {en: "Offer it", ru: "Предложить"}
+        works:
+          says: {en: "Nobody thanks you. Moscow is a little disappointed.", ru: "Никто вас не благодарит. Москва слегка разочарована."}
+          do:
+            - shift: {grievance: [RUS, me], by: 0.05}
+      green:
+        title: {en: "Vote against Russia", ru: "Голосовать против России"}
         act: law
-        costs: {}
-        days: 2
-        works: {says: {en: "He will come when it is quieter. Yerevan has asked for his age.", ru: "Он приедет, когда станет потише. В Ереване спросили, сколько ему лет."}, trust: -5, home: 2}
-    leave: {says: {en: "Yerevan has stopped ringing. It rings Paris.", ru: "Ереван больше не звонит. Он звонит в Париж."}, trust: -11}
+        costs: {influence: 1}
+        works:
+          says: {en: "Washington and Kyiv are your friends now. Moscow resents it deeply.", ru: "Вашингтон и Киев теперь ваши друзья. Москва глубоко обижена."}
+          home: 3
+          do:
+            - shift: {grievance: [RUS, me], by: 0.3}
+            - shift: {affinity: [me, USA], by: 0.2, lasting: true}
+            - shift: {affinity: [me, UKR], by: 0.2}
+            - shift: {cohesion: CSTO, by: -0.05}
+    leave: {says: {en: "Ministers will abstain.", ru: "Министры решат воздержаться."}, answer: white}
 
-  both-of-them-are-yours:
+  other-peoples-chips:
     bookmark: bloody-january
-    seats: [RUS]
+    seats: [KAZ, KGZ, ARM]
     calls: trust
-    comes: 2022-09-16
-    when: crisis_open(kyrgyz_tajik_sept_2022) and member(KGZ, CSTO) and member(TJK, CSTO)
-    past: {member: true}
-    place: Batken
-    speaker: {office: ambassador, of: KGZ, line: {en: "Their tanks are yours. Ours, too, but we have fewer.", ru: "Танки у них ваши. У нас тоже, но меньше."}}
-    title: {en: "Two allies at war", ru: "Два союзника воюют"}
-    text: {en: "Kyrgyz and Tajik soldiers have fought for three days over a water pump and a road, and a hundred thousand people have left Batken. Both countries are in your alliance. Both presidents are at the same summit as you today, at different tables.", ru: "Киргизские и таджикские солдаты третий день воюют за насос и дорогу, из Баткена ушли сто тысяч человек. Обе страны в вашем союзе. Оба президента сегодня на том же саммите, что и вы, за разными столами."}
-    stake: {en: "Whether the alliance can end a war of its own", ru: "Может ли союз остановить войну в собственном доме"}
+    since: 2022-08-01
+    when: "crisis_open(ukraine_2022)"
+    once: true
+    place: edge
+    speaker: {office: envoy, of: USA}
+    title: {en: "A boom in washing machines", ru: "Бум стиральных машин"}
+    text:
+      en: "Your exports of washing machines to Russia have soared, although you make none. Russia needs the chips inside, and the duty is good money. An American envoy has brought a list of the goods, and a second list with your banks on it."
+      ru: "Ваш экспорт стиральных машин в Россию взлетел, хотя вы их не производите. России нужны микросхемы из них, а пошлина приносит хорошие деньги. Американский посланник привёз список товаров и второй список, с вашими банками."
+    stake: {en: "Easy money, and whose friend you are", ru: "Лёгкие деньги и выбор друзей"}
     answers:
-      table:
-        title: {en: "Put both at your table, tonight", ru: "Посадить обоих сегодня за свой стол"}
-        button: {en: "Invite both", ru: "Позвать обоих"}
-        act: talk
-        costs: {influence: 1}
-        days: 1
-        chance: 0.7
-        works: {says: {en: "At one in the morning they shook hands. By breakfast the guns had stopped.", ru: "В час ночи они пожали руки. К завтраку орудия замолчали."}, trust: 9, threat: -3, do: [ceasefire: {between: [KGZ, TJK]}]}
-        fails: {says: {en: "It was one table, and two speeches. The pump is on fire.", ru: "Стол был один, речей две. Насос горит."}, trust: -3}
-      observers:
-        title: {en: "Put observers from three allies at the pump", ru: "Поставить у насоса наблюдателей трёх союзников"}
-        button: {en: "Send observers", ru: "Послать наблюдателей"}
-        act: aid
-        costs: {influence: 2}
-        days: 3
-        works: {says: {en: "Sixty men with white armbands drink tea at the pump. The shooting has stopped.", ru: "Шестьдесят человек с белыми повязками пьют у насоса чай. Стрельба прекратилась."}, trust: 7, home: -2, do: [ceasefire: {between: [KGZ, TJK]}]}
-      theirs:
-        title: {en: "Say that it is between the two of them", ru: "Сказать, что это дело их двоих"}
-        act: law
-        costs: {}
-        days: 1
-        works: {says: {en: "They have noted it, both of them. It is the first thing on which they agree.", ru: "Оба это запомнили. Первое, в чём они согласны."}, trust: -5, home: 2}
-    leave: {says: {en: "You toasted friendship. Two glasses stayed on the table.", ru: "Вы подняли тост за дружбу. Два бокала остались на столе."}, trust: -9}
-
-  a-camera-on-a-pole:
-    bookmark: forty-four-days
-    seats: [RUS]
-    calls: trust
-    comes: 2021-04-29
-    when: crisis_open(kyrgyz_tajik_2021) and member(KGZ, CSTO) and member(TJK, CSTO)
-    past: {member: true}
-    place: Batken
-    speaker: {office: ambassador, of: TJK, line: {en: "It was our pole. It was their camera.", ru: "Столб наш. Камера была их."}}
-    title: {en: "It began with a camera", ru: "Началось с камеры"}
-    text: {en: "Somebody hung a camera on a pole at the water intake that Kyrgyzstan and Tajikistan share. At noon stones were flying, in the evening shells, and twenty thousand people are on the road. Both are your allies, and each asks you to condemn the other.", ru: "На столб у водозабора, общего для Киргизии и Таджикистана, кто-то повесил камеру. В полдень летели камни, вечером снаряды, и двадцать тысяч человек в дороге. Оба ваши союзники, и каждый просит вас осудить другого."}
-    stake: {en: "Two allies, and which of them you lose", ru: "Два союзника, и кого из них вы потеряете"}
-    answers:
-      down:
-        title: {en: "Ask both to take the camera down", ru: "Попросить обоих снять камеру"}
-        button: {en: "Ring both", ru: "Позвонить обоим"}
-        act: talk
-        costs: {influence: 1}
-        days: 1
-        chance: 0.7
-        works: {says: {en: "The camera is down, and the guns have stopped. The pole is guarded by nine men.", ru: "Камеру сняли, орудия замолчали. Столб охраняют девять человек."}, trust: 8, threat: -3, do: [ceasefire: {between: [KGZ, TJK]}]}
-        fails: {says: {en: "Both were ready, as soon as the other begins.", ru: "Оба готовы, как только начнёт другой."}, trust: -3}
-      beds:
-        title: {en: "Send tents and doctors to both sides", ru: "Послать палатки и врачей обеим сторонам"}
-        act: aid
-        costs: {treasury: 1}
-        days: 4
-        works: {says: {en: "Two hospitals, nine kilometres apart. The doctors send each other blood.", ru: "Два госпиталя в девяти километрах. Врачи посылают друг другу кровь."}, trust: 5}
-      both:
-        title: {en: "Condemn the shooting, by whomever", ru: "Осудить стрельбу, чья бы ни была"}
-        act: law
-        costs: {}
-        days: 1
-        works: {says: {en: "By whomever. Both have written it down as the other one.", ru: "Чья бы ни была. Каждый записал, что это про другого."}, trust: -3, home: 1}
-    leave: {says: {en: "You said nothing, in two languages.", ru: "Вы промолчали, на двух языках."}, trust: -8}
-
-  a-map-from-your-archive:
-    bookmark: forty-four-days
-    seats: [RUS]
-    calls: trust
-    comes: 2021-05-14
-    when: fired(syunik_2021)
-    past: {member: true}
-    place: Yerevan
-    speaker: {office: ambassador, of: ARM, line: {en: "They say that their map shows it. It is your map.", ru: "Говорят, так на карте. Карта ваша."}}
-    title: {en: "Over the border, on foot", ru: "Через границу пешком"}
-    text: {en: "Azerbaijani soldiers have walked three kilometres into Armenia, up to a black lake, and put up tents. Nobody has shot yet. Yerevan asks the alliance to consult. The only map of this border that both sides accept lies in your General Staff.", ru: "Азербайджанские солдаты прошли три километра вглубь Армении, до чёрного озера, и поставили палатки. Пока никто не стрелял. Ереван просит союз о консультациях. Единственная карта границы, которую признают оба, лежит у вас в Генштабе."}
-    stake: {en: "Whether a border of an ally is a border", ru: "Граница ли это, граница союзника"}
-    answers:
-      map:
-        title: {en: "Lay the map on the table, and stand by it", ru: "Положить карту на стол и стоять на своём"}
-        button: {en: "Show the map", ru: "Показать карту"}
-        act: talk
-        costs: {influence: 1}
-        days: 6
-        chance: 0.65
-        works: {says: {en: "The lake is Armenian, by the width of a pencil. The tents are being packed.", ru: "Озеро армянское, на ширину карандаша. Палатки сворачивают."}, trust: 10, threat: -2, do: [ceasefire: {between: [ARM, AZE]}]}
-        fails: {says: {en: "Baku has an older one. It shows a lake, and no border.", ru: "У Баку есть карта старше. На ней озеро и нет границы."}, trust: -2}
-      post:
-        title: {en: "Put a post of your border guards at the lake", ru: "Поставить у озера пост своих пограничников"}
-        act: arms
-        costs: {influence: 1}
-        days: 12
-        works: {says: {en: "Twelve guards and a dog sit between the tents. Everybody feeds the dog.", ru: "Двенадцать пограничников и собака сидят между палатками. Собаку кормят все."}, trust: 6, home: -1, threat: 2}
-      incident:
-        title: {en: "Call it a misunderstanding", ru: "Назвать это недоразумением"}
-        act: law
-        costs: {}
-        days: 1
-        works: {says: {en: "The misunderstanding has put up a second row of tents.", ru: "Недоразумение поставило второй ряд палаток."}, trust: -4, home: 1}
-    leave: {says: {en: "The map is being looked for. So is your ambassador.", ru: "Карту ищут. Вашего посла тоже."}, trust: -7}
-
-  a-thousand-over-the-river:
-    bookmark: forty-four-days
-    seats: [RUS]
-    calls: threat
-    comes: 2021-07-07
-    when: crisis_open(tajik_afghan_2021) and member(TJK, CSTO)
-    past: {member: true}
-    place: Dushanbe
-    speaker: {office: ambassador, of: TJK, line: {en: "They waded. They had their rifles over their heads.", ru: "Они шли вброд. Винтовки держали над головой."}}
-    title: {en: "A thousand men over the river", ru: "Тысяча человек за реку"}
-    text: {en: "In one night a thousand Afghan soldiers have fled over the Panj into Tajikistan. Behind them come the Taliban, who now hold most of that bank. Dushanbe calls up twenty thousand reservists, and asks what your division in the country is there for.", ru: "За одну ночь тысяча афганских солдат бежала через Пяндж в Таджикистан. За ними идут талибы, почти весь тот берег уже их. Душанбе призывает двадцать тысяч резервистов и спрашивает, зачем в стране стоит ваша дивизия."}
-    stake: {en: "Who is between them and your own south", ru: "Кто стоит между ними и вашим югом"}
-    answers:
-      division:
-        title: {en: "Move your division to the river", ru: "Выдвинуть свою дивизию к реке"}
-        button: {en: "Move it", ru: "Выдвинуть"}
-        act: arms
-        costs: {influence: 1}
-        days: 6
-        chance: 0.8
-        works: {says: {en: "Three hundred tanks look over the river. The other bank has put up its flag, and stays there.", ru: "Триста танков смотрят за реку. Тот берег поднял свой флаг и там остался."}, threat: -10, trust: 5, home: -2}
-        fails: {says: {en: "Half of the tanks did not start. The other bank has counted them.", ru: "Половина танков не завелась. Тот берег их посчитал."}, threat: 3, trust: -2}
-      post:
-        title: {en: "Pay for a new post on the river", ru: "Оплатить новую заставу на реке"}
+      pass:
+        title: {en: "Let the lorries through", ru: "Пропускать грузовики"}
         act: money
-        costs: {treasury: 1}
-        days: 20
-        works: {says: {en: "It has a tower, a stove and a view. Dushanbe would like eleven more.", ru: "Есть вышка, печка и вид. Душанбе хотел бы ещё одиннадцать."}, threat: -4, trust: 3}
-      guests:
-        title: {en: "Hear what the Taliban say, in Moscow", ru: "Выслушать талибов: они как раз в Москве"}
-        act: talk
-        costs: {}
-        days: 2
-        works: {says: {en: "They promise to stay on their bank. They promised it on the terrace of a hotel.", ru: "Обещали остаться на своём берегу. Обещали на террасе гостиницы."}, threat: -2, trust: -4}
-    leave: {says: {en: "Dushanbe holds its parade without you.", ru: "Парад в Душанбе прошёл без вас."}, threat: 5, trust: -5}
-
-  twenty-five-in-a-gorge:
-    bookmark: four-nights-in-june
-    seats: [RUS]
-    calls: trust
-    comes: 2010-09-20
-    when: crisis_open(rasht_2010) and member(TJK, CSTO)
-    past: {member: true}
-    place: Dushanbe
-    speaker: {office: ambassador, of: TJK, line: {en: "The oldest of them was nineteen.", ru: "Старшему было девятнадцать."}}
-    title: {en: "An ambush in the Rasht valley", ru: "Засада в Раштской долине"}
-    text: {en: "In a gorge in Tajikistan a column of conscripts was shot from both slopes, and twenty-five are dead. The men above were pardoned in 1997. Dushanbe has no helicopter that flies at that height. Your division, an hour away, has four.", ru: "В ущелье в Таджикистане с обоих склонов расстреляли колонну призывников, двадцать пять убитых. Тех, кто был наверху, помиловали в 1997 году. У Душанбе нет вертолёта, который летает на такой высоте. У вашей дивизии, в часе пути, их четыре."}
-    stake: {en: "What your division is there for", ru: "Для чего там стоит ваша дивизия"}
-    answers:
-      helicopters:
-        title: {en: "Lend the four, with their crews", ru: "Дать все четыре, с экипажами"}
-        button: {en: "Lend them", ru: "Дать вертолёты"}
-        act: arms
-        costs: {influence: 1}
-        days: 5
-        chance: 0.75
-        works: {says: {en: "They brought out the wounded first. In the valley people have learnt your word for bread.", ru: "Сначала вывезли раненых. В долине выучили ваше слово «хлеб»."}, trust: 9, threat: -2}
-        fails: {says: {en: "One has come down on a slope. Everybody says that it was the wind.", ru: "Один упал на склон. Все говорят, что ветер."}, trust: 3, home: -6}
-      parts:
-        title: {en: "Pay for spare parts, so that theirs fly", ru: "Оплатить запчасти, чтобы полетели их собственные"}
-        act: money
-        costs: {treasury: 1}
-        days: 14
-        works: {says: {en: "Two of theirs fly again, in turn.", ru: "Две их машины снова летают, по очереди."}, trust: 4}
-      sorry:
-        title: {en: "Send your sympathy, and a wreath", ru: "Послать соболезнования и венок"}
+        costs: {treasury: -2}
+        works:
+          says: {en: "The treasury gains and Moscow owes you. Washington is much colder.", ru: "Казна в плюсе, Москва вам обязана. Вашингтон сильно охладел."}
+          do:
+            - shift: {debt: [RUS, me], by: 0.2}
+            - shift: {dependence: [me, RUS], by: 0.04}
+            - shift: {affinity: [me, USA], by: -0.15, lasting: true}
+      stop:
+        title: {en: "Enforce the sanctions", ru: "Соблюдать санкции"}
         act: law
-        costs: {}
-        days: 1
-        works: {says: {en: "It was a large wreath. It came by lorry.", ru: "Венок большой. Приехал на грузовике."}, trust: -3, home: 1}
-    leave: {says: {en: "Twenty-five families have read nothing from you.", ru: "Двадцать пять семей не прочли от вас ни слова."}, trust: -6}
+        costs: {treasury: 1}
+        works:
+          says: {en: "Washington is much warmer. Moscow resents it.", ru: "Вашингтон сильно потеплел. Москва обижена."}
+          do:
+            - shift: {grievance: [RUS, me], by: 0.18}
+            - shift: {affinity: [me, USA], by: 0.15, lasting: true}
+            - shift: {dependence: [me, RUS], by: -0.03}
+    leave: {says: {en: "Ministers will let the lorries through.", ru: "Министры решат пропускать грузовики."}, answer: pass}
 
-  two-telephones-from-bishkek:
-    bookmark: five-days-in-august
-    seats: [RUS]
-    calls: trust
-    comes: 2010-04-08
-    when: fired(kyrgyz_april_2010)
-    past: {member: true}
-    place: Bishkek
-    speaker: {office: ambassador, called: {en: "Your ambassador in Bishkek", ru: "Ваш посол в Бишкеке"}, line: {en: "I have both on the line. Each says that he is the state.", ru: "У меня на линии оба. Каждый говорит, что государство это он."}}
-    title: {en: "Two telephones from Bishkek", ru: "Два телефона из Бишкека"}
-    text: {en: "On the square in Bishkek dozens are dead. The president of your ally asks for your help against the crowd. Those who speak for the crowd ask you as well: only to say that it is over with him. You have an air base half an hour from the square.", ru: "На площади в Бишкеке десятки убитых. Президент вашего союзника просит у вас помощи против толпы. Те, кто говорит от её имени, тоже просят: только сказать, что с ним кончено. Ваша авиабаза в получасе от площади."}
-    stake: {en: "Whom an alliance protects: the state or its president", ru: "Кого защищает союз: страну или президента"}
+  queue-at-the-border:
+    bookmark: bloody-january
+    seats: [KAZ, KGZ, ARM]
+    calls: home
+    since: 2022-10-01
+    until: 2022-12-31
+    when: "fired(mobilisation_2022) and crisis_open(ukraine_2022)"
+    once: true
+    place: edge
+    speaker: {office: minister}
+    title: {en: "Russians at the border", ru: "Россияне на границе"}
+    text:
+      en: "Russia has begun to mobilise, and tens of thousands of its young men are arriving with laptops and cats. They bring money and skills, and rents have doubled. Moscow would like a list of them."
+      ru: "Россия начала мобилизацию, и десятки тысяч её молодых мужчин едут к вам с ноутбуками и котами. Они привозят деньги и навыки, а аренда жилья подорожала вдвое. Москва хотела бы получить их список."
+    stake: {en: "Guests whom your ally wants back", ru: "Гости, которых союзник хочет вернуть"}
     answers:
-      out:
-        title: {en: "Offer him an aircraft, and them your hand", ru: "Предложить ему самолёт, а им руку"}
-        button: {en: "Offer the aircraft", ru: "Предложить самолёт"}
-        act: talk
-        costs: {influence: 1}
-        days: 3
-        chance: 0.7
-        works: {says: {en: "He has packed at last. On the square they have begun to sweep.", ru: "Он наконец собрал вещи. На площади начали мести."}, trust: 8, home: 1}
-        fails: {says: {en: "He does not like the aircraft. They do not like that you offered it.", ru: "Ему не нравится самолёт. Им не нравится, что вы его предложили."}, trust: -3}
-      base:
-        title: {en: "Send two companies, to guard your own base", ru: "Послать две роты охранять свою базу"}
-        act: arms
-        costs: {influence: 1}
-        days: 1
-        works: {says: {en: "They guard your fence. All others ask what happens on their side of it.", ru: "Они охраняют ваш забор. Остальные спрашивают, что будет по их сторону."}, threat: -5, trust: 2, home: 1}
-      wait:
-        title: {en: "Pick up neither telephone until Monday", ru: "До понедельника не брать ни одной трубки"}
-        act: law
-        costs: {}
-        days: 4
-        works: {says: {en: "On Monday only one of them was still ringing.", ru: "В понедельник звонил только один."}, trust: -3, home: 1}
-    leave: {says: {en: "Both have reached Washington meanwhile.", ru: "Оба тем временем дозвонились до Вашингтона."}, trust: -7}
-
-  osh-has-burned-for-two-nights:
-    bookmark: five-days-in-august
-    seats: [RUS]
-    calls: trust
-    comes: 2010-06-13
-    when: crisis_open(kyrgyz_june_2010)
-    past: {member: true}
-    place: Osh
-    speaker: {office: president, of: KGZ, line: {en: "I have asked you for soldiers. I have never done that.", ru: "Я прошу у вас солдат. Я никогда этого не делала."}}
-    title: {en: "Osh has burned for two nights", ru: "Ош горит вторую ночь"}
-    text: {en: "In the south of Kyrgyzstan neighbours hunt neighbours, and a hundred thousand stand at the Uzbek fence. Its president asks you for paratroopers, tonight. Your lawyers say that the treaty is about attacks from outside. Your general says six hours.", ru: "На юге Киргизии соседи охотятся на соседей, сто тысяч человек стоят у узбекского забора. Её президент просит у вас десантников, сегодня. Юристы говорят, что договор про нападение извне. Генерал говорит: шесть часов."}
-    stake: {en: "Whether the treaty is for people, or for borders", ru: "Договор ради людей или ради границ"}
-    answers:
-      aircraft:
-        title: {en: "Fly in help, and bring the wounded out", ru: "Везти туда помощь, обратно раненых"}
-        button: {en: "Send the aircraft", ru: "Послать самолёты"}
+      welcome:
+        title: {en: "Let them stay and work", ru: "Разрешить им жить и работать"}
         act: aid
-        costs: {influence: 1}
-        days: 3
-        chance: 0.8
-        works: {says: {en: "Eleven aircraft, a hundred and fifty tons. Nobody asked the wounded who had begun.", ru: "Одиннадцать самолётов, полтораста тонн. Раненых никто не спрашивал, кто начал."}, trust: 9}
-        fails: {says: {en: "The help has landed. It stands at the airport, behind a barricade.", ru: "Помощь прилетела. Стоит в аэропорту, за баррикадой."}, trust: 1}
-      paratroopers:
-        title: {en: "Send the paratroopers, without a council", ru: "Послать десантников, без всякого совета"}
-        act: arms
-        costs: {influence: 2}
-        days: 1
-        works: {says: {en: "They stood between two streets, and it helped. Tashkent asks how long they stay.", ru: "Они встали между двумя улицами, и помогло. Ташкент спрашивает, надолго ли."}, trust: 12, home: -6, threat: 3}
-      lawyers:
-        title: {en: "Let the lawyers finish", ru: "Дать юристам закончить"}
+        costs: {treasury: -1}
+        works:
+          says: {en: "The treasury gains and tenants grumble. Moscow resents it.", ru: "Казна в плюсе, квартиранты ворчат. Москва обижена."}
+          home: -3
+          do:
+            - shift: {grievance: [RUS, me], by: 0.12}
+            - shift: {affinity: [me, USA], by: 0.05}
+            - shift: {opinion: [me, CSTO], by: -0.04}
+      list:
+        title: {en: "Shorten their stay, and share the list", ru: "Сократить срок пребывания и отдать список"}
         act: law
-        costs: {}
-        days: 5
-        works: {says: {en: "They have finished. So has the fire, on two streets.", ru: "Они закончили. Огонь тоже, на двух улицах."}, trust: -5, home: 2}
-    leave: {says: {en: "She rang until four. Then she rang the neighbours.", ru: "Она звонила до четырёх. Потом стала звонить соседям."}, trust: -9}
+        works:
+          says: {en: "Moscow owes you a favour. Washington disapproves.", ru: "Москва вам обязана. Вашингтон недоволен."}
+          home: 2
+          do:
+            - shift: {debt: [RUS, me], by: 0.25}
+            - shift: {affinity: [me, USA], by: -0.1}
+    leave: {says: {en: "Ministers will let them stay and work.", ru: "Министры решат разрешить им жить и работать."}, answer: welcome}
+
+  the-exercise:
+    bookmark: bloody-january
+    also: [forty-four-days]
+    seats: [KAZ, BLR, RUS]
+    calls: trust
+    since: 2021-04-01
+    calm: true
+    when: "member(me, CSTO) and in_force(CSTO) and deployed(CSTO) == 0"
+    once: true
+    place: capital
+    speaker: {office: secretary general, of: BLR, line: {en: "It is in the plan. It has been since 2019.", ru: "Это в плане. С 2019 года."}}
+    title: {en: "Who hosts the exercise?", ru: "Кто примет учения?"}
+    text:
+      en: "The alliance's contingents use three kinds of radio and have not drilled together for a year. The secretary general needs a host who will pay. Troops that have trained together fight better when they are sent."
+      ru: "У контингентов союза рации трёх разных систем, и они уже год не тренировались вместе. Генеральному секретарю нужен хозяин, который заплатит. Войска, которые учились вместе, лучше воюют, когда их посылают."
+    stake: {en: "A force that works when you need it", ru: "Силы, которые не подведут в нужный час"}
+    answers:
+      host:
+        title: {en: "Host it, and invite everybody", ru: "Принять учения и пригласить всех"}
+        act: arms
+        costs: {treasury: 2}
+        works:
+          says: {en: "The exercise is called. Each ally decides whether to come.", ru: "Учения объявлены. Каждый союзник решит, приезжать ли."}
+          do:
+            - exercise: {organisation: CSTO, host: me, troops: 4000}
+            - shift: {interoperability: CSTO, by: 0.05}
+      own:
+        title: {en: "Spend the money on your own army", ru: "Потратить деньги на свою армию"}
+        act: arms
+        costs: {treasury: 2}
+        works:
+          says: {en: "Your army is readier. The alliance is a little looser.", ru: "Ваша армия готова лучше. Союз стал чуть рыхлее."}
+          home: 1
+          do:
+            - shift: {readiness: me, by: 0.06}
+            - shift: {cohesion: CSTO, by: -0.02}
+      maps:
+        title: {en: "Suggest an exercise on maps", ru: "Предложить учения на картах"}
+        act: talk
+        works:
+          says: {en: "The maps performed well. The troops are out of practice.", ru: "Карты показали себя хорошо. Войска теряют навык."}
+          do:
+            - shift: {interoperability: CSTO, by: -0.03}
+    leave: {says: {en: "Ministers will suggest an exercise on maps.", ru: "Министры решат предложить учения на картах."}, answer: maps}
+
+  one-no-is-enough:
+    bookmark: bloody-january
+    also: [forty-four-days]
+    seats: [RUS, KAZ, KGZ, ARM, BLR]
+    calls: trust
+    since: 2021-09-01
+    calm: true
+    when: 'status(me, CSTO) == "member" and in_force(CSTO) and members(CSTO) >= 4 and crises(me) == 0'
+    once: true
+    place: capital
+    speaker: {office: secretary general}
+    title: {en: "One no is enough", ru: "Хватает одного «нет»"}
+    text:
+      en: "Any one member can stop the alliance from sending troops. The secretariat has drafted a change to majority voting and needs a sponsor. Help would come more easily to you. It could also be sent against your wishes."
+      ru: "Любой участник может запретить союзу послать войска. Секретариат подготовил переход к голосованию большинством и ищет, кто его внесёт. Вам будет легче получить помощь. Но её смогут послать и вопреки вам."
+    stake: {en: "Everybody's veto, including yours", ru: "Право вето для всех, и для вас тоже"}
+    answers:
+      majority:
+        title: {en: "Propose majority voting on troops", ru: "Предложить решать о войсках большинством"}
+        act: law
+        costs: {influence: 2}
+        works:
+          says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
+          home: -2
+          do:
+            - propose_amendment: {organisation: CSTO, by: me, set: {votes: {use_of_force: majority}}}
+      veto:
+        title: {en: "Defend the veto as your sovereign right", ru: "Защищать вето как суверенное право"}
+        act: talk
+        works:
+          says: {en: "It goes down well at home. The alliance is a little looser.", ru: "Дома это нравится. Союз стал чуть рыхлее."}
+          home: 2
+          do:
+            - shift: {cohesion: CSTO, by: -0.03}
+            - shift: {opinion: [me, CSTO], by: -0.03}
+    leave: {says: {en: "Ministers will defend the veto as your sovereign right.", ru: "Министры решат защищать вето как суверенное право."}, answer: veto}
+
+  out-of-the-photograph:
+    bookmark: bloody-january
+    also: [forty-four-days]
+    seats: [ARM, KGZ, KAZ, BLR]
+    calls: trust
+    since: 2021-01-01
+    opens: true
+    when: 'status(me, CSTO) == "member" and grievance_with(me, CSTO) > 0.46 and crises(me) == 0'
+    once: true
+    place: capital
+    speaker: {office: foreign minister}
+    title: {en: "Stay, freeze or leave", ru: "Остаться, заморозить или выйти"}
+    text:
+      en: "Your cabinet no longer believes that the alliance will help you. Freezing your membership gives up your vote and keeps the door open. Giving notice ends it in six months. Nobody else has offered you a guarantee."
+      ru: "Ваш кабинет больше не верит, что союз вам поможет. Заморозка членства лишит вас голоса, но оставит дверь открытой. Уведомление о выходе покончит с ним через полгода. Других гарантий вам никто не предлагал."
+    stake: {en: "Your membership", ru: "Ваше членство"}
+    answers:
+      freeze:
+        title: {en: "Freeze your membership", ru: "Заморозить членство"}
+        act: law
+        order: {kind: membership, option: freeze}
+        works:
+          says: {en: "Your membership is frozen. Moscow resents it.", ru: "Ваше членство заморожено. Москва обижена."}
+          home: 4
+          do:
+            - shift: {grievance: [RUS, me], by: 0.15}
+      notice:
+        title: {en: "Give notice to leave", ru: "Уведомить о выходе"}
+        act: law
+        costs: {influence: 2}
+        order: {kind: membership, option: give_notice}
+        works:
+          says: {en: "You have given notice. Washington is interested, and Moscow is furious.", ru: "Уведомление отправлено. Вашингтон заинтересован, Москва в ярости."}
+          home: 6
+          do:
+            - shift: {grievance: [RUS, me], by: 0.35}
+            - shift: {affinity: [me, USA], by: 0.12, lasting: true}
+      stay:
+        title: {en: "Stay, and let Moscow know what it costs you", ru: "Остаться и показать Москве, чего это стоит"}
+        act: pledge
+        works:
+          says: {en: "You remain a member, and Moscow owes you for it. Your people had hoped for more pride.", ru: "Вы остаётесь, и Москва вам за это обязана. Граждане ждали от вас больше гордости."}
+          home: -6
+          do:
+            - shift: {grievance_with: [me, CSTO], by: -0.2}
+            - shift: {debt: [RUS, me], by: 0.3}
+    leave: {says: {en: "Ministers will stay, and let Moscow know what it costs you.", ru: "Министры решат остаться и показать Москве, чего это стоит."}, answer: stay}
+
+  a-chair-for-tashkent:
+    bookmark: bloody-january
+    also: [forty-four-days]
+    seats: [RUS, KAZ]
+    calls: trust
+    since: 2021-08-15
+    until: 2023-06-30
+    calm: true
+    when: 'fired(taliban_2021) and status(me, CSTO) == "member" and not member(UZB, CSTO)'
+    once: true
+    place: Tashkent
+    speaker: {office: foreign minister}
+    title: {en: "A chair for Uzbekistan", ru: "Кресло для Узбекистана"}
+    text:
+      en: "With the Taliban in Kabul, Uzbekistan is worried about its southern border. It has walked out of the alliance twice. A well-prepared invitation might bring back the region's largest army, and one more veto."
+      ru: "С приходом талибов в Кабул Узбекистан тревожится за южную границу. Из союза он уходил уже дважды. Хорошо подготовленное приглашение может вернуть крупнейшую армию региона, а с ней ещё одно вето."
+    stake: {en: "One more member", ru: "Ещё один участник"}
+    answers:
+      court:
+        title: {en: "Offer arms at members' prices, and invite it", ru: "Дать оружие по своим ценам и пригласить"}
+        act: money
+        costs: {treasury: 3, influence: 2}
+        works:
+          says: {en: "Uzbekistan has better reasons to join. Whether it applies is up to Tashkent.", ru: "У Узбекистана больше причин вступить. Подавать ли заявку, решит Ташкент."}
+          do:
+            - shift: {opinion: [UZB, CSTO], by: 0.15}
+            - shift: {affinity: [UZB, me], by: 0.15, lasting: true}
+            - shift: {dependence: [UZB, RUS], by: 0.12}
+            - shift: {grievance_with: [UZB, CSTO], by: -0.2}
+            - invite: {organisation: CSTO, state: UZB}
+      invite:
+        title: {en: "Send an invitation, and nothing else", ru: "Послать приглашение, и только"}
+        act: talk
+        costs: {influence: 1}
+        works:
+          says: {en: "The invitation is sent. Dushanbe would have liked to be asked first.", ru: "Приглашение отправлено. Душанбе хотел бы, чтобы сперва спросили его."}
+          do:
+            - invite: {organisation: CSTO, state: UZB}
+            - shift: {grievance: [TJK, me], by: 0.05}
+    leave: {says: {en: "Uzbekistan stays where it is.", ru: "Узбекистан останется там, где он есть."}}

@@ -33,15 +33,10 @@ include:
   - cards_2008.yaml
   - cards_2010.yaml
   - cards_2020.yaml
-  - cards_2020_terms.yaml
   - cards_2022.yaml
-  - cards_2023.yaml
-  - cards_front.yaml
   - cards_great_days.yaml
   - cards_guests.yaml
   - cards_allies.yaml
-  - cards_without_invasion.yaml
-  - cards_after_invasion.yaml
   - map.yaml
 span: {from: 1992-05-15, to: 2024-12-31}
 focus: CSTO
