@@ -120,7 +120,7 @@ class View(NotificationState):
     @property
     def turn(self) -> Turn | None:
         """The first turn that waits today and has not been presented."""
-        found: Turn | None = self.read(("turn", len(self.schedule.closed), self.game.is_past), self.schedule.next)
+        found: Turn | None = self.read(("turn", self.schedule.closings, self.game.is_past), self.schedule.next)
         return found
 
     def has_fight(self) -> bool:

@@ -5,6 +5,7 @@ from typing import Any
 from sim.game.battles.battle import Battle
 from sim.game.cards.cabinet import Cabinet
 from sim.game.diplomacy.available_orders import Action
+from sim.game.diplomacy.offers import Offer
 from sim.game.session import Game
 from sim.game.turns.questions import Facts
 from sim.orders.dispatch import OpenDecision
@@ -47,7 +48,7 @@ def cards(cabinet: Cabinet, only: str = "") -> Description:
         for card in hand
     ]
     lines = (
-        f"[{card.name}] {one['title']}. {one['text']} If left: {changes_text(card.left)}."
+        f"[{card.name}] {one['title']}\n{one['text']} If left: {changes_text(card.left)}."
         for card, one in zip(hand, found, strict=True)
     )
     return "\n".join(lines), {"cards": found}
@@ -62,15 +63,32 @@ def answer(cabinet: Cabinet, name: str, answer: str) -> Description:
     facts = {
         "card": name, "influence": offer.influence, "money": offer.treasury, "chance": round(offer.chance, 3),
         "works": changes(offer.works), "fails": changes(offer.fails), "if_left": changes(card.left),
+        "days": offer.entry.days,
     }  # fmt: skip
     return f"{card.say(offer.entry.title)} ({price}): {changes_text(offer.works)}{risk}", facts
 
 
-def decision(decision: OpenDecision) -> Description:
+def decision(game: Game, decision: OpenDecision) -> Description:
     """Describe a decision that has no card."""
     facts = {"decision": decision.kind, "organisation": decision.organisation, "subject": decision.subject}
+    if decision.kind in ("deal", "keep"):
+        deal = game.deal(decision.subject)
+        terms = {"giver": deal.giver, "taker": deal.taker, "give": deal.give, "get": deal.get, "million": deal.money}
+        question = "Do you accept?" if decision.kind == "deal" else "Do you keep your promise?"
+        return f"{deal.text.rstrip('.')}. {question}", {**facts, "deal": terms}
     where = f" ({decision.organisation})" if decision.organisation else ""
     return f"Decide: {display_name(decision.kind)}{where}.", facts
+
+
+def offer(offer: Offer) -> Description:
+    """Describe an offer or a demand."""
+    facts = {
+        "whom": offer.whom, "give": offer.give, "get": offer.get, "million": offer.money,
+        "acceptance": round(offer.acceptance, 3), "gain": round(offer.gain, 3),
+    }  # fmt: skip
+    effect = f", chance of passing {100 * offer.gain:+.0f} points" if offer.gain else ""
+    text = f"{offer.order.kind} ({offer.whom}): {offer.text} for {display_name(offer.get)}"
+    return f"{text}; accepted with chance {offer.acceptance:.0%}{effect}", facts
 
 
 def motion(game: Game, seat: str, serial: int) -> Description:
@@ -83,7 +101,10 @@ def motion(game: Game, seat: str, serial: int) -> Description:
     }  # fmt: skip
     leanings = ", ".join(f"{state} {yes:.0%}" for state, yes in voters.items())
     text = f"{seen.organisation} votes on {seen.words}. Rule: {seen.rule.text}. Chance of passing {seen.chance:.0%}."
-    return f"{text} Chance of a yes: {leanings}.", {"motion": facts}
+    promises = game.promises_on(serial, seat)
+    promised = [{"to": one.to, "vote": one.choice} for one in promises]
+    lines = [text, f"Chance of a yes: {leanings}.", *(one.warning for one in promises)]
+    return " ".join(lines), {"motion": facts, "promised": promised}
 
 
 def option(order: Order) -> Description:

@@ -5,17 +5,19 @@ from functools import partial
 
 from sim.game.battles.battle import Battle, fight
 from sim.game.cards.cabinet import Cabinet
-from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion
+from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion, refusal_of
 from sim.game.session import Game
 from sim.game.turns import descriptions
+from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.questions import FIGHT, VOTE, Move
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.orders.prices import open_motion_index
+from sim.vocab.cards import DECLINES
 
 CATEGORIES = {
     "vote": "vote", "appeal": "appeal", "contribute": "contingent", "membership": "membership", "renew": "membership",
-    "amend": "clause", "lobby": "offer",
+    "amend": "clause", "deal": "offer", "keep": "offer", "consent": "contingent", "sign": "clause",
 }  # fmt: skip
 """The category of a move by the kind of order that it gives."""
 
@@ -26,25 +28,33 @@ def card_moves(cabinet: Cabinet, only: str = "") -> Iterator[Move]:
     for name in (only,) if only else ledger.hand:
         if name in ledger.settled or name not in ledger.hand:
             continue
+        orders = (one.order.kind for one in cabinet.cards[name].answers.values() if one.order is not None)
+        asked = next((kind for kind in orders if kind in DECLINES), "")  # an answer without an order declines it
         for answer, entry in cabinet.answers(name).items():
             if not cabinet.refusal(name, answer):
-                category = CATEGORIES.get(entry.order.kind, "card") if entry.order is not None else "card"
+                category = CATEGORIES.get(entry.order.kind if entry.order is not None else asked, "card")
                 describe = partial(descriptions.answer, cabinet, name, answer)
                 yield Move(f"{name}:{answer}", category, partial(cabinet.take, name, answer), describe, ends_turn=bool(only))
 
 
 def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
-    """Yield the answers to an open decision and, for a vote, the ways to influence the motion first."""
+    """Yield the answers to an open decision."""
     for option in decision.options:
         order = answer_order(decision, option)
         category, describe = CATEGORIES.get(decision.kind, "decision"), partial(descriptions.option, order)
         yield Move(f"{decision.kind}:{option}", category, partial(game.give, order), describe, order, ends_turn=True)
-    if decision.kind == VOTE:
-        catalogue = OrderCatalogue(game.space, game.setting, game.names, str(decision.state))
+
+
+def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move]:
+    """Yield what a seat can do before it answers a decision: influence a motion, or arrange a contingent."""
+    if decision is not None and decision.kind == VOTE:
+        seat = str(decision.state)
+        catalogue = OrderCatalogue(game.space, game.setting, game.names, seat)
         motion = game.space.world.proposals[open_motion_index(game.space, decision.subject)]
         for action in on_motion(catalogue, motion):
             if action.refusal is None and not game.too_dear(action.order):
                 yield action_move(game, action)
+        yield from vote_bargains(game, seat, decision.subject)
 
 
 def action_move(game: Game, action: Action) -> Move:
@@ -62,7 +72,9 @@ def fight_moves(game: Game, battle: Battle) -> Iterator[Move]:
     for order in battle.choices():
         price = battle.price((order,))
         is_repeated = (order.state, order.subject, order.option, order.value) in given
-        if not is_repeated and (cabinet is None or price <= max(0, cabinet.ledger.left)):
+        if is_repeated or refusal_of(game.space, game.setting, game.names, order) is not None:
+            continue  # the battle already shows today's new units, which take no orders yet
+        if cabinet is None or price <= max(0, cabinet.ledger.left):
             make = partial(fight, game, battle.serial, battle.state, (order,))
             yield Move(command_id(order), FIGHT, make, partial(descriptions.command, game, battle, order, price), order)
 

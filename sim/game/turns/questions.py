@@ -1,6 +1,6 @@
 """The vocabulary of play: a turn, the question that it puts to a seat, and the moves that answer it."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
@@ -16,7 +16,7 @@ KINDS = (HAND, CARD, DECISION, VOTE, FIGHT)
 PASS = "pass"
 """The id and category of the move that leaves the rest of a question to ministers or commanders."""
 ALLIANCE = frozenset(("vote", "offer", "appeal", "contingent", "clause", "membership"))
-"""The categories of moves that concern the alliance. The others are `pass`, `card`, `decision`, `goal` and `fight`."""
+"""The categories of moves that concern the alliance. The others are `pass`, `card`, `decision` and `fight`."""
 
 Facts = Mapping[str, Any]
 """Plain data that can be written as JSON."""
@@ -70,16 +70,28 @@ class Move:
 
 @dataclass(eq=False)
 class Question:
-    """What one seat is asked now. Text and facts hold only what its screen shows; read them before playing the next move.
+    """What one seat is asked now. It holds only what that seat's screen shows, and is valid until the next move.
 
     Attributes:
-        moves: The legal moves. The first is always `PASS`.
+        answers: The moves that deal with the matter itself. The first is always `PASS`.
     """
 
     turn: Turn
     day: date
-    moves: tuple[Move, ...]
+    answers: tuple[Move, ...]
     describe: Callable[[], tuple[str, Facts]] = field(repr=False)
+    list_bargains: Callable[[], Iterable[Move]] = field(repr=False)
+    list_initiatives: Callable[[], Iterable[Move]] = field(repr=False)
+
+    @cached_property
+    def moves(self) -> tuple[Move, ...]:
+        """The answers, followed by the ways to bargain over the matter first."""
+        return (*self.answers, *self.list_bargains())
+
+    @cached_property
+    def initiatives(self) -> tuple[Move, ...]:
+        """The moves that the window's panels offer at any time, such as tabling a motion. They leave the question open."""
+        return tuple(self.list_initiatives())
 
     @property
     def seat(self) -> str:
@@ -107,8 +119,12 @@ class Question:
         return {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat(), **self._description[1], "moves": moves}
 
     def move(self, id: str) -> Move | None:
-        """Return the legal move with this id, or None."""
-        return next((move for move in self.moves if move.id == id), None)
+        """Return the move or initiative with this id, or None."""
+        for group in ("answers", "moves", "initiatives"):  # the later ones are costly to list
+            for move in getattr(self, group):
+                if move.id == id:
+                    return move
+        return None
 
 
 class IllegalMove(ValueError):

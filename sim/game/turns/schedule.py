@@ -27,6 +27,8 @@ class Schedule:
         self.fights = Fights(game)
         self.closed: set[tuple[int, int, Turn]] = set()
         """The turns that need no more input, as (branch, day, turn)."""
+        self.closings = 0
+        """Counts the calls of `close`, for caches."""
         self.worth: dict[tuple[int, int, Turn], bool] = {}
         """Whether a vote is put to its player. It is decided once a day, so that lobbying cannot take the question away."""
 
@@ -41,6 +43,12 @@ class Schedule:
     def close(self, turn: Turn, day: int | None = None) -> None:
         """Note that a turn needs no more input on `day`, by default today."""
         self.closed.add((self.game.course.number, day or self.game.day, turn))
+        self.closings += 1
+        if turn.kind == DECISION:  # it may be the answer to an offer, which the other player wants to know before voting
+            for seat in self.seats:
+                self.closed -= {
+                    self._key(turn_of(one)) for one in self.game.waiting(seat) if one.kind == VOTE and seat != turn.seat
+                }
 
     def is_closed(self, turn: Turn) -> bool:
         """Return whether a turn has been closed today."""

@@ -10,9 +10,10 @@ from sim.game.core.bookmarks import FIRST_DAY
 from sim.game.core.players import PERSON
 from sim.game.session import Game
 from sim.game.turns import descriptions, moves
+from sim.game.turns.bargains import initiatives
 from sim.game.turns.copies import copy_of
 from sim.game.turns.descriptions import Description
-from sim.game.turns.questions import FIGHT, HAND, KINDS, PASS, VOTE, IllegalMove, Move, Question, Turn
+from sim.game.turns.questions import DECISION, FIGHT, HAND, KINDS, PASS, VOTE, IllegalMove, Move, Question, Turn
 from sim.game.turns.schedule import Schedule
 
 Player = Callable[["Table"], Move | str]
@@ -133,7 +134,11 @@ class Table:
             (head, situation), (matter, facts) = descriptions.situation(self.game, turn.seat), describe()
             return f"{head}\n{matter}", {**situation, **facts}
 
-        return Question(turn, self.game.today, (passing, *legal), with_situation)
+        game = self.game
+        bargains = partial(
+            moves.bargaining_moves, game, self.schedule.decision_of(turn) if turn.kind in (VOTE, DECISION) else None
+        )
+        return Question(turn, game.today, (passing, *legal), with_situation, bargains, partial(initiatives, game, turn.seat))
 
     def _listing(self, turn: Turn, card: str) -> Listing:
         """Return a turn's moves, and the function that describes its matter."""
@@ -153,7 +158,7 @@ class Table:
         assert decision is not None  # the schedule has just found it open
         if turn.kind == VOTE:
             return moves.decision_moves(game, decision), partial(descriptions.motion, game, turn.seat, serial)
-        return moves.decision_moves(game, decision), partial(descriptions.decision, decision)
+        return moves.decision_moves(game, decision), partial(descriptions.decision, game, decision)
 
     def _leave(self, turn: Turn, card: str) -> None:
         """Leave the rest of a turn to ministers."""

@@ -5,36 +5,35 @@ from sim.game.session import Game
 from sim.vocab import kinds
 
 DOUBTFUL = 0.1
-"""A vote is in doubt if its chance is between this value and 1 minus this value."""
+"""A vote is in doubt if its chance is at least this far from certain, and hangs on a ballot that moves it this far."""
 BLOCKED = 0.02
 """A motion whose chance is below this is as good as rejected."""
 DRAWS = 200
 """Samples for the chance that decides whether to ask. A rough value is enough."""
-CONSTITUTIONAL = frozenset(kinds.MATTERS.index(matter) for matter in ("membership", "amendment", "suspension"))
-"""Matters that change the alliance itself."""
 BY_PERSON = kinds.DECIDERS[kinds.BY_PERSON]
 
 
 def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
     """Return whether the vote on an open motion is put to a player.
 
-    It is if the seat proposed the motion or is its subject, if the result is in doubt, or if the motion could pass and either
-    changes the alliance or sends material help. A player who has voted for help is not asked again about the same crisis.
+    It is if the seat proposed the motion, is its subject or has promised its vote, or if the motion could pass and is in doubt,
+    hangs on this vote or sends material help. A player who has voted for help is not asked again about the same crisis unless
+    the result is in doubt.
     """
     place = game.names.state(seat)
     fork = MotionFork(game.space, game.setting, serial)
-    motion = fork.proposal
-    if place in (int(motion.proposer), int(motion.target)):
+    motion, yes, no = fork.proposal, kinds.CHOICES.index("yes"), kinds.CHOICES.index("no")
+    if place in (int(motion.proposer), int(motion.target)) or game.promises_on(serial, seat):
         return True
     if any(one != seat and game.in_office(one) and game.names.state(one) in fork.votes() for one in game.seats.people):
         return True  # another player's ballot is sealed, so the result is never certain
-    chance = fork.chance({place: kinds.CHOICES.index("yes")}, DRAWS)
-    if chance < BLOCKED:
+    chance, crisis = fork.chance({place: yes}, DRAWS), int(motion.crisis)
+    if chance <= 1.0 - DOUBTFUL:
+        return chance >= BLOCKED
+    if crisis > 0 and has_agreed(game, seat, crisis):
         return False
-    if DOUBTFUL <= chance <= 1.0 - DOUBTFUL or int(motion.matter) in CONSTITUTIONAL:
-        return True
-    is_help = int(motion.crisis) > 0 and kinds.MISSION <= int(motion.instrument) <= kinds.COLLECTIVE_DEFENCE
-    return is_help and not has_agreed(game, seat, int(motion.crisis))
+    is_help = crisis > 0 and kinds.MISSION <= int(motion.instrument) <= kinds.COLLECTIVE_DEFENCE
+    return is_help or chance - fork.chance({place: no}, DRAWS) >= DOUBTFUL
 
 
 def has_agreed(game: Game, seat: str, crisis: int) -> bool:

@@ -151,3 +151,22 @@ def test_a_player_who_is_out_gives_no_orders():
     game = january(("KAZ", "RUS")).game
     game.is_out = lambda state: state == "KAZ"
     assert game.give(Order("KAZ", "budget", "do", value=1.0)).text == "you have lost office"
+
+
+def test_an_offer_to_another_player_is_answered_before_the_ballots():
+    table = until_vote(january(("KAZ", "ARM")))
+    buyer, vote = table.question.seat, table.question.turn
+    seller = next(seat for seat in table.seats if seat != buyer)
+    table.play(next(move for move in table.question.moves if move.id.startswith(f"offer:{seller}:") and "for_yes" in move.id))
+    assert table.question.seat == seller and table.question.facts["deal"]["giver"] == buyer
+    table.play("deal:yes")
+    assert table.question.turn == vote
+    table.play("vote:yes")
+    assert table.question.seat == seller and table.question.facts["promised"] == [{"to": buyer, "vote": "yes"}]
+
+
+def test_an_initiative_leaves_the_question_open():
+    table = january("RUS")
+    turn = table.question.turn
+    table.play(next(move.id for move in table.question.initiatives if move.category == "clause"))
+    assert table.question.turn == turn and table.game.course.entries[-1]["option"] == "table_amendment"

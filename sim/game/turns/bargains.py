@@ -1,0 +1,72 @@
+"""Offers, demands and initiatives as moves."""
+
+from collections.abc import Iterator
+from functools import cache, partial
+
+from sim.game.diplomacy.motion_view import MotionFork
+from sim.game.diplomacy.offers import Offer, OfferDesk
+from sim.game.session import Game
+from sim.game.turns import descriptions
+from sim.game.turns.descriptions import Description
+from sim.game.turns.questions import Move
+from sim.orders import deal_orders
+from sim.orders.ask import Ask
+from sim.orders.order import Order
+from sim.orders.prices import free_influence
+from sim.vocab import deals, kinds
+
+
+class PriceList(OfferDesk):
+    """Finds the possible offers and their prices, without the costly forecast of their effect."""
+
+    def appraised(self, ask: Ask, reading: MotionFork | None, base: float, gains: dict[bool, float]) -> Offer:
+        """Return an offer with only its order and any refusal filled in."""
+        refusal = deal_orders.check_turn(self.space, ask)
+        return Offer(self.order_of(ask), self.names.states[ask.whom], "", "", ask.value, 0.0, "", 0.0, 0.0, (), refusal)
+
+
+def offer_id(order: Order) -> str:
+    """Return the id of an offer or a demand, such as `offer:BLR:gas_for_yes`."""
+    return f"{order.kind}:{order.whom}:{order.option}"
+
+
+def vote_bargains(game: Game, seat: str, serial: int) -> Iterator[Move]:
+    """Yield a seat's offers for the other votes on a motion, and its demands for its own."""
+    desk = PriceList(game.seen_by(seat), game.setting, game.names, seat)
+    if free_influence(desk.space, desk.setting, desk.index) < desk.influence:
+        return
+    reading = MotionFork(desk.space, desk.setting, serial)
+    voters = [voter for voter in reading.votes() if voter != desk.index]
+    found = [
+        one for get in (deals.YES, deals.NO) for voter in voters for one in desk.priced(kinds.OFFER, voter, get, serial, reading)
+    ]
+
+    @cache
+    def appraised(side: str) -> dict[Order, Offer]:
+        return {one.order: one for one in (game.offers(serial, seat, side=side) if side else game.demands(serial, seat))}
+
+    def describe(order: Order) -> Description:
+        return descriptions.offer(appraised(order.option.rpartition("_")[2] if order.kind == "offer" else "")[order])
+
+    for offer in (*found, *desk.demands(serial, None)):
+        if offer.refusal is None:
+            yield Move(
+                offer_id(offer.order), "offer", partial(game.give, offer.order), partial(describe, offer.order), offer.order
+            )
+
+
+def initiatives(game: Game, seat: str) -> Iterator[Move]:
+    """Yield what a seat can do at any time: table a motion, bid for a membership, give aid, press, mediate or change its seat."""
+    for action in (*game.proposals(seat), *(one for one in game.actions(seat) if one.group in ("diplomacy", "membership"))):
+        order = action.order
+        if action.refusal is None and not game.too_dear(order):
+            is_clause = order.kind == "amend"
+            about = (order.subject, f"{order.value:g}") if is_clause else (order.whom, order.organisation, order.subject)
+            id = ":".join(str(part) for part in (order.kind, order.option, *about) if part or is_clause)
+            category = {"amend": "clause", "propose": "vote", "membership": "membership"}.get(order.kind, "decision")
+            yield Move(id, category, partial(game.give, order), partial(descriptions.action, action), order)
+    for whom in game.snapshot.members():
+        for offer in game.membership_offers(seat, whom) if whom != seat else ():
+            if offer.refusal is None:
+                make, describe = partial(game.give, offer.order), partial(descriptions.offer, offer)
+                yield Move(offer_id(offer.order), "offer", make, describe, offer.order)

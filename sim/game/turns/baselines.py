@@ -1,0 +1,87 @@
+"""Baseline players for a `Table`: random, autopilot and judgement. The fourth is `sim.game.turns.search.Search`."""
+
+from random import Random
+
+from sim.game.turns.questions import FIGHT, PASS, VOTE, Move, Question
+from sim.game.turns.table import Table
+
+INFLUENCE, MONEY = 0.8, 1.0
+"""What judgement gives for a point of influence and for a month of budget, in points of a meter at 50."""
+WORTH_BUYING = 0.1
+"""The least expected change in a motion's chance for which judgement makes an offer."""
+
+
+class RandomPlayer:
+    """Picks a category of move at random, then a move of it, so that dozens of offers do not crowd out the vote."""
+
+    def __init__(self, seed: int = 0) -> None:
+        """Seed the player's own random numbers."""
+        self.dice = Random(seed)
+
+    def __call__(self, table: Table) -> Move:
+        """Choose a move."""
+        moves = open_question(table).moves
+        category = self.dice.choice(sorted({move.category for move in moves}))
+        return self.dice.choice([move for move in moves if move.category == category])
+
+
+def open_question(table: Table) -> Question:
+    """Return a table's question. Raises ValueError if the game is over."""
+    if table.question is None:
+        raise ValueError("the game is over, so there is no move to choose")
+    return table.question
+
+
+def autopilot(table: Table) -> str:
+    """Leave everything to ministers and commanders."""
+    return PASS
+
+
+def judgement(table: Table, bargains: bool = True) -> Move:
+    """Play by the numbers on the screen, without looking ahead.
+
+    Cards are answered for the meter that is in most trouble. Votes follow the ministers' advice and, with `bargains`, the best
+    offer for the same side is made first. Other decisions, and fights, are left to ministers and commanders.
+    """
+    question = open_question(table)
+    if question.kind == VOTE:
+        side = advised_side(table)
+        offers = best_offers(question, side) if bargains else []
+        return offers[0] if offers else question.move(f"vote:{side}") or question.answers[0]
+    if question.kind == FIGHT:
+        return question.answers[0]
+    return max(question.answers, key=lambda move: printed_worth(table, move))
+
+
+def advised_side(table: Table) -> str:
+    """Return "yes" or "no": the vote that the seat has promised, or else the one that its ministers lean to."""
+    question, game = open_question(table), table.game
+    serial = int(question.turn.subject)
+    for promise in game.promises_on(serial, question.seat):
+        return promise.choice
+    own = next(voter for voter in game.motion(serial, question.seat).voters if voter.state == question.seat)
+    return "yes" if own.yes >= own.no else "no"
+
+
+def best_offers(question: Question, side: str) -> list[Move]:
+    """Return the offers that are expected to move a vote clearly towards "yes" or "no", best and then cheapest first."""
+    sign = 1.0 if side == "yes" else -1.0
+    offers = [move for move in question.moves if move.id.startswith("offer:") and move.id.endswith(f"_for_{side}")]
+    gains = {move: sign * move.facts["gain"] * move.facts["acceptance"] for move in offers}
+    worthwhile = (move for move in offers if gains[move] >= WORTH_BUYING)
+    return sorted(worthwhile, key=lambda move: (-round(gains[move], 1), move.facts["million"]))
+
+
+def printed_worth(table: Table, move: Move) -> float:
+    """Return what an answer to a card gains over leaving the card, by its printed effects and price; 0 for other moves."""
+    facts = move.facts
+    if "works" not in facts:
+        return 0.0
+    threat, home, trust = table.game.meters(open_question(table).seat)
+    weights = {"threat": -((threat / 50) ** 2), "home": ((100 - home) / 50) ** 2, "trust": ((100 - trust) / 50) ** 2}
+    chance = facts["chance"]
+    gain = sum(
+        weight * (chance * facts["works"][name] + (1.0 - chance) * facts["fails"][name] - facts["if_left"][name])
+        for name, weight in weights.items()
+    )
+    return float(gain - INFLUENCE * facts["influence"] - MONEY * facts["money"])
