@@ -87,9 +87,11 @@ class Game(Bargaining, GameClock):
             first = self.course.keyframes[0]
             self.course.keyframes[0] = first._replace(ledgers=self.ledgers_at(self.course, first))
 
-    def _start_day(self) -> int:
+    def _start_day(self, is_asked: bool) -> int:
         """Let ministers handle the cards that are left today. Return the next day on which that is needed."""
-        return min((one.morning() for one in self.cabinets.values() if self.in_office(one.state)), default=next_month(self.day))
+        return min(
+            (one.morning(is_asked) for one in self.cabinets.values() if self.in_office(one.state)), default=next_month(self.day)
+        )
 
     def ledgers_at(self, course: GameBranch, frame: Keyframe) -> tuple[Ledger, ...]:
         """Return the ledgers of the players with cards, at the position of `frame` in a branch."""

@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.script.interpreter import open_crisis_of
+from sim.script.occasions import occasion_of
 from sim.script.opcodes import (
     APPEAR,
     ASK_MANDATE,
@@ -70,7 +71,8 @@ def can_begin(world, setting, line):
     step = setting.instructions[line]
     if world.states[step.b].present == 0 or (step.c >= 0 and world.states[step.c].present == 0):
         return False
-    actor = setting.grounds[setting.instructions[line + 2].a].actor
+    ground = setting.instructions[line + 2].a
+    actor = setting.grounds[ground].actor if ground >= 0 else -1
     if actor >= 0:
         return not is_gone(world, actor)  # its sponsor sends no troops
     return can_attack(world, setting, step.c, step.a, step.x) and not rebels_govern(world, step.b, step.c, step.a)
@@ -98,14 +100,14 @@ def begin_crisis(world, setting, line, event):
     step, more = setting.instructions[line], setting.instructions[line + 1]
     if not can_begin(world, setting, line):
         return
-    number = setting.script[event].number
+    number = setting.script[event].number if event >= 0 else world.states[step.b].number
     intensity = step.x
     if world.now[0].uncertain & 1 == 1:
         low, high = setting.instructions[line + 2].x, setting.instructions[line + 2].y
         intensity = low + (high - low) * random_uniform(world.now[0].seed, L_CODING, number, number, more.c)
     territory = 1 if more.b & ON_TERRITORY else 0
     delimited = 1 if more.b & DELIMITED else 0
-    occasion = derive_key(number, more.c, world.events[event].fired)
+    occasion = occasion_of(world, setting, event, more.c, step.b)
     crisis = open_crisis(
         world,
         step.a,
@@ -123,8 +125,9 @@ def begin_crisis(world, setting, line, event):
         occasion=occasion,
     )
     if crisis >= 0:
-        world.events[event].crisis = world.crises[crisis].serial
-        world.events[event].outcome = words.RUNNING
+        if event >= 0:
+            world.events[event].crisis = world.crises[crisis].serial
+            world.events[event].outcome = words.RUNNING
         world.crises[crisis].ground = setting.instructions[line + 2].a
         if more.b & SELF_INFLICTED:
             world.crises[crisis].self_inflicted = 1

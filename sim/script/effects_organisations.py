@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.script.interpreter import open_crisis_of
+from sim.script.occasions import occasion_of
 from sim.script.opcodes import (
     AMEND,
     CREATE,
@@ -22,7 +23,7 @@ from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.law import amend
 from sim.world.pools import open_decision, open_proposal
 from sim.world.queries import in_force, is_boycotting, is_member, member_count
-from sim.world.rng import L_ATTENDANCE, derive_key, random_uniform
+from sim.world.rng import L_ATTENDANCE, random_uniform
 
 SECRETARY = 1
 """The office of the secretary general; 0 is the chair."""
@@ -124,9 +125,7 @@ def propose_amendment(world, setting, step, event):
     organisation, clause, proposer = step.a, step.b, step.c
     if is_member(world, organisation, proposer):
         deadline = world.now[0].day + max(1, int(world.charters[organisation].days))
-        occasion = derive_key(organisation, clause, world.now[0].day)  # key for a card answer, which has no event
-        if event >= 0:
-            occasion = derive_key(setting.script[event].number, clause, world.events[event].fired)
+        occasion = occasion_of(world, setting, event, clause, proposer)
         none = kinds.NO_INSTRUMENT
         open_proposal(
             world,
@@ -153,7 +152,7 @@ def hold_exercise(world, setting, step, event):
     """
     p = setting.parameters[0]
     organisation, host = step.a, step.b
-    occasion = derive_key(setting.script[event].number, 0, world.events[event].fired)
+    occasion = occasion_of(world, setting, event, 0, host)
     is_willing = takes_part(world, setting, organisation, state=host, host=host, occasion=occasion, habit=p.exercise_host_habit)
     if not is_willing or has_fought_member(world, setting, organisation, host):
         log_event(world, kinds.E_EXERCISE_CANCELLED, who=host, organisation=organisation, subject=event, value=step.x)
@@ -286,7 +285,7 @@ def propose(world, setting, line, event):
         )
     if reason != kinds.NO_REASON or (more.c >= 0 and crisis < 0):
         return
-    serial, occasion = 0, derive_key(setting.script[event].number, step.b, world.events[event].fired)
+    serial, occasion = 0, occasion_of(world, setting, event, step.b, step.c)
     if crisis >= 0:
         serial = world.crises[crisis].serial
         world.crises[crisis].organisation = organisation

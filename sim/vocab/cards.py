@@ -18,9 +18,12 @@ ME, WHOM, ALLIANCE, LEADER = "me", "whom", "alliance", "leader"
 """Names that a card may use for the government asked, the state that the card is about, the alliance in focus and its leading
 power. An id of the scenario with the same spelling takes precedence."""
 
+BASE = "base"
+"""The name that a card may use for the base that one of its two states holds in the other."""
+
 ROLES = (
     "ally", "close_ally", "ally_in_crisis", "party_to_a_war", "leader", "patron", "neighbour", "rival", "disputant", "attacker",
-    "presser", "creditor",
+    "flashpoint", "presser", "guest", "host",
 )  # fmt: skip
 """The roles by which a card's `whom` is found in the world (`sim.game.cards.roles`)."""
 
@@ -46,7 +49,7 @@ SCENES = ("pass", "masts", "column", "night", "drones", "square")
 CAPITAL, EDGE = "capital", "edge"
 """Locations for a card that can go to several governments: the capital of the one asked, or its border."""
 
-ANSWERED = ("appeal", "vote", "contribute", "consent", "renew", "escalate", "membership", "sign", "choose")
+ANSWERED = ("appeal", "vote", "contribute", "consent", "renew", "escalate", "membership", "sign", "choose", "deal", "keep")
 """The engine decisions that a card answer can resolve."""
 
 INITIATIVES = ("mediate", "pay", "press", "budget", "membership")
@@ -55,6 +58,7 @@ INITIATIVES = ("mediate", "pay", "press", "budget", "membership")
 ORDERS = {
     "appeal": kinds.HELP, "vote": kinds.CHOICES[1:-1], "contribute": ("no", "yes"), "consent": ("no", "yes"),
     "renew": ("no", "yes"), "sign": ("no", "yes"), "escalate": kinds.ESCALATIONS[1:], "membership": kinds.MEMBERSHIP_MOVES[1:],
+    "deal": ("no", "yes"), "keep": ("no", "yes"),
     "choose": (), "mediate": ("do",), "pay": ("price_discount", "aid"), "press": ("gas_cut", "trade_ban"), "budget": ("do",),
 }  # fmt: skip
 """The options of each kind of order on a card. Those of `choose` are the options of the scenario's choice."""

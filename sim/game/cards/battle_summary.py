@@ -238,31 +238,9 @@ def guests_of(game: CardGameView, state: str) -> int:
     return round(float(rows["troops"][here].sum()))
 
 
-def guests_card(game: CardGameView, state: str) -> str:
-    """Return the card on the withdrawal of allied troops, or "" if there are no troops or no such card."""
-    cabinet = game.cabinets.get(state)
-    if cabinet is None or not guests_of(game, state):
-        return ""
-    return next((name for name, card in cabinet.cards.items() if card.after_fight and not sent_to(card)), "")
-
-
 def sent_to(card: CardEntry) -> list[str]:
     """Return the host countries from which the state's troops must have returned for this card to appear."""
     return card.past.sent if card.past is not None else []
-
-
-def home_cards(game: CardGameView, since: int) -> list[tuple[str, str]]:
-    """Return (state, card) for each government whose troops have returned from a mission since event number `since`."""
-    found = []
-    for row in game.course.events[since : game.seen_events]:
-        if int(row["kind"]) != kinds.E_GONE:
-            continue
-        host = game.names.states[int(row["who"])]
-        for state, cabinet in game.cabinets.items():
-            if host in cabinet.past.sent:
-                cards = [name for name, card in cabinet.cards.items() if card.after_fight and host in sent_to(card)]
-                found += [(state, name) for name in cards[:1] if name not in cabinet.ledger.dealt]
-    return found
 
 
 def closed_row(space: StateBuffer, event: np.record) -> int:

@@ -1,30 +1,28 @@
 """A government's card play: the monthly deal, the player's answers and the ministers' handling of the rest.
 
-Up to five cards are dealt on the first of a month. The player has time for two; a third costs influence. Ministers settle the
-others at 60 % of the effect. Cards whose answers barely affect the goals are dealt last. Every step is logged as an act
+Up to three cards are dealt on the first of a month. Ministers settle those that the player leaves. Every step is logged as an act
 (`sim.orders.card_actions`), so a replay reproduces the game. Answers are evaluated in `sim.game.cards.evaluation`.
 """
 
 from datetime import date
 
 from sim.game.cards import dealing
-from sim.game.cards.catalog import FOLLOWED, WORD, generic_goals
+from sim.game.cards.card_orders import order_of
+from sim.game.cards.catalog import FOLLOWED, generic_goals
+from sim.game.cards.declining import implied_refusals, keep_refusals
 from sim.game.cards.evaluation import Advisers
-from sim.game.cards.generic_cards import asked_about
 from sim.game.cards.goal_odds import BRANCHES, NOTHING, chances, open_aims
 from sim.game.cards.hand import DealtCard
-from sim.game.cards.ledger import BROKEN
 from sim.game.cards.lookahead import OutlookJob
 from sim.game.cards.meters import unit
 from sim.game.cards.resolution import resolve_due_answers
+from sim.game.cards.subjects import asked_about
 from sim.game.core.bookmarks import HOUR
 from sim.game.core.clock import next_month
 from sim.orders.card_actions import Act
 from sim.orders.dispatch import OpenDecision
 from sim.orders.edits import Refusal
-from sim.orders.order import Order
 from sim.vocab.calendar import DAYS_IN_MONTH
-from sim.vocab.cards import LEFT
 
 OF_MEMBERS, OF_OTHERS = frozenset(("majority",)), frozenset(("doors",))
 """Goals only for alliance members, and only for states that have left."""
@@ -40,19 +38,18 @@ class Cabinet(Advisers):
         return OutlookJob(self, branches, about)
 
     def deal(self) -> tuple[DealtCard, ...]:
-        """Deal and log this month's cards, once, and return the hand. Without an outlook, their stakes are not considered."""
-        ledger = self.ledger
-        if not self.is_open:
-            return ()
-        if not ledger.is_dealt:
+        """Deal and log this month's cards, once, and return the hand."""
+        self.deal_cards()
+        return self.hand if self.is_open else ()
+
+    def deal_cards(self) -> None:
+        """Like `deal`, without evaluating the answers."""
+        if self.is_open and not self.ledger.is_dealt:
             chosen = dealing.chosen(self)
-            left = float(ledger.left)  # influence available for lobbying before the month starts
+            left = float(self.ledger.left)  # influence available for lobbying before the month starts
             self.act(Act(self.state, "", "", "dealt", influence=left, million=self.beyond_purse()))
-            for name, binding in chosen:
-                self.act(Act(self.state, name, dealing.wording(self, name), "dealt", binding.whom, influence=left))
-            if self.outlook is not None:  # dealing does not change any probability
-                self._odds = ((*self.stamp(), id(self.outlook)), self._odds[1])
-        return self.hand
+            for name, whom in chosen:
+                self.act(Act(self.state, name, dealing.wording(self, name, whom), "dealt", whom))
 
     def beyond_purse(self) -> float:
         """Return the state's treasury minus the government's budget, in million USD.
@@ -67,17 +64,21 @@ class Cabinet(Advisers):
         if not name:
             return ""
         if name not in self.ledger.hand or name in self.ledger.settled:
-            self.act(Act(self.state, name, dealing.wording(self, name), "dealt", asked_about(self, decision)))
+            whom = (self.whom_of(name) if name in self.own else "") or asked_about(self, decision)
+            self.act(Act(self.state, name, dealing.wording(self, name, whom), "dealt", whom))
         return name
 
     def put(self, name: str) -> bool:
         """Add a card to the hand outside the monthly deal, because it is due or its author is previewing it.
 
-        Returns False if it is already in hand or the government has fallen.
+        Returns False if it is already in hand, no state has its role, or the government has fallen.
         """
         if name in self.ledger.hand:
             return False
-        return self.act(Act(self.state, name, dealing.wording(self, name), "dealt", self.whom_of(name))) is None
+        whom = self.whom_of(name)
+        if not self.script.suits(name, whom):
+            return False
+        return self.act(Act(self.state, name, dealing.wording(self, name, whom), "dealt", whom)) is None
 
     def take(self, name: str, answer: str) -> Refusal | None:
         """Answer a card. Return None on success; otherwise the refusal, and nothing has changed."""
@@ -88,24 +89,28 @@ class Cabinet(Advisers):
         if why:
             return Refusal(None, why)
         card, entry, whom = self.cards[name], self.cards[name].answers[answer], ledger.whom[name]
-        before, after = (100.0 * float(one.mean()) if one.size else 0.0 for one in (
-            self.odds(name, None), self.odds(name, answer)))  # fmt: skip
-        decision = self.asked(entry)
-        if decision is not None and entry.order is not None:
-            organisation = str(decision.organisation) if decision.organisation is not None else None
-            order = Order(self.state, decision.kind, entry.order.option, decision.subject, 0.0, None, organisation)
-            refused = self.game.give(order)
-            if refused is not None:
-                return refused
-        more = 0 if self.is_asked(name) or entry.calls_for_help else self.price()
-        influence, treasury = float(entry.costs.influence + more), float(entry.costs.treasury)
+        chance = self.chance(card, entry, whom)
+        refused = self.give_orders(name, answer, whom)
+        if refused is not None:
+            return refused
+        influence, treasury = float(entry.costs.influence), float(entry.costs.treasury)
         act = Act(
             self.state, name, answer, "taken", whom, influence=influence, treasury=treasury,
-            million=treasury * self.month_money, chance=self.chance(card, entry, whom), before=before, after=after,
+            million=treasury * self.month_money, chance=chance,
         )  # fmt: skip
         refused = self.act(act)
         if refused is None and entry.days == 0:
             resolve_due_answers(self)
+        return refused
+
+    def give_orders(self, name: str, answer: str, whom: str) -> Refusal | None:
+        """Give an answer's order, and decline the decisions that it passes over. Return the order's refusal, if any."""
+        card = self.cards[name]
+        entry = card.answers[answer].order
+        order = order_of(self, entry, whom).order if entry is not None else None
+        refused = self.game.give(order) if order is not None else None
+        for declined in list(implied_refusals(self, card, answer)) if refused is None else ():
+            self.game.give(declined)
         return refused
 
     def act(self, act: Act) -> Refusal | None:
@@ -132,26 +137,10 @@ class Cabinet(Advisers):
 
     def leave(self, name: str) -> None:
         """Let ministers settle a card."""
-        ledger, card = self.ledger, self.cards[name]
-        answer = card.leave.answer
-        if answer is None:
-            self.act(Act(self.state, name, "", LEFT, ledger.whom[name], *card.leave.moves))
-            return
-        cost = self.left_price(name)
-        if name == WORD:
-            can = ledger.money >= cost
-            moves = self.left(card) if can else (0.0, 0.0, BROKEN)
-            part, paid = ("kept", cost) if can else ("broken", 0.0)
-            self.act(
-                Act(self.state, name, answer, part, ledger.whom[name], *moves, treasury=paid, million=paid * self.month_money)
-            )
-            return
-        self.act(
-            Act(
-                self.state, name, answer, LEFT, ledger.whom[name], *self.left(card), treasury=cost,
-                million=cost * self.month_money,
-            )
-        )  # fmt: skip
+        act = self.ministers_act(name, self.ledger.whom[name])
+        if act.answer:
+            self.give_orders(name, act.answer, act.whom)
+        self.act(act)
 
     def next_aims(self) -> tuple[str, ...]:
         """Return up to two goals to choose the next from. Empty in a one-hour game or while enough goals are open."""
@@ -205,21 +194,26 @@ class Cabinet(Advisers):
         game.give_again(next((place for place, entry in enumerate(orders) if entry["kind"] == "command"), len(orders)))
         game.branch_here()
 
-    def morning(self) -> int:
+    def morning(self, is_asked: bool = False) -> int:
         """Start a day: resolve due answers, and leave any unanswered agenda or card of this day to ministers.
+
+        Args:
+            is_asked: Whether the clock will stop for the decisions that are due today.
 
         Returns:
             The next day on which a result or card is due, or the first of the next month.
         """
         resolve_due_answers(self)
         if self.is_open:
-            self.deal()
+            self.deal_cards()
             self.close()
         while (name := dealing.called(self)) and self.put(name):  # the player was not asked
             pass
         for name in self.ledger.hand:
-            if self.cards[name].is_called and name not in self.ledger.settled:
+            if self.cards[name].is_by_itself and name not in self.ledger.settled:
                 self.leave(name)
+        if keep_refusals(self, is_asked):
+            return self.game.day + 1
         return min(
             [next_month(self.game.day), dealing.next_call(self), *(max(one.day, self.game.day + 1) for one in self.ledger.due)]
         )

@@ -1,6 +1,7 @@
 """Run the conditions and effects of one government's cards."""
 
 from collections.abc import Mapping
+from itertools import islice, takewhile
 from typing import Protocol
 
 import numpy as np
@@ -12,12 +13,30 @@ from sim.scenario.bytecode.compile_cards import Deck, Key
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.cards import CardEntry
+from sim.scenario.models.encoder import Instruction
+from sim.script import opcodes
 from sim.script.interpreter import truth
+from sim.vocab import kinds
 from sim.vocab.cards import LEFT
-from sim.world.layout import Setting
+from sim.world.law import value_of_clause
+from sim.world.layout import Setting, World
 
 SPARE_ROWS = 4096
 """The rows reserved for cards whenever the instruction table has to grow."""
+
+
+_DECKS: dict[tuple[int, str, int], Deck] = {}
+KEPT_DECKS = 16
+
+
+def deck_for(game: GameView, state: str) -> Deck:
+    """Return a government's deck. Games of one scenario share it, so that each card is compiled once."""
+    key = id(game.scenario), state, len(game.setting.instructions)  # the deck keeps the scenario alive
+    if key not in _DECKS:
+        if len(_DECKS) >= KEPT_DECKS:
+            del _DECKS[next(iter(_DECKS))]
+        _DECKS[key] = Deck(game.scenario, game.names, state, key[2])
+    return _DECKS[key]
 
 
 class CardScript:
@@ -25,9 +44,27 @@ class CardScript:
 
     def __init__(self, game: GameView, state: str, cards: Mapping[str, CardEntry]) -> None:
         """Prepare to compile `cards` on demand, with `me` standing for `state`."""
-        self.game, self.cards = game, cards
+        self.game, self.cards, self.deck = game, cards, deck_for(game, state)
         self.setting: Setting = game.setting
-        self.deck = Deck(game.scenario, game.names, state, len(game.setting.instructions))
+        self._copied = 0
+
+    def suits(self, name: str, whom: str) -> bool:
+        """Return whether a card can be compiled. A generic one may name a base or a clause that the scenario lacks."""
+        return not self.deck.compiled(name, self.cards[name], whom).missteps
+
+    def number(self, sort: str, name: str, whom: str) -> int:
+        """Return the index of an id, or of what a name such as `me` stands for on a card about `whom`; -1 if unknown."""
+        self.deck.bind(whom)
+        return self.deck.lookup.number(sort, name)
+
+    def state(self, name: str, whom: str) -> str:
+        """Return the id of a state that a card about `whom` names."""
+        self.deck.bind(whom)
+        return self.deck.lookup.aliases.get(("state", name), name)
+
+    def organisation(self, name: str | None) -> str:
+        """Return the id of an organisation that a card names, by default the alliance in focus."""
+        return name if name is not None and name in self.game.scenario.organisations else self.game.scenario.focus
 
     def row(self, name: str, whom: str, key: Key) -> int:
         """Return the first instruction of a part of a card, or 0 if it has none.
@@ -35,21 +72,41 @@ class CardScript:
         Raises:
             ScenarioError: The card names something that the scenario lacks.
         """
-        deck, known = self.deck, len(self.deck.rows)
-        parts = deck.parts(name, self.cards[name], whom)
-        if deck.lookup.missteps:
-            raise ScenarioError(to_diagnostic(misstep, None) for misstep in deck.lookup.missteps)
-        if len(deck.rows) > known:
-            table, end = self.setting.instructions, deck.first_row + len(deck.rows)
-            if end > len(table):
-                grown = np.zeros(end + SPARE_ROWS, table.dtype).view(type(table))
-                grown[: len(table)] = table
-                fields = type(self.setting)._fields
-                self.setting = type(self.setting)(
-                    *(grown if one == "instructions" else getattr(self.setting, one) for one in fields)
-                )
-            self.setting.instructions[deck.first_row + known : end] = deck.rows[known:]
-        return parts.get(key, 0)
+        compiled = self.deck.compiled(name, self.cards[name], whom)
+        if compiled.missteps:
+            raise ScenarioError(to_diagnostic(misstep, None) for misstep in compiled.missteps)
+        first = compiled.parts.get(key, 0)
+        if first >= self.deck.first_row + self._copied:
+            self._copy_rows()
+        return first
+
+    def _copy_rows(self) -> None:
+        """Append the rows compiled since the last call to the instruction table."""
+        deck, table = self.deck, self.setting.instructions
+        end = deck.first_row + len(deck.rows)
+        if end > len(table):
+            grown = np.zeros(end + SPARE_ROWS, table.dtype).view(type(table))
+            grown[: len(table)] = table
+            tables = (grown if one == "instructions" else getattr(self.setting, one) for one in type(self.setting)._fields)
+            self.setting = type(self.setting)(*tables)
+        self.setting.instructions[deck.first_row + self._copied : end] = deck.rows[self._copied :]
+        self._copied = len(deck.rows)
+
+    def is_possible(self, name: str, whom: str, answer: str, way: str) -> bool:
+        """Return whether an outcome (`works` or `fails`) can happen today: its `when` holds and its effects have an object."""
+        world, key = self.game.space.world, ("answers", answer, way)
+        if whom and world.states["ended"][self.game.names.state(whom)]:
+            return False
+        if not (self.holds(name, whom, key) and self.holds(name, whom, (*key, "facts"))):
+            return False
+        first = self.row(name, whom, (*key, "do"))
+        rows = (
+            takewhile(lambda row: row.op != opcodes.END, islice(self.deck.rows, first - self.deck.first_row, None))
+            if first
+            else ()
+        )
+        motions = [row for row in rows if row.op == opcodes.PROPOSE_AMENDMENT]
+        return not motions or not all(is_idle_amendment(world, row) for row in motions)
 
     def holds(self, name: str, whom: str, key: Key = ()) -> bool:
         """Return whether a condition of a card holds today. A missing condition holds."""
@@ -59,7 +116,7 @@ class CardScript:
     def effects_of(self, act: Act) -> tuple[Setting, int]:
         """Return the static data and the first instruction of an act's effects, which is 0 if it has none."""
         way = "works" if act.part == LEFT else act.part
-        if act.card not in self.cards or way not in ("works", "fails"):
+        if act.card not in self.cards or way not in ("works", "fails", "taken"):
             return self.setting, 0
         first = self.row(act.card, act.whom, ("answers", act.answer, way, "do") if act.answer else ("leave", "do"))
         return self.setting, first
@@ -84,3 +141,11 @@ class SeatScripts:
         if act.state not in self.cabinets:
             raise ValueError(f"{act.state} is not played with cards")
         return self.cabinets[act.state].script.effects_of(act)
+
+
+def is_idle_amendment(world: World, row: Instruction) -> bool:
+    """Return whether a proposed amendment is already law or its clause is already before the council."""
+    motions = world.proposals
+    pending = (motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["matter"] == kinds.AMENDMENT)
+    is_pending = (pending & (motions["organisation"] == row.a) & (motions["subject"] == row.b)).any()
+    return bool(is_pending) or call(value_of_clause, world, row.a, row.b) == row.x

@@ -14,10 +14,10 @@ from sim.vocab import kinds
 from sim.world.layout import World
 
 DATA = Path(__file__).with_name("data")
-FILE = DATA / "general.yaml"
-OUTSIDE = DATA / "non_member.yaml"
-WAR = DATA / "war.yaml"
-AFFAIRS = DATA / "affairs.yaml"
+DECKS = ("decisions.yaml", "alliance.yaml", "neighbours.yaml", "home.yaml", "feedback.yaml")
+"""The files of generic cards."""
+APPEAL, BASE_REQUEST = "asked-appeal", "asked-consent-base"
+"""The generic cards for an appeal and for another state's request for a base."""
 AIMS = DATA / "goals.yaml"
 TROUBLES = DATA / "troubles.yaml"
 SEATS = DATA / "membership.yaml"
@@ -43,6 +43,11 @@ WHOM = "whom"
 """The placeholder recipient of a promise: the state that the card is bound to."""
 ON_SEATS = frozenset(("renew", "membership"))
 """Engine decisions on membership. Each counts as distinct, never as a repeat of an earlier answer."""
+OVERTAKEN = {
+    "en": "Events have overtaken this matter. Nothing came of it.",
+    "ru": "События опередили это дело. Из него ничего не вышло.",
+}
+"""The result text of an answer whose facts no longer held."""
 IN_TROUBLE = 0.3
 """The intensity from which cards treat a crisis as serious."""
 

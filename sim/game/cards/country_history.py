@@ -1,6 +1,6 @@
 """A state's history in this game as card conditions see it: appeals, allies' help and deaths."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 import numpy as np
@@ -14,6 +14,8 @@ from sim.world.rng import hash_id
 
 OUT = (kinds.E_LEFT, kinds.E_NOT_RENEWED, kinds.E_EXPELLED)
 """The events that end a membership."""
+TOLD = frozenset((*OUT, kinds.E_APPEAL, kinds.E_ARRIVED, kinds.E_OUTCOME))
+"""The events that card conditions read."""
 GIVEN_UP = (words.TERRITORY_LOST, words.GOVERNMENT_FALLEN)
 """The outcomes that are a defeat for the holder."""
 FELT = 70
@@ -67,13 +69,31 @@ class Past(NamedTuple):
         )
 
 
-def past_of(game: GameView, place: int) -> Past:
-    """Return the history of a state, by index, up to today."""
+class History:
+    """Keeps the events of a branch that concern one state, so that each is read once."""
+
+    def __init__(self, place: int) -> None:
+        """Start with no events for the state with this index."""
+        self.place, self.branch, self.read = place, -1, 0
+        self.rows: list[np.record] = []
+
+    def past(self, game: GameView) -> Past:
+        """Return the state's history up to today."""
+        if game.course.number != self.branch or game.seen_events < self.read:
+            self.branch, self.read, self.rows = game.course.number, 0, []
+        fresh = game.course.events[self.read : game.seen_events]
+        self.rows += [row for row in fresh if row["kind"] in TOLD and self.place in (row["who"], row["whom"])]
+        self.read = game.seen_events
+        return past_of(game, self.place, self.rows)
+
+
+def past_of(game: GameView, place: int, events: Iterable[np.record] | None = None) -> Past:
+    """Return the history of a state, by index, up to today. `events` may hold only those that concern it."""
     world = game.space.world
     focus = int(world.now["focus"][0])
     member = int(world.seats["status"][focus, place]) in (*kinds.IN, kinds.SIGNATORY)
     left, called, came, sent, dead, fight, lost = False, False, set(), set(), 0.0, "", False
-    for row in game.course.events[: game.seen_events]:
+    for row in game.course.events[: game.seen_events] if events is None else events:
         kind = int(row["kind"])
         if kind in OUT and int(row["who"]) == place and int(row["organisation"]) == focus:
             left = not member

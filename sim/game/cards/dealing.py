@@ -1,74 +1,131 @@
 """Choose the cards dealt on the first of a month, and their wording.
 
-A meter in a bad state attracts its own cards, bookmark cards precede generic ones, and a card whose answers barely affect any
-goal is dealt only if there is nothing better.
+Each card whose facts hold comes with a monthly chance, so the number of cards follows the state of the world. Nothing is dealt
+to fill a hand.
 """
 
 from collections.abc import Iterator
+from datetime import date
 
-import numpy as np
-
-from sim.game.cards.catalog import IN_TROUBLE, WORD, hottest
-from sim.game.cards.collapse import BRINKS
-from sim.game.cards.generic_cards import ASKED, Binding, bindings, is_needed
-from sim.game.cards.goal_odds import open_aims
-from sim.game.cards.ledger import SEASON
+from sim.game.cards.card_orders import decision_for
+from sim.game.cards.catalog import hottest
+from sim.game.cards.generic_cards import FoundCard
 from sim.game.cards.meters import unit
 from sim.game.cards.protocols import AdvisersView
+from sim.game.cards.roles import Roles
 from sim.game.core.clock import next_month
 from sim.scenario.models.cards import CardEntry
 from sim.vocab.calendar import NEVER
-from sim.vocab.cards import LEFT, LEVELS
+from sim.vocab.cards import ASKED, INITIATIVES, LEFT, ROLES, WHOM
 
-HAND, LEAST = 5, 3
-"""The maximum hand size, and the minimum while cards are available."""
-BEYOND = 2
-"""Cards dealt beyond those that the player has time for, if available, so that there is a choice."""
-STAKE = 0.03
-"""The minimum spread in a goal's probability across a card's answers."""
-RESTS, BACK, ANEW = 6, 9, 36
-"""Cooldowns in months: for any card or answer, for a card left to ministers, and for an answered card with no new wording."""
-OF_ANY_STATE, PUT_OFF = 0.5, 0.2
-"""Weight factors for a generic card, and for a card unrelated to danger during fighting."""
-NEWS = 2.0
-"""Weight factor for a card about the consequences of leaving an alliance."""
-AIMED_AT = 1.5
-"""Weight factor for a card on the next goal's meter, so that the player gets a way to reach it."""
-AFFAIR = 1.8
-"""Weight factor for a card that has a follow-up within weeks, so that answers often have later consequences."""
-FOR_CALM_DAYS = 0.01
-"""Weight factor for a peacetime card during fighting at home, if it is dealt at all."""
-OF_THE_FIGHT = 1.7
-"""Weight factor for a card about a fight or its aftermath, which brings it close to a bookmark card."""
-SEEN = 0.6
-"""Weight factor for a bookmark card that the player saw in a recent game."""
-OF_HERE = 2
-"""The number of unseen bookmark cards that lead each hand, so that the story does not stall at its climax."""
-ALIKE = 2
-"""The maximum number of cards per meter in a hand, while others are available."""
+HAND = 3
+"""The most cards that are dealt in a month."""
+WRITTEN, GENERIC, MINOR = 0.3, 0.07, 0.04
+"""The monthly chance of a card whose facts hold: one written for the start, a generic one and a minor matter."""
+SEEN = 0.5
+"""Factor on the chance of a card that the player saw in a recent game."""
+REAL = 0.8
+"""A minor card is dealt only if this share of all answers dealt still gives an order or has an effect."""
+RESTS, BACK, AGAIN, ANEW = 6, 9, 15, 36
+"""Months until a card may return: with a new wording, after being left to ministers, a generic one, and any other."""
 
 
-def candidates(cabinet: AdvisersView) -> list[tuple[str, Binding]]:
-    """Return the cards that may be dealt this month, each with its binding."""
-    asked_for = {(one.kind, option) for one in cabinet.waiting() for option in one.options}
-    found = []
-    for name, card in cabinet.cards.items():
-        if card.is_by_itself or name.startswith(ASKED):
+def chosen(cabinet: AdvisersView) -> list[tuple[str, str]]:
+    """Return this month's cards, the most pressing first, each with the state that it is about."""
+    game, ledger = cabinet.game, cabinet.ledger
+    today, seed, drawn = game.today, game.setup.seed, []
+    for name, card in cabinet.dealable.items():
+        if in_time(card, today) and not rests(cabinet, name):
+            chance = monthly_chance(cabinet, name, today)
+            draw = unit(seed, "deal", cabinet.state, ledger.month, name)
+            if draw < chance:
+                drawn.append((not opens(cabinet, card), name not in cabinet.own, draw / chance if not card.opens else 0.0, name))
+    found: list[tuple[str, str]] = []
+    roles = Roles(game.space.world, game.setting, cabinet.place)
+    for *_, name in sorted(drawn, key=lambda one: one[:3]):
+        if len(found) == HAND:
+            break
+        if cabinet.cards[name].minor and not has_room_for_minor(cabinet, [name, *(other for other, _ in found)]):
             continue
-        if rests(cabinet, name) or not fits(cabinet, name):
-            continue
-        orders = [(one.order.kind, one.order.option) for one in card.answers.values() if one.order is not None]
-        if orders and not any(order in asked_for for order in orders):
-            continue
-        found += [(name, binding) for binding in bindings(cabinet, name)]
+        whom = binding(cabinet, name, roles)
+        if whom is not None:
+            found.append((name, whom))
     return found
+
+
+def candidates(cabinet: AdvisersView) -> list[tuple[str, str]]:
+    """Return every card that could be dealt today, each with the state that it is about."""
+    roles, today = Roles(cabinet.game.space.world, cabinet.game.setting, cabinet.place), cabinet.game.today
+    names = [name for name, card in cabinet.dealable.items() if in_time(card, today) and not rests(cabinet, name)]
+    return [(name, whom) for name in names if (whom := binding(cabinet, name, roles)) is not None]
+
+
+def monthly_chance(cabinet: AdvisersView, name: str, today: date) -> float:
+    """Return the chance that a card is dealt this month if its facts hold. It is certain in the last month of its period."""
+    card = cabinet.cards[name]
+    if opens(cabinet, card):
+        return 1.0
+    if card.minor:
+        return card.rate or MINOR
+    if card.until is not None and card.until.toordinal() < next_month(today.toordinal()):
+        return 1.0
+    usual = card.rate or (WRITTEN if name in cabinet.own else GENERIC)
+    return usual * (SEEN if usual < 1.0 and name in cabinet.game.setup.known else 1.0)
+
+
+def has_room_for_minor(cabinet: AdvisersView, more: list[str]) -> bool:
+    """Return whether the answers dealt so far and those of the cards `more` are mostly real ones (`REAL`)."""
+    real = total = 0
+    for name, times in (*cabinet.ledger.times.items(), *((name, 1) for name in more)):
+        answers = cabinet.cards[name].answers.values() if name in cabinet.cards else ()
+        real, total = real + times * sum(one.is_real for one in answers), total + times * len(answers)
+    return real >= REAL * total
+
+
+def in_time(card: CardEntry, day: date) -> bool:
+    """Return whether a day is within a card's period."""
+    return (card.since is None or day >= card.since) and (card.until is None or day <= card.until)
+
+
+def subjects(cabinet: AdvisersView, name: str, roles: Roles | None = None) -> list[str]:
+    """Return the existing states that a card could be about, the best fit first; `[""]` for a card about no other state."""
+    game, card = cabinet.game, cabinet.cards[name]
+    about = card.about
+    if card.follows is not None and about not in game.scenario.states:
+        about = cabinet.ledger.answered_on.get(card.follows.card, (0, ""))[1] or about
+    if about in game.scenario.states:
+        if about == cabinet.state:
+            return [about if card.whom else ""]
+        return [about] if game.space.world.states["present"][game.names.state(about)] else []
+    if about not in ROLES:
+        return [""]
+    roles = roles or Roles(game.space.world, game.setting, cabinet.place)
+    found = [game.names.states[state] for state in roles.states(about)]
+    # another player speaks for himself
+    return [state for state in found if card.speaker.of != WHOM or state not in game.beginning.seats.people]
+
+
+def binding(cabinet: AdvisersView, name: str, roles: Roles | None = None) -> str | None:
+    """Return the state for which a card's facts hold today ("" if it is about none), or None if it cannot be dealt."""
+    card, script = cabinet.cards[name], cabinet.script
+    is_peaceful = (card.calm or card.minor) and not name.startswith(ASKED)
+    if not cabinet.past.has(card.past, cabinet.ledger.answers) or (is_peaceful and cabinet.past.fight in ("on", "lost")):
+        return None
+    decided = [one.order for one in card.answers.values() if one.order is not None and one.order.kind not in INITIATIVES]
+    needed = [order for order in decided if not order.declines]
+    if needed and not card.is_by_itself and not any(decision_for(cabinet, order) for order in needed):
+        return None
+    for whom in subjects(cabinet, name, roles):
+        if isinstance(card, FoundCard) and not script.suits(name, whom):
+            continue
+        if script.holds(name, whom, ("facts",)) and script.holds(name, whom) and cabinet.is_answerable(name, whom):
+            return whom
+    return None
 
 
 def fits(cabinet: AdvisersView, name: str) -> bool:
     """Return whether a card's dates, condition and history requirements hold today."""
-    card, day = cabinet.cards[name], cabinet.game.today
-    in_time = (card.since is None or day >= card.since) and (card.until is None or day <= card.until)
-    return in_time and holds(cabinet, name, "") and cabinet.past.has(card.past, cabinet.ledger.answers)
+    return in_time(cabinet.cards[name], cabinet.game.today) and binding(cabinet, name) is not None
 
 
 def calls(cabinet: AdvisersView) -> Iterator[tuple[int, str]]:
@@ -77,162 +134,63 @@ def calls(cabinet: AdvisersView) -> Iterator[tuple[int, str]]:
     yield from ((day, name) for day, name in cabinet.calls if name not in ledger.dealt)
     for name, follows in cabinet.sequels:
         went = follows.went is None or ledger.went.get(follows.card, LEFT) in (follows.went, LEFT)  # or not known yet
-        if name not in ledger.dealt and went and ledger.answers.get(follows.card) in follows.after:
+        is_void = ledger.went.get(follows.card) == "dropped"
+        if name not in ledger.dealt and went and not is_void and ledger.answers.get(follows.card) in follows.after:
             yield ledger.answered_on[follows.card][0] + follows.days, name
 
 
 def called(cabinet: AdvisersView) -> str:
-    """Return a dated or follow-up card that is due today and has not appeared yet, or ""."""
-    past = cabinet.past
-    for day, name in calls(cabinet):
-        card = cabinet.cards[name]
-        if day == cabinet.game.day and holds(cabinet, name, "") and past.has(card.past, cabinet.ledger.answers):
-            if not (card.calm and past.fight == "on"):
-                return name
-    return ""
+    """Return a card that appears by itself today and has not done so yet, or ""."""
+    today = cabinet.game.day
+    due = [*(name for day, name in calls(cabinet) if day == today), *after_fight(cabinet)]
+    return next((name for name in due if binding(cabinet, name) is not None), "")
+
+
+def after_fight(cabinet: AdvisersView) -> list[str]:
+    """Return the cards that are due because allied troops have outstayed a fight, or one's own have come home."""
+    past, ledger, world = cabinet.past, cabinet.ledger, cabinet.game.space.world
+    if not (past.guests or past.sent):
+        return []
+    cards = {name: cabinet.cards[name] for name in cabinet.aftermaths}
+    returns = [name for name, card in cards.items() if card.past is not None and card.past.sent]
+    guests = [name for name in cards if name not in returns]
+    due = [name for name in returns if name not in ledger.dealt and world.states["troops_abroad"][cabinet.place] == 0.0]
+    is_fresh = all(ledger.month - ledger.dealt[name] >= RESTS for name in guests if name in ledger.dealt)
+    return due + guests if past.guests and is_fresh and hottest(world, cabinet.place) == 0.0 else due
 
 
 def next_call(cabinet: AdvisersView) -> int:
     """Return the next day on which a dated or follow-up card may appear, or `NEVER`."""
-    return min((day for day, _ in calls(cabinet) if day > cabinet.game.day), default=NEVER)
+    today = cabinet.game.day
+    return min((day for day, _ in calls(cabinet) if day > today), default=NEVER)
 
 
 def rests(cabinet: AdvisersView, name: str) -> bool:
-    """Return whether a card is on cooldown. An answered wording waits three years; a card left to ministers returns sooner."""
-    ledger, card = cabinet.ledger, cabinet.cards[name]
+    """Return whether a card was dealt too recently to return."""
+    ledger = cabinet.ledger
     last = ledger.dealt.get(name)
-    if last is None or name == WORD or name in BRINKS:
+    if last is None:
         return False
-    was_left = ledger.answers.get(name) == LEFT
-    rest = RESTS if not is_stale(cabinet, name) else BACK if was_left else ANEW
-    return card.once or ledger.month - last < rest
+    if ledger.times[name] % (1 + len(cabinet.cards[name].again)):
+        rest = RESTS
+    else:
+        rest = AGAIN if name not in cabinet.own else BACK if ledger.answers.get(name) == LEFT else ANEW
+    return cabinet.cards[name].once or ledger.month - last < rest
 
 
-def is_known(cabinet: AdvisersView, name: str) -> bool:
-    """Return whether the player saw this generic card in a recent game."""
-    return name in cabinet.game.setup.known and name not in cabinet.own and not is_needed(name)
-
-
-def times_shown(cabinet: AdvisersView, name: str) -> int:
-    """Return how often the player has seen a card in this game, plus one if it is known from another."""
-    return cabinet.ledger.times.get(name, 0) + is_known(cabinet, name)
-
-
-def is_stale(cabinet: AdvisersView, name: str) -> bool:
-    """Return whether the player has seen every wording of a card."""
-    told = times_shown(cabinet, name)
-    return told > 0 and told % (1 + len(cabinet.cards[name].again)) == 0
-
-
-def holds(cabinet: AdvisersView, name: str, words: str) -> bool:
-    """Return whether the condition of a card, or of one of its variants, holds."""
-    return cabinet.script.holds(name, cabinet.whom_of(name), tuple(words.split()))
-
-
-def wording(cabinet: AdvisersView, name: str) -> str:
+def wording(cabinet: AdvisersView, name: str, whom: str) -> str:
     """Return the wording to deal: the first variant that fits this game, otherwise the next in rotation."""
     card, ledger = cabinet.cards[name], cabinet.ledger
     for place, variant in enumerate(card.variants):
-        if holds(cabinet, name, f"variants {place}") and cabinet.past.has(variant.past, ledger.answers):
+        if cabinet.script.holds(name, whom, ("variants", str(place))) and cabinet.past.has(variant.past, ledger.answers):
             return f"variants {place}"
-    time = times_shown(cabinet, name) % (1 + len(card.again))
+    time = ledger.times.get(name, 0) % (1 + len(card.again))
     return f"again {time - 1}" if time else ""
-
-
-def chosen(cabinet: AdvisersView) -> list[tuple[str, Binding]]:
-    """Return this month's cards, favouring the meters in the worst state and the cards with something at stake.
-
-    There are always more than the player has time for. Low-stakes cards fill the hand if needed, and cards already seen come
-    last.
-    """
-    ledger, seed, month = cabinet.ledger, cabinet.game.setup.seed, cabinet.ledger.month
-    trouble = (ledger.levels.threat / 50, (100 - ledger.levels.home) / 50, (100 - ledger.levels.trust) / 50)
-    known = frozenset(cabinet.game.setup.known)
-    order = {name: place for place, name in enumerate(cabinet.cards)}
-    is_troubled = hottest(cabinet.game.space.world, cabinet.place) >= IN_TROUBLE
-    # Deal one card fewer if a dated card is due this month, which also varies the months.
-    is_busy = next_call(cabinet) < next_month(cabinet.game.day)
-    fewest = min(HAND, max(LEAST, cabinet.attention + BEYOND - is_busy))
-    # Only a season's first month gets an extra card; one every month would leave too much unanswered.
-    room = min(HAND, fewest + (ledger.month % SEASON == 0))
-
-    affairs = {follows.card for _, follows in cabinet.sequels}
-    nearest = min(open_aims(ledger).values(), key=lambda aim: aim.day, default=None)
-
-    def weight(one: tuple[str, Binding]) -> float:
-        name, card = one[0], cabinet.cards[one[0]]
-        if is_urgent(cabinet, name):
-            return 1000.0 - order[name]
-        own = 1.0 if name in cabinet.own else OF_ANY_STATE
-        own *= NEWS if card.past is not None and card.past.left else 1.0
-        own *= OF_THE_FIGHT if is_of_the_fight(card) else 1.0
-        own *= AFFAIR if name in affairs else 1.0
-        own *= AIMED_AT if nearest is not None and nearest.level == card.calls else 1.0
-        if is_troubled:
-            own *= FOR_CALM_DAYS if card.calm else PUT_OFF if is_light(cabinet, name) else 1.0
-        if name in known and name in cabinet.own:
-            own *= SEEN
-        return own * trouble[LEVELS.index(card.calls)] * (0.5 + unit(seed, "deal", month, name))
-
-    found: list[tuple[str, Binding]] = []
-    candidates_now = sorted(in_tune(cabinet, candidates(cabinet), fewest), key=lambda one: -weight(one))
-    here = [one for one in candidates_now if one[0] in cabinet.own and not times_shown(cabinet, one[0])][:OF_HERE]
-    urgent = [one for one in candidates_now if is_urgent(cabinet, one[0])]
-    candidates_now = [*dict.fromkeys((*urgent, *here, *candidates_now))]
-    for is_old in (False, True):
-        spare: list[tuple[str, Binding]] = []
-        for one in candidates_now:
-            name, card = one[0], cabinet.cards[one[0]]
-            if is_urgent(cabinet, name):
-                found += [one] if not is_old and len(found) < HAND else []
-            elif (times_shown(cabinet, name) > 0) == is_old:  # another wording has the same answers, which players recognise
-                alike = sum(1 for other, _ in found if cabinet.cards[other].calls == card.calls)
-                fits = alike < ALIKE and not (is_troubled and card.calm)  # avoid light-hearted cards during a war
-                # at most one multi-part story a month
-                fits = fits and not (name in affairs and any(other in affairs for other, _ in found))
-                is_called_for = not is_old and len(found) < room and fits and stake(cabinet, name) >= STAKE
-                (found if is_called_for else spare).append(one)
-        found += spare[: max(0, fewest - len(found))]
-    if nearest is not None and all(cabinet.cards[name].calls != nearest.level for name, _ in found):
-        late = [one for one in candidates_now if cabinet.cards[one[0]].calls == nearest.level]
-        found = [*found[: HAND - 1], *late[:1]]
-    return found
-
-
-def in_tune(cabinet: AdvisersView, found: list[tuple[str, Binding]], fewest: int) -> list[tuple[str, Binding]]:
-    """Drop peacetime cards during a fight at home and after a lost one, unless fewer than `fewest` would remain."""
-    if cabinet.past.fight not in ("on", "lost"):
-        return found
-    grave = [one for one in found if not cabinet.cards[one[0]].calm]
-    return grave if len(grave) >= fewest else found
-
-
-def is_of_the_fight(card: CardEntry) -> bool:
-    """Return whether a card concerns a current or recent fight at home, or a fallen location."""
-    return card.past is not None and (card.past.fight is not None or bool(card.past.fallen))
-
-
-def is_light(cabinet: AdvisersView, name: str) -> bool:
-    """Return whether a card is out of place during fighting: generic, and about neither a threat nor the fight."""
-    card = cabinet.cards[name]
-    return name not in cabinet.own and card.calls != "threat" and not is_of_the_fight(card)
-
-
-def is_urgent(cabinet: AdvisersView, name: str) -> bool:
-    """Return whether a card is mandatory: a due promise, a collapse card or an opening card."""
-    return name == WORD or name in BRINKS or opens(cabinet, cabinet.cards[name])
 
 
 def opens(cabinet: AdvisersView, card: CardEntry) -> bool:
     """Return whether an opening card is due: in the first month of the game or of the card's period."""
+    if not card.opens:
+        return False
     past = cabinet.ledger.past
-    begins = len(past) == 1 or (card.since is not None and card.since.toordinal() > past[-2][0])
-    return card.opens and begins
-
-
-def stake(cabinet: AdvisersView, name: str) -> float:
-    """Return the largest spread in a goal's probability across a card's answers, or 1 without an outlook."""
-    if cabinet.outlook is None:
-        return 1.0
-    table = np.array([cabinet.odds(name, answer) for answer in (*cabinet.answers(name), None)])
-    return float((table.max(axis=0) - table.min(axis=0)).max()) if table.size else 0.0
+    return len(past) == 1 or (card.since is not None and card.since.toordinal() > past[-2][0])

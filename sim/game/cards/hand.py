@@ -12,11 +12,12 @@ from sim.scenario.models.cards import AnswerEntry, CardEntry
 
 BEGINS = re.compile(r"(?:^|(?<=[.?!] ))the\b")
 """Matches a lower-case "the" at the start of a sentence, which a state name in `{whom}` can produce."""
+PLACEHOLDER = re.compile(r"\{(\w+)\}")
 
 
 def filled(text: str, words: Mapping[str, str]) -> str:
-    """Fill in a card text's placeholders and capitalise a sentence-initial article."""
-    return BEGINS.sub(lambda found: found[0].capitalize(), text.format(**words))
+    """Fill in a card text's placeholders and capitalise a sentence-initial article. Other braces stay as they are."""
+    return BEGINS.sub(lambda found: found[0].capitalize(), PLACEHOLDER.sub(lambda found: words.get(found[1], found[0]), text))
 
 
 class Offer(NamedTuple):
@@ -24,24 +25,22 @@ class Offer(NamedTuple):
 
     name: str
     entry: AnswerEntry
-    influence: int
-    treasury: int
+    influence: float
+    treasury: float
+    """The full price in months of funds, with that of its order; likewise `influence`."""
     day: date
     """The day on which it resolves."""
     chance: float
     works: tuple[float, float, float]
-    """The changes of threat, home and trust on success, reduced if a similar answer was given recently."""
+    """The changes of threat, home and trust on success."""
     fails: tuple[float, float, float]
     odds: Mapping[str, tuple[float, float]]
     """Each open goal's probability if ministers settle the card, and with this answer; empty until computed."""
     refusal: str = ""
     """Why it is unavailable, or ""."""
-    is_worn: bool = False
-    """Whether its effect is reduced because a similar answer was given this season."""
-    worth: float = 1.0
-    """Its effect as a fraction of that of a first use in the season."""
-    like: str = ""
-    """The card of the latest similar answer, if the effect is reduced."""
+    effects: tuple[str, ...] = ()
+    """Its order and its effects on success, in words."""
+    effects_on_failure: tuple[str, ...] = ()
 
 
 class DealtCard(NamedTuple):
@@ -61,6 +60,8 @@ class DealtCard(NamedTuple):
     """The months of budget that ministers would spend on it."""
     settled: Act | None
     language: str = "en"
+    left_effects: tuple[str, ...] = ()
+    """The effects if ministers settle it, in words."""
 
     @property
     def left_season(self) -> int:

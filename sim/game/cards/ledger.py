@@ -7,12 +7,12 @@ that copy, so a change of cards or constants does not alter the past of a saved 
 import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
+from datetime import date
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from sim.game.cards.catalog import ALONE, COUNCIL, FOUGHT, GROUND, MEASURE, ON_SEATS, SEAT, WHOM, WORD, generic_goals
+from sim.game.cards.catalog import ALONE, COUNCIL, FOUGHT, GROUND, MEASURE, ON_SEATS, OVERTAKEN, SEAT, WORD, generic_goals
 from sim.game.cards.collapse import FIGHT, Fall, count
 from sim.game.cards.meters import FOLLOWS, Meters, drifted, month_of, monthly_noise, reading_of, war_of
 from sim.game.core.monthly_samples import Sample
@@ -20,7 +20,6 @@ from sim.orders import card_actions
 from sim.orders.card_actions import Act
 from sim.scenario.models.bookmarks import AimEntry, SeatStart
 from sim.scenario.models.cards import CardEntry
-from sim.vocab.calendar import DAYS_IN_MONTH
 from sim.vocab.cards import ASKED, LEFT, asked_kind
 
 CAPACITY, LEAST, MOST = 6, 4, 8
@@ -391,10 +390,6 @@ class LedgerBuilder:
         ledger.due.append(Due(day.toordinal() + answer.days, act, worth, like))
         ledger.sorts.append((ledger.month, sort, act.card))
         ledger.turns.append(Turn(day.toordinal(), act.card, act.answer, act.before, act.after))
-        if answer.promise is not None:
-            due = day + timedelta(days=round(answer.promise.months * DAYS_IN_MONTH))
-            to = act.whom if answer.promise.to == WHOM else answer.promise.to
-            ledger.promises.append(Promise(due.toordinal(), to, answer.promise.what))
 
     def season_of(self, act: Act) -> int:
         """Return the change in next season's influence caused by a card's result."""
@@ -402,12 +397,14 @@ class LedgerBuilder:
         answer = card.answers.get(act.answer)
         if act.part == LEFT and answer is None:
             return card.leave.season
-        if answer is None:
+        if answer is None or act.part == "dropped":
             return 0
         return answer.fails.season if act.part == "fails" and answer.fails is not None else answer.works.season
 
     def words(self, card: CardEntry, act: Act) -> Mapping[Any, str]:
         """Return the result text of a card act, by language."""
+        if act.part == "dropped":
+            return OVERTAKEN
         if act.part == LEFT:
             return card.leave.says
         answer = card.answers["break" if act.part == "broken" else act.answer]

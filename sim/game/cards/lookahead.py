@@ -2,15 +2,8 @@
 
 from collections.abc import Iterable
 
-import numpy as np
-
-from sim.game.cards.dealing import candidates
-from sim.game.cards.generic_cards import Binding
 from sim.game.cards.goal_odds import Outlook, asked, futures_of, last_day_of, open_aims
 from sim.game.cards.protocols import CabinetView
-from sim.orders.card_actions import Act, carry
-from sim.orders.initiatives import OPTIONS
-from sim.vocab import kinds
 
 
 class OutlookJob:
@@ -23,23 +16,6 @@ class OutlookJob:
         self.until, self.branches = until, branches
         self.plain = asked(game, until, branches)
         self.own = {}
-        for name, binding in candidates(cabinet) if not about else [(about, Binding(cabinet.whom_of(about)))]:
-            for answer, entry in cabinet.cards[name].answers.items():
-                if entry.order is not None or entry.works.do:
-                    self.own[name, answer] = self.with_answer(name, answer, binding)
-
-    def with_answer(self, name: str, answer: str, binding: Binding):
-        """Return the forecast ticket for an answer being given and succeeding."""
-        cabinet, game = self.cabinet, self.cabinet.game
-        entry, space = cabinet.cards[name].answers[answer], game.space.fork()
-        decision = cabinet.asked(entry)
-        if decision is not None and entry.order is not None:
-            rows = space.world.decisions
-            row = int(np.flatnonzero(rows["serial"] == decision.serial)[0])
-            rows["option"][row] = option_of(decision.kind, entry.order.option)
-            rows["chosen_by"][row] = kinds.BY_PERSON
-        carry(space, cabinet, tuple(game.names.states), Act(cabinet.state, name, answer, "works", binding.whom))
-        return asked(game, self.until, self.branches, space)
 
     def live(self) -> Outlook:
         """Simulate all rollouts in this thread and pass the outlook to the cabinet."""
@@ -58,8 +34,3 @@ class OutlookJob:
         """Cancel all forecasts."""
         for ticket in self.tickets():
             ticket.cancel()
-
-
-def option_of(kind: str, option: str) -> int:
-    """Return the index of a decision's option."""
-    return OPTIONS[kinds.DECISION_KINDS.index(kind)].index(option)

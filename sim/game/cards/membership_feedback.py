@@ -12,9 +12,10 @@ import numpy as np
 
 from sim.compiler import call
 from sim.game.cards.catalog import SEAT
-from sim.game.cards.generic_cards import feared_by, leading_power, who_comes_words
+from sim.game.cards.generic_cards import who_comes_words
 from sim.game.cards.meters import month_of
 from sim.game.cards.protocols import AdvisersView, CabinetView
+from sim.game.cards.subjects import feared_by, leading_power
 from sim.game.cards.vote_feedback import LATELY
 from sim.game.core.objectives import localised_text
 from sim.game.core.protocols import GameView

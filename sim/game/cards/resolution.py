@@ -1,48 +1,48 @@
-"""Resolve the card answers due today, and apply the feedback from votes and finished fights."""
+"""Resolve the card answers that are due today."""
 
 from sim.game.cards.battle_feedback import fallout
-from sim.game.cards.catalog import WORD
-from sim.game.cards.goal_odds import scaled
-from sim.game.cards.ledger import BROKEN, KEPT
+from sim.game.cards.ledger import Due
 from sim.game.cards.membership_feedback import seat_news
 from sim.game.cards.meters import unit
 from sim.game.cards.protocols import CabinetView
-from sim.game.cards.vote_feedback import feedback_acts, is_on_help
+from sim.game.cards.vote_feedback import feedback_acts
 from sim.game.cards.war_feedback import ground
 from sim.vocab import kinds
 
 COUNCIL_TAKES = 45
-"""Days after which an appeal without a council decision counts as refused, because the crisis ended first."""
+"""Days after which an appeal without a council decision is dropped, because the crisis ended first."""
 
 
 def resolve_due_answers(cabinet: CabinetView) -> None:
-    """Apply the outcomes due today. An appeal waits up to `COUNCIL_TAKES` more days for the council's decision."""
+    """Apply the outcomes due today. One whose facts no longer hold is dropped."""
     today = cabinet.game.day
     for act in (*feedback_acts(cabinet), *ground(cabinet), *fallout(cabinet), *seat_news(cabinet)):
         cabinet.act(act)
     for due in [one for one in cabinet.ledger.due if one.day <= today]:
-        act, entry = due.act, cabinet.cards[due.act.card].answers[due.act.answer]
-        less = False
-        if entry.order is not None and entry.order.asks_council:
-            given = granted(cabinet, due.day - entry.days)
-            if given is None and today - due.day < COUNCIL_TAKES:
-                continue
-            works = given == entry.order.option
-            less = given is not None and not works and is_on_help(given)
-        else:
-            works = unit(cabinet.game.setup.seed, act.card, act.answer, due.day) < act.chance
-        outcome = entry.works if works or entry.fails is None else entry.fails
-        moves = outcome.moves
-        if less:  # the council granted other help than requested, which counts as half a success
-            threat, home, trust = ((one + other) / 2 for one, other in zip(outcome.moves, entry.works.moves, strict=True))
-            moves = threat, home, trust
-        threat, home, trust = scaled(moves, due.worth)
-        part = "works" if outcome is entry.works else "fails"
-        if act.card == WORD:
-            part = "broken" if act.answer == "break" else "kept" if act.answer in ("keep", "favour") else part
-            trust = {"broken": BROKEN, "kept": KEPT}.get(part, trust)
-        cabinet.act(act._replace(
-            part=part, threat=threat, home=home, trust=trust, influence=0.0, treasury=0.0, million=0.0))  # fmt: skip
+        way = way_of(cabinet, due)
+        if way is None:
+            continue
+        act = due.act._replace(threat=0.0, home=0.0, trust=0.0, influence=0.0, treasury=0.0, million=0.0)
+        if way == "dropped" or not cabinet.script.is_possible(act.card, act.whom, act.answer, way):
+            cabinet.act(act._replace(part="dropped"))
+            continue
+        outcome = getattr(cabinet.cards[act.card].answers[act.answer], way)
+        cabinet.act(act._replace(part=way, threat=outcome.threat, home=outcome.home, trust=outcome.trust))
+
+
+def way_of(cabinet: CabinetView, due: Due) -> str | None:
+    """Return how an answer turns out: `works`, `fails` or `dropped`; None while the council has yet to decide on an appeal."""
+    act, entry = due.act, cabinet.cards[due.act.card].answers[due.act.answer]
+    if entry.order is not None and entry.order.asks_council:
+        given = granted(cabinet, due.day - entry.days)
+        if given is None:
+            return None if cabinet.game.day - due.day < COUNCIL_TAKES else "dropped"
+        return "works" if given == entry.order.option else "fails"
+    if entry.fails is None:
+        return "works"
+    # keyed by the occasion and not by the day, so that answering on another day does not draw again
+    draw = unit(cabinet.game.setup.seed, "answer", act.state, act.card, act.answer, cabinet.ledger.times.get(act.card, 0))
+    return "works" if draw < act.chance else "fails"
 
 
 def granted(cabinet: CabinetView, since: int) -> str | None:

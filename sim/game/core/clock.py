@@ -42,7 +42,7 @@ class GameClock:
         self.given_today = 0
         self.halted_on = self.thought_on = 0
         self.thinks: Callable[[], None] | None = None
-        self.morning: Callable[[], int] | None = None
+        self.morning: Callable[[bool], int] | None = None
         """A hook that handles cards before a day is simulated. It returns the next day on which it must be called."""
         self.interrupts: Callable[[], bool] | None = None
         """A hook that is asked after each day with an event whether `pass_time` must return."""
@@ -144,7 +144,7 @@ class GameClock:
         if not self.is_past and self.thinks is not None:
             self.thinks()
             self.thought_on = day
-        again = self.morning() if self.morning is not None and not self.is_past else None
+        again = self.morning(answers and self.halted_on != day) if self.morning is not None and not self.is_past else None
         if again is not None and self.is_settled:  # handling the cards has ended the game
             return AT_THE_DAY
         halting = answers and self.halted_on != day

@@ -59,13 +59,13 @@ def answer(cabinet: Cabinet, name: str, answer: str) -> Description:
     card = cabinet.dealt(name, cabinet.ledger.whom[name])
     offer = next(one for one in card.offers if one.name == answer)
     risk = f" with chance {offer.chance:.0%}, else {changes_text(offer.fails)}" if offer.chance < 1.0 else ""
-    price = f"influence {offer.influence}, money {offer.treasury}"
+    price = f"influence {offer.influence:.2g}, money {offer.treasury:.2g}"
     facts = {
         "card": name, "influence": offer.influence, "money": offer.treasury, "chance": round(offer.chance, 3),
         "works": changes(offer.works), "fails": changes(offer.fails), "if_left": changes(card.left),
-        "days": offer.entry.days,
+        "days": offer.entry.days, "effects": list(offer.effects),
     }  # fmt: skip
-    return f"{card.say(offer.entry.title)} ({price}): {changes_text(offer.works)}{risk}", facts
+    return f"{card.say(offer.entry.title)} ({price}): {'; '.join((*offer.effects, changes_text(offer.works)))}{risk}", facts
 
 
 def decision(game: Game, decision: OpenDecision) -> Description:

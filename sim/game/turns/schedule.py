@@ -75,7 +75,7 @@ class Schedule:
             yield from (Turn(cabinet.state, HAND) for cabinet in cabinets if cabinet.is_open)
         for cabinet in cabinets if CARD in self.ask else ():
             ledger = cabinet.ledger
-            unanswered = [name for name in ledger.hand if name not in ledger.settled and cabinet.cards[name].is_called]
+            unanswered = [name for name in ledger.hand if name not in ledger.settled and cabinet.cards[name].is_by_itself]
             for name in filter(None, (*unanswered, dealing.called(cabinet))):
                 if not self.is_closed(turn := Turn(cabinet.state, CARD, name)):
                     yield turn

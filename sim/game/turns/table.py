@@ -146,7 +146,7 @@ class Table:
         if card or turn.kind == HAND:
             cabinet = game.cabinets[turn.seat]
             if turn.kind == HAND and not cabinet.ledger.is_dealt:
-                cabinet.deal()
+                cabinet.deal_cards()
             return moves.card_moves(cabinet, card), partial(descriptions.cards, cabinet, card)
         serial = int(turn.subject)
         if turn.kind == FIGHT:

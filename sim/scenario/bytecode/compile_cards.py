@@ -13,6 +13,7 @@ from sim.scenario.errors import ScenarioError, did_you_mean, quote
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects.base import Encoder
+from sim.scenario.models.effects.deals import Promise
 from sim.scenario.models.effects.entry import EffectEntry
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.name_index import Names
@@ -21,7 +22,7 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.script import opcodes
 from sim.script.opcodes import A_TRUTH
-from sim.vocab.cards import ALLIANCE, ANSWERED, ASKED, CAPITAL, EDGE, LEADER, LEFT, ME, ROLES, WHOM, asked_kind
+from sim.vocab.cards import ALLIANCE, ANSWERED, ASKED, BASE, CAPITAL, EDGE, LEADER, LEFT, ME, ROLES, WHOM, asked_kind
 
 OF_EVENTS = ("message", "poll", "rename", "recognition", "end_game")
 """Effects whose text is stored with an event. A card sets a flag for such an event to wait for."""
@@ -37,21 +38,47 @@ class Spot(NamedTuple):
     latitude: float
 
 
+class CompiledCard(NamedTuple):
+    """The first row of each condition and list of effects of a card, and the errors found in it."""
+
+    card: CardEntry
+    parts: Mapping[Key, int]
+    missteps: tuple[ScriptError, ...]
+
+
+class CardLookup(Lookup):
+    """A lookup that remembers the states that it has resolved."""
+
+    def __init__(self, scenario: Scenario, names: Names) -> None:
+        super().__init__(scenario, names)
+        self.states: dict[str, None] = {}
+
+    def place(self, sort: str, name: str | None, path: KeyPath) -> int:
+        """See `Lookup.place`."""
+        found = super().place(sort, name, path)
+        if sort == "state" and name is not None and found >= 0:
+            self.states[name] = None
+        return found
+
+
 class Deck:
     """Compiles cards for one government. A card is compiled when it is first needed for the state that it is about."""
 
     def __init__(self, scenario: Scenario, names: Names, state: str, first_row: int = 1) -> None:
         """Start an empty deck for the government `state`, whose instructions are numbered from `first_row`."""
-        self.lookup, self.state, self.first_row = Lookup(scenario, names), state, first_row
+        self.lookup, self.state, self.first_row = CardLookup(scenario, names), state, first_row
         self.rows: list[Instruction] = []
-        self._compiled: dict[tuple[str, str], dict[Key, int]] = {}
+        self._compiled: dict[tuple[str, str, int], CompiledCard] = {}
 
-    def parts(self, name: str, card: CardEntry, whom: str) -> Mapping[Key, int]:
-        """Return the first row of each condition and list of effects of a card. Errors are added to `lookup.missteps`."""
-        if (name, whom) not in self._compiled:
+    def compiled(self, name: str, card: CardEntry, whom: str) -> CompiledCard:
+        """Return a card as compiled for the state `whom`."""
+        key = name, whom, id(card)  # a saved game may bring its own version of a card
+        if key not in self._compiled:
             self.bind(whom)
-            self._compiled[name, whom] = dict(self._compile(("cards", name), card))
-        return self._compiled[name, whom]
+            parts = dict(self._compile(("cards", name), card))
+            self._compiled[key] = CompiledCard(card, parts, tuple(self.lookup.missteps))
+            self.lookup.missteps.clear()
+        return self._compiled[key]
 
     def bind(self, whom: str) -> None:
         """Let `me`, `whom`, `alliance` and `leader` stand for their ids."""
@@ -61,6 +88,9 @@ class Deck:
         self.lookup.aliases = {("state", word): state for word, state in states.items() if word not in scenario.states}
         if ALLIANCE not in scenario.organisations:
             self.lookup.aliases["organisation", ALLIANCE] = scenario.focus
+        shared = [name for name, base in scenario.bases.items() if {base.host, base.holder} == {self.state, whom}]
+        if shared and BASE not in scenario.bases:  # the last is the most recent in a list by date
+            self.lookup.aliases["base", BASE] = min(reversed(shared), key=lambda name: scenario.bases[name].until is not None)
 
     def _put(self, rows: list[Instruction]) -> int:
         self.rows += rows
@@ -84,7 +114,22 @@ class Deck:
                 yield tuple(map(str, where)), self._put(self._condition(text, (*path, *where, "when")))
         for where, written in effects:
             if written:
+                known, self.lookup.states = len(self.lookup.missteps), {}
                 yield (*map(str, where), "do"), self._effects(written, (*path, *where, "do"))
+                facts = [*(f"not ended({state})" for state in self.lookup.states), *implied_facts(written)]
+                if facts and len(self.lookup.missteps) == known:
+                    yield (*map(str, where), "facts"), self._put(self._condition(" and ".join(facts), path))
+        for answer, entry in card.answers.items():
+            promise = entry.promise
+            if promise is not None and self.lookup.number("state", promise.to) not in (
+                -1,
+                self.lookup.number("state", self.state),
+            ):
+                encoder = CardEncoder(self.lookup)
+                Promise.model_construct(giver=self.state, to=promise.to, give=promise.give, months=promise.months).encode(encoder)
+                yield ("answers", answer, "taken", "do"), self._put([*encoder.rows, Instruction(opcodes.END)])
+        if self.lookup.number("state", card.speaker.of or "") >= 0:
+            yield ("facts",), self._put(self._condition(f"present({card.speaker.of})", path))
 
     def _effects(self, effects: Sequence[EffectEntry], path: KeyPath) -> int:
         encoder = CardEncoder(self.lookup, put=self._put, compiled=self._condition)
@@ -97,6 +142,22 @@ class Deck:
         if encoder.later:
             encoder.misstep("later-in-option", "a card cannot have an effect that expires: omit `days`, or use an event")
         return self._put([*encoder.rows, Instruction(opcodes.END)])
+
+
+def implied_facts(effects: Sequence[EffectEntry]) -> Iterator[str]:
+    """Yield the conditions without which some effects would do nothing."""
+    for effect in effects:
+        key, body = effect.key(), vars(effect.body())
+        if key in ("enlist", "intensify", "end_crisis"):
+            yield f"crisis_open({body['of']})"
+        elif key == "base":
+            yield f"{'not ' if body['state'] == 'open' else ''}base_open({body['base']})"
+        elif key == "ask_base":
+            yield f"not base_open({body['base']})"
+        elif key in ("propose", "propose_amendment"):
+            yield f"member({body['by']}, {body['organisation']}) and in_force({body['organisation']})"
+        elif key == "settle":
+            yield "not at_war({}, {})".format(*body["between"])
 
 
 class CardEncoder(Encoder):
@@ -125,7 +186,11 @@ def compile_cards(
         state = next((one for one in card.seats if one in scenario.states), names.states[0])
         deck = Deck(scenario, names, state)
         other = next((one for one in names.states if one != state), state)
-        deck.parts(name, card, card.about if card.about in scenario.states else other if card.about or card.follows else "")
+        if card.about in ("guest", "host"):
+            pairs = [(base.host, base.holder) for base in scenario.bases.values() if state in (base.host, base.holder)]
+            other = next((one for pair in pairs for one in pair if one != state and one in scenario.states), other)
+        whom = card.about if card.about in scenario.states else other if card.about or card.follows or asked_kind(name) else ""
+        deck.lookup.missteps += deck.compiled(name, card, whom).missteps
         check_names(card, path, deck.lookup)
         missteps += [*map(explain_whom, deck.lookup.missteps), *answers_unknown(card, path, every)]
         if name in scenario.cards:

@@ -100,11 +100,14 @@ class PastEntry(Strict):
 
 
 class PromiseEntry(Strict):
-    """A promise that a government makes to another state."""
+    """A promise to another state. It becomes a deal in the world when the answer is given, and can be kept or broken."""
 
     to: Identifier = Field(description="the state that receives the promise, or `whom`")
-    what: Line
-    months: Annotated[int, Field(ge=1, le=24)] = Field(description="after how many months it falls due")
+    give: Literal["support", "office", "troops", "stay"] = Field(
+        "support", description="a yes on the other's next motion, backing for its candidate, a contingent, or staying a member"
+    )
+    what: Line | None = Field(None, description="a note for the author; the card describes the promise from `give`")
+    months: Annotated[int, Field(ge=1, le=24)] = Field(description="how many months it binds")
 
 
 class OrderEntry(Strict):
@@ -120,7 +123,8 @@ class OrderEntry(Strict):
     value: Annotated[float, Field(gt=0, le=12)] | None = Field(
         None,
         description=(
-            "for `pay` and `press`, the strength (up to 1; default 0.4); for `budget`, months of discretionary funds (default "
+            "for `pay` and `press`, the strength (up to 1; default 0.4, or what two months of funds buy); "
+            "for `budget`, months of discretionary funds (default "
             "1); for `contribute`, the share of the troops requested (default 1)"
         ),
     )
@@ -264,6 +268,9 @@ class CardEntry(Strict):
             f"the state that the card is about: an id, or a role ({', '.join(words.ROLES)}), which binds the first state in "
             "that role for which `when` holds. Defaults to the speaker's state"
         ),
+    )
+    rate: Annotated[float, Field(gt=0, le=1)] | None = Field(
+        None, description="the chance that it is dealt in a month in which its conditions hold; 0.3 by default"
     )
     minor: bool = Field(False, description="a matter that only moves meters; such cards are dealt rarely")
     since: Day | None = None

@@ -3,7 +3,7 @@
 from datetime import date
 
 from sim.game.battles.battle import HANDED_OVER
-from sim.game.cards.battle_summary import Aftermath, Ally, aftermath, ended_fights, guests_card, home_cards
+from sim.game.cards.battle_summary import Aftermath, Ally, aftermath, ended_fights
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -54,10 +54,6 @@ class BattleEndWatcher:
         self.view, self.before = view, before
         self.branch, self.heard = view.game.course.number, view.game.seen_events
         self.waiting: list[Aftermath] = []
-        self.hosts: list[str] = []
-        """States that still have to decide how allied troops leave."""
-        self.back: list[tuple[str, str]] = []
-        """States whose troops have returned from a mission, each with the card to present."""
 
     def tend(self) -> None:
         """Queue the battles that ended since the last frame, and show the next when nothing else is open."""
@@ -65,8 +61,6 @@ class BattleEndWatcher:
         if self.branch != game.course.number or game.seen_events < self.heard or game.is_past:
             self.branch, self.heard = game.course.number, game.seen_events
             self.waiting.clear()
-            self.hosts.clear()
-            self.back.clear()
         if game.seen_events > self.heard:
             for row in ended_fights(game, self.heard):
                 people = sorted(game.seats.people, key=lambda state: state != view.seat)
@@ -75,8 +69,6 @@ class BattleEndWatcher:
                     view.tell(f"{end_title(found.seen, found.end, False, found.fates)}. {story_words(found)}")
                 elif found is not None:
                     self.waiting.append(found._replace(before=self.before.get((found.crisis, found.state))))
-                    self.hosts += [found.state] if guests_card(game, found.state) else []
-            self.back += home_cards(game, self.heard)
             self.heard = game.seen_events
         if view.dialog is not None or view.count is not None or view.handing is not None:
             return
@@ -86,19 +78,6 @@ class BattleEndWatcher:
                 view.leave()
             view.dialog = (NAME, after)
             view.app.ui.sounds.append("held" if after.end in GOOD else "lost")
-        elif view.seat in self.hosts and not view.asked_card and game.cabinet is not None and not game.cabinet.is_open:
-            self.hosts.remove(view.seat)
-            self.ask(guests_card(game, view.seat))  # the troops may have left in the meantime
-        elif self.back and self.back[0][0] == view.seat and not view.asked_card and game.cabinet and not game.cabinet.is_open:
-            self.ask(self.back.pop(0)[1])
-
-    def ask(self, card: str) -> None:
-        """Present a card immediately, unless `card` is empty or already settled."""
-        view, cabinet = self.view, self.view.game.cabinet
-        if card and cabinet is not None and card not in cabinet.ledger.settled:
-            cabinet.put(card)
-            view.leave()
-            view.asked_card = card
 
 
 def needs_only_notification(view: View, after: Aftermath) -> bool:
@@ -139,7 +118,7 @@ def aftermath_dialog(ui: Ui, view: View, after: Aftermath) -> None:
             return
         who_came(ui, view, after, came, pieces - 4)
         foot = Box(inner.x, inner.bottom - 56, inner.w, 56)
-        words_ = translate("Deal with the allied troops") if guests_card(view.game, after.state) else translate("Continue")
+        words_ = translate("Continue")
         if button(ui, f"{NAME}.on", Box(foot.x, foot.y, 280, foot.h), words_, "arrow-right", primary=True, default=True, size=17):
             view.dialog = None
         again = Box(foot.x + 294, foot.y, 330, foot.h)

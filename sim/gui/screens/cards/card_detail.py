@@ -1,14 +1,12 @@
 """An opened card: its location, its speaker, and each answer with cost, date, chance and both outcomes."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import partial
 
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.evaluation import ONE_MORE
-from sim.game.cards.generic_cards import asked_kind
 from sim.game.cards.hand import DealtCard, Offer
 from sim.gui.date_format import format_day
-from sim.gui.i18n import translate, translate_plural, translate_term
+from sim.gui.i18n import translate, translate_term
 from sim.gui.illustration_choice import scene_of
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -20,8 +18,6 @@ from sim.gui.kit.widgets import button, explain
 from sim.gui.portrait_choice import face_of
 from sim.gui.screens.cards.card_history import TOLD, draw_events, draw_story, led_to, story_of
 from sim.gui.screens.common.card_text import (
-    again_after_words,
-    again_words,
     by_words,
     flag_of,
     format_budget,
@@ -30,15 +26,15 @@ from sim.gui.screens.common.card_text import (
     odds_colour,
     scenario_text,
     speaker_of,
-    worn_words,
 )
 from sim.gui.screens.voting.council_levers import lost_words
 from sim.gui.view_state import View
+from sim.vocab.cards import asked_kind
 from sim.vocab.number_format import percent
 
 Stay = Callable[[Ui, str, Box, Callable[[], None]], None]
 
-SHUT, OPEN, LOWEST, TITLED = 68.0, 146.0, 54.0, 40.0
+SHUT, OPEN, LOWEST, TITLED = 68.0, 166.0, 54.0, 40.0
 """Answer heights: unselected, selected, the minimum for two lines, and title only."""
 ROOMY = 78.0
 """Height from which an unselected answer also shows its later effects."""
@@ -62,6 +58,8 @@ class EventCard:
         self.answers = 0
         self.is_warned = False
         """Whether the player has been warned that this card will not return."""
+        self.chances: tuple[float | None, ...] = ()
+        """The answers' chances as last drawn. Those of appeals are computed in the background."""
         self.larger = 0
         """Font size increase for answers when there is space."""
 
@@ -99,7 +97,7 @@ class EventCard:
 
     def draw(self, ui: Ui, stay: Stay, card: DealtCard, area: Box) -> None:
         """Draw the card on the right and the events that led to it on the left."""
-        self.hear_council(card)
+        self.chances = tuple(self.chance(offer) for offer in card.offers)
         wide = min(960.0, area.w * 0.56)
         box = Box(area.right - 34 - wide, area.y + 16, wide, area.h - 46)
         stay(ui, "event", box, lambda: self.panel(ui, card, box))
@@ -204,24 +202,14 @@ class EventCard:
         if narrow:
             size = ui.fitting(title, 18, box.w - 66, "bold")
         ui.text(box.x + 54, box.y + (5 if narrow else 7), title, size, ink, "bold", most=box.w - 66 if narrow else beside)
-        promised = [] if offer.entry.later is not None else promise_words(offer)  # otherwise it is shown with the later effects
-        found = both_words(offer)
-        if ui.text_width(found, 13) > (beside if narrow else box.w - 66):
-            found = both_words(offer, short=True)
-        worn = [again_words(offer.worth)] if offer.is_worn and found else []
-        learnt = self.cabinet.ledger.learnt if offer.chance < 1.0 and offer.entry.order is None else 0.0
-        likelier = [translate("{n} points more likely: you learnt from last time", n=round(100 * learnt))] if learnt else []
-        moved = " · ".join(filter(None, (found, *worn, *promised, *likelier))) or translate("It changes little by itself.")
         room = beside if narrow else box.w - 66  # the space below the cost is free
-        if worn and offer.like:
-            named = moved.replace(worn[0], again_after_words(self.cabinet, offer.like, offer.worth))
-            moved = named if ui.text_width(named, 13) <= room else moved
+        moved = summary_words(offer, with_effects=not chosen)
         if not titled:
             ink = c.third if offer.refusal else c.second
             ui.text(box.x + 54, box.y + 30 + more, moved, ui.fitting(moved, 14 + more, room), ink, most=room)
         if has_later:
             ui.icon("calendar", box.x + 54, box.y + 57 + more, 15, c.third)
-            later = later_words(card, offer)
+            later = card.say(offer.entry.later)
             ui.text(box.x + 76, box.y + 54 + more, later, ui.fitting(later, 14 + more, box.w - 92), ink, most=box.w - 92)
         y = box.y + (21 if narrow else 0)
         self.price(ui, offer, columns[0], y + 10)
@@ -243,21 +231,13 @@ class EventCard:
                 ui.box(track._replace(w=track.w * chance), colour, 3)
         if chosen and box.h > 100:
             self.both_ways(ui, card, offer, Box(box.x + 54, box.y + 57 + 2 * more, box.w - 74, box.h - 60 - 2 * more))
-        if offer.is_worn and not chosen:  # the tooltip would cover the outcomes
-            explain(ui, f"event.answer.{place}", whole, partial(worn_tip, self.cabinet, offer, title))
+        if not chosen and ui.text_width(moved, 12) > room:  # on the chosen one, the tooltip would cover the outcomes
+            explain(ui, f"event.answer.{place}", whole, partial(Tip, title, note=moved))
         ui.focus_ring(f"event.answer.{place}", whole)
         if hit.clicked:
             self.chosen = place
             if hit.double and not card.entry.is_by_itself:  # a stray double click must not confirm a one-time card
                 self.give(ui, card)
-
-    def hear_council(self, card: DealtCard) -> None:
-        """Give the advisers the council's chance of granting each appeal, which its effect on the goals depends on."""
-        for offer in card.offers:
-            if offer.entry.order is not None and offer.entry.order.asks_council:
-                chance = self.chance(offer)
-                if chance is not None:
-                    self.cabinet.hear_council(card.name, offer.name, chance)
 
     def chance(self, offer: Offer) -> float | None:
         """Return an answer's chance. For an appeal it is the chance of a grant, or None while that is being computed."""
@@ -290,9 +270,9 @@ class EventCard:
     def price(self, ui: Ui, offer: Offer, x: float, y: float) -> None:
         """Draw an answer's cost as in the top bar: diamonds for influence and coins for money."""
         c = ui.colours
-        for _ in range(offer.influence):
+        if offer.influence:
             ui.polygon([(x + 6, y + 3), (x + 12, y + 9), (x + 6, y + 15), (x, y + 9)], c.gold)
-            x += 17
+            x += 20 + ui.text(x + 16, y - 1, format_budget(offer.influence), 15, c.gold, "medium")
         if offer.treasury:
             x += 4 if offer.influence else 0
             ui.icon("coins", x, y + 1, 16, c.violet)
@@ -307,8 +287,15 @@ class EventCard:
         c, y, entry = ui.colours, box.y, offer.entry
         ui.line(box.x, y, box.right, y)
         y += 8
-        lines, size = 3 + (entry.later is not None and entry.fails is not None), 15 + self.larger
-        step = min(25.0 + 2 * self.larger, (box.h - 8) / lines)
+        does = sentence_of(offer.effects)
+        written = ui.lines_of(does, box.w - 26, 14)[:2] if does else []
+        lines = len(written) + 2 + (entry.later is not None) + (entry.fails is not None)
+        size, step = 15 + self.larger, min(25.0 + 2 * self.larger, (box.h - 8) / max(1, lines - 1))
+        if written:
+            ui.icon("arrow-right", box.x, y + 2, 16, c.gold)
+        for line in written:
+            ui.text(box.x + 26, y, line, 14, c.gold, most=box.w - 26)
+            y += min(step, 20.0)
         lower = self.instead(offer)
         good = lower or card.say(entry.works.says)  # the meter changes are shown above
         ui.icon("scale" if lower else "check", box.x, y + 2, 16, c.gold if lower else c.good)
@@ -317,11 +304,12 @@ class EventCard:
         lost = self.doomed(offer)
         if entry.fails is not None or lost:
             ill = lost or card.say(entry.fails.says if entry.fails is not None else "")
+            ill = ill if lost else " ".join(filter(None, (ill, sentence_of(offer.effects_on_failure))))
             ui.icon("ban" if lost else "x", box.x, y + 2, 16, c.danger)
             ui.text(box.x + 26, y, ill, ui.fitting(ill, size, box.w - 26), c.text, most=box.w - 26)
             y += step
         if entry.later is not None:
-            later = later_words(card, offer)
+            later = card.say(offer.entry.later)
             ui.icon("calendar", box.x, y + 2, 16, c.second)
             ui.text(box.x + 26, y, later, ui.fitting(later, size, box.w - 26), c.text, most=box.w - 26)
             y += step
@@ -342,7 +330,8 @@ class EventCard:
     def foot(self, ui: Ui, card: DealtCard, box: Box) -> None:
         """Draw the result of not answering, and the confirm button."""
         c, offer = ui.colours, card.offers[min(self.chosen, len(card.offers) - 1)]
-        left = " ".join(filter(None, (card.say(card.entry.leave.says), format_meter_changes(card.left, card.left_season))))
+        moved = sentence_of((*card.left_effects, format_meter_changes(card.left, card.left_season)))
+        left = " ".join(filter(None, (card.say(card.entry.leave.says), moved)))
         words = translate("If you do not answer, your ministers decide: {what}", what=left)
         size = next((size for size in (14, 13, 12) if len(ui.lines_of(words, box.w - 320, size)) <= 2), 11)
         lines = ui.lines_of(words, box.w - 320, size)[:3]
@@ -351,8 +340,6 @@ class EventCard:
         for place, line in enumerate(lines):
             ui.text(box.x + 24, y + (20 if len(lines) < 3 else 15) * place, line, size, c.third, most=box.w - 316)
         verb = card.say(offer.entry.button) if offer.entry.button is not None else translate("Accept")
-        if self.cabinet.price() == ONE_MORE and not self.cabinet.is_asked(card.name):
-            verb = translate("{verb} (costs {n} influence)", verb=verb, n=ONE_MORE + offer.influence)
         spot = Box(box.right - 276, box.y, 276, 46)
         why = translate_term(offer.refusal) if self.chosen != NONE else translate("choose an answer first")
         if self.chosen == NONE:
@@ -371,31 +358,19 @@ class EventCard:
         self.view.changed_at = self.view.app.now  # `screens.hearing` plays the sound for the answer
 
 
-def promise_words(offer: Offer) -> list[str]:
-    """Return the duration of an answer's promise as a one-item list, or an empty list."""
-    owed = offer.entry.promise
-    return [translate_plural("a promise for {n} month", "a promise for {n} months", owed.months)] if owed is not None else []
-
-
-def later_words(card: DealtCard, offer: Offer) -> str:
-    """Describe an answer's promise and later effects."""
-    said = " · ".join((*promise_words(offer), card.say(offer.entry.later)))
+def sentence_of(phrases: Iterable[str]) -> str:
+    """Join the descriptions of effects, and capitalise the first."""
+    said = " · ".join(filter(None, phrases))
     return said[:1].upper() + said[1:]
 
 
-def worn_tip(cabinet: Cabinet, offer: Offer, title: str) -> Tip:
-    """Return a tooltip that explains why a repeated answer has less effect."""
-    return Tip(title, note=worn_words(cabinet, offer.like, offer.worth))
+def summary_words(offer: Offer, with_effects: bool) -> str:
+    """Describe an answer in one line: the changes of the readings, then its order and effects."""
+    return sentence_of((both_words(offer), *(offer.effects if with_effects else ())))
 
 
-def both_words(offer: Offer, short: bool = False) -> str:
+def both_words(offer: Offer) -> str:
     """Describe an answer's meter changes on success and on failure."""
     good = format_meter_changes(offer.works, offer.entry.works.season)
     ill = format_meter_changes(offer.fails, offer.entry.fails.season) if offer.entry.fails is not None else ""
-    if not (good and ill):
-        return good
-    return (
-        translate("{good}; otherwise {ill}", good=good, ill=ill)
-        if short
-        else translate("{good}; if it fails {ill}", good=good, ill=ill)
-    )
+    return translate("{good}; otherwise {ill}", good=good, ill=ill) if good and ill else good

@@ -4,8 +4,8 @@ import re
 
 from sim.game.cards.battle_summary import sent_to
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.generic_cards import ASKED, asked_kind, towns_of
 from sim.game.cards.hand import DealtCard
+from sim.game.cards.subjects import towns_of
 from sim.gui.date_format import format_with_pattern
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
@@ -15,6 +15,7 @@ from sim.gui.view_state import View
 from sim.report.events import ChronicleEvent
 from sim.scenario.models.battlefields import attacker_of
 from sim.vocab import kinds
+from sim.vocab.cards import ASKED, asked_kind
 from sim.vocab.events import EVENTS
 
 TOLD = 4

@@ -1,6 +1,6 @@
 """The card table: the month's cards over the map, each with its speaker, stakes, cost and default outcome.
 
-On the first of a month, time stops until the player starts the month. Keys 1 to 5 select a card, Enter opens it and Space starts
+On the first of a month, time stops until the player starts the month. Keys 1 to 3 select a card, Enter opens it and Space starts
 the month. A month without cards passes automatically.
 """
 
@@ -10,7 +10,6 @@ from functools import partial
 
 from sim.game.auto_speed import aims_that_count, has_quiet_month
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.generic_cards import ASKED
 from sim.game.cards.goal_odds import NOTHING, chances, open_aims
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.ledger import JUDGED, Reached
@@ -18,7 +17,7 @@ from sim.game.cards.lookahead import OutlookJob
 from sim.game.cards.meters import unit
 from sim.gui.background import start_background_thread
 from sim.gui.date_format import month_name
-from sim.gui.i18n import chosen, translate
+from sim.gui.i18n import chosen, translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
@@ -48,8 +47,6 @@ MONTH_HIGH = 410.0
 """Maximum height of the month box."""
 RISES = 0.5
 """Duration of the dealing animation in seconds."""
-ASKED_BRANCHES = 30
-"""Rollouts for a card that presents a pending decision. The player waits for them, about a tenth of a second."""
 SURE = 30.0
 """Seconds within which a second key press confirms starting a month with nothing answered."""
 FAR = ("council", "operations")
@@ -98,9 +95,9 @@ class CardTable:
     def hand(self) -> tuple[DealtCard, ...]:
         """The cards on the table."""
         cabinet = self.cabinet
-        cabinet.language = chosen["language"]
+        cabinet.language, cabinet.say = chosen["language"], translate_term
         found: tuple[DealtCard, ...] = self.view.read(
-            ("hand", id(cabinet.outlook), cabinet.language, tuple(cabinet.council.values())),
+            ("hand", cabinet.language),
             lambda: cards_for_display(self.view, cabinet),
         )
         return found
@@ -148,10 +145,8 @@ class CardTable:
         if cabinet.outlook is None and (self.looking is None or self.looking.stamp[:2] != stamp):
             self.looking = cabinet.look_ahead()
             self.thread = start_background_thread(self.look, "outlook")
-        if cabinet.outlook is None or (self.thread is not None and self.thread.is_alive()):
-            return
         if not cabinet.ledger.is_dealt:
-            cabinet.deal()
+            cabinet.deal_cards()
             self.raised, self.dealt_at = 0, ui.instant
             view.leave()
             if self.hand():
@@ -163,16 +158,14 @@ class CardTable:
             view.paused = not running
 
     def look(self) -> None:
-        """Simulate the coming months and evaluate every candidate card, which takes as long again. Runs in the background."""
+        """Simulate the coming months. Runs in the background."""
         if self.looking is not None:
             self.looking.live()
-            self.cabinet.weigh_all()
             _ = self.view.game.place_names  # preload: there are many, and the first battle needs them
 
     def ask(self) -> None:
         """Keep the game paused until the pending decision's card is answered or left to the ministers."""
         view = self.view
-        self.find_out(view.asked_card)
         card = next((one for one in self.hand() if one.name == view.asked_card), None)
         if card is not None and card.entry.is_by_itself and card.settled is None and self.is_put_back(card):
             self.cabinet.leave(card.name)  # nothing else would settle it
@@ -192,15 +185,6 @@ class CardTable:
             view.leave()
             self.event.open(card)
 
-    def find_out(self, name: str) -> None:
-        """Run the look-ahead for a decision's card if none has run today.
-
-        This happens before the card is shown, so that the logged effect on the goals does not depend on how fast the player
-        answers.
-        """
-        if name.startswith(ASKED) and self.cabinet.outlook is None:
-            self.cabinet.look_ahead(ASKED_BRANCHES, name).live()
-
     def is_put_back(self, card: DealtCard) -> bool:
         """Return whether a decision's card was closed without an answer."""
         return self.event.was_open == card.name and not self.event.card
@@ -208,7 +192,7 @@ class CardTable:
     def is_sure(self, ui: Ui) -> bool:
         """Return whether a key press may start the month. With nothing answered, it takes a second press."""
         could = any(not offer.refusal for card in self.hand() for offer in card.offers)
-        if self.cabinet.ledger.taken or not could or ui.instant - self.asked_at < SURE:
+        if self.cabinet.ledger.settled or not could or ui.instant - self.asked_at < SURE:
             return True
         self.asked_at = ui.instant
         month = month_name(self.view.game.today)
@@ -217,7 +201,7 @@ class CardTable:
 
     def is_asked(self, ui: Ui) -> bool:
         """Return whether the player was just asked to confirm starting a month with nothing answered."""
-        return not self.cabinet.ledger.taken and ui.instant - self.asked_at < SURE
+        return not self.cabinet.ledger.settled and ui.instant - self.asked_at < SURE
 
     def start_month(self) -> None:
         """Leave the rest to ministers, and let time pass."""
@@ -258,7 +242,7 @@ class CardTable:
         if self.is_away:
             self.is_away, self.map.shown_for = False, None
         event, view = self.event, self.view
-        known = id(self.cabinet.outlook), len(self.cabinet.council)
+        known = id(self.cabinet.outlook), self.event.chances
         state = (view.stamp(), self.raised, event.card, event.chosen, known, self.covers, self.asked_at)
 
         def stay(ui: Ui, id: str, box: Box, draw: Callable[[], None]) -> None:

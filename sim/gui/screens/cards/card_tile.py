@@ -26,8 +26,6 @@ def draw_card(ui: Ui, table: TableControls, card: DealtCard, box: Box, place: in
     c, cabinet = ui.colours, table.cabinet
     up, done = place == table.raised, card.settled is not None
     matter, hue = matter_of(ui, cabinet, card)
-    if cabinet.ledger.times.get(card.name, 0) > 1 and not cabinet.ledger.words.get(card.name):
-        matter = translate("{matter} · still open", matter=matter)  # it was left to ministers and has returned
     if done:
         hue = mix_colours(hue, c.line, 0.6)
     hit = ui.hit(f"table.card.{place}", box, text=card.say(card.entry.title), state="on" if up else "", group="table.cards")
@@ -58,11 +56,10 @@ def draw_card(ui: Ui, table: TableControls, card: DealtCard, box: Box, place: in
     else:
         open_card(ui, table, card, inner._replace(y=inner.y + 6, h=foot - inner.y - 6))
     words = translate("See the options") if up else translate("Take this up")
-    late = translate("there is no time left this month") if cabinet.ledger.taken > cabinet.attention else ""
     spot = Box(inner.x, foot + 6, inner.w, 42)
-    icon, on = "message-square" if up else "", up and not late
+    icon = "message-square" if up else ""
     size = ui.fitting(words, 15, spot.w - (40 if up else 16), "bold", 12)
-    if not done and button(ui, f"table.open.{place}", spot, words, icon, primary=on, default=up, reason=late, size=size):
+    if not done and button(ui, f"table.open.{place}", spot, words, icon, primary=up, default=up, size=size):
         table.raised = place
         table.event.open(card)
     ui.focus_ring(f"table.card.{place}", box, 10)

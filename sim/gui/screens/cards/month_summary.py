@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from sim.game.cards.catalog import generic_goals
 from sim.game.cards.collapse import CollapseThreshold, Deadline, deadlines, warnings
-from sim.game.cards.evaluation import ATTENTION
 from sim.game.cards.ledger import JUDGED, SEASON, CardResult
 from sim.game.cards.ledger import room as room_of
 from sim.game.cards.meters import by_itself
@@ -122,17 +121,13 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
     ui.text(inner.x + 26, inner.y, month_name(today).upper(), 14, c.gold, "bold", spacing=1.4)
     y = inner.y + 28
     if table.covers:
-        left = max(0, cabinet.attention - ledger.taken)
+        left = sum(name not in ledger.settled for name in ledger.hand)
         words = (
             (translate("This day is in the past.") if table.view.game.is_past else "")
             or (translate("Your ministers are preparing …") if not ledger.is_dealt else "")
-            or (translate("You have time for two matters.") if left == 2 else "")
-            or (translate("You have time for three matters.") if left > 2 else "")
-            or (translate("You have time for one more matter.") if left == 1 else "")
-            or translate("One more would cost {n} influence.", n=cabinet.price())
+            or (translate_plural("{n} matter needs you.", "{n} matters need you.", left) if left else "")
+            or translate("Everything is settled.")
         )
-        if ledger.taken > cabinet.attention:
-            words = translate("You have no time left this month.")
         is_last = any(one.day.toordinal() - today.toordinal() <= 31 for one in deadlines(ledger, today))
         if is_last:
             headline = translate("It may be your last month in office.")
@@ -141,19 +136,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         else:
             ui.text(inner.x, y, words, 20, c.text, "bold", most=inner.w)
         if box.h > 150 and not is_last:
-            outside, chair = (
-                translate("You have no summit to attend: one extra matter."),
-                translate("You chair the council this season: one extra matter."),
-            )
-            called = any(
-                act.part == "taken" and cabinet.cards[act.card].answers[act.answer].calls_for_help
-                for act in ledger.settled.values()
-            )
-            more = (outside if cabinet.past.left else chair) if cabinet.attention > ATTENTION and left else ""
-            more = translate("Calling for help took no time.") if called and not ledger.taken else more
-            rest = more or translate("Your ministers settle the rest as shown on the cards.")
-            if not more and len(ledger.past) > 1:
-                rest = translate("Influence {n} until {day}; unspent points expire.", n=ledger.left, day=season_ends(today))
+            rest = translate("Your ministers settle the rest as shown on the cards.") if left else ""
             ui.text(inner.x, y + 28, rest, 14, c.second, most=inner.w)
         y += 56
     for deadline in deadlines(ledger, today):
@@ -237,7 +220,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         words = translate("Start {month}", month=month_name(today))
         if table.is_asked(ui):
             words = translate("Start {month} without an answer?", month=month_name(today))
-        done = ledger.is_dealt and ledger.taken >= cabinet.attention  # nothing is left to do
+        done = ledger.is_dealt and all(name in ledger.settled for name in ledger.hand)  # nothing is left to do
         if button(ui, "table.start", start, words, "play", action="", reason=why, primary=done, size=16):
             table.start_month()
         ui.text(start.right - 10, start.bottom - 19, ui.hint("pause"), 12, c.third, "medium", "right")

@@ -3,7 +3,6 @@
 from typing import NamedTuple
 
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.generic_cards import ASKED
 from sim.game.cards.ledger import CardResult
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -12,7 +11,7 @@ from sim.gui.screens.common.card_text import came_words, past_card_text
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.view_state import View
 from sim.scenario.bytecode.compile_cards import spot_of
-from sim.vocab.cards import LEFT
+from sim.vocab.cards import ASKED, LEFT
 
 SECONDS, RING = 4.5, 0.9
 """Seconds for which a result is shown, and for which its ring grows."""

@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.catalog import WORD
 from sim.game.cards.collapse import BRINKS
-from sim.game.cards.generic_cards import is_ally
 from sim.game.cards.goal_odds import open_aims
 from sim.game.cards.hand import DealtCard, Offer, filled
 from sim.game.cards.ledger import CardResult
+from sim.game.cards.subjects import is_ally
 from sim.game.core.objectives import localised_text
 from sim.gui.date_format import format_day, format_month
 from sim.gui.i18n import chosen, translate
@@ -160,17 +160,15 @@ def money_words(cabinet: Cabinet, months: float) -> str:
 
 def price_ranges(card: DealtCard) -> list[tuple[str, str]]:
     """Return (icon, text) for the range of influence and of money that a card's answers cost."""
-    influence = [offer.influence for offer in card.offers]
-    money = [max(0, offer.treasury) for offer in card.offers]
     found = []
-    if any(influence):
-        low, high = min(influence), max(influence)
-        words = translate("Influence {n}", n=low) if low == high else translate("Influence {low} to {high}", low=low, high=high)
-        found.append(("landmark", words))
-    if any(money):
-        low, high = min(money), max(money)
-        words = translate("Money {n}", n=low) if low == high else translate("Money {low} to {high}", low=low, high=high)
-        found.append(("coins", words))
+    prices = (
+        ("landmark", translate("Influence"), [offer.influence for offer in card.offers]),
+        ("coins", translate("Money"), [max(0.0, offer.treasury) for offer in card.offers]),
+    )
+    for icon, word, amounts in prices:
+        if any(amounts):
+            low, high = format_budget(min(amounts)), format_budget(max(amounts))
+            found.append((icon, f"{word} {low}" if low == high else f"{word} {low}–{high}"))
     return found or [("check", translate("Costs nothing"))]
 
 

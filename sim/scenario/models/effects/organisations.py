@@ -39,6 +39,7 @@ def clauses_changed(organisation: str, change: Charter, encoder: Encoder, only_n
     """
 
     scenario, names = encoder.lookup.scenario, encoder.lookup.names
+    organisation = encoder.lookup.aliases.get(("organisation", organisation), organisation)
     entry = scenario.organisations.get(organisation)
     if entry is None:
         return []
@@ -109,6 +110,8 @@ class ProposeAmendment(EffectBody):
         organisation = encoder.organisation(self.organisation, "organisation")
         proposer = encoder.state(self.by, "by")
         changes = clauses_changed(self.organisation, self.set, encoder, only_new=True)
+        if not changes and encoder.path[0] == "cards":  # a card may propose going back to the original charter
+            changes = clauses_changed(self.organisation, self.set, encoder, only_new=False)[:1]
         if len(changes) != 1 and {*self.set.model_fields_set} != {"in_case_of"}:
             encoder.misstep(
                 "bad-value", f"a motion may change one clause, or individual cases, but this one changes {len(changes)}"

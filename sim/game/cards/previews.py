@@ -1,0 +1,142 @@
+"""Present a card: its placeholders, and what each answer would really do, cost and change."""
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+import numpy as np
+
+from sim.compiler import call
+from sim.dynamics.diplomacy import apply_due_initiatives
+from sim.game.cards.card_orders import order_of, urgency
+from sim.game.cards.declining import declines_appeal
+from sim.game.cards.hand import DealtCard, Offer
+from sim.game.cards.membership_feedback import seat_words
+from sim.game.cards.protocols import AdvisersView
+from sim.game.cards.subjects import spot_in, worst_crisis_title
+from sim.game.core.forks import give_order
+from sim.game.core.objectives import localised_text
+from sim.game.diplomacy.deal_view import deal_at
+from sim.orders.card_actions import Act, carry
+from sim.orders.meter_readings import read_meters
+from sim.orders.order_log import Desk, Orders
+from sim.report.choices import option_index, scripted_choice
+from sim.report.effects import effects_in_words
+from sim.report.phrases import with_article
+from sim.scenario.bytecode.compile_cards import spot_of
+from sim.scenario.models.cards import CardEntry
+from sim.utils.messages import Message
+from sim.vocab.cards import BASE, asked_kind
+from sim.world.buffer import StateBuffer
+
+Moves = tuple[float, float, float]
+
+
+def presented(cabinet: AdvisersView, name: str, whom: str) -> DealtCard:
+    """Return a card with its answers evaluated in today's world."""
+    game, ledger = cabinet.game, cabinet.ledger
+    card, settled = cabinet.cards[name].worded(ledger.words.get(name, "")), ledger.settled.get(name)
+    offers = []
+    for answer, entry in (cabinet.answers(name, whom) if settled is None else card.answers).items():
+        influence, months = cabinet.cost(name, answer, whom)
+        works, fails = (changes(cabinet, outcome_act(cabinet, name, answer, way, whom)) for way in ("works", "fails"))
+        offers.append(
+            Offer(
+                answer, entry, influence, months, game.today + timedelta(days=entry.days), cabinet.chance(card, entry, whom),
+                works, fails, {}, cabinet.refusal(name, answer), tuple(what_it_does(cabinet, name, answer, whom)),
+                effects_of(cabinet, outcome_act(cabinet, name, answer, "fails", whom)),
+            )
+        )  # fmt: skip
+    left = cabinet.ministers_act(name, whom)
+    spot = spot_of(game.scenario, card) or spot_in(cabinet, whom or cabinet.state, card.place)
+    return DealtCard(
+        name, card, spot, whom, placeholders(cabinet, name, card, whom), tuple(offers), changes(cabinet, left), left.treasury,
+        settled, cabinet.language, effects_of(cabinet, left),
+    )  # fmt: skip
+
+
+def outcome_act(cabinet: AdvisersView, name: str, answer: str, way: str, whom: str) -> Act | None:
+    """Return the act for an answer's success (`works`) or failure (`fails`), or None if it cannot fail."""
+    outcome = getattr(cabinet.cards[name].answers[answer], way)
+    return Act(cabinet.state, name, answer, way, whom, *outcome.moves) if outcome is not None else None
+
+
+def world_after(cabinet: AdvisersView, act: Act) -> StateBuffer:
+    """Return a copy of the world in which an outcome has happened and its answer's order has been given."""
+    game, space = cabinet.game, cabinet.game.space.fork()
+    entry = cabinet.cards[act.card].answers.get(act.answer)
+    order = order_of(cabinet, entry.order, act.whom).order if entry is not None and entry.order is not None else None
+    if order is not None:
+        give_order(Desk(space, game.setting, game.names, Orders()), order)
+    carry(space, cabinet, tuple(game.names.states), act)
+    return space
+
+
+def changes(cabinet: AdvisersView, act: Act | None) -> Moves:
+    """Return the changes of threat, home and trust that an outcome would cause today."""
+    game = cabinet.game
+    if act is None or not (any(act.moves) or cabinet.effects_of(act)[1] or has_initiative(cabinet, act)):
+        return 0.0, 0.0, 0.0
+    space = world_after(cabinet, act)
+    if has_initiative(cabinet, act):
+        call(apply_due_initiatives, space.world, game.setting)
+    before = game.space.fork()
+    if has_initiative(cabinet, act):  # today's other orders are not this answer's doing
+        call(apply_due_initiatives, before.world, game.setting)
+    return read_meters(space.world, game.setting, cabinet.place).since(read_meters(before.world, game.setting, cabinet.place))
+
+
+def has_initiative(cabinet: AdvisersView, act: Act) -> bool:
+    """Return whether an act's answer gives an order with a certain, immediate effect."""
+    entry = cabinet.cards[act.card].answers.get(act.answer)
+    return entry is not None and entry.order is not None and entry.order.kind in ("pay", "press", "budget")
+
+
+def effects_of(cabinet: AdvisersView, act: Act | None) -> tuple[str, ...]:
+    """Describe an outcome's effects from their compiled instructions."""
+    if act is None:
+        return ()
+    setting, first = cabinet.effects_of(act)
+    return effects_in_words(setting, cabinet.game.names, first, cabinet.place, cabinet.say)
+
+
+def what_it_does(cabinet: AdvisersView, name: str, answer: str, whom: str) -> Iterator[str]:
+    """Describe an answer's order and its effects on success."""
+    game, card = cabinet.game, cabinet.cards[name]
+    entry = card.answers[answer].order
+    found = order_of(cabinet, entry, whom) if entry is not None else None
+    if found is not None and found.order is not None and found.order.kind == "choose":
+        choice = scripted_choice(game.setting, game.names, found.order.subject, cabinet.say)
+        yield from choice.answers[option_index(found.order.option)].effects
+    elif found is not None and found.label:
+        yield cabinet.say(found.label)
+    elif entry is not None and entry.asks_council:
+        yield cabinet.say(Message("the council votes on your appeal"))
+    if declines_appeal(card, answer):
+        yield cabinet.say(Message("you do not appeal to the council"))
+    yield from effects_of(cabinet, Act(cabinet.state, name, answer, "taken", whom))
+    yield from effects_of(cabinet, outcome_act(cabinet, name, answer, "works", whom))
+
+
+def placeholders(cabinet: AdvisersView, name: str, card: CardEntry, whom: str) -> dict[str, str]:
+    """Return the values of the placeholders in a card's texts."""
+    game, names = cabinet.game, cabinet.game.names
+    text = localised_text(card.text, "", cabinet.language)
+    asked = min((one for one in cabinet.waiting() if one.kind == asked_kind(name)), key=urgency, default=None)
+    whose = str(asked.organisation) if asked is not None and asked.organisation else game.scenario.focus
+    words = {"dead": f"{cabinet.past.dead}", "alliance": names.text("organisations", names.organisation(whose))}
+    if whom:
+        state = names.text("states", names.state(whom))
+        words["whom"] = with_article(state) if cabinet.language == "en" else state
+    if "{trouble}" in text:
+        is_mine = asked_kind(name) in ("appeal", "consent")
+        words["trouble"] = worst_crisis_title(cabinet, whom if whom and not is_mine else cabinet.state)
+    if "{base}" in text:
+        is_requested = asked is not None and asked.kind == "consent"
+        place = asked.subject if asked is not None and is_requested else cabinet.script.number(BASE, BASE, whom)
+        words["base"] = names.text("bases", place) if place >= 0 else ""
+    if "{deal}" in text:
+        numbered = np.flatnonzero(game.space.world.deals["number"] == asked.subject) if asked is not None else ()
+        words["deal"] = "".join(f"{deal_at(game.space, names, int(place)).text.rstrip('.')}." for place in numbered)
+    if "{who_comes}" in text or "{members}" in text:
+        words |= seat_words(cabinet, whose)
+    return words
