@@ -11,6 +11,7 @@ from sim.charter.treaty_04_collective_defence import case_of
 from sim.charter.treaty_06_use_of_force import is_off_member_land
 from sim.compiler import rule
 from sim.vocab import kinds, law
+from sim.world.facts import power_in
 from sim.world.pools import declines_troops, is_caused_by_government
 from sim.world.queries import has_measure, in_force, is_member
 from sim.world.row_types import WorldRows
@@ -21,21 +22,6 @@ BEYOND = (
     kinds.OFF_TERRITORY, kinds.DOMESTIC_AFFAIR, kinds.DOMESTIC_AFFAIR, kinds.NO_SUCH_INSTRUMENT,
 )  # fmt: skip
 """The reason for refusing a measure that a case does not allow, indexed by case."""
-
-
-@rule
-def power_in(world, organisation, case):
-    """Return the index in `powers` that governs a case: its own entry, else the wider case's, else the default.
-
-    Cases abroad and cases against a government never fall back to another entry.
-    """
-    written = world.powers[organisation, case - 1].measures != 0
-    wider = law.WIDER_CASE[case]
-    if written or case >= law.ABROAD:
-        return case - 1
-    if wider > 0 and world.powers[organisation, wider - 1].measures != 0:
-        return wider - 1
-    return law.OTHERWISE - 1
 
 
 @rule

@@ -22,6 +22,7 @@ from sim.game.core.bookmarks import HOUR
 from sim.game.core.branch import GameBranch, Keyframe, Position
 from sim.game.core.clock import A_FAULT, AN_ANSWER, AN_EVENT, AT_THE_DAY, THE_END, GameClock, next_month
 from sim.game.core.forks import give_order
+from sim.game.core.goals import Goal, score_of
 from sim.game.core.meters import Cause, causes_of, explain_meters
 from sim.game.core.monthly_samples import History
 from sim.game.core.players import LOOK_AHEAD, OBJECTIVES
@@ -147,6 +148,18 @@ class Game(Bargaining, GameClock):
     def is_settled(self) -> bool:
         """Whether the game ended early, by a scenario ending or because no player is left in office."""
         return super().is_settled or (bool(self.cabinets) and all(map(self.is_out, self.cabinets)))
+
+    def goals(self, state: str) -> tuple[Goal, ...]:
+        """Return a state's goals so far, oldest first. Raises ValueError for an unknown state.
+
+        A player who is out of the game has lost those that were still open.
+        """
+        found = self.beginning.goal_book.read(self.space.world, state)
+        return tuple(goal.forfeited(self.today) for goal in found) if self.is_out(state) else found
+
+    def score(self, state: str) -> float:
+        """Return the weighted share of a state's goals that are won, from 0 to 100. An open goal counts if it holds today."""
+        return score_of(self.goals(state))
 
     def in_office(self, state: str) -> bool:
         """Return whether a player governs today: the state exists, and the seat has not been lost."""

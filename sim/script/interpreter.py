@@ -11,7 +11,10 @@ from sim.script.quantities import quantity
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import ratio
 from sim.vocab.calendar import NEVER, civil
+from sim.vocab.goals import ME
+from sim.world import facts
 from sim.world.disputes import dispute_between
+from sim.world.law import value_of_clause
 from sim.world.pools import crisis_slot
 from sim.world.promises import owes
 from sim.world.queries import allied, at_war_with, in_force, is_member, member_count
@@ -92,6 +95,8 @@ def combined(op, left, right):
 @rule
 def reading(world, setting, op, a, b):
     """Evaluate a function of the expression language: a registered quantity or a computed value."""
+    if a >= ME or b >= ME:
+        a, b = bound_state(world, a), bound_state(world, b)
     if op <= opcodes.LAST_QUANTITY:
         return quantity(world, setting, op, a, b)
     if op == opcodes.THREAT_METER:
@@ -104,8 +109,42 @@ def reading(world, setting, op, a, b):
 
 
 @rule
+def bound_state(world: WorldRows, operand: int) -> int:
+    """Return the state that `me` or `rival` stands for in a generic goal. Other operands are returned unchanged."""
+    if operand < ME:
+        return operand
+    return world.goal_clock[0].me if operand == ME else world.goal_clock[0].rival
+
+
+@rule
+def fact(world: WorldRows, op: int, a: int, b: int) -> float:
+    """Evaluate a function about places, setbacks, troops or the charter. Booleans are 1 or 0."""
+    if op == opcodes.PLACE_HELD:
+        return 1.0 if facts.place_held(world, a) else 0.0
+    if op == opcodes.OVERTHROWN:
+        return float(world.setbacks[a].overthrown)
+    if op == opcodes.LOST_LAND:
+        return float(world.setbacks[a].lost_land)
+    if op == opcodes.SOLDIERS_LOST:
+        return world.setbacks[a].soldiers_lost
+    if op == opcodes.TROOPS_SENT:
+        return facts.troops_sent(world, a, b)
+    if op == opcodes.TROOPS_HOSTED:
+        return facts.troops_hosted(world, a)
+    if op == opcodes.DEPARTURES:
+        return float(facts.departures(world, a))
+    if op == opcodes.BY_BALLOT:
+        return 1.0 if facts.by_ballot(world, a, b) else 0.0
+    if op == opcodes.TROOPS_ALLOWED:
+        return 1.0 if facts.troops_allowed(world, a, b) else 0.0
+    return value_of_clause(world, a, b)
+
+
+@rule
 def answer(world, op, a, b):
     """Evaluate a computed function of the expression language. Booleans are 1 or 0."""
+    if opcodes.PLACE_HELD <= op <= opcodes.CLAUSE:
+        return fact(world, op, a, b)
     if op == opcodes.MEMBERS:
         return float(member_count(world, a))
     if op == opcodes.DAYS_SINCE:

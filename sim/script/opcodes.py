@@ -12,6 +12,7 @@ from typing import NamedTuple
 from sim.vocab.calendar import NEVER
 from sim.vocab.theatre import OUTCOMES
 from sim.world.fields import Table
+from sim.world.tables.goals import SETBACKS
 from sim.world.tables.polity import BASES, SEATS
 from sim.world.tables.quantities import (
     A_NUMBER,
@@ -19,9 +20,13 @@ from sim.world.tables.quantities import (
     AN_OUTCOME,
     ANY,
     BASE,
+    CASE,
+    CHARTER_CLAUSE,
     EVENT,
+    MATTER,
     ORGANISATION,
     PAIR,
+    PLACE,
     REGISTER,
     SEAT,
     STATE,
@@ -176,6 +181,36 @@ HOME_METER = question(
 TRUST_METER = question(
     "trust_meter", (STATE,), A_NUMBER, "the Trust meter, 0 to 100: the chance that allies send troops against an attack",
     example="trust_meter(KGZ) > 50", high=100.0,
+)  # fmt: skip
+PLACE_HELD = question("place_held", (PLACE,), A_TRUTH, "false while a challenger holds a town, or a place that a crisis names")
+OVERTHROWN = question(
+    "overthrown", (STATE,), A_TRUTH, "whether a government of the state has been overthrown since the run or game began",
+    follows=(SETBACKS, "overthrown"),
+)  # fmt: skip
+LOST_LAND = question(
+    "lost_land", (STATE,), A_TRUTH, "whether a war has cost the state land since the run or game began",
+    follows=(SETBACKS, "lost_land"),
+)  # fmt: skip
+SOLDIERS_LOST = question(
+    "soldiers_lost", (STATE,), A_NUMBER, "the state's soldiers killed since the run or game began",
+    follows=(SETBACKS, "soldiers_lost"),
+)  # fmt: skip
+TROOPS_SENT = question("troops_sent", PAIR, A_NUMBER, "troops of the first state in a collective force in the second, today")
+TROOPS_HOSTED = question("troops_hosted", (STATE,), A_NUMBER, "foreign troops of collective forces in the state today")
+DEPARTURES = question(
+    "departures", (ORGANISATION,), A_NUMBER,
+    "how many states have left, given notice or frozen their membership since the run or game began, and not returned",
+)  # fmt: skip
+BY_BALLOT = question(
+    "by_ballot", (ORGANISATION, MATTER), A_TRUTH, "whether a majority decides the matter", example="by_ballot(CSTO, use_of_force)"
+)
+TROOPS_ALLOWED = question(
+    "troops_allowed", (ORGANISATION, CASE), A_TRUTH, "whether the charter allows troops in the case",
+    example="troops_allowed(CSTO, revolt)",
+)  # fmt: skip
+CLAUSE = question(
+    "clause", (ORGANISATION, CHARTER_CLAUSE), A_NUMBER, "the value of a general clause of the charter; a switch is 0 or 1",
+    example="clause(CSTO, base_consent) >= 1", low=-1.0,
 )  # fmt: skip
 LAST_READING = len(OPCODES) - 1
 """Conditions read quantities and questions: the op-codes from `FIRST_QUANTITY` to this one."""

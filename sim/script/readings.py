@@ -6,8 +6,8 @@ include them. Computing the final values does not change the state.
 
 from sim.compiler import entry, rule
 from sim.compiler.ffi import Reals
+from sim.script.goals import judge_goals
 from sim.script.interpreter import value
-from sim.vocab.calendar import NEVER
 from sim.vocab.readings import ALWAYS, AT_DAY, BY_DAY, FIRST, HIGHEST, LOWEST, MEAN, NOT_YET
 from sim.vocab.readings import WAYS as WAYS
 from sim.world.layout import Setting, World
@@ -15,11 +15,11 @@ from sim.world.layout import Setting, World
 
 @rule
 def take_dated(world, setting):
-    """Take the readings whose date has come."""
+    """Take the readings whose date has come, and judge the goals of a game."""
     now = world.now[0]
     if now.reading_due > now.day:
         return
-    now.reading_due = NEVER
+    now.reading_due = judge_goals(world, setting)
     for number in range(setting.asked.shape[0]):
         asked, reading = setting.asked[number], world.readings[number]
         if asked.way == AT_DAY and reading.taken == 0:
@@ -35,7 +35,7 @@ def take_weekly(world, setting, number):
     """Update a weekly reading. Return True if it must be updated next week even if nothing changes."""
     asked, reading = setting.asked[number], world.readings[number]
     today = world.now[0].day
-    if reading.taken == 1 or (asked.way == BY_DAY and today > asked.day):
+    if reading.taken == 1 or today > asked.day:
         return False
     found = value(world, setting, asked.first)
     if asked.way == FIRST:
@@ -75,8 +75,8 @@ def reading_now(world, setting, number):
         return float(world.now[0].day - world.now[0].first_day) if found != 0.0 else NOT_YET
     if asked.way == BY_DAY and world.now[0].day > asked.day:
         return 0.0
-    if asked.way == ALWAYS and reading.taken == 1:
-        return 0.0
+    if asked.way == ALWAYS and (reading.taken == 1 or world.now[0].day > asked.day):
+        return 1.0 - float(reading.taken)
     return found
 
 

@@ -1,6 +1,7 @@
 """Allied troops ("guests") in a theatre. Each contingent is a formation, with a task set by its mandate."""
 
 from sim.compiler import rule
+from sim.theatre.losses import KILLED
 from sim.theatre.setup import clear_formation, stand_of
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -111,6 +112,7 @@ def report_losses(world, theatre):
                     for state in range(world.states.shape[0]):
                         contingent = world.contingents[force, state]
                         if contingent.answer == 1 and row_of(world, theatre, world.deployments[force].serial, state) == index:
+                            world.setbacks[state].soldiers_lost += KILLED * contingent.troops * max(0.0, 1.0 - left)
                             contingent.troops *= min(1.0, left)
 
 

@@ -99,6 +99,8 @@ def apply_casualties(world, setting, theatre, formation, days):
     contest.civilians += dead * setting.parameters[0].civilian_losses * place.people * spared
     if formation.guest == 1:
         contest.own_dead += dead
+    elif formation.owner >= 0:  # a guest's dead are shared among its contingents (`report_losses`)
+        world.setbacks[formation.owner].soldiers_lost += dead
     if formation.side == words.CHALLENGER and is_pogrom(contest):
         contest.civilians += HUNTED * days * contest.level * contest.level * formation.men * place.people * spared
     return lost

@@ -78,6 +78,10 @@ class World(Tables):
     promises: np.ndarray
     dealings: np.ndarray
     interests: np.ndarray
+    goals: np.ndarray
+    goal_clock: np.ndarray
+    setbacks: np.ndarray
+    places: np.ndarray
     reals: np.ndarray
     wholes: np.ndarray
 
@@ -104,6 +108,8 @@ class Setting(Tables):
     levels: np.ndarray
     draws: np.ndarray
     listeners: np.ndarray
+    goal_definitions: np.ndarray
+    goal_wants: np.ndarray
     grounds: np.ndarray
     ground_places: np.ndarray
     fronts: np.ndarray

@@ -25,6 +25,8 @@ def install_leader(world: WorldRows, state: int, event: int, how: int, backer: i
     """
     today = world.now[0].day
     world.states[state].leader_since = today
+    if how == kinds.OUSTED or how == kinds.DEPOSED:
+        world.setbacks[state].overthrown = 1
     world.governments[state].leader_born = max(1, today - int(AGE_AT_ACCESSION * DAYS_IN_YEAR))
     log_event(world, kinds.E_LEADER, who=state, whom=backer, subject=event, detail=how, value=stability)
 
@@ -33,6 +35,7 @@ def install_leader(world: WorldRows, state: int, event: int, how: int, backer: i
 def count_fall(world: WorldRows, state: int) -> None:
     """Record that a state's government fell today, which makes another fall more likely."""
     government = world.governments[state]
+    world.setbacks[state].overthrown = 1
     government.fall_heat += 1.0
     government.last_fall = world.now[0].day
 

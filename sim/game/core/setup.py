@@ -8,6 +8,7 @@ from functools import cached_property, lru_cache
 import numpy as np
 
 from sim.game.core.bookmarks import HOUR, Begun, begun_at, with_seats
+from sim.game.core.goals import GoalBook
 from sim.game.core.players import Seats
 from sim.scenario.build import Start, build
 from sim.scenario.load import load, load_text
@@ -121,9 +122,15 @@ class GameStart:
         plain = self.start.scenario.model_dump(mode="json", by_alias=True, exclude_unset=True, exclude=OWN_FILES)
         return json.dumps(accepting_later_effects(plain), ensure_ascii=False, allow_nan=False).encode()
 
+    @cached_property
+    def goal_book(self) -> GoalBook:
+        """The goals that the scenario defines."""
+        return GoalBook(self.start.scenario, self.start.names, self.setting)
+
     def world(self, seed: int) -> StateBuffer:
-        """Return a fresh world state with this seed, in which human-controlled states wait for orders."""
+        """Return a fresh world state with this seed, with goals, in which human-controlled states wait for orders."""
         fresh = self.start.world(seed)
         people = [self.names.state(state) for state in self.seats.people]
         fresh.world.states["played"][np.array(people, np.int64)] = 1
+        self.goal_book.begin(fresh.world, self.setup.bookmark)
         return fresh

@@ -10,11 +10,13 @@ from typing import NamedTuple, Protocol
 import numpy as np
 
 from sim.game.core.forks import fork_with_orders
+from sim.game.core.goals import Goal
 from sim.game.core.protocols import GameView
 from sim.game.diplomacy.levers import draw_until
 from sim.game.diplomacy.motion_view import Aims, MotionFork
 from sim.game.forecasting.crisis_outcomes import Fates, set_apart
 from sim.game.forecasting.forecast import Forecaster, Prepare, Ticket
+from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.hidden_information import MaskedWorld
 from sim.game.forecasting.rollouts import Rollouts
 from sim.orders.edits import Refusal
@@ -43,6 +45,8 @@ class ForecastSource(GameView, Protocol):
     """A game that can predict the votes on a motion (`sim.game.session.Game`)."""
 
     def aims(self, serial: int) -> Aims: ...
+    def goals(self, state: str) -> tuple[Goal, ...]: ...
+    def seen_by(self, seat: str) -> StateBuffer: ...
 
 
 class Pair(NamedTuple):
@@ -75,6 +79,16 @@ class Foresight:
     def ask(self, years: float = YEARS, branches: int = BRANCHES) -> Ticket:
         """Start a baseline forecast."""
         return self._start(Rollouts.of(self.game).ticket(years, branches))
+
+    def goal_odds(self, state: str, space: StateBuffer | None = None) -> GoalOdds:
+        """Start a forecast of a state's goals, from today's world as it knows it or from `space`, a changed copy of that.
+
+        All forecasts of one day have the same seeds, so `GoalOdds.changes_from` can compare them.
+        """
+        rollouts = Rollouts.of(self.game, "goals", space or self.game.seen_by(state), branch=0)
+        odds = GoalOdds(rollouts, self.game.goals(state))
+        self._start(odds.ticket)
+        return odds
 
     def if_ordered(self, order: Order, years: float = YEARS, branches: int = IF_BRANCHES) -> Pair | Refusal:
         """Start forecasts without and with an order, or return its refusal."""

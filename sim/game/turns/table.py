@@ -106,8 +106,7 @@ class Table:
 
     def score(self, seat: str) -> float:
         """Return a seat's score so far, from 0 to 100."""
-        cabinet = self.game.cabinets[seat]
-        return 100.0 * sum(one.room >= 0.0 for one in cabinet.ledger.reached) / max(1, len(cabinet.ledger.aims))
+        return self.game.score(seat)
 
     def clone(self, blind: bool = False, sample: int = 0) -> "Table":
         """Return an independent table at the same question. See `copy_of` for `blind` and `sample`."""

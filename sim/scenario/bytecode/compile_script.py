@@ -8,6 +8,7 @@ import math
 from typing import NamedTuple
 
 from sim.scenario.bytecode.bounds import expression_bounds
+from sim.scenario.bytecode.compile_goals import CompiledGoals, compile_goals
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.watches import CheckRow, LevelRow, Subject, levels_of
 from sim.scenario.errors import Diagnostic, ScenarioError
@@ -86,6 +87,7 @@ class Script(NamedTuple):
     draws: tuple[DrawRow, ...] = ()
     grounds: tuple[CrisisEffect, ...] = ()
     """The scripted crises, from which their theatres are built."""
+    goals: CompiledGoals = CompiledGoals()
 
     def listeners(self) -> list[tuple[int, int]]:
         """Return the sorted (event kind, event index) pairs of hook-triggered events (`sim.world.tables.script.LISTENERS`)."""
@@ -100,12 +102,14 @@ def compile_script(scenario: Scenario, names: Names, written: MergedSource | Non
     """
     compiler = _ScriptCompiler(scenario, names)
     compiler.compile()
+    goals = compile_goals(scenario, compiler.lookup, compiler.put)
     if compiler.lookup.missteps:
         raise ScenarioError(to_diagnostic(misstep, written) for misstep in compiler.lookup.missteps)
     events = (*compiler.events, *compiler.followers)
     instructions, asked = tuple(compiler.instructions), tuple(compiler.asked)
     watched = tuple((subject, tuple(levels)) for subject, levels in compiler.watched.items())
-    return Script(events, instructions, asked, tuple(compiler.checks), watched, tuple(compiler.draws), tuple(compiler.grounds))
+    checks, draws, grounds = tuple(compiler.checks), tuple(compiler.draws), tuple(compiler.grounds)
+    return Script(events, instructions, asked, checks, watched, draws, grounds, goals)
 
 
 def to_diagnostic(misstep: ScriptError, written: MergedSource | None) -> Diagnostic:

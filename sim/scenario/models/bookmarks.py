@@ -1,25 +1,21 @@
 """Schema of bookmarks (days on which a game can start), their seats and the seats' goals."""
 
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import Field, model_validator
 
 from sim.scenario.models.common import Day, Identifier, Strict
 from sim.scenario.models.crises import At
-from sim.scenario.models.objectives import Expression
+from sim.scenario.models.objectives import END, GoalEntry, Level100
 from sim.scenario.models.short_text import Line, Said, Story, Title
 from sim.vocab import cards as words
 
 if TYPE_CHECKING:
     Office = str
-    Level = str
     Scene = str
 else:
     Office = Literal[words.OFFICES]
-    Level = Literal[words.LEVELS]
     Scene = Literal[words.SCENES]
-
-Level100 = Annotated[float, Field(ge=0, le=100)]
 
 
 class Levels(Strict):
@@ -33,29 +29,23 @@ class Levels(Strict):
 MIDDLE = Levels(threat=50, home=50, trust=50)
 
 
-class AimEntry(Strict):
-    """A goal: a meter must be on one side of a threshold by a given day."""
+class AimEntry(GoalEntry):
+    """A goal of a seat in games from a bookmark. It has a date, and its texts must fit the goal panel."""
 
     title: Line
-    day: Day = Field(
-        description="the deadline; the goal is judged on the meter's mean on the first days of three months, ending with this one"
+    day: Day = Field(  # pyrefly: ignore[bad-override]
+        description="evaluated on this day, or with `always` until this day; may be written as `by` or `at`"
     )
-    condition: Expression | None = Field(None, description="the fact to bring about, as in the conditions of events")
-    level: Level | None = Field(None, description="the meter that the goal is judged on, instead of a `condition`")
-    at_most: Level100 | None = Field(None, description="for `threat`: the maximum allowed")
-    at_least: Level100 | None = Field(None, description="for `home` and `trust`: the minimum required")
     won: Said = Field(description="closing text if the goal was achieved")
     lost: Said = Field(description="closing text if the goal was missed")
-    headline: Line | None = Field(None, description="title of the ending if this was the hardest goal and was achieved")
-    missed: Line | None = Field(None, description="title of the ending if this was the hardest goal and was missed")
+    headline: Line | None = Field(None, description="title of an ending in which the goal was achieved")
+    missed: Line | None = Field(None, description="title of an ending in which the goal was missed")
 
-    @model_validator(mode="after")
-    def _one_line(self) -> "AimEntry":
-        if (self.condition is None) == (self.level is None):
-            raise ValueError("a goal needs exactly one of `condition` and `level`")
-        if self.level is not None and (self.at_most is None) == (self.at_least is None):
-            raise ValueError("a goal needs exactly one of `at_most` and `at_least`")
-        return self
+    @model_validator(mode="before")
+    @classmethod
+    def _dated(cls, written: Any) -> Any:
+        day = written.get("by") or written.get("at") if isinstance(written, dict) else None
+        return {"day": day, **written} if day is not None and day != END else written
 
 
 class SeatStart(Strict):

@@ -8,8 +8,25 @@ from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.models.protocols import NameIndex, ScenarioView
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
-from sim.world.tables.quantities import BASE, EVENT, FLAG, ORGANISATION, PIECE, STATE, UNIT, VARIABLE
+from sim.vocab import kinds, law
+from sim.world.tables.polity import CHARTERS
+from sim.world.tables.quantities import (
+    BASE,
+    CASE,
+    CHARTER_CLAUSE,
+    EVENT,
+    FLAG,
+    MATTER,
+    ORGANISATION,
+    PIECE,
+    PLACE,
+    STATE,
+    UNIT,
+    VARIABLE,
+)
 
+VOCABULARIES = {MATTER: kinds.MATTERS, CASE: law.CASES, CHARTER_CLAUSE: tuple(field.name for field in CHARTERS.fields)}
+"""The argument types whose values are the same in every scenario."""
 SORTS = (STATE, ORGANISATION, EVENT, FLAG, VARIABLE, BASE, UNIT, PIECE)
 """The types of id that a condition or an effect can refer to."""
 
@@ -47,6 +64,14 @@ class ScriptError(NamedTuple):
         return Diagnostic(found.severity, found.key, place, found.message, found.suggestion, found.source_line)
 
 
+def named_places(scenario: ScenarioView) -> tuple[str, ...]:
+    """Return the ids of a scenario's towns and of the places that the crises of its events name, sorted."""
+    crises = [event.crisis for event in scenario.events.values()]
+    bodies = [effect.body() for event in scenario.events.values() for effect in event.do if effect.key() == "crisis"]
+    towns = {name for state in scenario.states.values() for name in state.towns}
+    return tuple(sorted(towns | {name for crisis in (*crises, *bodies) for name in getattr(crisis, "places", ())}))
+
+
 @dataclass
 class Lookup:
     """Resolves a scenario's ids and collects the errors found."""
@@ -59,6 +84,10 @@ class Lookup:
 
     def known(self, sort: str) -> tuple[str, ...]:
         """Return all ids of a type (`state`, `organisation`, `event`, `base`, `unit`, `piece`, `variable`, `flag`)."""
+        if sort in VOCABULARIES:
+            return VOCABULARIES[sort]
+        if sort == PLACE:
+            return named_places(self.scenario)
         if sort == FLAG:
             return tuple(self.scenario.flags)
         if sort == VARIABLE:
@@ -73,6 +102,9 @@ class Lookup:
     def number(self, sort: str, name: str) -> int:
         """Return the index of an id, or -1 if it is unknown."""
         name = self.aliases.get((sort, name), name)
+        if sort == PLACE or sort in VOCABULARIES:
+            known = self.known(sort)
+            return known.index(name) if name in known else -1
         if sort in (FLAG, VARIABLE):
             return self.names.variable(name) if name in self.known(sort) else -1
         return self.names.place(f"{sort}s", name) if self.names.knows(f"{sort}s", name) else -1

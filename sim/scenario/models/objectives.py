@@ -4,12 +4,18 @@ All three use the expression language of event conditions (`sim.scenario.bytecod
 """
 
 from datetime import date
-from typing import Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal
 
 from pydantic import BeforeValidator, Field, WithJsonSchema, model_validator
 
 from sim.scenario.models.common import Day, Identifier, Positive, Strict, Text, day_or_word
-from sim.vocab import kinds
+from sim.vocab import goals, kinds
+from sim.vocab.cards import LEVELS
+
+if TYPE_CHECKING:
+    Level = str
+else:
+    Level = Literal[LEVELS]
 
 END = "end"
 MEASURED = (END, "mean", "lowest", "highest", "first")
@@ -20,33 +26,72 @@ LastOrDay = Annotated[date | str, BeforeValidator(day_or_word(END)), WithJsonSch
 MeasuredOn = Annotated[
     date | str, BeforeValidator(day_or_word(*MEASURED)), WithJsonSchema({"anyOf": [{"enum": [*MEASURED]}, _DATE]})
 ]
+Level100 = Annotated[float, Field(ge=0, le=100)]
 Difficulty = Literal["easy", "middling", "hard"]
 Expression = Annotated[str, Field(description="an expression, as in the conditions of events")]
 
 
-class ObjectiveEntry(Strict):
-    """An objective of a playable state: a condition to meet, or a score to maximise."""
+class GoalEntry(Strict):
+    """A goal of a state: a fact to bring about, a meter threshold, or a score to maximise."""
 
     title: Text
-    text: Text | None = None
+    text: Text | None = Field(None, description="what exactly must be true, in words")
     condition: Expression | None = Field(None, description="the condition to meet; scores 1 if met, otherwise 0")
     score: Expression | None = Field(
         None, description="a number, higher is better; a range of 0 to 1 has the same weight as a condition"
     )
+    level: Level | None = Field(None, description="a meter that must be `at_most` or `at_least` a threshold")
+    at_most: Level100 | None = Field(None, description="the meter's maximum")
+    at_least: Level100 | None = Field(None, description="the meter's minimum")
+    day: Day | None = Field(None, description="evaluated on this day, or with `always` until this day")
     by: Day | None = Field(None, description="fulfilled when the condition holds in some week up to this day")
-    at: LastOrDay | None = Field(None, description="evaluated on this day; defaults to `end`, the last day")
+    at: LastOrDay | None = Field(None, description="the same as `day`, or `end`, the last day, which is the default")
     always: bool = Field(False, description="fulfilled when the condition holds in every week")
-    weight: Positive = Field(1.0, description="weight in the verdict")
+    weight: Positive = Field(1.0, description="weight in the score")
+    won: Text | None = Field(None, description="closing text if the goal was achieved")
+    lost: Text | None = Field(None, description="closing text if the goal was missed")
+    headline: Text | None = Field(None, description="title of an ending in which the goal was achieved")
+    missed: Text | None = Field(None, description="title of an ending in which the goal was missed")
 
     @model_validator(mode="after")
-    def _one_question(self) -> "ObjectiveEntry":
-        if (self.condition is None) == (self.score is None):
-            raise ValueError("an objective needs exactly one of `condition` and `score`")
+    def _one_question(self) -> "GoalEntry":
+        if sum(one is not None for one in (self.condition, self.score, self.level)) != 1:
+            raise ValueError("a goal needs exactly one of `condition`, `score` and `level`")
+        if (self.at_most is not None) + (self.at_least is not None) != (self.level is not None):
+            raise ValueError("`level` needs exactly one of `at_most` and `at_least`, and they need `level`")
         if (self.by is not None) + (self.at is not None) + self.always > 1:
-            raise ValueError("an objective takes only one of `by` (a date), `at` (a date or the end) and `always`")
+            raise ValueError("a goal takes only one of `by` (a date), `at` (a date or the end) and `always`")
+        if self.day is not None and (self.by or self.at or self.day) != self.day:
+            raise ValueError("a goal has one date: write only one of `day`, `by` and `at`")
         if self.score is not None and (self.by is not None or self.always):
             raise ValueError("a score is evaluated `at` a date or the end; `by` and `always` require a condition")
         return self
+
+    @property
+    def key(self) -> str:
+        """The key that holds what is asked."""
+        return "condition" if self.condition is not None else "score" if self.score is not None else "level"
+
+    @property
+    def deadline(self) -> date | None:
+        """The day on which it is judged at the latest, or None for the last day."""
+        return self.day or self.by or (self.at if isinstance(self.at, date) else None)
+
+    @property
+    def way(self) -> int:
+        """When the condition must hold (`sim.vocab.goals`)."""
+        return goals.ALWAYS if self.always else goals.BY_THE_DAY if self.by is not None else goals.ON_THE_DAY
+
+    def expression(self, state: str) -> str:
+        """Return what is asked of a state in the expression language."""
+        if self.level is None:
+            return self.condition if self.condition is not None else str(self.score)
+        limit = f"<= {self.at_most:f}" if self.at_most is not None else f">= {self.at_least:f}"
+        return f"{self.level}_meter({state}) {limit}"
+
+
+class ObjectiveEntry(GoalEntry):
+    """A goal of a playable state in games from the scenario's first day. It is also a column of the results."""
 
 
 class MeasureEntry(Strict):

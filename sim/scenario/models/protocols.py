@@ -56,6 +56,8 @@ class EventView(Protocol):
 
     @property
     def do(self) -> Sequence[EffectView]: ...
+    @property
+    def crisis(self) -> Strict | None: ...
 
 
 class ScenarioView(Protocol):

@@ -66,13 +66,8 @@ def _measure(path: KeyPath, measure: MeasureEntry) -> Reading:
 
 
 def _objective(path: KeyPath, objective: ObjectiveEntry) -> Reading:
-    way, day = readings.AT_END, NEVER
-    if objective.always:
-        way = readings.ALWAYS
-    elif objective.by is not None:
-        way, day = readings.BY_DAY, objective.by.toordinal()
-    elif isinstance(objective.at, date):
-        way, day = readings.AT_DAY, objective.at.toordinal()
-    if objective.condition is not None:
-        return Reading((*path, "condition"), objective.condition, (A_TRUTH,), way, day)
-    return Reading((*path, "score"), str(objective.score), (A_NUMBER, A_TRUTH), way, day)
+    day = objective.deadline.toordinal() if objective.deadline else NEVER
+    on_the_day = readings.AT_DAY if objective.deadline else readings.AT_END
+    way = readings.ALWAYS if objective.always else readings.BY_DAY if objective.by is not None else on_the_day
+    sorts = (A_TRUTH,) if objective.score is None else (A_NUMBER, A_TRUTH)
+    return Reading((*path, objective.key), objective.expression(str(path[1])), sorts, way, day)

@@ -13,6 +13,7 @@ def check_story(review: ValidationContext) -> None:
     for state, entry in review.scenario.states.items():
         for name, objective in entry.objectives.items():
             path: KeyPath = ("states", state, "objectives", name)
+            _check_day(review, (*path, "day"), objective.day)
             _check_day(review, (*path, "by"), objective.by)
             _check_day(review, (*path, "at"), objective.at)
         if entry.objectives and not entry.playable:

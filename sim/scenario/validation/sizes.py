@@ -8,6 +8,8 @@ from sim.scenario.bytecode.compile_script import Script
 from sim.scenario.models.battlefields import most_scenes
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.states import Split
+from sim.scenario.models.encoder import named_places
+from sim.scenario.models.goals import goal_slots
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import explained
 from sim.script.opcodes import OPCODES
@@ -74,6 +76,10 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "y": (scenario.span.last.year - scenario.span.first.year + 1) * is_living,
         "o": (RISKS_AT_HOME * len(scenario.states) + 2 * (borders + disputes)) * is_living,
         "x": sum(len([*explained(event.explains)]) for event in scenario.events.values() if event.explains) * is_living,
+        "goal_slots": goal_slots(scenario),
+        "named_places": len(named_places(scenario)),
+        "goal_definitions": len(script.goals.definitions) if script else 0,
+        "goal_wants": len(script.goals.wants) if script else 0,
         "F": len(scenario.states) ** 2,
         "W": len(scenario.measures) + sum(len(state.objectives) for state in scenario.states.values()),
     }

@@ -20,6 +20,7 @@ if TYPE_CHECKING:  # a scenario is checked without loading NumPy
 
 STATE, ORGANISATION, EVENT, VARIABLE, FLAG = "state", "organisation", "event", "variable", "flag"
 BASE, UNIT, PIECE = "base", "unit", "piece"
+PLACE, MATTER, CASE, CHARTER_CLAUSE = "place", "matter", "case", "clause"
 """Argument types of condition functions."""
 ROW_OF = {STATE: "S", ORGANISATION: "O", EVENT: "E", VARIABLE: "V", FLAG: "V", BASE: "B", UNIT: "U", PIECE: "Z"}
 """The layout dimension that each argument type indexes."""

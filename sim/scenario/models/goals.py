@@ -1,0 +1,75 @@
+"""List the goals that a game of a scenario can have: its bookmarks' aims, its states' objectives and the generic goals."""
+
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+from typing import Literal, NamedTuple
+
+import yaml
+from pydantic import Field
+
+from sim.scenario.models.objectives import Expression, GoalEntry
+from sim.scenario.models.schema import Scenario
+from sim.scenario.reader.document import KeyPath
+from sim.utils.fast_yaml import LOADER
+from sim.vocab import goals
+from sim.world.rng_keys import hash_id
+
+GENERIC_FILE = Path(__file__).parents[1] / "data" / "goals.yaml"
+
+
+class GenericGoal(GoalEntry):
+    """A goal for any state in a certain situation. Its expressions may name `me`, `rival` and `alliance`."""
+
+    theme: Literal[goals.THEMES] = Field(description="a state gets one goal of each theme; `none` is never set")  # type: ignore[valid-type]
+    when: Expression | None = Field(None, description="the situation for which it is set")
+
+
+class GoalSource(NamedTuple):
+    """A goal with the place where it is written. `state` is "" for a generic goal, and `bookmark` unless it is an aim."""
+
+    path: KeyPath
+    entry: GoalEntry
+    state: str = ""
+    bookmark: str = ""
+
+    @property
+    def name(self) -> str:
+        """The goal's id."""
+        return str(self.path[-1])
+
+    @property
+    def number(self) -> int:
+        """The stable number by which world states and saves refer to it."""
+        return hash_id("/".join(map(str, self.path)))
+
+
+@cache
+def generic_goals() -> dict[str, GenericGoal]:
+    """Return the generic goals by id, in order of preference."""
+    written = yaml.load(GENERIC_FILE.read_text(encoding="utf-8"), LOADER)
+    return {name: GenericGoal.model_validate(entry) for name, entry in written.items()}
+
+
+def written_goals(scenario: Scenario) -> Iterator[GoalSource]:
+    """Yield the aims of every seat of every bookmark, then the objectives of every state."""
+    for bookmark, mark in scenario.bookmarks.items():
+        for state, seat in mark.seats.items():
+            for name, aim in seat.aims.items():
+                yield GoalSource(("bookmarks", bookmark, "seats", state, "aims", name), aim, state, bookmark)
+    for state, entry in scenario.states.items():
+        for name, objective in entry.objectives.items():
+            yield GoalSource(("states", state, "objectives", name), objective, state)
+
+
+def goals_of(scenario: Scenario) -> list[GoalSource]:
+    """Return the written goals, then the generic ones, in the order of the table `goal_definitions`."""
+    return [*written_goals(scenario), *(GoalSource(("goals", name), entry) for name, entry in generic_goals().items())]
+
+
+def goal_slots(scenario: Scenario) -> int:
+    """Return the most goals that one state can have in a game."""
+    seats = [len(seat.aims) for mark in scenario.bookmarks.values() for seat in mark.seats.values()]
+    written = max([*seats, *(len(state.objectives) for state in scenario.states.values())], default=0)
+    themes = len(goals.THEMES) - 1
+    return max(written, themes) + themes * (goals.ROUNDS - 1)
