@@ -1,8 +1,9 @@
 """Whether a member sends troops to a deployment, and how many."""
 
 from sim.compiler import rule
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import logistic
+from sim.world.facts import interest_in
 from sim.world.pools import crisis_slot
 from sim.world.queries import is_boycotting
 from sim.world.rng import L_CONTRIBUTION, random_uniform
@@ -66,6 +67,7 @@ def contribution_utility(world, setting, force, state):
     elif leading >= 0:
         utility += p.contribute_dependence * world.pairs[state, leading].dependence
     utility -= p.contribute_enemy * enemy_beside(world, force, state)
+    utility += interest_in(world, state, deals.SEND, deployment.host) + interest_in(world, state, deals.SEND, state)
     if seat.case_by_case == 1:
         utility -= p.contribute_case_by_case
     return utility

@@ -2,9 +2,10 @@
 
 from sim.compiler import entry, rule
 from sim.judgement.terms import is_war, outside_fear
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import clamp, exp, hazard_probability, log, logistic
 from sim.vocab.calendar import YEARS_IN_WEEK, week_of
+from sim.world.facts import interest_in
 from sim.world.layout import Setting, World
 from sim.world.pools import open_decision
 from sim.world.promises import pull_to_stay
@@ -59,6 +60,8 @@ def tie(world, setting, organisation, state):
     total += p.tie_credibility * (group.credibility - 0.5)
     total -= p.tie_grievance * seat.grievance + p.tie_patron * world.states[state].outside_patron
     total += pull_to_stay(world, setting, organisation, state)
+    if organisation == world.now[0].focus:
+        total += interest_in(world, state, deals.MEMBER, state)
     if leading >= 0 and leading != state:
         pair = world.pairs[state, leading]
         total += p.tie_dependence * clamp(pair.dependence + 0.5 * pair.pressure, 0.0, 1.0) + p.tie_affinity * pair.affinity

@@ -7,11 +7,12 @@ TERMS = {
         "", "money", "debt relief", "cheap gas", "arms", "a shorter mandate", "a later vote", "a vote for an amendment",
         "backing for the post of secretary general", "troops", "a base", "the closure of a base", "a yes vote", "a no vote",
         "staying in the alliance", "an application to join", "notice to leave", "a state's membership", "help for a state",
+        "a contingent",
     ),
     "ru": (
         "", "деньги", "списание долга", "дешёвый газ", "оружие", "более короткий мандат", "голос в будущем", "голос за поправку",
         "поддержка на выборах генсека", "войска", "база", "закрытие базы", "голос за", "голос против", "сохранение членства",
-        "заявка на вступление", "уведомление о выходе", "членство государства", "помощь государству",
+        "заявка на вступление", "уведомление о выходе", "членство государства", "помощь государству", "контингент",
     ),
 }  # fmt: skip
 """A noun phrase for each of `deals.TERMS`."""

@@ -2,6 +2,7 @@
 
 from sim.compiler import entry, rule
 from sim.compiler.ffi import Reals
+from sim.script.goal_interests import add_want, clear_interests
 from sim.script.interpreter import value
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER, is_week_start, next_week_start
@@ -63,6 +64,23 @@ def judge_goal(world: WorldRows, setting: SettingRows, state: int, slot: int) ->
 
 
 @rule
+def renew_interests(world: WorldRows, setting: SettingRows, state: int) -> bool:
+    """Replace the interests of a state whose goals make any by those of its open goals. Return whether it has some left."""
+    is_cleared, has_some = False, False
+    for slot in range(world.goals.shape[1]):
+        result = world.goals[state, slot].result
+        row = definition_of(world, setting, state, slot) if result != NO_GOAL else -1
+        if row >= 0 and setting.goal_definitions[row].last_want > setting.goal_definitions[row].first_want:
+            definition = setting.goal_definitions[row]
+            if not is_cleared:
+                clear_interests(world, state)
+            is_cleared, has_some = True, has_some or result == OPEN
+            for want in range(definition.first_want, definition.last_want if result == OPEN else 0):
+                add_want(world, state, setting.goal_wants[want], definition.weight)
+    return has_some
+
+
+@rule
 def judge_goals(world: WorldRows, setting: SettingRows) -> int:
     """Judge all open goals, and set generic ones when a period ends. Return the next day on which a goal must be checked."""
     clock, now, following = world.goal_clock[0], world.now[0], NEVER
@@ -72,6 +90,8 @@ def judge_goals(world: WorldRows, setting: SettingRows) -> int:
         for slot in range(world.goals.shape[1]):
             if world.goals[state, slot].result == OPEN:
                 following = min(following, judge_goal(world, setting, state, slot))
+        if renew_interests(world, setting, state):  # what a goal needs changes with the charter
+            following = min(following, next_week_start(now.day))
     if clock.round_ends <= now.day:
         is_soon = clock.next_ends - now.day < SHORTEST_ROUND or now.last_day - clock.next_ends < SHORTEST_ROUND
         clock.round_ends, clock.next_ends = now.last_day if is_soon else clock.next_ends, now.last_day
@@ -141,6 +161,8 @@ def begin_goals(world: World, setting: Setting) -> None:
     """Set the generic goals of a game's first period, once its written goals are in place, and schedule the first check."""
     now = world.now[0]
     set_generic_goals(world, setting)
+    for state in range(world.goals.shape[0]):
+        renew_interests(world, setting, state)
     now.reading_due = min(now.reading_due, now.day)
     now.script_due = min(now.script_due, now.day)
 

@@ -2,7 +2,7 @@
 
 TERMS = (
     "none", "money", "debt_relief", "gas", "arms", "shorter_mandate", "support", "clause", "office", "troops", "base_open",
-    "base_closed", "yes", "no", "stay", "join", "leave", "member", "help",
+    "base_closed", "yes", "no", "stay", "join", "leave", "member", "help", "send",
 )  # fmt: skip
 """What a state can give, promise or want.
 
@@ -13,11 +13,12 @@ TERMS = (
 - yes, no: a vote on a pending motion.
 - stay, join, leave: membership in the organisation.
 - member, help: only as interests; that a third state is a member, and that motions in its favour pass.
+- send: only as an interest; the government's own contingent in a state, or anywhere if the subject is itself.
 """
 (
     NOTHING, MONEY, DEBT_RELIEF, GAS, ARMS, SHORTER_MANDATE, SUPPORT, CLAUSE, OFFICE, TROOPS, BASE_OPEN, BASE_CLOSED, YES, NO,
-    STAY, JOIN, LEAVE, MEMBER, HELP,
-) = range(19)  # fmt: skip
+    STAY, JOIN, LEAVE, MEMBER, HELP, SEND,
+) = range(20)  # fmt: skip
 PAYMENTS = tuple(range(MONEY, BASE_CLOSED + 1))
 """The terms with which an offer pays."""
 REQUESTS = (YES, NO, TROOPS, STAY, JOIN, LEAVE, BASE_OPEN, BASE_CLOSED, SUPPORT)

@@ -1,7 +1,7 @@
 """Facts about troops, places, members and the charter that conditions and goals ask about."""
 
 from sim.compiler import rule
-from sim.vocab import kinds, law
+from sim.vocab import deals, kinds, law
 from sim.vocab import theatre as words
 from sim.world.row_types import WorldRows
 
@@ -68,6 +68,18 @@ def departures(world: WorldRows, organisation: int) -> int:
         if seat.since >= began and (is_out or seat.status == kinds.LEAVING or seat.status == kinds.FROZEN):
             count += 1
     return count
+
+
+@rule
+def interest_in(world: WorldRows, state: int, kind: int, subject: int) -> float:
+    """Return the logits that a government's interests give to one subject of a kind (`sim.vocab.deals.TERMS`)."""
+    total = 0.0
+    for slot in range(world.interests.shape[1]):
+        interest = world.interests[state, slot]
+        if interest.kind == deals.NOTHING:
+            break
+        total += interest.weight if interest.kind == kind and interest.subject == subject else 0.0
+    return total
 
 
 @rule

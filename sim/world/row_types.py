@@ -909,6 +909,47 @@ class InterestRow:
     weight: float
 
 
+class GoalRow:
+    """A row of `world.goals`."""
+
+    number: int
+    definition: int
+    result: int
+    since: int
+    due: int
+    decided: int
+    rival: int
+    value: float
+
+
+class GoalClockRow:
+    """A row of `world.goal_clock`."""
+
+    began: int
+    round_ends: int
+    next_ends: int
+    me: int
+    rival: int
+
+
+class SetbackRow:
+    """A row of `world.setbacks`."""
+
+    overthrown: int
+    lost_land: int
+    soldiers_lost: float
+
+
+class PlaceRow:
+    """A row of `world.places`."""
+
+    number: int
+    is_town: int
+    longitude: float
+    latitude: float
+    lost: int
+
+
 class WorldTables(Protocol):
     """The tables of a `World`. Annotate with `WorldRows`."""
 
@@ -1030,6 +1071,14 @@ class WorldTables(Protocol):
     def dealings(self) -> Rows[int, DealingRow]: ...
     @property
     def interests(self) -> Rows[tuple[int, int], InterestRow]: ...
+    @property
+    def goals(self) -> Rows[tuple[int, int], GoalRow]: ...
+    @property
+    def goal_clock(self) -> Rows[int, GoalClockRow]: ...
+    @property
+    def setbacks(self) -> Rows[int, SetbackRow]: ...
+    @property
+    def places(self) -> Rows[int, PlaceRow]: ...
     @property
     def reals(self) -> Rows[int, float]: ...
     @property
@@ -1762,6 +1811,29 @@ class ListenerRow:
     event: int
 
 
+class GoalDefinitionRow:
+    """A row of `setting.goal_definitions`."""
+
+    number: int
+    way: int
+    first: int
+    weight: float
+    theme: int
+    when: int
+    names_rival: int
+    first_want: int
+    last_want: int
+
+
+class GoalWantRow:
+    """A row of `setting.goal_wants`."""
+
+    kind: int
+    subject: int
+    sign: float
+    value: float
+
+
 class GroundRow:
     """A row of `setting.grounds`."""
 
@@ -1912,6 +1984,10 @@ class SettingTables(Protocol):
     def draws(self) -> Rows[int, DrawRow]: ...
     @property
     def listeners(self) -> Rows[int, ListenerRow]: ...
+    @property
+    def goal_definitions(self) -> Rows[int, GoalDefinitionRow]: ...
+    @property
+    def goal_wants(self) -> Rows[int, GoalWantRow]: ...
     @property
     def grounds(self) -> Rows[int, GroundRow]: ...
     @property
