@@ -59,508 +59,499 @@ cards:
     seats: [SLE]
     calls: threat
     until: 1997-06-30
+    when: 'crisis_open(freetown-1997)'
     opens: true
     once: true
     place: Lungi
     speaker: {office: commander, called: {en: "Commander, Lungi airport", ru: "Комендант аэропорта Лунги"}, line: {en: "We hold half of the runway. It is the better half.", ru: "Половина полосы наша. Та, что получше."}}
-    title: {en: "The last page of the treaty", ru: "Последняя страница договора"}
-    text: {en: "A few hundred Nigerians are at the airport, under an old agreement that nobody can find. In the city there is a major who was in prison on Saturday. The neighbours wait for a letter from you. They would like to know what it asks for.", ru: "В аэропорту несколько сотен нигерийцев, по старому соглашению, которое никто не может найти. В городе майор, который в субботу ещё сидел в тюрьме. Соседи ждут от вас письма. Им хотелось бы знать, о чём вы просите."}
-    stake: {en: "Whether anybody comes", ru: "Придёт ли хоть кто-нибудь"}
+    title: {en: "A letter from exile", ru: "Письмо из изгнания"}
+    text: {en: "Soldiers have overthrown you and invited the rebels into Freetown. You are in Guinea. Nigeria holds the airport and wants to fight; Ghana and Ivory Coast prefer talks. The Community is waiting to hear what you ask for.", ru: "Солдаты свергли вас и позвали мятежников во Фритаун. Вы в Гвинее. Нигерия держит аэропорт и хочет воевать; Гана и Кот-д’Ивуар предпочитают переговоры. Сообщество ждёт, о чём вы попросите."}
+    stake: {en: "Whether anybody fights for you", ru: "Будет ли кто-нибудь за вас воевать"}
     answers:
       force:
-        title: {en: "Ask for soldiers, and say so", ru: "Просить солдат, так и написать"}
-        button: {en: "Write the letter", ru: "Написать письмо"}
+        title: {en: "Ask the Community for troops", ru: "Просить у Сообщества войска"}
         act: appeal
         costs: {}
-        days: 3
-        works: {says: {en: "Sixteen heads of state said yes. Some of them stood up for it.", ru: "Шестнадцать глав государств сказали «да». Некоторые стоя."}, threat: -4, home: 1}
-        order: {kind: appeal, option: rapid_reaction_force}
+        days: 0
         chance: judged
-        fails: {says: {en: "Your letter was read, folded, and put with the others. No soldiers will come.", ru: "Письмо прочли, сложили и положили к остальным. Солдат не будет."}, threat: 1}
+        order: {kind: appeal, option: "rapid_reaction_force"}
+        works:
+          says: {en: "The council has voted for your request.", ru: "Совет проголосовал за вашу просьбу."}
+        fails:
+          says: {en: "The council has not granted the troops.", ru: "Совет не дал войск."}
       envoys:
-        title: {en: "Ask for envoys, and hope", ru: "Просить посредников и надеяться"}
+        title: {en: "Ask for no troops, and try talks", ru: "Не просить войск и начать переговоры"}
         act: talk
         costs: {}
-        days: 5
-        works: {says: {en: "Four ministers flew in, and were shown the beach.", ru: "Прилетели четыре министра. Им показали пляж."}, threat: -1, trust: 3}
+        days: 0
+        works:
+          says: {en: "The fighting has eased. Ghana and Ivory Coast are closer to you; Nigeria is annoyed.", ru: "Бои поутихли. Гана и Кот-д’Ивуар ближе к вам, Нигерия раздражена."}
+          do:
+            - intensify: {of: freetown-1997, by: -0.1}
+            - shift: {affinity: [SLE, GHA], by: 0.12, lasting: true}
+            - shift: {affinity: [SLE, CIV], by: 0.12, lasting: true}
+            - shift: {grievance: [NGA, SLE], by: 0.1}
       hunters:
-        title: {en: "Send word to the hunters in the south", ru: "Послать весть охотникам на юг"}
+        title: {en: "Rely on the hunters' militias", ru: "Положиться на ополчение охотников"}
         act: arms
         costs: {treasury: 1}
-        days: 7
-        chance: 0.6
-        works: {says: {en: "They came out of the forest with shotguns and a mirror each.", ru: "Они вышли из леса, у каждого дробовик и зеркальце."}, threat: -14, home: 3}
-        fails: {says: {en: "They came, and took the toll on the road for themselves.", ru: "Они пришли и сами стали брать пошлину на дороге."}, threat: 5, home: -3}
-    leave: {says: {en: "Nobody can find the letter paper.", ru: "Никто не может найти бланк."}, threat: 6}
+        days: 0
+        works:
+          says: {en: "1,500 hunters have joined the fight against the junta.", ru: "1500 охотников вступили в бой с хунтой."}
+          do:
+            - enlist: {of: freetown-1997, side: challenger, men: 1500}
+    leave: {answer: force, says: {en: "Ministers will ask the Community for troops.", ru: "Решение министров: просить у Сообщества войска."}}
 
   radio-in-a-tent:
     bookmark: telephone-in-conakry
     seats: [SLE]
     calls: home
     until: 1998-02-28
-    opens: true
+    when: 'crisis_open(freetown-1997)'
+    once: true
     place: Lungi
     speaker: {office: minister, called: {en: "Minister of Information", ru: "Министр информации"}, line: {en: "We have a mast, a tent, and one cassette.", ru: "У нас есть мачта, палатка и одна кассета."}}
-    title: {en: "A radio in a tent", ru: "Радио в палатке"}
-    text: {en: "From the airport one can be heard in the whole city, if the wind agrees. The junta has said that whoever listens will be shot. Everybody listens. The question is what you have to tell them.", ru: "Радио из аэропорта слышно во всём городе, если ветер не против. Хунта обещала расстрелять любого, кто слушает. Слушают все. Вопрос в том, что вы им скажете."}
-    stake: {en: "Who governs between eight and nine", ru: "Кто правит с восьми до девяти"}
+    title: {en: "A radio station in a tent", ru: "Радиостанция в палатке"}
+    text: {en: "Britain has given you a transmitter at Lungi airport, and all Freetown listens in secret. You can call on people to rise, and the junta will take revenge on them. Or you can promise its soldiers an amnesty.", ru: "Британия дала вам передатчик в аэропорту Лунги, и весь Фритаун тайком его слушает. Можно призвать людей восстать, и хунта им отомстит. А можно пообещать её солдатам амнистию."}
+    stake: {en: "Your supporters' lives", ru: "Жизни ваших сторонников"}
     answers:
-      music:
-        title: {en: "Play the cassette", ru: "Поставить кассету"}
-        act: home
-        costs: {}
-        days: 2
-        works: {says: {en: "By the third evening the whole city knew the cassette.", ru: "На третий вечер кассету знал наизусть весь город."}, home: 2}
-      strike:
-        title: {en: "Tell them to stay at home", ru: "Сказать им, чтобы сидели дома"}
-        button: {en: "Call the strike", ru: "Объявить забастовку"}
-        act: home
-        costs: {influence: 1}
-        days: 14
-        chance: 0.75
-        works: {says: {en: "Nobody went to work, for months. The major typed his own letters.", ru: "Месяцами никто не выходил на работу. Майор сам печатал свои письма."}, home: 15, threat: -3}
-        fails: {says: {en: "They stayed at home. That is where the soldiers found them.", ru: "Они остались дома. Там их солдаты и нашли."}, home: -6, threat: 2}
-      salary:
-        title: {en: "Pay the civil servants, in exile", ru: "Платить чиновникам в изгнании"}
-        act: money
-        costs: {treasury: 2}
-        days: 21
-        works: {says: {en: "They queued in Conakry, with their stamps in their pockets.", ru: "Они стояли в очереди в Конакри, с печатями в карманах."}, home: 9, trust: 2}
-    leave: {says: {en: "The major plays a cassette of his own.", ru: "Майор ставит свою кассету."}, home: -4}
-
-  forest-of-hunters:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: threat
-    place: Kenema
-    speaker: {office: armed, called: {en: "Chief of the hunters", ru: "Вождь охотников"}, line: {en: "Bullets turn to water. Mostly.", ru: "Пули превращаются в воду. Как правило."}}
-    title: {en: "Men with mirrors", ru: "Люди с зеркальцами"}
-    text: {en: "The hunters know each path, and believe that washing in the right herbs stops bullets. They want rice, boots and respect. Your own officers say that one does not arm a militia against an army. You remind them which army.", ru: "Охотники знают каждую тропу и верят, что нужные травы останавливают пулю, если ими мыться. Они хотят риса, сапог и уважения. Ваши офицеры говорят: нельзя вооружать ополчение против армии. Вы напоминаете им, против какой."}
-    stake: {en: "The south, and who has guns afterwards", ru: "Юг, и у кого потом останутся ружья"}
-    answers:
-      rice:
-        title: {en: "Send rice", ru: "Послать рис"}
-        act: aid
-        costs: {}
-        days: 10
-        works: {says: {en: "They ate, and guarded the road to the rice.", ru: "Они поели и стали охранять дорогу к рису."}, threat: -2}
-      boots:
-        title: {en: "Send boots, radios and a colonel", ru: "Послать сапоги, рации и полковника"}
+      rise:
+        title: {en: "Call for a rising", ru: "Призвать к восстанию"}
         act: arms
-        costs: {treasury: 1, influence: 1}
-        days: 30
-        chance: 0.8
-        works: {says: {en: "The colonel washes in herbs now. The road is open.", ru: "Полковник теперь тоже моется травами. Дорога открыта."}, threat: -15, home: 2}
-        fails: {says: {en: "The boots were worn by somebody else at Christmas.", ru: "К Рождеству в этих сапогах ходил кто-то другой."}, threat: 5}
-      police:
-        title: {en: "Make them policemen", ru: "Сделать их полицейскими"}
-        act: law
-        costs: {influence: 2}
-        days: 45
-        works: {says: {en: "They have numbers on their shoulders, and mirrors above them.", ru: "На плече у них номер, а над ним зеркальце."}, threat: -12, home: 4}
-    leave: {says: {en: "They wash in other people's herbs.", ru: "Они моются чужими травами."}, threat: 4}
-
-  man-from-antwerp:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: home
-    place: Kono
-    speaker: {office: envoy, called: {en: "A man from Antwerp", ru: "Человек из Антверпена"}, line: {en: "I pay today. You may dig when you are back.", ru: "Плачу сегодня. Копать можно, когда вернётесь."}}
-    title: {en: "Stones that nobody has yet", ru: "Камни, которых ещё нет"}
-    text: {en: "He has a small case, a large pen and a map on which your best valley is already coloured in. The valley is held by boys with rifles. He says that this is a detail, and priced in.", ru: "У него маленький чемоданчик, большая ручка и карта, на которой ваша лучшая долина уже закрашена. В долине сидят мальчики с автоматами. Он говорит, что это мелочь и что она учтена в цене."}
-    stake: {en: "What the country is worth, and to whom", ru: "Сколько стоит страна и для кого"}
-    answers:
-      wait:
-        title: {en: "Let him wait in the lobby", ru: "Пусть подождёт в холле"}
-        act: talk
         costs: {}
-        days: 7
-        works: {says: {en: "He waited. He is good at it.", ru: "Он ждал. Он это умеет."}, home: 1, trust: 1}
-      sell:
-        title: {en: "Sell him five years of the valley", ru: "Продать ему долину на пять лет"}
-        button: {en: "Sign the paper", ru: "Подписать бумагу"}
-        act: money
-        costs: {treasury: -3}
-        days: 7
-        works: {says: {en: "He paid in dollars, some of them new.", ru: "Он заплатил долларами, среди них были и новые."}, home: -2, trust: -4}
-      stamp:
-        title: {en: "A stamp for each honest stone", ru: "Печать на каждый честный камень"}
-        act: law
-        costs: {influence: 1}
-        days: 60
-        chance: 0.7
-        works: {says: {en: "Each stone has a paper now. Some papers have no stone.", ru: "Теперь на каждый камень есть бумага. На некоторые бумаги нет камня."}, home: 14, trust: 4}
-        fails: {says: {en: "The stamp was copied in a week. It was a good stamp.", ru: "Печать подделали за неделю. Хорошая была печать."}, home: -3}
-    leave: {says: {en: "He has lunch with the major.", ru: "Он обедает с майором."}, home: -3}
-
-  colonel-from-london:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: threat
-    since: 1997-10-01
-    place: Conakry
-    speaker: {office: envoy, called: {en: "A retired colonel", ru: "Полковник в отставке"}, line: {en: "Thirty-five tons. I can do Thursday.", ru: "Тридцать пять тонн. Могу в четверг."}}
-    title: {en: "An embargo, and a delivery note", ru: "Эмбарго и накладная"}
-    text: {en: "The Security Council has forbidden arms for Sierra Leone, and forgot to write: for the other side. The colonel has an aeroplane in Bulgaria and a letter from somebody at a ministry who will not remember it.", ru: "Совет Безопасности запретил ввозить оружие в Сьерра-Леоне и забыл дописать: для другой стороны. У полковника есть самолёт в Болгарии и письмо от кого-то в министерстве, кто о нём потом не вспомнит."}
-    stake: {en: "Thirty-five tons, and a clean record", ru: "Тридцать пять тонн и чистое имя"}
-    answers:
-      lawyer:
-        title: {en: "Ask a lawyer", ru: "Спросить юриста"}
-        act: law
-        costs: {}
-        days: 21
-        works: {says: {en: "The lawyer wrote nine pages. The tenth says: no.", ru: "Юрист написал девять страниц. На десятой стоит: нет."}, threat: -1, trust: 1}
-      buy:
-        title: {en: "Take the delivery", ru: "Принять груз"}
-        button: {en: "Say Thursday", ru: "Сказать: четверг"}
-        act: arms
-        costs: {treasury: 2}
-        days: 20
-        chance: 0.65
-        works: {says: {en: "They came on a Thursday. Nobody asked for the form.", ru: "Груз пришёл в четверг. Накладную никто не спросил."}, threat: -17}
-        fails: {says: {en: "They came, and so did a newspaper.", ru: "Груз пришёл, и журналисты тоже."}, threat: -4, trust: -10}
-      ask:
-        title: {en: "Have the embargo mended instead", ru: "Лучше добиться, чтобы исправили эмбарго"}
-        act: talk
-        costs: {influence: 2}
-        days: 40
-        works: {says: {en: "Fifteen ambassadors have inserted a comma. It helps.", ru: "Пятнадцать послов вставили запятую. Помогает."}, threat: -11, trust: 6}
-    leave: {says: {en: "He can also do Friday, for the others.", ru: "Он может и в пятницу, для тех, других."}, threat: 4}
-
-  bill-from-abuja:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: trust
-    place: Abuja
-    speaker: {office: president, of: NGA, called: {en: "A general in sunglasses", ru: "Генерал в тёмных очках"}, line: {en: "I am very fond of democracy. Abroad.", ru: "Я очень люблю демократию. За границей."}}
-    title: {en: "A dictator restores a republic", ru: "Диктатор восстанавливает республику"}
-    text: {en: "His soldiers hold your airport and will take your city. At home he has hanged a poet and locked up the man who won the election. He would like you to say something warm at the next summit. There will be cameras.", ru: "Его солдаты держат ваш аэропорт и возьмут вашу столицу. Дома он повесил поэта и посадил того, кто выиграл выборы. Он хотел бы, чтобы на ближайшем саммите вы сказали что-нибудь тёплое. Камеры будут."}
-    stake: {en: "Nine thousand soldiers, and your good name", ru: "Девять тысяч солдат и ваше доброе имя"}
-    answers:
-      thanks:
-        title: {en: "Thank the soldiers, not the general", ru: "Поблагодарить солдат, а не генерала"}
-        act: talk
-        costs: {}
-        days: 7
-        works: {says: {en: "You thanked the soldiers. He has noticed the grammar.", ru: "Вы поблагодарили солдат. Он обратил внимание на падеж."}, trust: 2}
-      warm:
-        title: {en: "Say something warm", ru: "Сказать что-нибудь тёплое"}
-        button: {en: "Smile for the cameras", ru: "Улыбнуться в камеру"}
+        days: 0
+        works:
+          says: {en: "1,000 people have joined your side. The fighting is fiercer.", ru: "На вашу сторону встала 1000 человек. Бои стали ожесточённее."}
+          do:
+            - enlist: {of: freetown-1997, side: challenger, men: 1000}
+            - intensify: {of: freetown-1997, by: 0.08}
+      amnesty:
+        title: {en: "Promise an amnesty", ru: "Пообещать амнистию"}
         act: pledge
         costs: {}
-        days: 7
-        works: {says: {en: "He sent two more battalions, and the photograph, framed.", ru: "Он прислал ещё два батальона и фотографию в рамке."}, trust: 9, home: -6}
-      share:
-        title: {en: "Ask Ghana and Guinea to share the load", ru: "Просить Гану и Гвинею разделить ношу"}
-        act: appeal
-        costs: {influence: 2}
-        days: 30
-        works: {says: {en: "There are three flags on the bridge now. One is upside down.", ru: "На мосту теперь три флага. Один вверх ногами."}, trust: 13, threat: -5}
-    leave: {says: {en: "He counts who has thanked him.", ru: "Он считает, кто его поблагодарил."}, trust: -3, threat: 1}
-
-  four-hundred-thousand:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: home
-    place: Conakry
-    speaker: {office: envoy, called: {en: "Doctor in a camp", ru: "Врач в лагере"}, line: {en: "They ask when. I say: soon. Since June.", ru: "Спрашивают когда. Говорю: скоро. С июня."}}
-    title: {en: "A city without houses", ru: "Город без домов"}
-    text: {en: "Four hundred thousand of your people live under blue plastic on the other side of the border. They have voted for you, and they have time to think about it. The rain begins in May.", ru: "Четыреста тысяч ваших людей живут под синей плёнкой по ту сторону границы. Они голосовали за вас, и у них есть время об этом подумать. В мае начнутся дожди."}
-    stake: {en: "The part of the country that you still govern", ru: "Та часть страны, которой вы ещё правите"}
-    answers:
-      visit:
-        title: {en: "Go there, without a speech", ru: "Поехать туда, без речи"}
-        act: home
-        costs: {}
-        days: 3
-        works: {says: {en: "You listened until it was dark. It was noticed.", ru: "Вы слушали до темноты. Это заметили."}, home: 2, trust: 1}
-      school:
-        title: {en: "Open schools under the plastic", ru: "Открыть под плёнкой школы"}
-        act: money
-        costs: {treasury: 2}
-        days: 40
-        works: {says: {en: "Eleven thousand pupils, forty blackboards, one globe.", ru: "Одиннадцать тысяч учеников, сорок досок, один глобус."}, home: 9, trust: 2}
-      home:
-        title: {en: "Take them home in convoys", ru: "Отвезти их домой колоннами"}
-        act: aid
-        costs: {influence: 1}
-        days: 45
-        chance: 0.6
-        works: {says: {en: "They went home singing. The convoy needed four days.", ru: "Они ехали домой с песнями. Колонна шла четыре дня."}, home: 17, threat: -2}
-        fails: {says: {en: "The road was not as open as the map.", ru: "Дорога оказалась не такой открытой, как карта."}, home: -6, threat: 4}
-    leave: {says: {en: "The plastic has holes.", ru: "В плёнке дыры."}, home: -5}
-
-  corporal-in-a-cell:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: threat
-    since: 1998-03-01
-    place: Freetown
-    speaker: {office: minister, called: {en: "Attorney General", ru: "Генеральный прокурор"}, line: {en: "He asks for a lawyer, a camera and a ministry.", ru: "Он просит адвоката, фотоаппарат и министерство."}}
-    title: {en: "A corporal in your cell", ru: "Капрал в вашей камере"}
-    text: {en: "The man who began the war was a corporal and a photographer. Now he sits in your prison. In the bush they say that they will come and fetch him. Your friends say: try him. Your mothers say: ask him to stop it.", ru: "Тот, кто начал войну, был капралом и фотографом. Теперь он сидит в вашей тюрьме. В лесу говорят, что придут за ним. Ваши друзья говорят: судите его. Ваши матери говорят: попросите его это прекратить."}
-    stake: {en: "A trial, or a telephone", ru: "Суд или телефон"}
-    answers:
-      keep:
-        title: {en: "Keep him where he is", ru: "Пусть сидит где сидит"}
-        act: law
-        costs: {}
-        days: 14
-        works: {says: {en: "He has asked for film. It was refused.", ru: "Он попросил плёнку. Ему отказали."}, threat: -2}
-      trial:
-        title: {en: "Try him in public", ru: "Судить его открыто"}
-        button: {en: "Open the court", ru: "Открыть процесс"}
-        act: law
-        costs: {influence: 1}
-        days: 60
-        works: {says: {en: "Everybody heard it. Some heard it in the bush.", ru: "Это слышали все. Кое-кто слышал в лесу."}, home: 10, threat: 3}
-      radio:
-        title: {en: "Let him tell them to stop", ru: "Пусть велит им прекратить"}
-        act: talk
-        costs: {influence: 1}
-        days: 21
-        chance: 0.5
-        works: {says: {en: "He told them to stop. Most of them did.", ru: "Он велел им прекратить. Большинство послушалось."}, threat: -19, trust: 1}
-        fails: {says: {en: "He told them to stop. He has a code for that.", ru: "Он велел им прекратить. Для этого у него есть условное слово."}, threat: 6, home: -3}
-    leave: {says: {en: "Somebody draws the prison, from memory.", ru: "Кто-то рисует тюрьму, по памяти."}, threat: 4}
-
-  three-hundred-dollars:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: threat
-    since: 1998-04-01
-    place: Kenema
-    speaker: {office: minister, called: {en: "Head of the camp", ru: "Начальник лагеря"}, line: {en: "He is eleven. He has been a major.", ru: "Ему одиннадцать. Он уже был майором."}}
-    title: {en: "A gun for three hundred dollars", ru: "Триста долларов за автомат"}
-    text: {en: "Who hands in a gun gets money, soap and a course in carpentry. Some hand in a gun that is older than they are, and keep the other. Some are so small that the soap is the interesting part.", ru: "Кто сдаст автомат, получит деньги, мыло и курсы столяров. Одни сдают автомат старше себя, а второй оставляют. Другие так малы, что интереснее всего им мыло."}
-    stake: {en: "What fifteen thousand boys do next", ru: "Чем теперь займутся пятнадцать тысяч мальчиков"}
-    answers:
-      soap:
-        title: {en: "Soap and a certificate", ru: "Мыло и справка"}
-        act: aid
-        costs: {}
-        days: 14
-        works: {says: {en: "There are many certificates, and a few guns.", ru: "Справок много, автоматов несколько."}, threat: -2}
-      pay:
-        title: {en: "Pay for every gun that shoots", ru: "Платить за каждый, который стреляет"}
-        button: {en: "Test the guns", ru: "Проверить автоматы"}
-        act: money
-        costs: {treasury: 2}
-        days: 30
-        works: {says: {en: "Nine thousand guns lie in a heap. It is very quiet beside it.", ru: "Девять тысяч автоматов лежат кучей. Рядом с ней очень тихо."}, threat: -10, home: 1}
-      families:
-        title: {en: "Find their families first", ru: "Сначала найти их семьи"}
-        act: home
-        costs: {influence: 1}
-        days: 50
-        chance: 0.75
-        works: {says: {en: "His mother knew him by the ear. He is eleven again.", ru: "Мать узнала его по уху. Ему снова одиннадцать."}, threat: -14, home: 7}
-        fails: {says: {en: "Some families did not open the door.", ru: "Некоторые семьи не открыли дверь."}, home: -3, threat: 1}
-    leave: {says: {en: "The major who is eleven is promoted.", ru: "Одиннадцатилетнего майора повышают в звании."}, threat: 4}
-
-  paymaster:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: home
-    since: 1998-03-15
-    place: Freetown
-    speaker: {office: chief of staff, line: {en: "We pay fourteen thousand soldiers. I have met three.", ru: "Мы платим четырнадцати тысячам солдат. Я видел троих."}}
-    title: {en: "An army on paper", ru: "Армия на бумаге"}
-    text: {en: "After the coup there is no army, but there is a list. Each month fourteen thousand names are paid in rice. The Nigerians offer to train a new one. Their colonel would be its chief, for a while.", ru: "После переворота армии нет, зато есть список. Каждый месяц четырнадцать тысяч фамилий получают рис. Нигерийцы предлагают обучить новую. Начальником был бы их полковник, на первое время."}
-    stake: {en: "Who guards the guards this time", ru: "Кто на этот раз сторожит сторожей"}
-    answers:
-      list:
-        title: {en: "Count the list again", ru: "Пересчитать список"}
-        act: law
-        costs: {}
-        days: 21
-        works: {says: {en: "It is shorter by two thousand cousins.", ru: "Он стал короче на две тысячи двоюродных братьев."}, home: 2}
-      train:
-        title: {en: "Accept the colonel", ru: "Согласиться на полковника"}
-        act: arms
-        costs: {influence: 1}
-        days: 60
-        works: {says: {en: "They march in step, and to somebody else's song.", ru: "Они шагают в ногу, под чужую песню."}, threat: -7, home: 1, trust: 4}
-      none:
-        title: {en: "Have no army at all, for a year", ru: "Год прожить совсем без армии"}
-        button: {en: "Send them home", ru: "Отправить по домам"}
-        act: home
-        costs: {influence: 2}
-        days: 40
-        chance: 0.7
-        works: {says: {en: "It was the quietest year in barracks since they were built.", ru: "Это был самый тихий год в казармах с тех пор, как их построили."}, home: 18}
-        fails: {says: {en: "They went home by way of the bush.", ru: "Они пошли домой через лес."}, threat: 7, home: -4}
-    leave: {says: {en: "You pay fifteen thousand.", ru: "Вы платите пятнадцати тысячам."}, home: -4}
-
-  lights-in-the-hills:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: trust
-    since: 1998-11-15
-    until: 1998-12-31
-    place: Freetown
-    speaker: {office: commander, called: {en: "Commander of the force", ru: "Командующий силами"}, line: {en: "Those lights were not there on Monday.", ru: "В понедельник этих огней не было."}}
-    title: {en: "Lights in the hills", ru: "Огни на холмах"}
-    text: {en: "It is nearly Christmas. There are new fires above the city, and people come down with bundles and do not say from where. The force has ten thousand men for a front of three hundred kilometres, and its own new president wants them home.", ru: "Скоро Рождество. Над городом новые костры, а люди спускаются с узлами и не говорят откуда. У сил десять тысяч человек на триста километров фронта, и их собственный новый президент хочет, чтобы они вернулись домой."}
-    stake: {en: "January", ru: "Январь"}
-    answers:
-      calm:
-        title: {en: "Ask for calm on the radio", ru: "Призвать по радио к спокойствию"}
-        act: home
-        costs: {}
-        days: 3
-        works: {says: {en: "You asked for calm. People packed calmly.", ru: "Вы призвали к спокойствию. Люди спокойно собрали вещи."}, home: 1, trust: 1}
-      stay:
-        title: {en: "Fly to Abuja, and ask them to stay", ru: "Лететь в Абуджу и просить их остаться"}
-        button: {en: "Take the night flight", ru: "Лететь ночным рейсом"}
-        act: appeal
-        costs: {influence: 2}
-        days: 10
-        works: {says: {en: "They stay until the rain. He has asked which rain.", ru: "Они останутся до дождей. Он спросил, до каких."}, trust: 13, threat: -5}
-      bridges:
-        title: {en: "Close the bridges at night", ru: "Закрывать мосты на ночь"}
-        act: arms
-        costs: {treasury: 1}
-        days: 5
-        chance: 0.65
-        works: {says: {en: "Whoever came that night came to a closed bridge.", ru: "Кто пришёл в ту ночь, пришёл к закрытому мосту."}, threat: -14, trust: 3}
-        fails: {says: {en: "They were on this side already.", ru: "Они были уже на этой стороне."}, threat: 8, home: -4}
-    leave: {says: {en: "There are more lights on Tuesday.", ru: "Во вторник огней больше."}, trust: -2, threat: 7}
-
-  cheque-from-london:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: trust
-    place: Freetown
-    speaker: {office: ambassador, of: GBR, called: {en: "High Commissioner", ru: "Верховный комиссар Британии"}, line: {en: "I sleep in your waiting room. It is safer.", ru: "Я сплю у вас в приёмной. Там безопаснее."}}
-    title: {en: "A friend with a form", ru: "Друг с анкетой"}
-    text: {en: "London would pay for police, judges and a budget that adds up. It sends a form of ninety pages, and a man who knows where each comma goes. Your ministers ask whether the ministry is still theirs.", ru: "Лондон готов оплатить полицию, судей и бюджет, который сходится. Он шлёт анкету на девяноста страницах и человека, который знает место каждой запятой. Ваши министры спрашивают, их ли это ещё министерство."}
-    stake: {en: "Ninety pages, and who signs them", ru: "Девяносто страниц, и кто их подпишет"}
-    answers:
-      form:
-        title: {en: "Fill in the first page", ru: "Заполнить первую страницу"}
-        act: law
-        costs: {}
-        days: 14
-        works: {says: {en: "The first page has come back, with a question.", ru: "Первая страница вернулась, с вопросом."}, trust: 2}
-      police:
-        title: {en: "Let him lead the police for two years", ru: "Пусть он два года командует полицией"}
-        button: {en: "Give him the cap", ru: "Вручить ему фуражку"}
-        act: pledge
-        costs: {influence: 1}
-        days: 45
-        works: {says: {en: "He has arrested a minister's driver. Shops open longer.", ru: "Он арестовал шофёра министра. Лавки закрываются позже."}, trust: 12, threat: -2, home: -1}
-      money:
-        title: {en: "Take the money for salaries", ru: "Взять деньги на зарплаты"}
-        act: money
-        costs: {treasury: -2}
-        days: 21
-        works: {says: {en: "It came, with a receipt book.", ru: "Деньги пришли, вместе с квитанционной книжкой."}, home: 2, trust: -3}
-    leave: {says: {en: "Page one is used to light the stove.", ru: "Первой страницей растапливают печь."}, trust: -3}
-
-  the-keys-of-the-bank:
-    bookmark: telephone-in-conakry
-    seats: [SLE]
-    calls: home
-    since: 1997-08-01
-    until: 1998-06-30
-    once: true
-    place: Freetown
-    speaker: {office: minister, called: {en: "Governor of the bank", ru: "Управляющий банком"}, line: {en: "They have the vault. I have the signature.", ru: "У них хранилище. У меня подпись."}}
-    title: {en: "A signature in a suitcase", ru: "Подпись в чемодане"}
-    text: {en: "The junta has the vault, the printing plates and a minister of finance who was a sergeant. What it has not got is the signature that banks abroad know. Its owner sits in your hotel, and has been offered a house with a sea view.", ru: "У хунты есть хранилище, печатные доски и министр финансов из сержантов. Нет у неё подписи, которую знают банки за границей. Хозяин подписи сидит в вашей гостинице, и ему предложили дом с видом на море."}
-    stake: {en: "Who can pay for a ship of rice", ru: "Кто сможет заплатить за пароход с рисом"}
-    answers:
-      room:
-        title: {en: "Give him a better room", ru: "Дать ему номер получше"}
-        act: aid
-        costs: {}
-        days: 3
-        works: {says: {en: "He has a balcony. The sea view is behind the laundry.", ru: "У него балкон. Вид на море начинается за бельём."}, home: 1}
-      sign:
-        title: {en: "Have him sign, for the hospitals only", ru: "Пусть подпишет, но только для больниц"}
-        button: {en: "Let him sign", ru: "Пусть подпишет"}
-        act: home
-        costs: {influence: 1}
-        days: 14
-        chance: 0.8
-        works: {says: {en: "The clinics were paid through a grocer. Nobody could say by whom.", ru: "Больницам заплатили через бакалейщика. Кто заплатил, не знает никто."}, home: 15, trust: 2}
-        fails: {says: {en: "The signature worked. The major has copied it.", ru: "Подпись сработала. Майор её скопировал."}, home: -5}
-      new:
-        title: {en: "Print new notes abroad, with today's date", ru: "Напечатать за границей новые деньги, сегодняшние"}
-        act: money
-        costs: {treasury: 1}
-        days: 30
-        works: {says: {en: "The old ones are good for lighting fires. The major has a great many.", ru: "Старыми хорошо разжигать огонь. У майора их очень много."}, home: 5, threat: -2}
-    leave: {says: {en: "He goes to look at the house.", ru: "Он идёт посмотреть дом."}, home: -5}
+        days: 0
+        works:
+          says: {en: "500 soldiers have come over to you. The junta's victims are bitter.", ru: "К вам перешли 500 солдат. Жертвам хунты горько."}
+          home: -4
+          do:
+            - enlist: {of: freetown-1997, side: challenger, men: 500}
+    leave: {answer: amnesty, says: {en: "Ministers will promise an amnesty.", ru: "Решение министров: пообещать амнистию."}}
 
   a-ship-from-freetown:
     bookmark: telephone-in-conakry
     seats: [SLE]
     calls: trust
-    since: 1997-06-15
-    until: 1998-03-31
+    since: 1997-07-01
+    until: 1998-01-31
+    when: 'crisis_open(freetown-1997)'
     once: true
     place: Conakry
     speaker: {office: ambassador, line: {en: "They say: an embargo. I say: that is my cousin's rice.", ru: "Они говорят: эмбарго. Я говорю: это рис моего брата."}}
-    title: {en: "The neighbours close the sea", ru: "Соседи закрывают море"}
-    text: {en: "Your friends have drawn a ring round your own harbour, so that the junta starves. So far your voters do. A Nigerian corvette has turned back a ship with rice, and let one pass with whisky, whose owner had a letter.", ru: "Ваши друзья окружили вашу же гавань, чтобы хунта голодала. Пока голодают ваши избиратели. Нигерийский корвет завернул пароход с рисом и пропустил другой, с виски: у хозяина было письмо."}
-    stake: {en: "Who is hungry first", ru: "Кто проголодается первым"}
+    title: {en: "A blockade of your own country", ru: "Блокада собственной страны"}
+    text: {en: "Nigeria wants to blockade Freetown until the junta runs out of fuel. The rice would stop too, and your voters would starve first. Ghana asks you to insist that food gets through.", ru: "Нигерия хочет блокировать Фритаун, пока у хунты не кончится топливо. Рис тоже перестанет поступать, и первыми голодать будут ваши избиратели. Гана просит вас настоять, чтобы еду пропускали."}
+    stake: {en: "The junta's fuel, and your people's rice", ru: "Топливо хунты и рис вашего народа"}
     answers:
-      list:
-        title: {en: "Write a list of what is food", ru: "Составить список, что считать едой"}
-        act: law
+      total:
+        title: {en: "Back a total blockade", ru: "Поддержать полную блокаду"}
+        act: arms
         costs: {}
-        days: 10
-        works: {says: {en: "Whisky is on it, by majority.", ru: "Виски в нём есть, большинством голосов."}, trust: 1, home: 1}
-      ship:
-        title: {en: "One white ship a week, searched by all", ru: "Белый пароход раз в неделю, досматривают все"}
-        button: {en: "Propose the ship", ru: "Предложить пароход"}
-        act: pledge
-        costs: {influence: 2}
-        days: 21
-        chance: 0.75
-        works: {says: {en: "It is searched by five navies, and arrives with most of the rice.", ru: "Его досматривают пять флотов, и почти весь рис доходит."}, trust: 15, home: 4}
-        fails: {says: {en: "Five navies have lunched on it.", ru: "Пять флотов им пообедали."}, trust: -4, home: -2}
-      bags:
-        title: {en: "Carry rice over the land border, on heads", ru: "Носить рис через границу, на головах"}
-        act: money
-        costs: {treasury: 2}
-        days: 14
-        works: {says: {en: "Nine thousand heads a day. The major's men take every tenth sack, and are thinner than yours.", ru: "Девять тысяч голов в день. Люди майора берут каждый десятый мешок, и они худее ваших."}, trust: 2, home: 7}
-    leave: {says: {en: "The corvette turns back a hospital ship.", ru: "Корвет заворачивает плавучий госпиталь."}, trust: -4, home: -2}
+        days: 0
+        works:
+          says: {en: "The junta's army is less ready, and Nigeria owes you. Hungry people blame you.", ru: "Армия хунты готова хуже, Нигерия вам обязана. Голодные люди винят вас."}
+          home: -7
+          do:
+            - shift: {readiness: SLE, by: -0.1}
+            - shift: {debt: [NGA, SLE], by: 0.2}
+      rice:
+        title: {en: "Insist that food gets through", ru: "Настоять на пропуске еды"}
+        act: aid
+        costs: {}
+        days: 0
+        works:
+          says: {en: "People are grateful, and Ghana is closer. Nigeria resents your softness.", ru: "Люди благодарны, Гана ближе. Нигерию раздражает ваша мягкость."}
+          home: 5
+          do:
+            - shift: {affinity: [SLE, GHA], by: 0.12, lasting: true}
+            - shift: {grievance: [NGA, SLE], by: 0.12}
+    leave: {answer: rice, says: {en: "Ministers will insist that food gets through.", ru: "Решение министров: настоять на пропуске еды."}}
 
-  boys-on-the-bridge:
+  colonel-from-london:
     bookmark: telephone-in-conakry
     seats: [SLE]
     calls: threat
-    since: 1998-02-01
+    since: 1997-09-01
+    until: 1998-02-28
+    when: 'crisis_open(freetown-1997)'
     once: true
-    place: Freetown
-    speaker: {office: commander, line: {en: "He asked for my papers. I asked how old he is. He cocked it.", ru: "Он спросил документы. Я, сколько ему лет. Он взвёл курок."}}
-    title: {en: "A checkpoint of twelve-year-olds", ru: "Пост, где всем по двенадцать лет"}
-    text: {en: "The city has been yours again for a week. On the bridge stand boys with rifles taller than they are, and nobody knows to which side they belong, they least of all. Whoever shouts at them is shot at. Somebody has noticed that they stop for music.", ru: "Город снова ваш, уже неделю. На мосту стоят мальчики с автоматами выше себя, и никто не знает, за кого они, а сами они и подавно. Кто на них кричит, в того стреляют. Кто-то заметил, что под музыку они перестают."}
-    stake: {en: "Who crosses the bridge after dark", ru: "Кто ходит через мост после темноты"}
+    place: Conakry
+    speaker: {office: envoy, called: {en: "A retired colonel", ru: "Полковник в отставке"}, line: {en: "Thirty-five tons. I can do Thursday.", ru: "Тридцать пять тонн. Могу в четверг."}}
+    title: {en: "Rifles from a London firm", ru: "Винтовки от лондонской фирмы"}
+    text: {en: "A retired British colonel offers thirty tons of rifles for your militias, to be paid for in diamond concessions. A UN embargo forbids arms for either side. If the story gets out, it will embarrass London, your best friend.", ru: "Отставной британский полковник предлагает тридцать тонн винтовок для вашего ополчения в обмен на алмазные концессии. Эмбарго ООН запрещает оружие для обеих сторон. Огласка поставит в неловкое положение Лондон, вашего лучшего друга."}
+    stake: {en: "Weapons now, or Britain's help later", ru: "Оружие сейчас или помощь Британии потом"}
     answers:
-      curfew:
-        title: {en: "A curfew, and soldiers behind sandbags", ru: "Комендантский час и солдаты за мешками"}
+      buy:
+        title: {en: "Buy the rifles", ru: "Купить винтовки"}
+        act: arms
+        costs: {treasury: 1}
+        days: 0
+        works:
+          says: {en: "2,500 more militiamen are armed against the junta. Relations with London are worse.", ru: "Против хунты вооружены ещё 2500 ополченцев. Отношения с Лондоном хуже."}
+          home: -3
+          do:
+            - enlist: {of: freetown-1997, side: challenger, men: 2500}
+            - shift: {affinity: [SLE, GBR], by: -0.15, lasting: true}
+      refuse:
+        title: {en: "Respect the embargo", ru: "Соблюдать эмбарго"}
+        act: law
+        costs: {}
+        days: 0
+        works:
+          says: {en: "London is closer and owes you. Your militias feel abandoned.", ru: "Лондон ближе и обязан вам. Ваши ополченцы чувствуют себя брошенными."}
+          home: -3
+          do:
+            - shift: {affinity: [SLE, GBR], by: 0.1, lasting: true}
+            - shift: {debt: [GBR, SLE], by: 0.15}
+    leave: {answer: refuse, says: {en: "Ministers will respect the embargo.", ru: "Решение министров: соблюдать эмбарго."}}
+
+  bill-from-abuja:
+    bookmark: telephone-in-conakry
+    seats: [SLE]
+    calls: trust
+    since: 1997-08-01
+    until: 1998-05-31
+    once: true
+    place: Abuja
+    speaker: {office: president, of: NGA, called: {en: "A general in sunglasses", ru: "Генерал в тёмных очках"}, line: {en: "I am very fond of democracy. Abroad.", ru: "Я очень люблю демократию. За границей."}}
+    title: {en: "Nigeria names its price", ru: "Нигерия называет цену"}
+    text: {en: "Nigeria's military ruler has hanged a writer and jailed the winner of an election. His army is your best hope. He wants you to praise him at the Commonwealth summit, where Britain wants him condemned.", ru: "Военный правитель Нигерии повесил писателя и посадил победителя выборов. Его армия — ваша главная надежда. Он хочет, чтобы вы похвалили его на саммите Содружества, где Британия добивается его осуждения."}
+    stake: {en: "Nigeria's soldiers, or Britain's respect", ru: "Солдаты Нигерии или уважение Британии"}
+    answers:
+      praise:
+        title: {en: "Praise him", ru: "Похвалить его"}
+        act: pledge
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Nigeria owes you a large favour. London and Washington have cooled.", ru: "Нигерия вам крупно обязана. Лондон и Вашингтон охладели."}
+          home: -3
+          do:
+            - shift: {debt: [NGA, SLE], by: 0.35}
+            - shift: {affinity: [SLE, GBR], by: -0.1, lasting: true}
+            - shift: {affinity: [SLE, USA], by: -0.1, lasting: true}
+      silent:
+        title: {en: "Be ill on the day", ru: "Заболеть в этот день"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "London is friendlier. Nigeria resents your ingratitude.", ru: "Лондон дружелюбнее. Нигерия обижена вашей неблагодарностью."}
+          do:
+            - shift: {affinity: [SLE, GBR], by: 0.08, lasting: true}
+            - shift: {grievance: [NGA, SLE], by: 0.15}
+    leave: {answer: silent, says: {en: "Ministers will be ill on the day.", ru: "Решение министров: заболеть в этот день."}}
+
+  four-hundred-thousand:
+    bookmark: telephone-in-conakry
+    seats: [SLE]
+    calls: trust
+    since: 1997-07-01
+    until: 1999-04-30
+    once: true
+    place: Conakry
+    speaker: {office: envoy, called: {en: "Doctor in a camp", ru: "Врач в лагере"}, line: {en: "They ask when. I say: soon. Since June.", ru: "Спрашивают когда. Говорю: скоро. С июня."}}
+    title: {en: "Refugees in Guinea", ru: "Беженцы в Гвинее"}
+    text: {en: "Hundreds of thousands of your people live in camps in Guinea, which is running out of patience and firewood. Your commanders want to recruit there. Guinea fears that this will bring the war across its border.", ru: "Сотни тысяч ваших граждан живут в лагерях в Гвинее, у которой кончаются терпение и дрова. Ваши командиры хотят вербовать там бойцов. Гвинея боится, что так война перейдёт её границу."}
+    stake: {en: "Recruits, or your host's goodwill", ru: "Новобранцы или расположение хозяина"}
+    answers:
+      pay:
+        title: {en: "Pay towards the camps", ru: "Дать денег на лагеря"}
+        act: aid
+        costs: {treasury: 2}
+        days: 0
+        works:
+          says: {en: "Guinea is steadier and owes you a large favour.", ru: "Гвинея устойчивее и крупно вам обязана."}
+          home: 3
+          do:
+            - shift: {stability: GIN, by: 0.03}
+            - shift: {debt: [GIN, SLE], by: 0.3}
+      recruit:
+        title: {en: "Recruit in the camps", ru: "Вербовать в лагерях"}
         act: arms
         costs: {}
-        days: 2
-        works: {says: {en: "The bridge is quiet. The boys are on the next one.", ru: "На мосту тихо. Мальчики стоят на следующем."}, threat: -6, home: -4}
-      football:
-        title: {en: "Lay out a football pitch at the bridge", ru: "Разметить у моста футбольное поле"}
-        button: {en: "Bring a ball", ru: "Принести мяч"}
-        act: home
+        days: 0
+        works:
+          says: {en: "Your forces are stronger. Guinea is less stable and resents you.", ru: "Ваши силы крепче. Гвинея менее устойчива и обижена на вас."}
+          do:
+            - shift: {readiness: SLE, by: 0.06}
+            - shift: {stability: GIN, by: -0.03}
+            - shift: {grievance: [GIN, SLE], by: 0.2}
+      thank:
+        title: {en: "Thank Guinea warmly", ru: "Горячо поблагодарить Гвинею"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Guinea would have preferred firewood, and resents it.", ru: "Гвинея предпочла бы дрова и обижена."}
+          do:
+            - shift: {grievance: [GIN, SLE], by: 0.08}
+    leave: {answer: thank, says: {en: "Ministers will thank Guinea warmly.", ru: "Решение министров: горячо поблагодарить Гвинею."}}
+
+  man-from-antwerp:
+    bookmark: telephone-in-conakry
+    seats: [SLE]
+    calls: home
+    since: 1997-10-01
+    until: 1999-04-30
+    when: 'crisis_open(sierra-leone-1991)'
+    once: true
+    place: Kono
+    speaker: {office: envoy, called: {en: "A man from Antwerp", ru: "Человек из Антверпена"}, line: {en: "I pay today. You may dig when you are back.", ru: "Плачу сегодня. Копать можно, когда вернётесь."}}
+    title: {en: "Diamonds through Liberia", ru: "Алмазы через Либерию"}
+    text: {en: "The rebels pay for their war with your diamonds, sold through Liberia with help from Burkina Faso. You can accuse both governments before the Community, where both have votes. A dealer from Antwerp offers cash for the same mines.", ru: "Мятежники оплачивают войну вашими алмазами, которые продают через Либерию при помощи Буркина-Фасо. Можно обвинить оба правительства перед Сообществом, где у обоих есть голос. Торговец из Антверпена предлагает деньги за те же прииски."}
+    stake: {en: "The rebels' income, or two votes", ru: "Доходы мятежников или два голоса"}
+    answers:
+      accuse:
+        title: {en: "Ask the council to name Liberia", ru: "Просить совет осудить Либерию"}
+        act: appeal
+        costs: {influence: 2}
+        days: 0
+        works:
+          says: {en: "Your statement is before the council. Liberia and Burkina Faso resent you.", ru: "Ваше заявление внесено в совет. Либерия и Буркина-Фасо на вас в обиде."}
+          home: 4
+          do:
+            - propose: {organisation: ECOWAS, by: SLE, matter: statement, about: SLE, names: LBR}
+            - shift: {grievance: [LBR, SLE], by: 0.2}
+            - shift: {grievance: [BFA, SLE], by: 0.2}
+      sell:
+        title: {en: "Sell the concession", ru: "Продать концессию"}
+        act: money
+        costs: {treasury: -3}
+        days: 0
+        works:
+          says: {en: "You have money. The fight for the mines is fiercer, and people call you a thief.", ru: "Деньги у вас есть. Борьба за прииски ожесточилась, а люди зовут вас вором."}
+          home: -6
+          do:
+            - intensify: {of: sierra-leone-1991, by: 0.08}
+      quiet:
+        title: {en: "Complain in private", ru: "Пожаловаться без огласки"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Liberia owes you for your discretion. 500 more rebels have been armed.", ru: "Либерия обязана вам за деликатность. Вооружены ещё 500 мятежников."}
+          do:
+            - shift: {debt: [LBR, SLE], by: 0.15}
+            - enlist: {of: sierra-leone-1991, side: challenger, men: 500}
+    leave: {answer: quiet, says: {en: "Ministers will complain in private.", ru: "Решение министров: пожаловаться без огласки."}}
+
+  paymaster:
+    bookmark: telephone-in-conakry
+    seats: [SLE]
+    calls: threat
+    since: 1997-09-01
+    until: 1999-04-30
+    when: 'outcome(freetown-1997) == "government_fallen"'
+    opens: true
+    once: true
+    place: Freetown
+    speaker: {office: chief of staff, line: {en: "We pay fourteen thousand soldiers. I have met three.", ru: "Мы платим четырнадцати тысячам солдат. Я видел троих."}}
+    title: {en: "What to do with the army", ru: "Что делать с армией"}
+    text: {en: "You are back in Freetown. The army that overthrew you expects to be paid as before. Nigeria offers to build you a new one, slowly. Dismissed soldiers know the way to the rebels' camps.", ru: "Вы вернулись во Фритаун. Армия, которая вас свергла, ждёт прежнего жалованья. Нигерия предлагает создать вам новую, но не быстро. Уволенные солдаты знают дорогу в лагеря мятежников."}
+    stake: {en: "The next coup, or the next offensive", ru: "Следующий переворот или следующее наступление"}
+    answers:
+      disband:
+        title: {en: "Disband it", ru: "Распустить её"}
+        act: law
         costs: {influence: 1}
-        days: 7
-        chance: 0.75
-        works: {says: {en: "The rifles are the goalposts. In the evening they were carried off, unnoticed.", ru: "Вместо штанг автоматы. Вечером их унесли, никто и не заметил."}, threat: -14, home: 4}
-        fails: {says: {en: "They played. The losers came back with the goalposts.", ru: "Они сыграли. Проигравшие вернулись со штангами."}, threat: 5}
-      school:
-        title: {en: "A school with beds, and nobody who asks", ru: "Школа с кроватями, где ни о чём не спрашивают"}
+        days: 0
+        works:
+          says: {en: "The state is steadier and closer to Nigeria. Your own forces are much weaker.", ru: "Государство устойчивее и ближе к Нигерии. Ваши собственные силы намного слабее."}
+          home: 4
+          do:
+            - shift: {stability: SLE, by: 0.06}
+            - shift: {affinity: [SLE, NGA], by: 0.1, lasting: true}
+            - shift: {readiness: SLE, by: -0.12}
+      retrain:
+        title: {en: "Vet it and retrain it", ru: "Проверить и переобучить"}
+        act: arms
+        costs: {treasury: 3}
+        days: 0
+        works:
+          says: {en: "Your army is readier, and the state a little steadier.", ru: "Армия готова лучше, государство чуть устойчивее."}
+          do:
+            - shift: {readiness: SLE, by: 0.1}
+            - shift: {stability: SLE, by: 0.03}
+      keep:
+        title: {en: "Pay it and hope", ru: "Платить и надеяться"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "The plotters keep their rifles. The state is less stable, and voters are dismayed.", ru: "Заговорщики остались при оружии. Государство менее устойчиво, избиратели в смятении."}
+          home: -4
+          do:
+            - shift: {stability: SLE, by: -0.05}
+    leave: {answer: keep, says: {en: "Ministers will pay it and hope.", ru: "Решение министров: платить и надеяться."}}
+
+  corporal-in-a-cell:
+    bookmark: telephone-in-conakry
+    seats: [SLE]
+    calls: threat
+    since: 1998-07-01
+    until: 1999-04-30
+    when: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
+    once: true
+    place: Freetown
+    speaker: {office: minister, called: {en: "Attorney General", ru: "Генеральный прокурор"}, line: {en: "He asks for a lawyer, a camera and a ministry.", ru: "Он просит адвоката, фотоаппарат и министерство."}}
+    title: {en: "The rebel leader in your prison", ru: "Вождь мятежников в вашей тюрьме"}
+    text: {en: "The corporal who began the war is your prisoner, and the crowds want him hanged. His commanders offer peace if he gets a pardon, a place in the government and the diamond mines. Otherwise they will come for him.", ru: "Капрал, начавший войну, сидит у вас в тюрьме, и толпа требует его повесить. Его командиры предлагают мир, если он получит помилование, место в правительстве и алмазные прииски. Иначе они придут за ним сами."}
+    stake: {en: "Justice, or an end to the war", ru: "Справедливость или конец войны"}
+    answers:
+      pardon:
+        title: {en: "Pardon him and share power", ru: "Помиловать и разделить власть"}
+        act: pledge
+        costs: {influence: 3, treasury: 2}
+        days: 0
+        works:
+          says: {en: "The war with the rebels is over. Its victims will never forgive you, and London has cooled.", ru: "Война с мятежниками окончена. Её жертвы вас не простят, Лондон охладел."}
+          home: -14
+          do:
+            - end_crisis: {of: sierra-leone-1991}
+            - shift: {affinity: [SLE, GBR], by: -0.1, lasting: true}
+            - shift: {stability: SLE, by: -0.04}
+      hang:
+        title: {en: "Sentence him to death", ru: "Приговорить к смерти"}
+        act: law
+        costs: {}
+        days: 0
+        works:
+          says: {en: "The sentence is popular. 2,000 more rebels have joined a fiercer war.", ru: "Приговор популярен. В разгоревшуюся войну вступили ещё 2000 мятежников."}
+          home: 8
+          do:
+            - enlist: {of: sierra-leone-1991, side: challenger, men: 2000}
+            - intensify: {of: sierra-leone-1991, by: 0.15}
+      hold:
+        title: {en: "Keep him as a hostage", ru: "Держать его заложником"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "The war is a little fiercer. Nigeria is tired of waiting for your decision.", ru: "Война чуть ожесточилась. Нигерия устала ждать вашего решения."}
+          do:
+            - intensify: {of: sierra-leone-1991, by: 0.05}
+            - shift: {grievance: [NGA, SLE], by: 0.08}
+    leave: {answer: hold, says: {en: "Ministers will keep him as a hostage.", ru: "Решение министров: держать его заложником."}}
+
+  three-hundred-dollars:
+    bookmark: telephone-in-conakry
+    seats: [SLE]
+    calls: home
+    since: 1998-04-01
+    until: 1999-04-30
+    when: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
+    once: true
+    place: Kenema
+    speaker: {office: minister, called: {en: "Head of the camp", ru: "Начальник лагеря"}, line: {en: "He is eleven. He has been a major.", ru: "Ему одиннадцать. Он уже был майором."}}
+    title: {en: "Three hundred dollars a gun", ru: "Триста долларов за ствол"}
+    text: {en: "Donors propose paying each rebel who hands in a gun, with a course in carpentry. You must pay a share. The people whom those rebels mutilated get nothing, and your hunters' militias want the money for ammunition.", ru: "Доноры предлагают платить каждому мятежнику, сдавшему оружие, и учить его плотницкому делу. Часть расходов на вас. Те, кого эти мятежники искалечили, не получат ничего, а ополчение охотников хочет эти деньги на патроны."}
+    stake: {en: "Buying peace, or fighting for it", ru: "Купить мир или завоевать его"}
+    answers:
+      buy:
+        title: {en: "Pay for the guns", ru: "Платить за стволы"}
         act: money
         costs: {treasury: 2}
-        days: 30
-        works: {says: {en: "They sleep with the light on. The rifles lie in a cupboard, numbered.", ru: "Они спят при свете. Автоматы лежат в шкафу, под номерами."}, threat: -9, home: 3}
-    leave: {says: {en: "The toll on the bridge has gone up.", ru: "Пошлина на мосту выросла."}, threat: 4}
+        days: 0
+        works:
+          says: {en: "The war has eased, and the country is steadier. The victims are bitter.", ru: "Война поутихла, страна устойчивее. Жертвам горько."}
+          home: -3
+          do:
+            - intensify: {of: sierra-leone-1991, by: -0.15}
+            - shift: {stability: SLE, by: 0.04}
+      hunters:
+        title: {en: "Arm the hunters instead", ru: "Лучше вооружить охотников"}
+        act: arms
+        costs: {}
+        days: 0
+        works:
+          says: {en: "2,000 hunters have joined your side. Private armies make the country less stable.", ru: "На вашу сторону встали 2000 охотников. Частные армии расшатывают страну."}
+          do:
+            - enlist: {of: sierra-leone-1991, men: 2000}
+            - shift: {stability: SLE, by: -0.04}
+    leave: {answer: hunters, says: {en: "Ministers will arm the hunters instead.", ru: "Решение министров: лучше вооружить охотников."}}
+
+  a-rule-for-the-next-coup:
+    bookmark: telephone-in-conakry
+    seats: [SLE]
+    calls: trust
+    since: 1998-05-01
+    until: 1999-04-30
+    when: 'member(SLE, ECOWAS) and not fired(mechanism-1999)'
+    once: true
+    place: Abuja
+    speaker: {office: foreign minister}
+    title: {en: "A rule for the next coup", ru: "Правило на случай нового переворота"}
+    text: {en: "Ministers are drafting a new security treaty for West Africa. You can propose that the Community may send troops whenever soldiers overthrow a government. The French-speaking states fear that this means Nigerian troops.", ru: "Министры готовят новый договор о безопасности Западной Африки. Можно предложить, чтобы Сообщество могло вводить войска всякий раз, когда военные свергают правительство. Франкоязычные страны боятся, что войска будут нигерийскими."}
+    stake: {en: "What happens after the next coup", ru: "Что будет после следующего переворота"}
+    answers:
+      coups:
+        title: {en: "Propose troops against coups", ru: "Предложить войска против переворотов"}
+        act: law
+        costs: {influence: 2}
+        days: 0
+        works:
+          says: {en: "Your amendment is before the council. Nigeria owes you; Ivory Coast and Burkina Faso resent it.", ru: "Поправка внесена в совет. Нигерия вам обязана; Кот-д’Ивуар и Буркина-Фасо недовольны."}
+          do:
+            - propose_amendment: {organisation: ECOWAS, by: SLE, set: {in_case_of: {coup: force}}}
+            - shift: {debt: [NGA, SLE], by: 0.15}
+            - shift: {grievance: [CIV, SLE], by: 0.12}
+            - shift: {grievance: [BFA, SLE], by: 0.12}
+      wait:
+        title: {en: "Side with the cautious", ru: "Поддержать осторожных"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Ivory Coast and Senegal owe you a favour. Nigeria resents it.", ru: "Кот-д’Ивуар и Сенегал вам обязаны. Нигерия недовольна."}
+          do:
+            - shift: {debt: [CIV, SLE], by: 0.15}
+            - shift: {debt: [SEN, SLE], by: 0.15}
+            - shift: {grievance: [NGA, SLE], by: 0.1}
+    leave: {answer: wait, says: {en: "Ministers will side with the cautious.", ru: "Решение министров: поддержать осторожных."}}
+
+  lights-in-the-hills:
+    bookmark: telephone-in-conakry
+    seats: [SLE]
+    calls: threat
+    since: 1998-11-01
+    until: 1999-02-28
+    when: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
+    once: true
+    place: Freetown
+    speaker: {office: commander, called: {en: "Commander of the force", ru: "Командующий силами"}, line: {en: "Those lights were not there on Monday.", ru: "В понедельник этих огней не было."}}
+    title: {en: "Fires above Freetown", ru: "Огни над Фритауном"}
+    text: {en: "Refugees say that the rebels are gathering in the hills above the capital. Nigeria's new government is tired of paying for your war. It will send another brigade only if you meet the cost. Otherwise you can arm the townspeople.", ru: "Беженцы говорят, что мятежники собираются в холмах над столицей. Новому правительству Нигерии надоело платить за вашу войну. Ещё одну бригаду оно пришлёт, только если расходы возьмёте вы. Иначе остаётся вооружить горожан."}
+    stake: {en: "The defence of the capital", ru: "Оборона столицы"}
+    answers:
+      brigade:
+        title: {en: "Pay for a Nigerian brigade", ru: "Оплатить нигерийскую бригаду"}
+        act: arms
+        costs: {treasury: 3}
+        days: 0
+        promise: {to: NGA, give: support, months: 12}
+        works:
+          says: {en: "3,000 Nigerian soldiers have joined your side. You owe Nigeria.", ru: "На вашу сторону встали 3000 нигерийских солдат. Вы в долгу у Нигерии."}
+          do:
+            - enlist: {of: sierra-leone-1991, men: 3000}
+            - shift: {debt: [SLE, NGA], by: 0.15}
+      town:
+        title: {en: "Arm the townspeople", ru: "Вооружить горожан"}
+        act: arms
+        costs: {}
+        days: 0
+        works:
+          says: {en: "1,000 townspeople have taken up arms. The capital is frightened and less stable.", ru: "1000 горожан взялись за оружие. Столица напугана и менее устойчива."}
+          home: -3
+          do:
+            - enlist: {of: sierra-leone-1991, men: 1000}
+            - shift: {stability: SLE, by: -0.04}
+    leave: {answer: town, says: {en: "Ministers will arm the townspeople.", ru: "Решение министров: вооружить горожан."}}

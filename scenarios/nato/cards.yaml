@@ -58,513 +58,495 @@ cards:
     bookmark: bronze-soldier
     seats: [EST]
     calls: threat
-    until: 2007-06-30
+    until: 2007-05-31
+    when: 'crisis_open(tallinn-2007)'
     opens: true
     once: true
     place: Tallinn
     speaker: {office: commander, called: {en: "A man in a cardigan", ru: "Человек в кардигане"}, line: {en: "It is a siege. They use refrigerators.", ru: "Это осада. Осаждают холодильниками."}}
-    title: {en: "A million letters a second", ru: "Миллион писем в секунду"}
-    text: {en: "Computers in fifty countries write to your ministries at once, most of them without their owners' knowledge. One can shut the door on the whole world, and then it is very quiet, also for the banks. The cardigan has not slept since Thursday.", ru: "Компьютеры пятидесяти стран разом пишут вашим министерствам, чаще всего без ведома хозяев. Можно закрыть дверь перед всем миром, и станет очень тихо, банкам тоже. Кардиган не спал с четверга."}
-    stake: {en: "Whether you are a country tomorrow morning", ru: "Будете ли вы страной завтра утром"}
+    title: {en: "An attack through the wires", ru: "Атака по проводам"}
+    text: {en: "Since you moved a Soviet war memorial, floods of traffic have been shutting down your ministries and banks. Some of it comes from Russia, but you cannot prove who ordered it. No ally has ever treated such a thing as an attack.", ru: "После переноса советского памятника потоки запросов выводят из строя ваши министерства и банки. Часть идёт из России, но доказать, кто отдал приказ, нельзя. Ни один союзник ещё не считал такое нападением."}
+    stake: {en: "Whether the alliance names Russia", ru: "Назовёт ли союз Россию"}
     answers:
-      door:
-        title: {en: "Shut the door on the world", ru: "Закрыть дверь перед всем миром"}
-        act: home
-        costs: {}
-        days: 2
-        works: {says: {en: "It is quiet. One can buy bread with cash and a little shame.", ru: "Тихо. Хлеб можно купить за наличные, слегка краснея."}, threat: -4, home: -2}
-      friends:
-        title: {en: "Ask the cardigans of other countries", ru: "Позвать кардиганы из других стран"}
-        button: {en: "Wake the cardigans", ru: "Разбудить кардиганы"}
+      name:
+        title: {en: "Ask the allies to blame Russia", ru: "Просить союзников обвинить Россию"}
         act: appeal
-        costs: {influence: 1}
-        days: 3
-        chance: 0.8
-        works: {says: {en: "Eleven men in eleven kitchens. By Sunday it was raining less.", ru: "Одиннадцать человек на одиннадцати кухнях. К воскресенью ливень поутих."}, threat: -16, trust: 4}
-        fails: {says: {en: "They would help, after the long weekend.", ru: "Они бы помогли, после длинных выходных."}, threat: 1, trust: -2}
-      article:
-        title: {en: "Ask Brussels whether this is an attack", ru: "Спросить Брюссель, нападение ли это"}
-        act: law
+        costs: {influence: 2}
+        days: 0
+        works:
+          says: {en: "Your statement is before the council. Berlin resents it, and Moscow much more.", ru: "Ваше заявление внесено в совет. Берлин недоволен, Москва тем более."}
+          home: 4
+          do:
+            - propose: {organisation: NATO, by: EST, matter: statement, about: EST, names: RUS}
+            - shift: {grievance: [DEU, EST], by: 0.08}
+            - shift: {grievance: [RUS, EST], by: 0.15}
+      unplug:
+        title: {en: "Cut the country off for a few days", ru: "Отключить страну на несколько дней"}
+        act: arms
         costs: {}
-        days: 7
-        works: {says: {en: "They will ask their lawyers, by post.", ru: "Там спросят своих юристов, почтой."}, trust: 3, threat: -1}
-    leave: {says: {en: "The cardigan falls asleep on a keyboard.", ru: "Кардиган засыпает на клавиатуре."}, threat: 5, home: -2}
+        days: 0
+        works:
+          says: {en: "The attack is losing force. Businesses are angry.", ru: "Атака выдыхается. Бизнес зол."}
+          home: -4
+          do:
+            - intensify: {of: tallinn-2007, by: -0.1}
+      experts:
+        title: {en: "Hire Finnish and Swedish experts", ru: "Нанять финских и шведских специалистов"}
+        act: aid
+        costs: {treasury: 1}
+        days: 0
+        works:
+          says: {en: "The attack is losing force, and both neighbours are closer to you.", ru: "Атака выдыхается, оба соседа стали к вам ближе."}
+          do:
+            - intensify: {of: tallinn-2007, by: -0.08}
+            - shift: {affinity: [EST, FIN], by: 0.08, lasting: true}
+            - shift: {affinity: [EST, SWE], by: 0.08, lasting: true}
+    leave: {answer: unplug, says: {en: "Ministers will cut the country off for a few days.", ru: "Решение министров: отключить страну на несколько дней."}}
 
   flowers-at-the-cemetery:
     bookmark: bronze-soldier
     seats: [EST]
     calls: home
-    until: 2007-05-08
+    until: 2007-06-30
     opens: true
+    once: true
     place: Tallinn
     speaker: {office: minister, called: {en: "A grandmother with carnations", ru: "Бабушка с гвоздиками"}, line: {en: "He is not a statue. He is where I meet people.", ru: "Он не памятник. Я там встречаюсь с людьми."}}
-    title: {en: "Where one brings carnations", ru: "Куда приносят гвоздики"}
-    text: {en: "To some he is the one who drove out the Germans, to others the one who then stayed for fifty years. Both come with flowers, or with stones. On the ninth of May they will be at the cemetery at the same time.", ru: "Для одних он тот, кто прогнал немцев, для других тот, кто потом остался на пятьдесят лет. И те и другие несут цветы, а кто и камни. Девятого мая они придут на кладбище в один и тот же час."}
-    stake: {en: "A third of your country", ru: "Треть вашей страны"}
+    title: {en: "The Bronze Soldier", ru: "Бронзовый солдат"}
+    text: {en: "Moving the statue has caused two nights of riots. To Estonians it means occupation; to your Russian speakers, victory over Hitler. Berlin urges you to lay a wreath at its new site. Your own voters want the rioters prosecuted.", ru: "Перенос памятника вызвал две ночи беспорядков. Для эстонцев он означает оккупацию, для русскоязычных — победу над Гитлером. Берлин советует возложить венок на новом месте. Ваши избиратели требуют судить погромщиков."}
+    stake: {en: "One country, or two communities", ru: "Одна страна или две общины"}
     answers:
-      fence:
-        title: {en: "Put up a fence, and a camera", ru: "Поставить забор и камеру"}
+      wreath:
+        title: {en: "Lay a wreath", ru: "Возложить венок"}
+        act: talk
+        costs: {influence: 1}
+        days: 0
+        works:
+          says: {en: "The country is calmer, Berlin owes you, and Moscow is less angry. Your voters are not pleased.", ru: "В стране спокойнее, Берлин вам обязан, Москва менее зла. Ваши избиратели недовольны."}
+          home: -5
+          do:
+            - shift: {stability: EST, by: 0.05}
+            - shift: {debt: [DEU, EST], by: 0.15}
+            - shift: {grievance: [RUS, EST], by: -0.08}
+      trials:
+        title: {en: "Prosecute the rioters", ru: "Судить погромщиков"}
         act: law
         costs: {}
-        days: 7
-        works: {says: {en: "There is a fence. People hang their carnations on it.", ru: "Забор стоит. На него вешают гвоздики."}, home: 2, threat: -1}
-      go:
-        title: {en: "Go there yourself, with carnations", ru: "Пойти туда самому, с гвоздиками"}
-        button: {en: "Buy carnations", ru: "Купить гвоздики"}
-        act: home
-        costs: {influence: 1}
-        days: 5
-        chance: 0.75
-        works: {says: {en: "Nobody clapped, nobody shouted. A grandmother moved over.", ru: "Никто не хлопал, никто не кричал. Бабушка подвинулась."}, home: 16, threat: -2}
-        fails: {says: {en: "You were photographed. Each side had its own photograph.", ru: "Вас сфотографировали. У каждой стороны своя фотография."}, home: -6}
-      bench:
-        title: {en: "Benches, lamps and a bus line", ru: "Скамейки, фонари и автобус"}
-        act: money
-        costs: {treasury: 1}
-        days: 30
-        works: {says: {en: "It is a good place to meet people again.", ru: "Там снова хорошо встречаться с людьми."}, home: 7}
-    leave: {says: {en: "Both sides come at ten.", ru: "И те и другие приходят к десяти."}, home: -6}
+        days: 0
+        works:
+          says: {en: "The trials are popular. The east is restless, and Moscow angrier.", ru: "Процессы популярны. Восток неспокоен, Москва злее."}
+          home: 5
+          do:
+            - shift: {stability: EST, by: -0.04}
+            - shift: {grievance: [RUS, EST], by: 0.12}
+    leave: {answer: trials, says: {en: "Ministers will prosecute the rioters.", ru: "Решение министров: судить погромщиков."}}
 
   trains-stand-still:
     bookmark: bronze-soldier
     seats: [EST]
     calls: home
+    since: 2007-06-01
+    until: 2008-03-31
+    when: 'fired(tallinn-2007)'
+    once: true
     place: Narva
     speaker: {office: minister, called: {en: "Minister of Transport", ru: "Министр транспорта"}, line: {en: "Their bridge is being repaired. All of their bridges.", ru: "У них ремонт моста. Всех мостов."}}
-    title: {en: "Coal that does not come", ru: "Уголь, который не едет"}
-    text: {en: "Since the statue moved, the trains from the east have technical problems. Your harbours live on coal and oil that only pass through. Lorries wait at the bridge of Narva for six days, and their drivers have founded a choir.", ru: "С тех пор как памятник переехал, у поездов с востока технические неполадки. Ваши порты живут углём и нефтью, которые едут мимо. Грузовики стоят у моста в Нарве по шесть дней, и шофёры завели хор."}
-    stake: {en: "One job in twenty", ru: "Каждое двадцатое рабочее место"}
+    title: {en: "The Russian trains have stopped", ru: "Российские поезда встали"}
+    text: {en: "Russia has discovered that the railway to your ports needs repairs, and the oil transit has stopped. It hints that the repairs would go faster if you stopped criticising it in Brussels. Finding other cargo will be expensive.", ru: "Россия обнаружила, что железной дороге к вашим портам нужен ремонт, и транзит нефти встал. Она намекает, что ремонт пойдёт быстрее, если вы перестанете критиковать её в Брюсселе. Найти другие грузы будет дорого."}
+    stake: {en: "Your ports, or your voice", ru: "Ваши порты или ваш голос"}
     answers:
-      choir:
-        title: {en: "Bring the drivers soup", ru: "Отнести шофёрам супа"}
-        act: aid
-        costs: {}
-        days: 3
-        works: {says: {en: "The choir has a soup song now.", ru: "У хора теперь есть песня про суп."}, home: 2}
-      harbour:
-        title: {en: "Rebuild the harbour for containers", ru: "Перестроить порт под контейнеры"}
-        act: money
-        costs: {treasury: 2}
-        days: 75
-        works: {says: {en: "A ship came from Shanghai. It was early.", ru: "Пришло судно из Шанхая. Раньше срока."}, home: 8, threat: -4}
-      queue:
-        title: {en: "A queue that one can book by telephone", ru: "Очередь, в которую записывают по телефону"}
-        button: {en: "Abolish the queue", ru: "Отменить очередь"}
-        act: law
-        costs: {influence: 1}
-        days: 40
-        chance: 0.75
-        works: {says: {en: "One books a slot. The other side books too, secretly.", ru: "Все записываются на время. С той стороны тоже, тайком."}, home: 14, threat: -2}
-        fails: {says: {en: "There is a queue now, and a queue for booking.", ru: "Теперь есть очередь и очередь на запись."}, home: -4}
-    leave: {says: {en: "The choir has learned a second voice.", ru: "Хор разучил второй голос."}, home: -4}
-
-  four-borrowed-aeroplanes:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: threat
-    place: Ämari
-    speaker: {office: chief of staff, line: {en: "We own two biplanes. One of them flies.", ru: "У нас два биплана. Один летает."}}
-    title: {en: "Four aeroplanes, borrowed", ru: "Четыре самолёта взаймы"}
-    text: {en: "Your sky is guarded by four fighters that the others lend in turn, four months each, from a field in Lithuania. It takes them eleven minutes to reach you. Somebody has crossed your corner eleven times this year, in ten.", ru: "Ваше небо сторожат четыре истребителя, которые остальные дают по очереди, на четыре месяца, с аэродрома в Литве. До вас им лететь одиннадцать минут. Кто-то срезал ваш угол одиннадцать раз за год, и каждый раз за десять."}
-    stake: {en: "One minute", ru: "Одна минута"}
-    answers:
-      note:
-        title: {en: "Hand over a note for each time", ru: "На каждый раз вручить по ноте"}
-        act: law
-        costs: {}
-        days: 7
-        works: {says: {en: "They have eleven notes. They are sorry about the weather.", ru: "У них одиннадцать нот. Им жаль, что такая погода."}, threat: -1, trust: 1}
-      field:
-        title: {en: "Repair your own airfield for them", ru: "Починить для них ваш аэродром"}
-        button: {en: "Repair the field", ru: "Чинить аэродром"}
-        act: arms
-        costs: {treasury: 2}
-        days: 90
-        works: {says: {en: "New concrete, old bunkers. The first pilot asked for the sauna.", ru: "Новый бетон, старые укрытия. Первый же лётчик спросил, где баня."}, threat: -10, trust: 2}
-      stay:
-        title: {en: "Ask them to stay for good", ru: "Попросить их остаться насовсем"}
-        act: appeal
-        costs: {influence: 2}
-        days: 30
-        works: {says: {en: "They stay until 2011. It is a long word in Brussels.", ru: "Они останутся до 2011 года. В Брюсселе это длинное слово."}, threat: -13, trust: 6}
-    leave: {says: {en: "It took them nine minutes this time.", ru: "На этот раз им хватило девяти минут."}, threat: 3}
-
-  school-in-which-language:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: home
-    since: 2007-08-01
-    place: Narva
-    speaker: {office: minister, called: {en: "Headmistress in Narva", ru: "Директор школы в Нарве"}, line: {en: "My pupils speak three languages. None of them is yours.", ru: "Мои ученики говорят на трёх языках. Вашего среди них нет."}}
-    title: {en: "Literature, in Estonian", ru: "Литература по-эстонски"}
-    text: {en: "From September the schools of the east are to teach literature in Estonian. In Narva nineteen teachers of twenty cannot. Parents fear for their children's language, yours for the country's. The children have switched to English.", ru: "С сентября школы на востоке должны вести литературу по-эстонски. В Нарве девятнадцать учителей из двадцати этого не могут. Родители боятся за язык детей, ваши люди за язык страны. Дети перешли на английский."}
-    stake: {en: "Who will vote in ten years, and for what", ru: "Кто будет голосовать через десять лет и за что"}
-    answers:
-      later:
-        title: {en: "Begin with music", ru: "Начать с музыки"}
-        act: law
-        costs: {}
-        days: 30
-        works: {says: {en: "They sing. The vowels come by themselves.", ru: "Они поют. Гласные приходят сами."}, home: 2}
-      swap:
-        title: {en: "Exchange teachers for a year", ru: "Поменяться учителями на год"}
-        button: {en: "Pack the teachers", ru: "Собрать учителей в дорогу"}
-        act: home
-        costs: {influence: 1}
-        days: 60
-        chance: 0.8
-        works: {says: {en: "Two hundred teachers on trains, both ways. Four married.", ru: "Двести учителей в поездах, туда и обратно. Четыре свадьбы."}, home: 16}
-        fails: {says: {en: "They came back in October, with opinions.", ru: "В октябре они вернулись, и у каждого было мнение."}, home: -4}
-      pay:
-        title: {en: "Pay double for two languages", ru: "Платить вдвое за два языка"}
-        act: money
-        costs: {treasury: 2}
-        days: 45
-        works: {says: {en: "There are evening classes for headmistresses. They are full.", ru: "Появились вечерние курсы для директоров. Мест нет."}, home: 9, trust: 1}
-    leave: {says: {en: "The children translate for the headmistress.", ru: "Дети переводят директору."}, home: -4}
-
-  pipe-in-the-sea:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: trust
-    since: 2007-07-01
-    place: Paldiski
-    speaker: {office: ambassador, of: DEU, called: {en: "Ambassador of Germany", ru: "Посол Германии"}, line: {en: "It is only a pipe. It lies quite still.", ru: "Это всего лишь труба. Она лежит и молчит."}}
-    title: {en: "A pipe that goes round you", ru: "Труба в обход"}
-    text: {en: "Berlin and Moscow are laying a pipe through the sea, past everybody in between. They would like to look at your sea bed. Their former chancellor is on the board. In Warsaw they use a comparison from 1939.", ru: "Берлин и Москва ведут по морю трубу, мимо всех, кто между ними. Им хотелось бы взглянуть на ваше дно. Их бывший канцлер сидит в совете директоров. В Варшаве это с чем-то сравнивают, с чем-то из 1939 года."}
-    stake: {en: "A friend's gas, and what he thinks of you", ru: "Газ друга и то, что он о вас думает"}
-    answers:
-      fish:
-        title: {en: "Have the fish counted first", ru: "Сначала пересчитать рыбу"}
-        act: law
-        costs: {}
-        days: 45
-        works: {says: {en: "There are many. They are being counted one by one.", ru: "Рыбы много. Её считают поштучно."}, trust: 1, home: 1}
-      "no":
-        title: {en: "No, with a smile", ru: "Нет, но с улыбкой"}
-        button: {en: "Say no", ru: "Отказать"}
-        act: pledge
-        costs: {influence: 1}
-        days: 14
-        works: {says: {en: "It makes a small bend round you now. On maps one sees it.", ru: "Теперь она слегка вас огибает. На карте это видно."}, home: 9, threat: -4, trust: -2}
-      "yes":
-        title: {en: "Yes, if Berlin votes for the cyber house", ru: "Да, если Берлин голосует за дом кардиганов"}
+      quiet:
+        title: {en: "Lower your voice", ru: "Сбавить тон"}
         act: talk
-        costs: {influence: 1}
-        days: 30
-        chance: 0.7
-        works: {says: {en: "They voted for it. They had not read it, but they voted.", ru: "Проголосовали. Прочесть не успели, но проголосовали."}, trust: 17, home: -2}
-        fails: {says: {en: "They took the sea bed, and abstained.", ru: "Дно взяли, а сами воздержались."}, trust: -2, home: -4}
-    leave: {says: {en: "A German asks a fisherman.", ru: "Немец спрашивает рыбака."}, trust: -3}
-
-  house-of-cardigans:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: trust
-    since: 2007-10-01
-    once: true
-    place: Tallinn
-    speaker: {office: commander, called: {en: "A man in a cardigan", ru: "Человек в кардигане"}, line: {en: "We have the barracks. We need flags, and coffee.", ru: "Казарма у нас есть. Нужны флаги и кофе."}}
-    title: {en: "A house for thinking about it", ru: "Дом, где об этом думают"}
-    text: {en: "Nobody in the alliance knows what to do when a country is switched off. You do, since May. One could found a centre here: a yellow barracks, thirty lawyers and engineers. The big ones ask who else is coming.", ru: "Никто в союзе не знает, что делать, когда страну выключают. Вы знаете, с мая. Можно открыть здесь центр: жёлтая казарма, тридцать юристов и инженеров. Большие спрашивают, кто ещё придёт."}
-    stake: {en: "Being the one who knows", ru: "Быть теми, кто знает"}
-    answers:
-      paper:
-        title: {en: "Write a paper about it", ru: "Написать об этом доклад"}
-        act: law
-        costs: {}
-        days: 30
-        works: {says: {en: "It is on forty desks, beneath other papers.", ru: "Он лежит на сорока столах, под другими докладами."}, trust: 2}
-      seven:
-        title: {en: "Win seven flags for it", ru: "Набрать для него семь флагов"}
-        button: {en: "Collect flags", ru: "Собрать флаги"}
-        act: talk
-        costs: {influence: 2}
-        days: 60
-        works: {says: {en: "Seven flags, one coffee machine. The Americans send an observer.", ru: "Семь флагов, одна кофеварка. Американцы прислали наблюдателя."}, trust: 13, threat: -3}
-      open:
-        title: {en: "Open it alone, and let them be curious", ru: "Открыть самим, и пусть им будет любопытно"}
-        act: money
-        costs: {treasury: 2}
-        days: 60
-        chance: 0.65
-        works: {says: {en: "They were curious. There is a waiting list.", ru: "Стало любопытно. Теперь там очередь."}, trust: 15, threat: -4}
-        fails: {says: {en: "It is a very well equipped barracks.", ru: "Вышла прекрасно оборудованная казарма."}, trust: -3}
-    leave: {says: {en: "Somebody else paints a barracks yellow.", ru: "Кто-то другой красит казарму в жёлтый."}, trust: -3}
-
-  five-days-further-south:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: threat
-    since: 2008-08-08
-    until: 2008-10-31
-    once: true
-    place: Tallinn
-    speaker: {office: foreign minister, line: {en: "Four presidents, one aeroplane. It has no insurance.", ru: "Четыре президента, один самолёт. Страховки на него нет."}}
-    title: {en: "It happens to somebody else", ru: "Это случается с кем-то другим"}
-    text: {en: "Columns roll into Georgia. It wanted to be where you are, and was promised a chair without a date. Three neighbours are going to fly to its capital tonight and stand on a balcony. There is a seat left. The generals would rather you counted your own tanks.", ru: "В Грузию идут колонны. Она хотела быть там же, где вы, и ей обещали стул без даты. Три соседа сегодня ночью летят в её столицу, чтобы постоять на балконе. Одно место свободно. Генералы предпочли бы, чтобы вы пересчитали свои танки."}
-    stake: {en: "Who flies when it is you", ru: "Кто полетит, когда это будете вы"}
-    answers:
-      count:
-        title: {en: "Count your own tanks", ru: "Пересчитать свои танки"}
-        act: arms
-        costs: {}
-        days: 1
-        works: {says: {en: "That was quick.", ru: "Быстро вышло."}, threat: -2}
-      balcony:
-        title: {en: "Fly, and stand on the balcony", ru: "Лететь и стоять на балконе"}
-        button: {en: "Take the seat", ru: "Занять место"}
-        act: pledge
-        costs: {influence: 1}
-        days: 2
-        works: {says: {en: "Five on a balcony. A whole square sang. You knew the tune.", ru: "Пятеро на балконе. Пела вся площадь. Мелодию вы знали."}, trust: 11, home: 4, threat: 1}
-      plans:
-        title: {en: "Ask where the plans for you are kept", ru: "Спросить, где лежат планы на ваш случай"}
-        act: appeal
-        costs: {influence: 2}
-        days: 45
-        chance: 0.7
-        works: {says: {en: "There were none. Now there are, and they are long.", ru: "Их не было. Теперь они есть, и они длинные."}, threat: -19, trust: 3}
-        fails: {says: {en: "They are being looked for.", ru: "Их всё ещё ищут."}, threat: 3, trust: -2}
-    leave: {says: {en: "The aeroplane leaves with an empty seat.", ru: "Самолёт улетает с пустым креслом."}, threat: 4, trust: -3}
-
-  price-of-a-flat:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: home
-    since: 2008-04-01
-    place: Tallinn
-    speaker: {office: minister, called: {en: "Minister of Finance", ru: "Министр финансов"}, line: {en: "In spring it was a million. Now it is a flat.", ru: "Весной она стоила миллион. Теперь это просто квартира."}}
-    title: {en: "The price of a flat", ru: "Почём квартира"}
-    text: {en: "For years everybody bought flats with Swedish money. Now the Swedes would like it back. One can devalue, and ruin all who owe in euros; or cut every wage, one's own first, and look everybody in the eye.", ru: "Годами все покупали квартиры на шведские деньги. Теперь шведы хотели бы их назад. Можно обесценить крону и разорить всех, кто должен в евро; можно урезать все зарплаты, начиная со своей, и смотреть людям в глаза."}
-    stake: {en: "Whether it hurts now or for long", ru: "Будет ли больно сейчас или долго"}
-    answers:
-      wait:
-        title: {en: "Wait for the spring", ru: "Дождаться весны"}
-        act: talk
-        costs: {}
-        days: 30
-        works: {says: {en: "It was a late spring.", ru: "Весна была поздняя."}, home: 1, threat: 1}
-      cut:
-        title: {en: "Cut wages, beginning with yours", ru: "Урезать зарплаты, начиная со своей"}
-        button: {en: "Begin with yours", ru: "Начать со своей"}
-        act: home
-        costs: {influence: 1}
-        days: 30
-        chance: 0.75
-        works: {says: {en: "They grumbled in two languages. It was nearly harmony.", ru: "Ворчали на двух языках. Почти в лад."}, home: 17, trust: 3}
-        fails: {says: {en: "You were cheaper. You were not more popular.", ru: "Вы подешевели. Любить вас больше не стали."}, home: -6, trust: 2}
-      reserves:
-        title: {en: "Spend what you saved in the good years", ru: "Потратить то, что отложили в хорошие годы"}
+        costs: {treasury: -2}
+        days: 0
+        works:
+          says: {en: "Moscow is less hostile. Poland and Lithuania feel let down.", ru: "Москва менее враждебна. Польша и Литва считают, что вы их подвели."}
+          home: -3
+          do:
+            - shift: {affinity: [EST, RUS], by: 0.12, lasting: true}
+            - shift: {grievance: [POL, EST], by: 0.1}
+            - shift: {grievance: [LTU, EST], by: 0.1}
+      west:
+        title: {en: "Rebuild the ports for Western cargo", ru: "Перестроить порты под западные грузы"}
         act: money
         costs: {treasury: 3}
-        days: 21
-        works: {says: {en: "It was for a rainy day. It rained.", ru: "Откладывали на чёрный день. Он настал."}, home: 11}
-    leave: {says: {en: "The Swedes ring again.", ru: "Шведы звонят снова."}, home: -6}
+        days: 0
+        works:
+          says: {en: "You depend much less on Russia and are closer to Finland.", ru: "Вы намного меньше зависите от России и ближе к Финляндии."}
+          do:
+            - shift: {dependence: [EST, RUS], by: -0.12}
+            - shift: {affinity: [EST, FIN], by: 0.08, lasting: true}
+      bear:
+        title: {en: "Bear the loss", ru: "Терпеть убытки"}
+        act: home
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Russia's embargo is hurting your economy.", ru: "Российское эмбарго бьёт по вашей экономике."}
+          do:
+            - pressure: {kind: trade_ban, from: RUS, on: EST, strength: 0.4}
+    leave: {answer: bear, says: {en: "Ministers will bear the loss.", ru: "Решение министров: терпеть убытки."}}
 
   a-platoon-in-the-sand:
     bookmark: bronze-soldier
     seats: [EST]
     calls: trust
     since: 2007-07-01
+    until: 2008-12-31
+    once: true
     place: Tallinn
     speaker: {office: ambassador, of: USA, called: {en: "Ambassador of the United States", ru: "Посол Соединённых Штатов"}, line: {en: "You send one in ten thousand. We notice.", ru: "Вы прислали одного на десять тысяч. Мы заметили."}}
-    title: {en: "Your platoon in Helmand", ru: "Ваш взвод в Гильменде"}
-    text: {en: "You have a hundred and fifty men in the worst valley of Afghanistan, beside the British, and without a caveat. It is far away and it is for here. Two came home in June, in the belly of an aeroplane. The mothers ask what it is for.", ru: "У вас сто пятьдесят человек в худшей долине Афганистана, рядом с британцами и без единой оговорки. Это далеко, и это ради того, что близко. Двое в июне вернулись домой в чреве самолёта. Матери спрашивают, зачем это."}
-    stake: {en: "What is owed to whom", ru: "Кто кому сколько должен"}
+    title: {en: "More soldiers for Helmand", ru: "Ещё солдаты для Гильменда"}
+    text: {en: "Britain and the United States ask for a second company in the most dangerous province of Afghanistan, without restrictions. Larger allies have refused. Your army is so small that it would be missed at home.", ru: "Британия и США просят вторую роту в самую опасную провинцию Афганистана, без ограничений. Союзники покрупнее отказались. Ваша армия так мала, что дома эту роту будет некем заменить."}
+    stake: {en: "Credit with the allies who would come", ru: "Кредит у союзников, которые придут"}
     answers:
-      visit:
-        title: {en: "Visit the mothers", ru: "Поехать к матерям"}
-        act: home
-        costs: {}
-        days: 5
-        works: {says: {en: "You had no answer. They gave you cake.", ru: "Ответа у вас не было. Вас угостили пирогом."}, home: 3}
-      stay:
-        title: {en: "Stay, and say why", ru: "Остаться и сказать почему"}
-        button: {en: "Say why", ru: "Сказать почему"}
-        act: pledge
-        costs: {influence: 1}
-        days: 14
-        works: {says: {en: "'So that somebody comes.' It was the whole speech.", ru: "«Чтобы пришли и к нам». Это была вся речь."}, trust: 12, home: -2}
-      doctors:
-        title: {en: "Send surgeons instead of riflemen", ru: "Послать хирургов вместо стрелков"}
-        act: aid
-        costs: {treasury: 1}
-        days: 40
-        works: {says: {en: "The British ask for your surgeon by name. They misspell it.", ru: "Британцы просят вашего хирурга по фамилии. Пишут её с ошибками."}, trust: 7, home: 2}
-    leave: {says: {en: "The mothers visit one another.", ru: "Матери ездят друг к другу."}, trust: -2, home: -2}
-
-  clerk-with-a-second-wage:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: threat
-    since: 2008-02-01
-    once: true
-    place: Tallinn
-    speaker: {office: chief of staff, called: {en: "Head of your security police", ru: "Начальник полиции безопасности"}, line: {en: "He has a villa. I have his payslip.", ru: "У него вилла. У меня его расчётный листок."}}
-    title: {en: "The man with all the keys", ru: "Человек со всеми ключами"}
-    text: {en: "He guards the alliance's secrets in your ministry of defence, all of them, and is said to be a bore. He has bought a third house. The alliance will be furious, if you tell it. It will be more furious if somebody else does.", ru: "В вашем министерстве обороны он хранит тайны союза, все до одной, и слывёт занудой. Он купил третий дом. Союз придёт в ярость, если вы ему скажете. Если скажет кто-то другой, ярость будет больше."}
-    stake: {en: "Every secret of twenty-six states", ru: "Все тайны двадцати шести государств"}
-    answers:
-      watch:
-        title: {en: "Go on watching him", ru: "Наблюдать за ним дальше"}
-        act: law
-        costs: {}
-        days: 30
-        works: {says: {en: "He is a bore. You know his whole week.", ru: "Он и правда зануда. Вы знаете всю его неделю."}, threat: -2}
-      tell:
-        title: {en: "Arrest him, and tell everybody at once", ru: "Арестовать и сразу сказать всем"}
-        button: {en: "Ring Brussels", ru: "Позвонить в Брюссель"}
-        act: law
-        costs: {influence: 1}
-        days: 10
-        works: {says: {en: "They were furious for a day, and then very polite.", ru: "День они были в ярости, а потом очень вежливы."}, threat: -12, trust: 2, home: -1}
-      turn:
-        title: {en: "Let him send what you write", ru: "Пусть шлёт то, что пишете вы"}
+      send:
+        title: {en: "Send the company", ru: "Послать роту"}
         act: arms
-        costs: {influence: 2}
-        days: 45
-        chance: 0.55
-        works: {says: {en: "For a year they read your prose. They found it convincing.", ru: "Год там читали вашу прозу. Нашли её убедительной."}, threat: -23, trust: 4}
-        fails: {says: {en: "He left by the back door, with a good coat.", ru: "Он ушёл через заднюю дверь, в хорошем пальто."}, threat: 6, trust: -8}
-    leave: {says: {en: "He buys a fourth house.", ru: "Он покупает четвёртый дом."}, threat: 5}
-
-  the-euro-in-a-drawer:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: home
-    since: 2007-09-01
-    once: true
-    place: Tallinn
-    speaker: {office: minister, called: {en: "Head of the central bank", ru: "Глава центрального банка"}, line: {en: "We have had the coins designed. A deer, or a map?", ru: "Монеты уже нарисованы. Олень или карта?"}}
-    title: {en: "A coin without a date", ru: "Монета без даты"}
-    text: {en: "You could have had the euro this year, but for prices that rose one tenth too fast. The coins are drawn. Half of the country sees a map of itself on them, the other half sees its savings in somebody else's money.", ru: "Евро мог бы быть у вас уже в этом году, если бы цены не выросли на одну десятую быстрее, чем можно. Монеты нарисованы. Половина страны видит на них свою карту, другая половина свои сбережения в чужих деньгах."}
-    stake: {en: "Whose money is in the freezer", ru: "Чьи деньги лежат в морозилке"}
-    answers:
-      contest:
-        title: {en: "Let people vote on the picture", ru: "Пусть люди выберут рисунок"}
-        act: law
-        costs: {}
-        days: 14
-        works: {says: {en: "The map has won. The deer demands a recount.", ru: "Победила карта. Олень требует пересчёта."}, home: 2}
-      prices:
-        title: {en: "Freeze what the state sells: buses and heat", ru: "Заморозить то, что продаёт казна: автобус и тепло"}
-        button: {en: "Freeze them", ru: "Заморозить цены"}
-        act: home
-        costs: {influence: 1}
-        days: 45
-        chance: 0.75
-        works: {says: {en: "The tenth is gone. In Frankfurt they had to look for another reason.", ru: "Десятой больше нет. Во Франкфурте пришлось искать другую причину."}, home: 15, trust: 3}
-        fails: {says: {en: "The bus company has sent you the bill for the tenth.", ru: "Автобусный парк прислал вам счёт на эту десятую."}, home: -4}
-      reserve:
-        title: {en: "Fill the reserve behind the kroon", ru: "Пополнить запас, на котором стоит крона"}
-        act: money
-        costs: {treasury: 2}
-        days: 30
-        works: {says: {en: "Somebody tried it on a Friday. On Monday he had a cold.", ru: "В пятницу кто-то пробовал её на прочность. В понедельник он слёг."}, home: 8, threat: -2}
-    leave: {says: {en: "The deer stays in the drawer.", ru: "Олень остаётся в ящике."}, home: -4}
-
-  a-submarine-or-a-log:
-    bookmark: bronze-soldier
-    seats: [EST]
-    calls: threat
-    since: 2007-06-01
-    once: true
-    place: Paldiski
-    speaker: {office: commander, called: {en: "Fisherman with a net", ru: "Рыбак с сетью"}, line: {en: "It was too heavy for herring, and it pulled back.", ru: "Для салаки тяжеловато, и оно тянуло назад."}}
-    title: {en: "Something pulled at the net", ru: "Что-то дёрнуло сеть"}
-    text: {en: "Off your coast a trawler was towed backwards for four minutes by whatever was in its net. The navy, all three ships of it, has heard a log with an engine. The fishermen have stopped going out, except for one, who charges admission.", ru: "У вашего берега траулер четыре минуты шёл задом наперёд за тем, что попало к нему в сеть. Флот, все три корабля, слышал бревно с мотором. Рыбаки больше не выходят в море, кроме одного: он продаёт билеты."}
-    stake: {en: "What lies below the ferry", ru: "Что лежит под паромом"}
-    answers:
-      log:
-        title: {en: "Announce that it was a log", ru: "Объявить, что это было бревно"}
-        act: law
-        costs: {}
-        days: 2
-        works: {says: {en: "The log has been seen off Helsinki since.", ru: "С тех пор бревно видели у Хельсинки."}, threat: -1, home: -1}
-      microphones:
-        title: {en: "Lay microphones on the sea bed", ru: "Положить на дно микрофоны"}
-        act: money
-        costs: {treasury: 2}
-        days: 45
-        works: {says: {en: "One hears seals, two ferries, and a cook who sings in Russian.", ru: "Слышно тюленей, два парома и кока, который поёт по-русски."}, threat: -10}
-      neighbours:
-        title: {en: "Listen together with Helsinki and Stockholm", ru: "Слушать вместе с Хельсинки и Стокгольмом"}
-        button: {en: "Ring Helsinki", ru: "Позвонить в Хельсинки"}
+        costs: {treasury: 1}
+        days: 0
+        works:
+          says: {en: "London and Washington owe you a large favour. Your army is stretched, and families are afraid.", ru: "Лондон и Вашингтон вам крупно обязаны. Армия перенапряжена, семьи боятся."}
+          home: -5
+          do:
+            - shift: {debt: [GBR, EST], by: 0.3}
+            - shift: {debt: [USA, EST], by: 0.25}
+            - shift: {engaged: EST, by: 0.08}
+      refuse:
+        title: {en: "Keep it at home", ru: "Оставить её дома"}
         act: talk
-        costs: {influence: 1}
-        days: 21
-        chance: 0.8
-        works: {says: {en: "Three countries, one ear. The log has changed its route.", ru: "Три страны, одно ухо. Бревно сменило маршрут."}, threat: -14, trust: 4}
-        fails: {says: {en: "Stockholm has been looking for it since 1981.", ru: "Стокгольм ищет его с 1981 года."}, threat: 1, trust: 1}
-    leave: {says: {en: "A second net comes back with a hole.", ru: "Ещё одна сеть вернулась с дырой."}, threat: 4}
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Your army is readier at home. London is disappointed in you.", ru: "Дома армия готова лучше. Лондон в вас разочарован."}
+          do:
+            - shift: {readiness: EST, by: 0.03}
+            - shift: {grievance: [GBR, EST], by: 0.1}
+    leave: {answer: refuse, says: {en: "Ministers will keep it at home.", ru: "Решение министров: оставить её дома."}}
 
-  the-letter-that-nobody-translated:
+  pipe-in-the-sea:
     bookmark: bronze-soldier
     seats: [EST]
     calls: trust
-    since: 2007-05-15
+    since: 2007-08-01
+    until: 2008-02-29
     once: true
-    place: Tallinn
-    speaker: {office: foreign minister, line: {en: "They are all for us. I have it in twenty-five versions.", ru: "Все за нас. У меня это есть в двадцати пяти изложениях."}}
-    title: {en: "Solidarity, in many versions", ru: "Солидарность в изложениях"}
-    text: {en: "After the riots twenty-five allies sent a sentence of support each. Moscow has laid them side by side and found that four of them regret both sides. Youth groups stand before your embassy in Moscow and have taken the flag off your ambassador's car.", ru: "После беспорядков двадцать пять союзников прислали по фразе поддержки. Москва разложила их рядом и нашла, что в четырёх сожалеют об обеих сторонах. Перед вашим посольством в Москве стоит молодёжь, и с машины посла уже сняли флажок."}
-    stake: {en: "Whether the sentence holds in winter", ru: "Доживёт ли эта фраза до зимы"}
+    place: Paldiski
+    speaker: {office: ambassador, of: DEU, called: {en: "Ambassador of Germany", ru: "Посол Германии"}, line: {en: "It is only a pipe. It lies quite still.", ru: "Это всего лишь труба. Она лежит и молчит."}}
+    title: {en: "A pipeline past your coast", ru: "Труба мимо вашего берега"}
+    text: {en: "Germany and Russia want to survey your seabed for a gas pipeline that bypasses Poland and the Baltic states. Warsaw asks you to refuse. Germany is the ally most likely to hesitate if you ever call for help.", ru: "Германия и Россия хотят обследовать ваше морское дно под газопровод в обход Польши и стран Балтии. Варшава просит отказать. Германия — тот союзник, который скорее всех заколеблется, если вы позовёте на помощь."}
+    stake: {en: "Germany's vote, or Poland's friendship", ru: "Голос Германии или дружба Польши"}
     answers:
-      frame:
-        title: {en: "Frame the nicest one", ru: "Вставить самую милую в рамку"}
+      allow:
+        title: {en: "Allow the survey", ru: "Разрешить изыскания"}
+        act: talk
+        costs: {treasury: -1}
+        days: 0
+        works:
+          says: {en: "Berlin owes you a large favour. Warsaw resents it, and so do your voters.", ru: "Берлин вам крупно обязан. Варшава недовольна, ваши избиратели тоже."}
+          home: -4
+          do:
+            - shift: {debt: [DEU, EST], by: 0.3}
+            - shift: {affinity: [EST, RUS], by: 0.05, lasting: true}
+            - shift: {grievance: [POL, EST], by: 0.15}
+      refuse:
+        title: {en: "Refuse", ru: "Отказать"}
         act: law
         costs: {}
-        days: 7
-        works: {says: {en: "It is Iceland's. It has three words.", ru: "Она из Исландии. В ней три слова."}, trust: 2}
-      visit:
-        title: {en: "Ask each for one person at your embassy", ru: "Просить от каждого по человеку в посольство"}
-        button: {en: "Ask them to come", ru: "Попросить приехать"}
-        act: pledge
-        costs: {influence: 1}
-        days: 14
-        chance: 0.75
-        works: {says: {en: "Eleven ambassadors stood in the doorway, with umbrellas. The youth went for lunch.", ru: "Одиннадцать послов стояли в дверях с зонтиками. Молодёжь ушла обедать."}, trust: 14, home: 2}
-        fails: {says: {en: "Four were regretting elsewhere.", ru: "Четверо сожалели в другом месте."}, trust: -3}
-      car:
-        title: {en: "Send your ambassador a car with two flags", ru: "Послать послу машину с двумя флажками"}
-        act: money
-        costs: {treasury: 1}
-        days: 7
-        works: {says: {en: "It has two. One is for them.", ru: "Флажков два. Один для них."}, trust: 5, home: 1}
-    leave: {says: {en: "The four versions are quoted in Moscow.", ru: "Четыре изложения цитируют в Москве."}, trust: -3}
+        days: 0
+        works:
+          says: {en: "Warsaw is closer, and voters approve. Berlin and Moscow resent it.", ru: "Варшава ближе, избиратели одобряют. Берлин и Москва недовольны."}
+          home: 4
+          do:
+            - shift: {affinity: [EST, POL], by: 0.12, lasting: true}
+            - shift: {grievance: [DEU, EST], by: 0.15}
+            - shift: {grievance: [RUS, EST], by: 0.08}
+    leave: {answer: refuse, says: {en: "Ministers will refuse.", ru: "Решение министров: отказать."}}
 
   a-border-without-a-line:
     bookmark: bronze-soldier
     seats: [EST]
     calls: threat
-    since: 2007-08-01
+    since: 2007-09-01
+    until: 2009-03-31
     once: true
     place: Luhamaa
     speaker: {office: commander, line: {en: "The treaty is signed. The preamble is not.", ru: "Договор подписан. Преамбула нет."}}
-    title: {en: "A border nobody has ratified", ru: "Граница, которую не утвердили"}
-    text: {en: "Your parliament added a sentence about 1920 to the border treaty, and Moscow took its signature back. So the line is a line of habit: it runs through a boot-shaped wood in which one may walk but not stop. Last week somebody stopped.", ru: "Ваш парламент вписал в договор о границе фразу о 1920 годе, и Москва отозвала подпись. Так что граница проходит по привычке: через лес в форме сапога, по которому можно ходить, но нельзя останавливаться. На той неделе кто-то остановился."}
-    stake: {en: "A man in a boot-shaped wood", ru: "Человек в лесу в форме сапога"}
+    title: {en: "A border without a treaty", ru: "Граница без договора"}
+    text: {en: "Russia withdrew from your border treaty because parliament added a reference to the peace of 1920, which gave Estonia more land. Moscow will sign again if the sentence goes. To many Estonians it is the state's birth certificate.", ru: "Россия отозвала подпись под договором о границе, потому что парламент добавил ссылку на мир 1920 года, по которому у Эстонии было больше земли. Москва подпишет снова, если убрать эту фразу. Для многих эстонцев она — свидетельство о рождении государства."}
+    stake: {en: "A recognised border, or a principle", ru: "Признанная граница или принцип"}
     answers:
-      sign:
-        title: {en: "Put up a larger sign", ru: "Поставить знак побольше"}
+      drop:
+        title: {en: "Drop the sentence", ru: "Убрать фразу"}
         act: law
-        costs: {}
-        days: 3
-        works: {says: {en: "It says in three languages not to stop and read it.", ru: "На трёх языках там просят не останавливаться, чтобы это прочесть."}, threat: -2}
-      sentence:
-        title: {en: "Ask parliament to take the sentence out", ru: "Просить парламент вычеркнуть фразу"}
-        button: {en: "Strike the sentence", ru: "Вычеркнуть фразу"}
+        costs: {influence: 3}
+        days: 0
+        works:
+          says: {en: "Relations with Moscow are much better, and Berlin and Paris approve. Patriots are outraged.", ru: "Отношения с Москвой намного лучше, Берлин и Париж одобряют. Патриоты возмущены."}
+          home: -9
+          do:
+            - shift: {affinity: [EST, RUS], by: 0.25, lasting: true}
+            - shift: {affinity: [EST, DEU], by: 0.08, lasting: true}
+            - shift: {affinity: [EST, FRA], by: 0.08, lasting: true}
+      keep:
+        title: {en: "Keep it", ru: "Оставить её"}
         act: home
-        costs: {influence: 1}
-        days: 45
-        chance: 0.7
-        works: {says: {en: "They struck it out at midnight, and sang it afterwards. The line is a line.", ru: "Её вычеркнули в полночь, а потом спели. Граница теперь граница."}, threat: -15, home: -2, trust: 3}
-        fails: {says: {en: "They have added a second one.", ru: "Дописали ещё одну."}, home: 2, threat: 3}
-      cameras:
-        title: {en: "Hang cameras in the trees", ru: "Развесить камеры на деревьях"}
+        costs: {}
+        days: 0
+        works:
+          says: {en: "The stand is popular. Moscow resents it, and Paris finds you difficult.", ru: "Позиция популярна. Москва недовольна, Париж считает вас трудным партнёром."}
+          home: 3
+          do:
+            - shift: {grievance: [RUS, EST], by: 0.1}
+            - shift: {grievance: [FRA, EST], by: 0.06}
+    leave: {answer: keep, says: {en: "Ministers will keep it.", ru: "Решение министров: оставить её."}}
+
+  house-of-cardigans:
+    bookmark: bronze-soldier
+    seats: [EST]
+    calls: trust
+    since: 2007-10-01
+    until: 2008-10-31
+    when: 'fired(tallinn-2007)'
+    once: true
+    place: Tallinn
+    speaker: {office: commander, called: {en: "A man in a cardigan", ru: "Человек в кардигане"}, line: {en: "We have the barracks. We need flags, and coffee.", ru: "Казарма у нас есть. Нужны флаги и кофе."}}
+    title: {en: "A centre for cyber defence", ru: "Центр киберобороны"}
+    text: {en: "You are the only ally that has been attacked through its computers, and the others want to learn from you. Germany, Italy and Spain would join a centre in Tallinn if you pay for it. Your army wants the money for anti-tank missiles.", ru: "Вы единственный союзник, которого атаковали через компьютеры, и остальные хотят у вас учиться. Германия, Италия и Испания войдут в центр в Таллине, если вы его оплатите. Армия хочет эти деньги на противотанковые ракеты."}
+    stake: {en: "Friends among the distant allies", ru: "Друзья среди дальних союзников"}
+    answers:
+      centre:
+        title: {en: "Found the centre", ru: "Основать центр"}
         act: money
         costs: {treasury: 2}
-        days: 30
-        works: {says: {en: "They see elk, mushrooms, and a man with a very good tent.", ru: "Видно лосей, грибы и человека с очень хорошей палаткой."}, threat: -8}
-    leave: {says: {en: "The man in the wood has company.", ru: "У человека в лесу появилась компания."}, threat: 3}
+        days: 0
+        works:
+          says: {en: "Germany, Italy and Spain each owe you a favour.", ru: "Германия, Италия и Испания вам обязаны."}
+          do:
+            - shift: {debt: [DEU, EST], by: 0.15}
+            - shift: {debt: [ITA, EST], by: 0.2}
+            - shift: {debt: [ESP, EST], by: 0.2}
+      missiles:
+        title: {en: "Buy the missiles", ru: "Купить ракеты"}
+        act: arms
+        costs: {treasury: 2}
+        days: 0
+        works:
+          says: {en: "Your army is much readier.", ru: "Ваша армия готова намного лучше."}
+          do:
+            - shift: {readiness: EST, by: 0.1}
+      save:
+        title: {en: "Save the money", ru: "Сэкономить"}
+        act: money
+        costs: {treasury: -1}
+        days: 0
+        works:
+          says: {en: "The budget is healthier. Your army is a little less ready.", ru: "Бюджет здоровее. Армия готова чуть хуже."}
+          do:
+            - shift: {readiness: EST, by: -0.03}
+    leave: {answer: save, says: {en: "Ministers will save the money.", ru: "Решение министров: сэкономить."}}
+
+  a-door-for-georgia:
+    bookmark: bronze-soldier
+    seats: [EST]
+    calls: trust
+    comes: 2008-04-03
+    when: 'member(EST, NATO) and not member(GEO, NATO) and status(GEO, NATO) != "applicant"'
+    place: Tallinn
+    speaker: {office: ambassador, of: GEO}
+    title: {en: "A door for Georgia", ru: "Дверь для Грузии"}
+    text: {en: "At the Bucharest summit Washington wants a path to membership for Georgia. Germany and France are against. Tbilisi asks you to urge it to apply now, which would force a vote that needs every ally. Moscow calls that a direct threat.", ru: "На саммите в Бухаресте Вашингтон хочет открыть Грузии путь к членству. Германия и Франция против. Тбилиси просит поддержать немедленную заявку: тогда придётся голосовать, и нужны голоса всех. Москва называет это прямой угрозой."}
+    stake: {en: "The alliance's next member", ru: "Следующий член союза"}
+    answers:
+      sponsor:
+        title: {en: "Sponsor Georgia", ru: "Поддержать Грузию"}
+        act: pledge
+        costs: {influence: 3}
+        days: 0
+        works:
+          says: {en: "Georgia is invited to apply. Washington owes you. Berlin, Paris and Moscow resent you.", ru: "Грузии предложено подать заявку. Вашингтон вам обязан. Берлин, Париж и Москва недовольны."}
+          do:
+            - invite: {organisation: NATO, state: GEO}
+            - shift: {debt: [USA, EST], by: 0.2}
+            - shift: {grievance: [DEU, EST], by: 0.15}
+            - shift: {grievance: [FRA, EST], by: 0.15}
+            - shift: {grievance: [RUS, EST], by: 0.2}
+      someday:
+        title: {en: "Settle for a promise without a date", ru: "Согласиться на обещание без даты"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Berlin and Paris owe you a favour. Tbilisi feels let down.", ru: "Берлин и Париж вам обязаны. Тбилиси считает, что вы его подвели."}
+          do:
+            - shift: {debt: [DEU, EST], by: 0.12}
+            - shift: {debt: [FRA, EST], by: 0.12}
+            - shift: {grievance: [GEO, EST], by: 0.15}
+    leave: {answer: someday, says: {en: "Ministers will settle for a promise without a date.", ru: "Решение министров: согласиться на обещание без даты."}}
+
+  four-borrowed-aeroplanes:
+    bookmark: bronze-soldier
+    seats: [EST]
+    calls: threat
+    since: 2007-11-01
+    until: 2009-03-31
+    when: 'member(EST, NATO)'
+    once: true
+    place: Ämari
+    speaker: {office: chief of staff, line: {en: "We own two biplanes. One of them flies.", ru: "У нас два биплана. Один летает."}}
+    title: {en: "An airfield for the allies", ru: "Аэродром для союзников"}
+    text: {en: "Four allied fighters in Lithuania guard all three Baltic states. If you rebuild the Soviet airfield at Ämari, allies could exercise here and reinforce you. Lithuania does not want to share the mission, and Moscow will object.", ru: "Небо всех трёх стран Балтии охраняют четыре истребителя союзников в Литве. Если восстановить советский аэродром Эмари, союзники смогут проводить здесь учения и перебрасывать подкрепления. Литва не хочет делиться миссией, а Москва будет против."}
+    stake: {en: "A place where help can land", ru: "Место, куда сможет сесть помощь"}
+    answers:
+      build:
+        title: {en: "Rebuild Ämari", ru: "Восстановить Эмари"}
+        act: money
+        costs: {treasury: 3}
+        days: 0
+        works:
+          says: {en: "Your forces are readier, and allied troops could now be based here. Vilnius and Moscow resent it.", ru: "Ваши силы готовы лучше, и здесь можно размещать союзников. Вильнюс и Москва недовольны."}
+          do:
+            - shift: {readiness: EST, by: 0.08}
+            - shift: {air_defence: NATO, by: 0.02}
+            - shift: {grievance: [LTU, EST], by: 0.08}
+            - shift: {grievance: [RUS, EST], by: 0.1}
+      share:
+        title: {en: "Support the Lithuanian base", ru: "Поддержать базу в Литве"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Lithuania owes you a favour. Your voters feel unprotected.", ru: "Литва вам обязана. Ваши избиратели чувствуют себя без защиты."}
+          home: -2
+          do:
+            - shift: {debt: [LTU, EST], by: 0.2}
+    leave: {answer: share, says: {en: "Ministers will support the Lithuanian base.", ru: "Решение министров: поддержать базу в Литве."}}
+
+  five-days-further-south:
+    bookmark: bronze-soldier
+    seats: [EST]
+    calls: threat
+    comes: 2008-08-12
+    when: 'member(EST, NATO) and not member(GEO, NATO) and not base_open(tapa)'
+    place: Tallinn
+    speaker: {office: ambassador, of: GBR}
+    title: {en: "After Georgia", ru: "После Грузии"}
+    text: {en: "Russia has sent its army into Georgia, and NATO has no plan for defending you. You can call for an exercise here. If you have rebuilt Ämari, you can ask Britain to station a battalion. Berlin warns against provoking Moscow.", ru: "Россия ввела армию в Грузию, а плана вашей обороны у НАТО нет. Можно призвать провести здесь учения. Если вы восстановили Эмари, можно попросить Британию разместить батальон. Берлин просит не провоцировать Москву."}
+    stake: {en: "Allied soldiers on your soil", ru: "Солдаты союзников на вашей земле"}
+    answers:
+      battalion:
+        title: {en: "Ask for a British battalion", ru: "Просить британский батальон"}
+        act: appeal
+        costs: {influence: 3, treasury: 1}
+        days: 14
+        chance: judged
+        past: {answered: {four-borrowed-aeroplanes: build}}
+        works:
+          says: {en: "A British battalion is based at Tapa. Moscow is furious, and Berlin resents it.", ru: "В Тапе размещён британский батальон. Москва в ярости, Берлин недоволен."}
+          home: 6
+          do:
+            - base: {base: tapa, state: open}
+            - shift: {grievance: [RUS, EST], by: 0.25}
+            - shift: {grievance: [DEU, EST], by: 0.12}
+        fails:
+          says: {en: "No battalion is coming. Moscow and Berlin resent your asking.", ru: "Батальона не будет. Москва и Берлин недовольны самой просьбой."}
+          home: -3
+          do:
+            - shift: {grievance: [RUS, EST], by: 0.1}
+            - shift: {grievance: [DEU, EST], by: 0.08}
+      exercise:
+        title: {en: "Host an allied exercise", ru: "Принять учения союзников"}
+        act: arms
+        costs: {treasury: 2}
+        days: 0
+        works:
+          says: {en: "You have called an exercise of 3,000 troops. Moscow resents it.", ru: "Вы назначили учения на 3000 человек. Москва недовольна."}
+          home: 3
+          do:
+            - exercise: {organisation: NATO, host: EST, troops: 3000}
+            - shift: {grievance: [RUS, EST], by: 0.1}
+      calm:
+        title: {en: "Follow Berlin's advice", ru: "Последовать совету Берлина"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Berlin owes you a favour. Your public has less faith in the alliance.", ru: "Берлин вам обязан. Ваши граждане меньше верят в союз."}
+          home: -3
+          do:
+            - shift: {debt: [DEU, EST], by: 0.15}
+            - shift: {opinion: [EST, NATO], by: -0.06}
+    leave: {answer: calm, says: {en: "Ministers will follow Berlin's advice.", ru: "Решение министров: последовать совету Берлина."}}
+
+  clerk-with-a-second-wage:
+    bookmark: bronze-soldier
+    seats: [EST]
+    calls: trust
+    since: 2008-09-01
+    until: 2009-03-31
+    once: true
+    place: Tallinn
+    speaker: {office: chief of staff, called: {en: "Head of your security police", ru: "Начальник полиции безопасности"}, line: {en: "He has a villa. I have his payslip.", ru: "У него вилла. У меня его расчётный листок."}}
+    title: {en: "A spy in the ministry", ru: "Шпион в министерстве"}
+    text: {en: "The official who guards NATO's secrets in your defence ministry has been selling them to Russia for years. You can tell the allies everything that he took, or retire him quietly and hope that they never find out.", ru: "Чиновник, охранявший секреты НАТО в вашем министерстве обороны, годами продавал их России. Можно рассказать союзникам обо всём, что он вынес, или тихо отправить его на пенсию и надеяться, что они не узнают."}
+    stake: {en: "Your allies' confidence", ru: "Доверие союзников"}
+    answers:
+      tell:
+        title: {en: "Arrest him and tell the allies", ru: "Арестовать и рассказать союзникам"}
+        act: law
+        costs: {influence: 1}
+        days: 0
+        works:
+          says: {en: "Washington and London respect your honesty. At home it is a scandal.", ru: "Вашингтон и Лондон ценят вашу честность. Дома скандал."}
+          home: -6
+          do:
+            - shift: {affinity: [EST, USA], by: 0.08, lasting: true}
+            - shift: {affinity: [EST, GBR], by: 0.08, lasting: true}
+      hide:
+        title: {en: "Retire him quietly", ru: "Тихо отправить на пенсию"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "There is no scandal. Your defence plans stay compromised, and Washington suspects it.", ru: "Скандала нет. Ваши планы обороны остаются раскрытыми, и Вашингтон это подозревает."}
+          do:
+            - shift: {readiness: EST, by: -0.07}
+            - shift: {grievance: [USA, EST], by: 0.12}
+    leave: {answer: hide, says: {en: "Ministers will retire him quietly.", ru: "Решение министров: тихо отправить на пенсию."}}
+
+  price-of-a-flat:
+    bookmark: bronze-soldier
+    seats: [EST]
+    calls: home
+    since: 2008-10-01
+    until: 2009-03-31
+    once: true
+    place: Tallinn
+    speaker: {office: minister, called: {en: "Minister of Finance", ru: "Министр финансов"}, line: {en: "In spring it was a million. Now it is a flat.", ru: "Весной она стоила миллион. Теперь это просто квартира."}}
+    title: {en: "The boom is over", ru: "Бум закончился"}
+    text: {en: "The property bubble has burst, and the budget must be cut by a tenth. You promised the allies to raise defence spending to two per cent of output. Keeping that promise means cutting pensions and wages.", ru: "Пузырь недвижимости лопнул, и бюджет нужно урезать на десятую часть. Вы обещали союзникам довести оборонные расходы до двух процентов ВВП. Сдержать обещание значит урезать пенсии и зарплаты."}
+    stake: {en: "Your promise to the allies, or your voters", ru: "Обещание союзникам или ваши избиратели"}
+    answers:
+      wages:
+        title: {en: "Cut wages and protect defence", ru: "Урезать зарплаты, сохранить оборону"}
+        act: money
+        costs: {treasury: -2}
+        days: 0
+        works:
+          says: {en: "Washington owes you for keeping your word. Voters are angry, and the country less stable.", ru: "Вашингтон обязан вам за верность слову. Избиратели злы, страна менее устойчива."}
+          home: -7
+          do:
+            - shift: {debt: [USA, EST], by: 0.2}
+            - shift: {stability: EST, by: -0.03}
+      army:
+        title: {en: "Cut defence", ru: "Урезать оборону"}
+        act: money
+        costs: {treasury: -2}
+        days: 0
+        works:
+          says: {en: "Your army is much less ready, and Washington is disappointed.", ru: "Армия готова намного хуже, Вашингтон разочарован."}
+          do:
+            - shift: {readiness: EST, by: -0.1}
+            - shift: {grievance: [USA, EST], by: 0.1}
+    leave: {answer: army, says: {en: "Ministers will cut defence.", ru: "Решение министров: урезать оборону."}}
