@@ -238,8 +238,8 @@ cards:
       campaign:
         title: {en: "Call the referendum, and campaign hard", ru: "Назначить референдум и бороться за него"}
         act: law
-        chance: 0.75
         costs: {influence: 3, treasury: 3}
+        chance: 0.75
         works:
           says: {en: "The referendum passes, and the dispute with Azerbaijan is over. You need Russia less.", ru: "Референдум выигран, спор с Азербайджаном окончен. Россия вам нужна меньше."}
           home: -4
@@ -257,8 +257,8 @@ cards:
       draft:
         title: {en: "Call it, and keep your distance", ru: "Назначить его и держаться в стороне"}
         act: law
-        chance: 0.45
         costs: {influence: 1}
+        chance: 0.45
         works:
           says: {en: "The referendum passes, and the dispute with Azerbaijan is over. You need Russia less.", ru: "Референдум выигран, спор с Азербайджаном окончен. Россия вам нужна меньше."}
           home: -4

@@ -108,8 +108,8 @@ cards:
       seven:
         title: {en: "Offer the seven districts", ru: "Предложить семь районов"}
         act: talk
-        chance: 0.5
         costs: {influence: 2}
+        chance: 0.5
         works:
           says: {en: "The war is over. The districts pass to Azerbaijan, and Karabakh itself is spared.", ru: "Война окончена. Районы переходят к Азербайджану, сам Карабах уцелел."}
           home: -16
@@ -200,8 +200,8 @@ cards:
     answers:
       accept:
         title: {en: "Accept: the country knows the truth", ru: "Согласиться: страна знает правду"}
-        act: law
         past: {answered: {sixteen-year-olds-at-the-station: truth}}
+        act: law
         costs: {influence: 1}
         works:
           says: {en: "The war stops on today's line. People grieve, but they understand. You depend more on Russia.", ru: "Война остановлена на нынешней линии. Люди горюют, но понимают. Вы больше зависите от России."}
@@ -213,8 +213,8 @@ cards:
             - shift: {dependence: [ARM, RUS], by: 0.08}
       shock:
         title: {en: "Accept, after promising victory", ru: "Согласиться, хотя обещали победу"}
-        act: law
         past: {answered: {sixteen-year-olds-at-the-station: cheer}}
+        act: law
         costs: {influence: 2}
         works:
           says: {en: "The war stops on today's line. People who were told of victory fill the square.", ru: "Война остановлена на нынешней линии. Те, кому обещали победу, заполняют площадь."}
@@ -1395,8 +1395,8 @@ cards:
             - shift: {opinion: [BLR, CSTO], by: -0.06}
       refuse:
         title: {en: "Refuse: you can afford to", ru: "Отказать: вы можете себе это позволить"}
-        act: law
         when: "dependence(BLR, RUS) < 0.8"
+        act: law
         costs: {influence: 2}
         works:
           says: {en: "No Russian army will be staged in Belarus. Kyiv is grateful, and Moscow furious.", ru: "Российской армии в Беларуси не будет. Киев благодарен, Москва в ярости."}
@@ -1408,8 +1408,8 @@ cards:
             - shift: {affinity: [BLR, USA], by: 0.2, lasting: true}
       defy:
         title: {en: "Refuse, though you live on its money", ru: "Отказать, хотя вы живёте на её деньги"}
-        act: law
         when: "dependence(BLR, RUS) >= 0.8"
+        act: law
         costs: {influence: 3, treasury: 3}
         works:
           says: {en: "No Russian army will be staged in Belarus. Moscow is furious, and your rule is shaken.", ru: "Российской армии в Беларуси не будет. Москва в ярости, а ваша власть пошатнулась."}

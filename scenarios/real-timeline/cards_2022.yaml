@@ -387,8 +387,8 @@ cards:
             - shift: {affinity: [KAZ, USA], by: 0.12, lasting: true}
       january:
         title: {en: "Remind Moscow that it did not come", ru: "Напомнить Москве, что она не пришла"}
-        act: talk
         past: {called: true, stayed_away: [RUS]}
+        act: talk
         costs: {influence: 1}
         works:
           says: {en: "Moscow has no ground to resent this refusal. Washington is warmer.", ru: "На такой отказ Москве не за что обижаться. Вашингтон потеплел."}
@@ -923,8 +923,8 @@ cards:
             - shift: {affinity: [RUS, UKR], by: 0.1}
       letter:
         title: {en: "Declare victory in Geneva, and stand down", ru: "Объявить о победе в Женеве и дать отбой"}
-        act: talk
         past: {answered: {a-treaty-signed-by-one: second}}
+        act: talk
         costs: {influence: 1}
         works:
           says: {en: "There will be no invasion. Television explains that this was always the plan.", ru: "Вторжения не будет. Телевидение объясняет, что так и было задумано."}
@@ -954,8 +954,8 @@ cards:
       lines:
         title: {en: "Accept the draft", ru: "Принять проект"}
         act: talk
-        chance: 0.5
         costs: {influence: 3}
+        chance: 0.5
         works:
           says: {en: "The war is over, and your army is freer to help allies. At home the hawks speak of treason.", ru: "Война окончена, и армия свободнее для помощи союзникам. Дома ястребы говорят об измене."}
           home: -10
@@ -1054,6 +1054,91 @@ cards:
           do:
             - enlist: {of: ukraine_2022, men: 20000, side: challenger}
     leave: {says: {en: "Ministers will strip the southern garrisons.", ru: "Министры решат снять южные гарнизоны."}, answer: curfew}
+
+  he-speaks-from-another-city:
+    bookmark: bloody-january
+    also: [forty-four-days]
+    seats: [RUS]
+    calls: threat
+    since: 2022-03-01
+    opens: true
+    past: {fallen: [kyiv]}
+    when: "crisis_open(ukraine_2022)"
+    once: true
+    place: Lviv
+    speaker: {office: foreign minister}
+    title: {en: "The war goes on without Kyiv", ru: "Война идёт и без Киева"}
+    text:
+      en: "You have taken Kyiv, but Ukraine's government has moved west and fights on. You could offer a ceasefire while you are ahead. Or you could install a government of your own, which would show your allies what can happen to theirs."
+      ru: "Вы взяли Киев, но правительство Украины переехало на запад и продолжает войну. Можно предложить перемирие, пока вы впереди. А можно посадить своё правительство и показать союзникам, что может случиться с их собственными."
+    stake: {en: "An end to the war, or a warning to allies", ru: "Конец войны или урок союзникам"}
+    answers:
+      offer:
+        title: {en: "Offer a ceasefire on the present line", ru: "Предложить перемирие по нынешней линии"}
+        act: talk
+        costs: {influence: 3}
+        chance: 0.4
+        works:
+          says: {en: "The war stops on today's line, and your army is freer. Your hawks wanted more.", ru: "Война остановлена на нынешней линии, и армия свободнее. Ястребы хотели большего."}
+          home: -4
+          do:
+            - ceasefire: {between: [RUS, UKR]}
+            - shift: {engaged: RUS, by: -0.2}
+        fails:
+          says: {en: "There is no ceasefire. The war goes on.", ru: "Перемирия нет. Война продолжается."}
+          home: -2
+          do:
+            - shift: {affinity: [RUS, TUR], by: 0.05}
+      other:
+        title: {en: "Appoint an occupation government", ru: "Назначить оккупационное правительство"}
+        act: law
+        works:
+          says: {en: "Guarding it ties down more of your army. Kazakhs and Armenians fear the alliance more.", ru: "Его охрана связывает ещё больше войск. В Казахстане и Армении союза боятся сильнее."}
+          home: 3
+          do:
+            - shift: {engaged: RUS, by: 0.1}
+            - shift: {grievance: [KAZ, RUS], by: 0.2}
+            - shift: {opinion: [KAZ, CSTO], by: -0.1}
+            - shift: {opinion: [ARM, CSTO], by: -0.06}
+    leave: {says: {en: "Ministers will appoint an occupation government.", ru: "Министры решат назначить оккупационное правительство."}, answer: other}
+
+  an-aeroplane-one-may-not-keep:
+    bookmark: bloody-january
+    also: [forty-four-days]
+    seats: [RUS]
+    calls: trust
+    since: 2022-04-01
+    until: 2022-12-31
+    when: "crisis_open(ukraine_2022) and member(KAZ, CSTO) and member(ARM, CSTO)"
+    once: true
+    place: capital
+    speaker: {office: envoy, flag: ie, called: {en: "Lessor from Dublin", ru: "Арендодатель из Дублина"}, line: {en: "I have five hundred aeroplanes with you. I miss them.", ru: "У вас пятьсот моих самолётов. Я скучаю."}}
+    title: {en: "Five hundred leased airliners", ru: "Пятьсот чужих лайнеров"}
+    text:
+      en: "Your airlines fly five hundred aircraft that belong to leasing firms, mostly in Dublin, and sanctions require their return. If you keep them, your allies must either impound them or risk sanctions by letting them land."
+      ru: "Ваши авиакомпании летают на пятистах самолётах лизинговых фирм, в основном дублинских, и санкции требуют их вернуть. Если оставить их себе, союзникам придётся либо арестовывать их, либо рисковать санкциями, разрешая посадку."
+    stake: {en: "Making your allies choose", ru: "Поставить союзников перед выбором"}
+    answers:
+      keep:
+        title: {en: "Keep them, by law", ru: "Оставить их себе, по закону"}
+        act: law
+        works:
+          says: {en: "Russians can still fly. Kazakhstan and Armenia resent being made accomplices.", ru: "Россияне по-прежнему летают. Казахстану и Армении не нравится роль сообщников."}
+          home: 3
+          do:
+            - shift: {grievance: [KAZ, RUS], by: 0.12}
+            - shift: {grievance: [ARM, RUS], by: 0.08}
+            - shift: {affinity: [RUS, USA], by: -0.05, lasting: true}
+      pay:
+        title: {en: "Buy out those that fly to your allies", ru: "Выкупить те, что летают к союзникам"}
+        act: money
+        costs: {treasury: 3}
+        works:
+          says: {en: "Kazakhstan and Armenia are spared the choice, and owe you for it.", ru: "Казахстан и Армения избавлены от выбора и обязаны вам за это."}
+          do:
+            - shift: {debt: [KAZ, RUS], by: 0.12}
+            - shift: {debt: [ARM, RUS], by: 0.12}
+    leave: {says: {en: "Ministers will keep them, by law.", ru: "Министры решат оставить их себе, по закону."}, answer: keep}
 
   astana-has-a-cold:
     bookmark: bloody-january
@@ -1607,8 +1692,8 @@ cards:
       half:
         title: {en: "Offer the swap", ru: "Предложить обмен"}
         act: law
-        chance: judged
         costs: {influence: 2}
+        chance: judged
         works:
           says: {en: "The border is settled, and the dispute with Tajikistan is over. Batken calls you a traitor.", ru: "Граница согласована, спор с Таджикистаном окончен. Баткен зовёт вас предателем."}
           home: -10
@@ -1625,8 +1710,8 @@ cards:
       buy:
         title: {en: "Offer it, and rehouse every family", ru: "Предложить обмен и дать дом каждой семье"}
         act: money
-        chance: judged
         costs: {influence: 2, treasury: 4}
+        chance: judged
         works:
           says: {en: "The dispute with Tajikistan is over. The families took their doors with them.", ru: "Спор с Таджикистаном окончен. Семьи увезли с собой свои двери."}
           home: -3
@@ -2076,8 +2161,8 @@ cards:
       sign:
         title: {en: "Offer to sign", ru: "Предложить подписать"}
         act: law
-        chance: 0.6
         costs: {influence: 3}
+        chance: 0.6
         works:
           says: {en: "The dispute is over, and Karabakh passes to Azerbaijan. You need Russia less. Yerevan is in uproar.", ru: "Спор окончен, Карабах переходит к Азербайджану. Россия вам нужна меньше. Ереван бурлит."}
           home: -18
@@ -2087,6 +2172,7 @@ cards:
             - cancel: {event: armenia_sept_2022}
             - cancel: {event: karabakh_2023}
             - occupy: {piece: AZ-KARABAKH, by: AZE}
+            - occupy: {piece: AZ-AROUND-KARABAKH, by: AZE}
             - shift: {affinity: [ARM, AZE], by: 0.4, lasting: true}
             - shift: {dependence: [ARM, RUS], by: -0.12}
             - shift: {stability: ARM, by: -0.05}

@@ -137,7 +137,7 @@ cards:
     when: "member(me, CSTO) and in_force(CSTO) and deployed(CSTO) == 0"
     once: true
     place: capital
-    speaker: {office: secretary general, of: BLR, line: {en: "It is in the plan. It has been since 2019.", ru: "Это в плане. С 2019 года."}}
+    speaker: {office: secretary general}
     title: {en: "Who hosts the exercise?", ru: "Кто примет учения?"}
     text:
       en: "The alliance's contingents use three kinds of radio and have not drilled together for a year. The secretary general needs a host who will pay. Troops that have trained together fight better when they are sent."

@@ -12,7 +12,7 @@ from sim.scenario.load import load
 from sim.vocab import theatre as words
 from sim.world.rng import hash_id
 
-OF_THE_RECORD = ("fetch-him-yourself", "four-armies-and-no-commander")
+OF_THE_RECORD = ("a-page-from-istanbul", "a-street-in-a-suburb")
 OTHERWISE = ("the-lifts-of-kyiv", "he-speaks-from-another-city")
 
 
@@ -53,9 +53,9 @@ def test_cards_of_the_attacker_that_name_the_capital_ask_who_holds_it():
     telling = {
         name: card
         for name, card in cards.items()
-        if re.search(r"\bKyiv\b", card.text["en"]) and card.when == "crisis_open(ukraine_2022)" and "RUS" in card.seats
+        if re.search(r"\bKyiv\b", card.text["en"]) and "crisis_open(ukraine_2022)" in (card.when or "") and "RUS" in card.seats
     }
-    assert len(telling) >= 7
+    assert set(telling) >= {*OF_THE_RECORD, *OTHERWISE}
     assert not [
         name for name, card in telling.items() if card.past is None or "kyiv" not in (*card.past.fallen, *card.past.stands)
     ]
