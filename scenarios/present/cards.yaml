@@ -457,7 +457,7 @@ cards:
     calls: home
     since: 2026-10-01
     opens: true
-    when: 'status(me, CSTO) == "member"'
+    when: 'status(me, CSTO) == "member" and not troops_allowed(CSTO, revolt)'
     once: true
     place: capital
     speaker: {office: minister}

@@ -519,7 +519,7 @@ cards:
     since: 2021-09-01
     until: 2021-12-31
     opens: true
-    when: 'status(ARM, CSTO) == "member" and fired(karabakh_2020) and not crisis_open(karabakh_2020)'
+    when: 'status(ARM, CSTO) == "member" and fired(karabakh_2020) and not crisis_open(karabakh_2020) and not troops_allowed(CSTO, border)'
     once: true
     place: capital
     speaker: {office: foreign minister}
@@ -848,6 +848,7 @@ cards:
             - shift: {grievance: [KGZ, RUS], by: 0.05}
       clause:
         title: {en: "Propose peacekeepers for such quarrels", ru: "Предложить миротворцев для таких ссор"}
+        when: "not troops_allowed(CSTO, quarrel)"
         act: law
         costs: {influence: 1}
         works:
@@ -1068,15 +1069,16 @@ cards:
         title: {en: "Accept, and promise Moscow your vote", ru: "Согласиться и обещать Москве свой голос"}
         act: pledge
         costs: {treasury: -2}
+        promise: {to: RUS, give: support, months: 12}
         works:
           says: {en: "Your rule is steadier. You have promised to back Russia's next motion.", ru: "Ваша власть устойчивее. Вы обещали поддержать следующее предложение России."}
           home: -3
           do:
             - shift: {stability: BLR, by: 0.06}
             - shift: {dependence: [BLR, RUS], by: 0.05}
-            - promise: {from: BLR, to: RUS, give: support, months: 12}
       clause:
         title: {en: "Propose allied troops against revolts", ru: "Предложить союзные войска против восстаний"}
+        when: "not troops_allowed(CSTO, revolt)"
         act: law
         costs: {influence: 2}
         works:
@@ -1360,6 +1362,7 @@ cards:
             - shift: {readiness: BLR, by: 0.04}
       clause:
         title: {en: "Propose troops against every revolt", ru: "Предложить войска против любого восстания"}
+        when: "not troops_allowed(CSTO, revolt)"
         act: law
         costs: {influence: 2}
         works:

@@ -163,7 +163,7 @@ cards:
     until: 2022-09-30
     opens: true
     past: {member: true, called: true, stayed_away: [RUS, BLR]}
-    when: 'fired(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers"'
+    when: 'fired(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers" and not troops_allowed(CSTO, revolt)'
     once: true
     place: capital
     speaker: {office: foreign minister}
@@ -211,7 +211,7 @@ cards:
     since: 2022-02-01
     until: 2022-12-31
     past: {member: true, came: [RUS]}
-    when: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022)"
+    when: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022) and not troops_allowed(CSTO, revolt)"
     once: true
     place: capital
     speaker: {office: secretary general}
@@ -430,12 +430,12 @@ cards:
       moscow:
         title: {en: "Promise Moscow your next vote", ru: "Обещать Москве свой следующий голос"}
         act: talk
+        promise: {to: RUS, give: support, months: 12}
         works:
           says: {en: "Moscow's resentment fades, like the storm. You have promised to back its next motion.", ru: "Обида Москвы стихает, как и шторм. Вы обещали поддержать её следующее предложение."}
           home: -4
           do:
             - shift: {grievance: [RUS, KAZ], by: -0.15}
-            - promise: {from: KAZ, to: RUS, give: support, months: 12}
       ahead:
         title: {en: "Sell next year's oil to China", ru: "Продать Китаю нефть будущего года"}
         act: money
@@ -537,7 +537,7 @@ cards:
     seats: [KAZ]
     calls: trust
     comes: 2022-09-16
-    when: "crisis_open(kyrgyz_tajik_sept_2022) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)"
+    when: "crisis_open(kyrgyz_tajik_sept_2022) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO) and not troops_allowed(CSTO, quarrel)"
     place: Batken
     speaker: {office: foreign minister}
     title: {en: "Two allies at war", ru: "Два союзника воюют"}
@@ -1267,6 +1267,7 @@ cards:
             - shift: {cohesion: CSTO, by: 0.04}
       observers:
         title: {en: "Propose peacekeepers for such quarrels", ru: "Предложить миротворцев для таких ссор"}
+        when: "not troops_allowed(CSTO, quarrel)"
         act: law
         costs: {influence: 1}
         works:
@@ -1410,6 +1411,7 @@ cards:
     answers:
       border:
         title: {en: "Propose troops for border attacks", ru: "Предложить войска при атаках на границе"}
+        when: "not troops_allowed(CSTO, border)"
         act: law
         costs: {influence: 2}
         works:
@@ -1476,6 +1478,7 @@ cards:
             - shift: {stability: RUS, by: 0.02}
       clause:
         title: {en: "Propose allied troops against revolts", ru: "Предложить союзные войска против мятежей"}
+        when: "not troops_allowed(CSTO, revolt)"
         act: law
         costs: {influence: 2}
         works:
@@ -1666,10 +1669,10 @@ cards:
         title: {en: "Ask Moscow to warn Dushanbe", ru: "Просить Москву предостеречь Душанбе"}
         act: talk
         costs: {influence: 1}
+        promise: {to: RUS, give: support, months: 12}
         works:
           says: {en: "Dushanbe is more cautious. In return you have promised to back Russia's next motion.", ru: "Душанбе осторожнее. Взамен вы обещали поддержать следующее предложение России."}
           do:
-            - promise: {from: KGZ, to: RUS, give: support, months: 12}
             - shift: {boldness: TJK, by: -0.15}
     leave: {says: {en: "Both sides go on digging.", ru: "Обе стороны продолжат копать."}, threat: 4}
 
@@ -1809,6 +1812,7 @@ cards:
             - shift: {affinity: [KGZ, TJK], by: 0.12}
       clause:
         title: {en: "Demand peacekeepers for such quarrels", ru: "Потребовать миротворцев для таких ссор"}
+        when: "not troops_allowed(CSTO, quarrel)"
         act: law
         costs: {influence: 2}
         works:
@@ -2071,6 +2075,7 @@ cards:
             - shift: {debt: [RUS, ARM], by: 0.15}
       minutes:
         title: {en: "Demand troops for border attacks too", ru: "Потребовать войск и при атаках на границе"}
+        when: "not troops_allowed(CSTO, border)"
         act: law
         costs: {influence: 2}
         works:

@@ -179,7 +179,7 @@ cards:
     calls: trust
     since: 2021-09-01
     calm: true
-    when: 'status(me, CSTO) == "member" and in_force(CSTO) and members(CSTO) >= 4 and crises(me) == 0'
+    when: 'status(me, CSTO) == "member" and in_force(CSTO) and members(CSTO) >= 4 and not by_ballot(CSTO, use_of_force) and crises(me) == 0'
     once: true
     place: capital
     speaker: {office: secretary general}

@@ -32,6 +32,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.04}
       clause:
         title: {en: "Propose troops for internal crises", ru: "Предложить войска для внутренних кризисов"}
+        when: "not troops_allowed(CSTO, revolt)"
         act: law
         costs: {influence: 2}
         works:

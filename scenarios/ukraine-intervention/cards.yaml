@@ -156,12 +156,12 @@ cards:
       moscow:
         title: {en: "Promise Moscow your next vote", ru: "Обещать Москве свой следующий голос"}
         act: pledge
+        promise: {to: RUS, give: support, months: 12}
         works:
           says: {en: "Moscow's resentment fades. You have promised to back its next motion.", ru: "Обида Москвы стихает. Вы обещали поддержать её следующее предложение."}
           home: -3
           do:
             - shift: {grievance: [RUS, KAZ], by: -0.15}
-            - promise: {from: KAZ, to: RUS, give: support, months: 12}
     leave: {says: {en: "Ministers will promise Moscow your next vote.", ru: "Министры решат обещать Москве свой следующий голос."}, answer: moscow}
 
   washing-machines-for-omsk:
