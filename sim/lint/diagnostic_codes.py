@@ -363,6 +363,12 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "a card has no dealing day (the bookmark's date, or the first of a later month), or waits for an impossible answer",
         "extend `until` to the first of the next month, or correct `past` or `follows`",
     ),
+    CodeInfo(
+        "card-claim",
+        "meaning",
+        "a card's result names troops, a base, a treaty, land, money or a council's decision that no effect brings about",
+        "add the effect, state the fact under the outcome's `when`, or reword the result",
+    ),
     CodeInfo("card-part-unused", "meaning", "an answer or wording of a card waits for an impossible answer", "correct `past`"),
     CodeInfo("no-crisis", "meaning", "a crisis is referenced by an event that opens none", "name the event that does"),
     CodeInfo("no-choice", "meaning", "a choice is referenced by an event that offers none", "name the event that does"),

@@ -88,6 +88,7 @@ CASES = (
     ("no-english", changed('{en: "Beta"}', '{ru: "Бета"}')),
     ("bad-ignore", changed("pairs:", "# article4: ignore[no-such-key] because\npairs:")),
     ("card-never-dealt", MINIMAL + CARD),
+    ("card-claim", MINIMAL + CARD.replace("until: 2000-04-30, ", "").replace("says: Mended.", "says: The troops have arrived.")),
     ("card-part-unused", MINIMAL + CARD.replace(
         "until: 2000-04-30", "once: true, variants: [{title: Again, past: {answered: {dam: look}}}]")),
     ("ignore-without-reason", changed("pairs:", "# article4: ignore[flag-unused]\nflags: {open: false}\npairs:")),

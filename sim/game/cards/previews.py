@@ -23,9 +23,9 @@ from sim.report.choices import option_index, scripted_choice
 from sim.report.effects import effects_in_words
 from sim.report.phrases import with_article
 from sim.scenario.bytecode.compile_cards import spot_of
-from sim.scenario.models.cards import CardEntry
+from sim.scenario.models.cards import CardEntry, SpeakerEntry
 from sim.utils.messages import Message
-from sim.vocab.cards import BASE, asked_kind
+from sim.vocab.cards import ASKED, BASE, WHOM, asked_kind
 from sim.world.buffer import StateBuffer
 
 Moves = tuple[float, float, float]
@@ -35,6 +35,7 @@ def presented(cabinet: AdvisersView, name: str, whom: str) -> DealtCard:
     """Return a card with its answers evaluated in today's world."""
     game, ledger = cabinet.game, cabinet.ledger
     card, settled = cabinet.cards[name].worded(ledger.words.get(name, "")), ledger.settled.get(name)
+    card = card.model_copy(update={"speaker": speaker_of(cabinet, name, card, whom)})
     offers = []
     for answer, entry in (cabinet.answers(name, whom) if settled is None else card.answers).items():
         influence, months = cabinet.cost(name, answer, whom)
@@ -52,6 +53,14 @@ def presented(cabinet: AdvisersView, name: str, whom: str) -> DealtCard:
         name, card, spot, whom, placeholders(cabinet, name, card, whom), tuple(offers), changes(cabinet, left), left.treasury,
         settled, cabinet.language, effects_of(cabinet, left),
     )  # fmt: skip
+
+
+def speaker_of(cabinet: AdvisersView, name: str, card: CardEntry, whom: str) -> SpeakerEntry:
+    """Return a card's speaker with the id of the state represented. An envoy on an engine decision comes from the other state."""
+    speaker = card.speaker
+    is_foreign = name.startswith(ASKED) and speaker.office in ("envoy", "ambassador")
+    state = cabinet.script.state(speaker.of, whom) if speaker.of else whom if is_foreign else ""
+    return speaker.model_copy(update={"of": state if state not in ("", WHOM) else cabinet.state})
 
 
 def outcome_act(cabinet: AdvisersView, name: str, answer: str, way: str, whom: str) -> Act | None:

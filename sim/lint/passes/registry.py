@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN, Finding
 from sim.lint.passes.attacks import crises_that_cannot_begin
-from sim.lint.passes.cards import cards_never_dealt, cards_waiting_in_vain
+from sim.lint.passes.cards import cards_never_dealt, cards_waiting_in_vain, cards_with_empty_claims
 from sim.lint.passes.effects import clauses_without_use, effects_of_nothing
 from sim.lint.passes.events import always_true_conditions, dead_events, unused_own
 from sim.lint.passes.impossible_effects import effects_ruled_out
@@ -47,6 +47,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     neutral_states_asked,
     cards_never_dealt,
     cards_waiting_in_vain,
+    cards_with_empty_claims,
     events_for_what_they_are_not,
     mandates_of_arbiters,
     verdicts_of_players,

@@ -313,6 +313,7 @@ the-lease:
   whom: guest
   when: base_open(base) and not at_war(me, whom)
   calm: true
+  place: capital
   speaker: {office: minister, line: {en: "They pay less for it than I do for my flat.", ru: "Они платят за неё меньше, чем я за квартиру."}}
   title: {en: "The price of a base", ru: "Цена базы"}
   text: {en: "{whom} holds a base on your land: {base}. It gives its holder a reason to defend you, and the opposition a subject. You can charge more for it, confirm it or close it.", ru: "{whom} держит у вас базу: {base}. Владельцу она даёт причину вас защищать, а оппозиции тему. Можно поднять плату, подтвердить аренду или закрыть базу."}

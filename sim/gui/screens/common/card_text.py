@@ -87,7 +87,7 @@ def matter_of(ui: Ui, cabinet: Cabinet, card: DealtCard) -> tuple[str, Colour]:
         return translate("Danger"), c.bad
     if card.entry.calls == "home":
         return translate("Home"), c.blue
-    whom = card.entry.speaker.of or card.whom or cabinet.state
+    whom = card.whom or cabinet.state
     if cabinet.past.left or (whom != cabinet.state and not is_ally(cabinet, whom)):
         return translate("Abroad"), c.good
     return (translate("Alliance"), c.violet) if whom == cabinet.state else (translate("Ally"), c.good)
