@@ -118,6 +118,18 @@ cards:
           do:
             - shift: {grievance: [RUS, ARM], by: 0.35}
             - shift: {affinity: [ARM, USA], by: 0.12, lasting: true}
+      part:
+        title: {en: "Leave as friends: pay up, keep the base", ru: "Уйти мирно: заплатить, оставить базу"}
+        when: "base_open(gyumri)"
+        act: law
+        costs: {influence: 2, treasury: 3}
+        order: {kind: membership, option: give_notice}
+        works:
+          says: {en: "You have given notice. Moscow keeps its base, and takes it fairly well.", ru: "Уведомление отправлено. Москва сохраняет базу и принимает это довольно спокойно."}
+          home: 2
+          do:
+            - shift: {grievance: [RUS, ARM], by: 0.1}
+            - shift: {dependence: [ARM, RUS], by: 0.05}
       wait:
         title: {en: "Leave the chair empty", ru: "Оставить кресло пустым"}
         act: talk
@@ -129,7 +141,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.03}
     leave: {says: {en: "Ministers will leave the chair empty.", ru: "Министры решат оставить кресло пустым."}, answer: wait}
 
-  the-lease:
+  the-russians-at-gyumri:
     bookmark: the-empty-chair
     seats: [ARM]
     calls: trust
@@ -390,6 +402,16 @@ cards:
           do:
             - exercise: {organisation: CSTO, host: TJK, troops: 3000}
             - shift: {dependence: [TJK, RUS], by: 0.04}
+      clause:
+        title: {en: "Propose troops for border attacks", ru: "Предложить войска при атаках на границе"}
+        when: "not troops_allowed(CSTO, border)"
+        act: law
+        costs: {influence: 2}
+        works:
+          says: {en: "Your amendment is before the council. Kazakhstan fears the bill.", ru: "Ваша поправка внесена в совет. Казахстан боится счёта."}
+          do:
+            - propose_amendment: {organisation: CSTO, by: TJK, set: {in_case_of: {border: force}}}
+            - shift: {grievance: [KAZ, TJK], by: 0.05}
       taliban:
         title: {en: "Talk to the Taliban at last", ru: "Наконец заговорить с талибами"}
         act: talk
