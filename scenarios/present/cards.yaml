@@ -141,7 +141,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.03}
     leave: {says: {en: "Ministers will leave the chair empty.", ru: "Министры решат оставить кресло пустым."}, answer: wait}
 
-  the-russians-at-gyumri:
+  the-lease:
     bookmark: the-empty-chair
     seats: [ARM]
     calls: trust

@@ -66,7 +66,7 @@ def test_who_comes_from_elsewhere_has_not_the_flag_of_the_player():
 
 
 def test_the_secretary_general_speaks_under_no_state_s_flag():
-    speaker = load("real-timeline").scenario.cards["the-exercise"].speaker
+    speaker = load("real-timeline").scenario.cards["the-guests-have-gone"].speaker
     assert speaker.office == "secretary general" and flag_beside(speaker, "KAZ", str.lower) == ""
     minister = load("real-timeline").scenario.cards["a-street-in-a-suburb"].speaker
     assert flag_beside(minister, "RUS", str.lower) == "kaz"
