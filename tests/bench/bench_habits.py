@@ -1,8 +1,8 @@
 """Does thinking pay? Points of 100 of each habit.
 
-    python tests/bench/bench_habits.py [BOOKMARK:STATE[:WORLD] ...] [--games N] [--first SEED] [--habits NAME,NAME]
+    python tests/bench/bench_habits.py [BOOKMARK:STATE[:WORLD] ...] [--games N] [--first SEED] [--habits "NAME;NAME"]
 
-No habit is to beat the autopilot, which looks after the worst trouble of the day; judgement is to beat it clearly. Games are
+The autopilot leaves everything to ministers, and the thinking player is to beat every other habit clearly. Games are
 lived in the real engine under N seeds from the first on, the same for all, and what is compared is the difference under one seed.
 Without any named it is the first seat of every day on which one may come in.
 The table is Markdown, as in `docs/explanation/game-balance.md`.
@@ -54,7 +54,7 @@ def main() -> None:
     words = sys.argv[1:]
     given = dict(pairwise(words))
     first, games = int(given.get("--first", 1)), int(given.get("--games", 12))
-    habits = [name for name in HABITS if name in (BASIS, *given.get("--habits", ",".join(HABITS)).split(","))]
+    habits = [name for name in HABITS if name in (BASIS, *given.get("--habits", ";".join(HABITS)).split(";"))]
     named = [tuple((*word.split(":"), "real-timeline")[:3]) for word in words if ":" in word]
     seats = named or first_seats()
     points = {

@@ -17,7 +17,15 @@ from sim.vocab import deals, kinds
 
 
 class PriceList(OfferDesk):
-    """Finds the possible offers and their prices, without the costly forecast of their effect."""
+    """Finds the possible offers on one motion and their prices, without the costly forecast of their effect."""
+
+    is_polled = False
+
+    def reset(self, reading: MotionFork | None) -> None:
+        """Weigh the votes once. Nothing is drafted in the fork, so it never needs restoring."""
+        if not self.is_polled:
+            super().reset(reading)
+            self.is_polled = True
 
     def appraised(self, ask: Ask, reading: MotionFork | None, base: float, gains: dict[bool, float]) -> Offer:
         """Return an offer with only its order and any refusal filled in."""
@@ -30,8 +38,14 @@ def offer_id(order: Order) -> str:
     return f"{order.kind}:{order.whom}:{order.option}"
 
 
+def made_today(game: Game, seat: str, serial: int) -> set[tuple[str, str, str]]:
+    """Return the kind, the other state and the option of each offer and demand that a seat has made on a motion today."""
+    today = (entry for entry in game.course.orders_on(game.day) if entry["kind"] in ("offer", "demand"))
+    return {(one["kind"], one["whom"], one["option"]) for one in today if (one["state"], one["subject"]) == (seat, serial)}
+
+
 def vote_bargains(game: Game, seat: str, serial: int) -> Iterator[Move]:
-    """Yield a seat's offers for the other votes on a motion, and its demands for its own."""
+    """Yield a seat's offers for the other votes on a motion, and its demands for its own. None is listed twice."""
     desk = PriceList(game.seen_by(seat), game.setting, game.names, seat)
     if free_influence(desk.space, desk.setting, desk.index) < desk.influence:
         return
@@ -42,14 +56,16 @@ def vote_bargains(game: Game, seat: str, serial: int) -> Iterator[Move]:
     ]
 
     @cache
-    def appraised(side: str) -> dict[Order, Offer]:
-        return {one.order: one for one in (game.offers(serial, seat, side=side) if side else game.demands(serial, seat))}
+    def appraised(whom: str | None, side: str) -> dict[Order, Offer]:
+        return {one.order: one for one in (game.offers(serial, seat, whom, side) if side else game.demands(serial, seat))}
 
     def describe(order: Order) -> Description:
-        return descriptions.offer(appraised(order.option.rpartition("_")[2] if order.kind == "offer" else "")[order])
+        whom, side = (order.whom, order.option.rpartition("_")[2]) if order.kind == "offer" else (None, "")
+        return descriptions.offer(appraised(whom, side)[order])
 
+    made = made_today(game, seat, serial)
     for offer in (*found, *desk.demands(serial, None)):
-        if offer.refusal is None:
+        if offer.refusal is None and (offer.order.kind, offer.whom, offer.order.option) not in made:
             yield Move(
                 offer_id(offer.order), "offer", partial(game.give, offer.order), partial(describe, offer.order), offer.order
             )

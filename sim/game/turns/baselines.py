@@ -2,6 +2,8 @@
 
 from random import Random
 
+from sim.game.session import Game
+from sim.game.turns.bargains import made_today
 from sim.game.turns.questions import FIGHT, PASS, VOTE, Move, Question
 from sim.game.turns.table import Table
 
@@ -46,11 +48,11 @@ def judgement(table: Table, bargains: bool = True) -> Move:
     question = open_question(table)
     if question.kind == VOTE:
         side = advised_side(table)
-        offers = best_offers(question, side) if bargains else []
+        offers = best_offers(table, side) if bargains else []
         return offers[0] if offers else question.move(f"vote:{side}") or question.answers[0]
     if question.kind == FIGHT:
         return question.answers[0]
-    return max(question.answers, key=lambda move: printed_worth(table, move))
+    return max(question.answers, key=lambda move: printed_worth(table.game, question.seat, move))
 
 
 def advised_side(table: Table) -> str:
@@ -63,21 +65,27 @@ def advised_side(table: Table) -> str:
     return "yes" if own.yes >= own.no else "no"
 
 
-def best_offers(question: Question, side: str) -> list[Move]:
-    """Return the offers that are expected to move a vote clearly towards "yes" or "no", best and then cheapest first."""
+def best_offers(table: Table, side: str) -> list[Move]:
+    """Return the offers that are expected to move a vote clearly towards "yes" or "no", best and then cheapest first.
+
+    A state that has had an offer on this motion gets no second one.
+    """
+    question = open_question(table)
+    asked = {whom for _, whom, _ in made_today(table.game, question.seat, int(question.turn.subject))}
     sign = 1.0 if side == "yes" else -1.0
     offers = [move for move in question.moves if move.id.startswith("offer:") and move.id.endswith(f"_for_{side}")]
+    offers = [move for move in offers if move.order is not None and move.order.whom not in asked]
     gains = {move: sign * move.facts["gain"] * move.facts["acceptance"] for move in offers}
     worthwhile = (move for move in offers if gains[move] >= WORTH_BUYING)
     return sorted(worthwhile, key=lambda move: (-round(gains[move], 1), move.facts["million"]))
 
 
-def printed_worth(table: Table, move: Move) -> float:
+def printed_worth(game: Game, seat: str, move: Move) -> float:
     """Return what an answer to a card gains over leaving the card, by its printed effects and price; 0 for other moves."""
     facts = move.facts
     if "works" not in facts:
         return 0.0
-    threat, home, trust = table.game.meters(open_question(table).seat)
+    threat, home, trust = game.meters(seat)
     weights = {"threat": -((threat / 50) ** 2), "home": ((100 - home) / 50) ** 2, "trust": ((100 - trust) / 50) ** 2}
     chance = facts["chance"]
     gain = sum(

@@ -34,7 +34,8 @@ def card_moves(cabinet: Cabinet, only: str = "") -> Iterator[Move]:
             if not cabinet.refusal(name, answer):
                 category = CATEGORIES.get(entry.order.kind if entry.order is not None else asked, "card")
                 describe = partial(descriptions.answer, cabinet, name, answer)
-                yield Move(f"{name}:{answer}", category, partial(cabinet.take, name, answer), describe, ends_turn=bool(only))
+                make, option = partial(cabinet.take, name, answer), entry.order.option if entry.order is not None else ""
+                yield Move(f"{name}:{answer}", category, make, describe, ends_turn=bool(only), option=option)
 
 
 def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
@@ -42,7 +43,9 @@ def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
     for option in decision.options:
         order = answer_order(decision, option)
         category, describe = CATEGORIES.get(decision.kind, "decision"), partial(descriptions.option, order)
-        yield Move(f"{decision.kind}:{option}", category, partial(game.give, order), describe, order, ends_turn=True)
+        yield Move(
+            f"{decision.kind}:{option}", category, partial(game.give, order), describe, order, ends_turn=True, option=option
+        )
 
 
 def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move]:

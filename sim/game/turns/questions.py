@@ -43,6 +43,7 @@ class Move:
         id: Identifies the move within its question, and is the same whenever the same choice is offered (`vote:yes`).
         category: What the move is about (see `ALLIANCE`).
         order: The order that it gives, if it is a single one.
+        option: The option that it chooses in an open decision, directly or on a card.
         ends_turn: Whether the question is closed afterwards. Otherwise it is put again, with the remaining moves.
     """
 
@@ -52,6 +53,7 @@ class Move:
     describe: Callable[[], tuple[str, Facts]] = field(repr=False)
     order: Order | None = field(default=None, repr=False)
     ends_turn: bool = False
+    option: str = ""
 
     @cached_property
     def _description(self) -> tuple[str, Facts]:

@@ -143,14 +143,23 @@ class Schedule:
         game.halted_on = game.day
         if FIGHT in self.ask and seats:
             until = min(until, max(game.day + 1, self.fights.next_day(seats)))
-            running = game.space.world.theatres["crisis"]
-            forces = game.space.world.formations["men"]
-            before = running.tobytes(), (forces > 0.0).tobytes()
-            game.interrupts = lambda: (running.tobytes(), (forces > 0.0).tobytes()) != before  # a fight or a contingent is new
+        before = self._situation()
+        game.interrupts = lambda: self._situation() != before
         try:
             return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)))
         finally:
             game.interrupts = None
+
+    def _situation(self) -> tuple[bytes, ...]:
+        """Return a key that changes when a fight or a card may become due: crises, fights, and where troops are."""
+        world = self.game.space.world
+        parts = (
+            world.crises["stage"],
+            world.theatres["crisis"],
+            world.formations["men"] > 0.0,
+            world.states["troops_abroad"] > 0.0,
+        )
+        return tuple(part.tobytes() for part in parts)
 
 
 def turn_of(decision: OpenDecision) -> Turn:

@@ -4,7 +4,7 @@ from datetime import date
 
 import numpy as np
 import pytest
-from bench.habits import played, trouble
+from bench.habits import played
 
 from sim.game.cards.ledger import CardResult
 from sim.game.cards.meter_causes import CARD, LEFT, Cause, causes, of_level, since
@@ -20,7 +20,7 @@ def game():
     game = Game.start("real-timeline", 5, {"KAZ": "person"}, bookmark="bloody-january")
     for month in range(2, 8):
         game.cabinet.deal()
-        played(game.cabinet, trouble)
+        played(game.cabinet)
         game.cabinet.close()
         game.pass_time(date(2022, month, 1), answers=False)
     return game

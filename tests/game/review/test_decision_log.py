@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from bench.habits import played, trouble
+from bench.habits import played
 
 from sim.cli.app import run_command_line
 from sim.game.core.clock import next_month
@@ -26,7 +26,7 @@ def test_a_save_knows_the_seconds_between_decisions_and_what_they_changed(tmp_pa
     for seconds in (20.0, 35.0):
         game.cabinet.deal()
         clock[0] += seconds  # somebody thinks
-        played(game.cabinet, trouble)
+        played(game.cabinet)
         game.pass_time(next_month(game.day), answers=False)
     path = saves.save(game, tmp_path / "played.article4")
     found = decisions_in(path)
@@ -51,7 +51,7 @@ def test_clocks_change_nothing_in_a_game(clock):
         game = Game.start("tutorial", 2, {"VAL": "person"}, bookmark="first-quarter")
         clock[0] += seconds
         game.cabinet.deal()
-        played(game.cabinet, trouble)
+        played(game.cabinet)
         game.pass_time(next_month(game.day), answers=False)
         digests.add(game.digest())
     assert len(digests) == 1

@@ -93,7 +93,7 @@ def test_what_a_card_says_is_all_there_is_to_know(monkeypatch):
 
 
 def test_the_ending_leads_back_to_where_it_turned():
-    game = lived("bloody-january", "KAZ", "judgement", 4, branches=6)
+    game = lived("bloody-january", "KAZ", "judgement", 4)
     stage = Stage(lambda app: GameScreen(app, game))
     stage.app.push(Epilogue(stage.app, game))
     ending = stage.app.top
