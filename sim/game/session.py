@@ -66,8 +66,8 @@ class AdvanceResult(NamedTuple):
 class Game(Bargaining, GameClock):
     """One game. Make one with `Game.start` or `sim.game.storage.saves.load`."""
 
-    def __init__(self, beginning: GameStart) -> None:
-        """Create a game at the start of its first day."""
+    def __init__(self, beginning: GameStart, is_blank: bool = False) -> None:
+        """Create a game at the start of its first day. See `GameClock` for `is_blank`."""
         self._snapshot: Snapshot | None = None
         self._foresight: Foresight | None = None
         self._told: dict[int, list[ChronicleEvent]] = {}
@@ -75,7 +75,7 @@ class Game(Bargaining, GameClock):
         self._aims: tuple[tuple[int, int, int], dict[int, Aims]] = ((0, 0, 0), {})
         self.cabinets: dict[str, Cabinet] = {}
         """The governments that are dealt cards, by state id. Empty unless the game began at a bookmark."""
-        super().__init__(beginning)
+        super().__init__(beginning, is_blank)
         self.played_before, self.opened_at = 0.0, monotonic()
         """Seconds played in earlier sessions, and the monotonic time at which this session began."""
         self.at_table = ""
@@ -85,6 +85,7 @@ class Game(Bargaining, GameClock):
             self.at_table = self.seats.people[0]
             self.desk.cards = SeatScripts(self.cabinets)
             self.morning = self._start_day
+        if self.cabinets and not is_blank:
             first = self.course.keyframes[0]
             self.course.keyframes[0] = first._replace(ledgers=self.ledgers_at(self.course, first))
 
@@ -120,8 +121,8 @@ class Game(Bargaining, GameClock):
         super().resume(courses, number, position)
 
     def continue_from(self, courses: list[GameBranch], number: int, frame: Keyframe) -> None:
-        """Like `resume`, at a checkpoint that need not be stored in the branch."""
-        self.resume(courses, number, frame.position)
+        """Give a blank game its branches, and go to a checkpoint that need not be stored in branch `number`."""
+        self.courses, self.course = courses, courses[number]
         self._return_to(frame)
         self._keep_tip()
 

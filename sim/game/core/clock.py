@@ -26,8 +26,8 @@ AT_THE_DAY, AN_ANSWER, AN_EVENT, THE_END, A_FAULT = "day", "answer", "event", "e
 class GameClock:
     """A world state with its clock, order log and the history of every branch."""
 
-    def __init__(self, beginning: GameStart) -> None:
-        """Create a game at the start of its first day."""
+    def __init__(self, beginning: GameStart, is_blank: bool = False) -> None:
+        """Create a game at the start of its first day. A blank one records nothing, because `resume` will replace its past."""
         self.beginning = beginning
         self.setup, self.seats = beginning.setup, beginning.seats
         self.names, self.setting, self.scenario = beginning.names, beginning.setting, beginning.scenario
@@ -48,9 +48,10 @@ class GameClock:
         """A hook that is asked after each day with an event whether `pass_time` must return."""
         self.can_end = can_end(self.setting)
         self._replayable: dict[tuple[int, Position], bool] = {}
-        self._take_rings()
-        self._keep_month(self.first_day)
-        self._keep_tip()
+        if not is_blank:
+            self._take_rings()
+            self._keep_month(self.first_day)
+            self._keep_tip()
 
     @property
     def day(self) -> int:

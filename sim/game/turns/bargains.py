@@ -1,8 +1,9 @@
 """Offers, demands and initiatives as moves."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cache, partial
 
+from sim.game.diplomacy.available_orders import Action
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.diplomacy.offers import Offer, OfferDesk
 from sim.game.session import Game
@@ -71,9 +72,14 @@ def vote_bargains(game: Game, seat: str, serial: int) -> Iterator[Move]:
             )
 
 
-def initiatives(game: Game, seat: str) -> Iterator[Move]:
-    """Yield what a seat can do at any time: table a motion, bid for a membership, give aid, press, mediate or change its seat."""
-    for action in (*game.proposals(seat), *(one for one in game.actions(seat) if one.group in ("diplomacy", "membership"))):
+def proposals(game: Game, seat: str) -> Iterator[Move]:
+    """Yield the motions that a seat can table."""
+    return action_moves(game, game.proposals(seat))
+
+
+def action_moves(game: Game, actions: Iterable[Action]) -> Iterator[Move]:
+    """Yield the lawful and affordable ones of some initiatives."""
+    for action in actions:
         order = action.order
         if action.refusal is None and not game.too_dear(order):
             is_clause = order.kind == "amend"
@@ -81,6 +87,12 @@ def initiatives(game: Game, seat: str) -> Iterator[Move]:
             id = ":".join(str(part) for part in (order.kind, order.option, *about) if part or is_clause)
             category = {"amend": "clause", "propose": "vote", "membership": "membership"}.get(order.kind, "decision")
             yield Move(id, category, partial(game.give, order), partial(descriptions.action, action), order)
+
+
+def initiatives(game: Game, seat: str) -> Iterator[Move]:
+    """Yield what a seat can do at any time: table a motion, give aid, press, mediate, change its seat or bid for another's."""
+    yield from proposals(game, seat)
+    yield from action_moves(game, (one for one in game.actions(seat) if one.group in ("diplomacy", "membership")))
     for whom in game.snapshot.members():
         for offer in game.membership_offers(seat, whom) if whom != seat else ():
             if offer.refusal is None:

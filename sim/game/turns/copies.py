@@ -26,7 +26,7 @@ def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
         frame = frame._replace(content=space.content())
         beginning = copy(beginning)
         beginning.start, beginning.setup = replace(beginning.start, setting=setting), replace(game.setup, seed=seed)
-    new = Game(beginning)
+    new = Game(beginning, is_blank=True)
     new.continue_from([_branch_copy(branch) for branch in game.courses], game.course.number, frame)
     new.at_table, new.halted_on, new.thought_on = game.at_table, game.halted_on, game.thought_on
     new.govern_by_computer()

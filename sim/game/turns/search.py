@@ -7,14 +7,16 @@ import numpy as np
 from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.hidden_information import MaskedWorld, fork_rng_key
 from sim.game.forecasting.rollouts import Rollouts
-from sim.game.turns.bargains import made_today
+from sim.game.turns.bargains import made_today, proposals
 from sim.game.turns.baselines import best_offers, judgement, open_question, printed_worth
-from sim.game.turns.questions import FIGHT, HAND, VOTE, IllegalMove, Move, Question
+from sim.game.turns.questions import FIGHT, HAND, VOTE, Move, Question
 from sim.game.turns.table import Table
 from sim.world.buffer import StateBuffer
 
 CLEARLY, LEAST_GAIN = 1.0, 0.5
 """The standard errors and the points of score by which a move must beat the default. Smaller differences are noise."""
+SEASON = 3
+"""Months between the occasions on which it considers an amendment."""
 
 
 class SeatOdds(GoalOdds):
@@ -45,8 +47,8 @@ class Search:
         sign: 1 to maximise the score, -1 to minimise it.
     """
 
-    rollouts: int = 24
-    copies: int = 3
+    rollouts: int = 16
+    copies: int = 2
     years: float = 2.0
     bargains: bool = True
     sign: float = 1.0
@@ -55,7 +57,7 @@ class Search:
         """Choose a move. Raises ValueError if the game is over."""
         question = open_question(table)
         default = self.default(table, question)
-        moves = [*dict.fromkeys((default, *self.candidates(table, question)))]
+        moves = [*dict.fromkeys((default, *self.candidates(table, question, default)))]
         if len(moves) == 1 or not any(goal.is_open for goal in table.game.goals(question.seat)):
             return default
         days = max(move.facts.get("days", 0) for move in moves)
@@ -83,8 +85,8 @@ class Search:
         decision = table.schedule.decision_of(question.turn)
         return decision is not None and decision.kind == "deal"
 
-    def candidates(self, table: Table, question: Question) -> list[Move]:
-        """Return the moves that are worth trying."""
+    def candidates(self, table: Table, question: Question, default: Move) -> list[Move]:
+        """Return the moves to compare with the default. Cards are taken one at a time, and amendments once a season."""
         if question.kind == FIGHT or (not self.bargains and self._is_offer(table, question)):
             return []
         if question.kind == VOTE:
@@ -94,9 +96,10 @@ class Search:
                 is_first = not made_today(table.game, question.seat, int(question.turn.subject))
                 found += [move for move in question.moves if is_first and move.id.startswith("demand:")][:1]
             return found
-        found = list(question.answers)
-        if question.kind == HAND and self.bargains:
-            found += [move for move in question.initiatives if move.category == "clause"]
+        card = default.facts.get("card")
+        found = [move for move in question.answers if card is None or move.facts.get("card", card) == card]
+        if question.kind == HAND and self.bargains and question.day.month % SEASON == 1:
+            found += [move for move in proposals(table.game, question.seat) if move.category == "clause"]
         return found
 
     def scores(self, table: Table, move: Move, days: int) -> np.ndarray:
@@ -105,10 +108,11 @@ class Search:
         for sample in range(self.copies):
             trial = table.clone(blind=True, sample=sample)
             game, key = trial.game, fork_rng_key(trial.game.setup.seed, 0, table.game.day, "search")
-            try:
-                trial.play(move.id)
-            except IllegalMove:  # its price or lawfulness depends on something that the blind copy lacks
-                trial.play(open_question(trial).answers[0])
+            # A move that the blind copy refuses changes nothing there, which makes it equal to passing.
+            if move.order is not None:
+                game.give(move.order)
+            elif (same := next((one for one in open_question(trial).answers if one.id == move.id), None)) is not None:
+                same.make()
             game.pass_time(game.day + days + 1, answers=False)
             if game.is_over:
                 found.append(np.full(each, trial.score(seat)))
