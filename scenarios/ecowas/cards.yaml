@@ -20,38 +20,30 @@ bookmarks:
       SLE:
         line: {en: "You were elected. It says so on the letter paper.", ru: "Вас избрали. Так написано на бланке."}
         office: president
-        begins: {threat: 78, home: 34, trust: 42}
-        drawn_to: {threat: 88, home: 20, trust: 20}
-        treasury: 2
-        income: 0.5
         aims:
           state-house:
             title: {en: "You sleep in State House", ru: "Вы ночуете в президентском дворце"}
-            day: 1998-04-01
-            level: threat
-            at_most: 56
-            won: {en: "You came back by helicopter. The keys had been kept by the cleaner.", ru: "Вы вернулись вертолётом. Ключи сберегла уборщица."}
-            lost: {en: "The cleaner still has the keys. The major still has the house.", ru: "Ключи всё ещё у уборщицы. Дворец всё ещё у майора."}
-            headline: {en: "The keys were with the cleaner", ru: "Ключи были у уборщицы"}
-            missed: {en: "Somebody else had the keys", ru: "Ключи были у кого-то другого"}
-          salaries:
-            title: {en: "Teachers are paid, and teach", ru: "Учителям платят, и они учат"}
-            day: 1998-12-01
-            level: home
-            at_least: 52
-            won: {en: "They were paid in September, for March. They rang the bell all the same.", ru: "В сентябре им заплатили за март. В колокольчик они позвонили всё равно."}
-            lost: {en: "The schools stayed shut. Others had work for the boys.", ru: "Школы так и не открылись. Для мальчиков нашлась другая работа."}
-            headline: {en: "The bell rang again", ru: "Колокольчик зазвенел снова"}
-            missed: {en: "The boys found other work", ru: "Мальчики нашли другую работу"}
+            text: {en: "The junta loses State House, or agrees to a settlement.", ru: "Хунта теряет дворец или идёт на соглашение."}
+            condition: 'not place_held(state-house) or outcome(freetown-1997) == "settled"'
+            by: 1999-04-30
+            won: {en: "The junta no longer has the house to itself. The furniture has gone.", ru: "Дворец больше не принадлежит одной хунте. Мебели в нём уже нет."}
+            lost: {en: "The junta was not driven out. You know Conakry quite well by now.", ru: "Хунту не выгнали. Конакри вы уже неплохо знаете."}
+            headline: {en: "Back in State House", ru: "Снова во дворце"}
+            missed: {en: "Still in Conakry", ru: "Всё ещё в Конакри"}
           january:
-            title: {en: "When it burns, they come again", ru: "Когда загорится, они придут опять"}
-            day: 1999-04-01
-            level: trust
-            at_least: 56
-            won: {en: "In January the hills moved. So did your friends, this time in lorries.", ru: "В январе холмы зашевелились. Ваши друзья тоже, на этот раз на грузовиках."}
-            lost: {en: "In January the hills moved. Your friends were counting their own.", ru: "В январе холмы зашевелились. Ваши друзья считали своих."}
-            headline: {en: "They came a second time", ru: "Они пришли во второй раз"}
-            missed: {en: "They came only once", ru: "Они пришли только раз"}
+            title: {en: "Not Nigeria alone", ru: "Не одна Нигерия"}
+            text: {en: "Nigerian, Ghanaian and Guinean troops serve in the country at the same time.", ru: "В стране одновременно служат войска Нигерии, Ганы и Гвинеи."}
+            condition: 'troops_sent(NGA, SLE) > 0 and troops_sent(GHA, SLE) > 0 and troops_sent(GIN, SLE) > 0'
+            by: 1997-12-31
+            won: {en: "Three armies came, so it was not an occupation.", ru: "Пришли три армии, так что это не оккупация."}
+            lost: {en: "The three armies never stood side by side.", ru: "Три армии так и не встали рядом."}
+          law:
+            title: {en: "The treaty forbids the next coup", ru: "Договор запрещает следующий переворот"}
+            text: {en: "The treaty allows troops against a coup.", ru: "Договор разрешает войска против переворота."}
+            condition: 'troops_allowed(ECOWAS, coup)'
+            day: 1999-04-30
+            won: {en: "The next major will have to read the treaty first.", ru: "Следующему майору придётся сначала прочесть договор."}
+            lost: {en: "A coup is still an internal affair.", ru: "Переворот по-прежнему внутреннее дело."}
 
 cards:
   the-last-page:

@@ -20,38 +20,30 @@ bookmarks:
       EST:
         line: {en: "The smallest army at the table, and the fastest form.", ru: "Самая маленькая армия за столом и самый быстрый бланк."}
         office: president
-        begins: {threat: 62, home: 46, trust: 46}
-        drawn_to: {threat: 90, home: 16, trust: 16}
-        treasury: 3
-        income: 0.6
         aims:
           network:
-            title: {en: "The banks open, and stay open", ru: "Банки открываются и не закрываются"}
-            day: 2007-12-01
-            level: threat
-            at_most: 56
-            won: {en: "They came three times more. The cash machines noticed nothing.", ru: "Приходили ещё три раза. Банкоматы ничего не заметили."}
-            lost: {en: "They came three times more. People keep their money in the freezer.", ru: "Приходили ещё три раза. Люди держат деньги в морозилке."}
-            headline: {en: "The cash machines noticed nothing", ru: "Банкоматы ничего не заметили"}
-            missed: {en: "Money in the freezer", ru: "Деньги в морозилке"}
-          two-languages:
-            title: {en: "One country, in two languages", ru: "Одна страна на двух языках"}
-            day: 2008-06-01
-            level: home
-            at_least: 50
-            won: {en: "In May there were flowers at the cemetery, and nobody broke a window.", ru: "В мае на кладбище были цветы, и никто не бил витрин."}
-            lost: {en: "In May there were flowers, and helmets.", ru: "В мае были цветы и каски."}
-            headline: {en: "Flowers, and no helmets", ru: "Цветы, и никаких касок"}
-            missed: {en: "Flowers, and helmets", ru: "И цветы, и каски"}
+            title: {en: "The allies send their experts", ru: "Союзники присылают специалистов"}
+            text: {en: "The council answers the attack on your networks with a mission, or more.", ru: "На атаку против ваших сетей совет отвечает хотя бы миссией."}
+            condition: 'granted(tallinn-2007) >= "mission"'
+            by: 2007-07-31
+            won: {en: "The council sent people with laptops. It is a beginning.", ru: "Совет прислал людей с ноутбуками. Для начала неплохо."}
+            lost: {en: "The council sent nobody. You restarted the servers yourselves.", ru: "Совет никого не прислал. Серверы вы перезапустили сами."}
           article:
-            title: {en: "Somebody looks up what Article 5 means", ru: "Кто-то выясняет, что значит Статья 5"}
-            day: 2009-03-01
-            level: trust
-            at_least: 54
-            won: {en: "There is a house in Tallinn now in which fourteen flags think about it.", ru: "Теперь в Таллине есть дом, где над этим думают четырнадцать флагов."}
-            lost: {en: "They have promised to look it up.", ru: "Обещали посмотреть."}
-            headline: {en: "Fourteen flags think about it", ru: "Над этим думают четырнадцать флагов"}
-            missed: {en: "They will look it up", ru: "Они посмотрят"}
+            title: {en: "No single ally can refuse you", ru: "Один союзник не может вам отказать"}
+            text: {en: "You are a member, and the council decides on troops by majority.", ru: "Вы в союзе, и совет решает вопрос о войсках большинством."}
+            condition: 'member(EST, NATO) and by_ballot(NATO, use_of_force)'
+            day: 2009-03-31
+            won: {en: "Your defence no longer waits for the ally with the most gas contracts.", ru: "Ваша оборона больше не ждёт союзника с самыми большими газовыми контрактами."}
+            lost: {en: "Article 5 still needs every single nod.", ru: "Для статьи 5 по-прежнему нужен кивок каждого."}
+            headline: {en: "A majority is enough", ru: "Хватит большинства"}
+            missed: {en: "Every single nod", ru: "Кивок каждого"}
+          door:
+            title: {en: "The door opens for Skopje", ru: "Дверь открывается для Скопье"}
+            text: {en: "Macedonia signs the treaty or becomes a member.", ru: "Македония подписывает договор или становится членом союза."}
+            condition: 'member(MKD, NATO) or status(MKD, NATO) == "signatory"'
+            by: 2009-03-31
+            won: {en: "The door that let you in has opened again, whatever the name on it.", ru: "Дверь, в которую вошли вы, открылась снова, как бы ни звали гостя."}
+            lost: {en: "Skopje waits outside, until it is called something else.", ru: "Скопье ждёт за дверью, пока его не назовут иначе."}
 
 cards:
   million-letters:

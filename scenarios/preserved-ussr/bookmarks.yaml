@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Where a game starts: Kazakhstan, on the day on which the Union is signed. Meter values are tested in `tests/bench/bench_habits.py`.
+# Where a game starts: Kazakhstan, on the day on which the Union is signed.
 
 bookmarks:
   the-union-that-stayed:
@@ -16,35 +16,27 @@ bookmarks:
       KAZ:
         line: {en: "You wanted the Union most. Now it rings daily.", ru: "Вы хотели Союза больше всех. Теперь он звонит."}
         office: president
-        begins: {threat: 48, home: 46, trust: 54}
-        drawn_to: {threat: 86, home: 16, trust: 20}
-        treasury: 3
-        income: 0.6
         aims:
-          bread:
-            title: {en: "Bread until the harvest", ru: "Хлеб до нового урожая"}
-            day: 1992-09-01
-            level: home
-            at_least: 48
-            won: {en: "The old flour lasted until the new. By one day.", ru: "Старой муки хватило до новой. На один день."}
-            lost: {en: "In July they baked with acorns, and thought of you.", ru: "В июле пекли из желудей и вспоминали вас."}
-            headline: {en: "Bread until the harvest", ru: "Хлеб до урожая"}
-            missed: {en: "Bread of acorns", ru: "Хлеб из желудей"}
-          steppe:
-            title: {en: "No war rides into the steppe", ru: "Война не доехала до степи"}
-            day: 1993-03-01
-            level: threat
-            at_most: 56
-            won: {en: "There was war in the south. It did not come by train.", ru: "На юге была война. Поездом она не приехала."}
-            lost: {en: "The war came by train, in the third class.", ru: "Война приехала поездом, в плацкарте."}
-            headline: {en: "The war missed its train", ru: "Война опоздала на поезд"}
-            missed: {en: "The war came by train", ru: "Война приехала поездом"}
           table:
             title: {en: "A Union of eight, not of one", ru: "Союз восьми, а не одного"}
-            day: 1993-11-01
-            level: trust
-            at_least: 54
-            won: {en: "Eight chairs of the same height. Somebody had measured.", ru: "Восемь стульев одной высоты. Кто-то измерил."}
-            lost: {en: "Eight chairs, one armchair.", ru: "Восемь стульев, одно кресло."}
-            headline: {en: "Eight chairs of one height", ru: "Восемь стульев одной высоты"}
-            missed: {en: "Seven chairs and an armchair", ru: "Семь стульев и кресло"}
+            text: {en: "You are a full member of the Union, it has eight or more, and none is on its way out.", ru: "Вы полноправный член Союза, в нём не меньше восьми республик, и никто не выходит."}
+            condition: 'status(KAZ, USS) == "member" and members(USS) >= 8 and departures(USS) == 0'
+            day: 1993-11-30
+            won: {en: "The table is still round, and nobody has asked for his coat.", ru: "Стол по-прежнему круглый, и никто не просит пальто."}
+            lost: {en: "The Union that you wanted has a chair too many.", ru: "В Союзе, которого вы хотели, оказалось лишнее кресло."}
+            headline: {en: "A Union of eight", ru: "Союз восьми"}
+            missed: {en: "A chair too many", ru: "Лишнее кресло"}
+          steppe:
+            title: {en: "No war rides into the steppe", ru: "Война не приходит в степь"}
+            text: {en: "The Tajik government stands, and fewer than 5 of your soldiers have been killed.", ru: "Таджикское правительство устояло, погибло меньше 5 ваших солдат."}
+            condition: 'not overthrown(TJK) and soldiers_lost(KAZ) < 5'
+            day: 1993-11-30
+            won: {en: "Dushanbe stands, and the steppe has hardly heard of it.", ru: "Душанбе устоял, а в степи об этом почти не слышали."}
+            lost: {en: "The war in the mountains has sent you its bill.", ru: "Война в горах прислала вам счёт."}
+          bread:
+            title: {en: "Minsk and Kyiv in one treaty", ru: "Минск и Киев в одном договоре"}
+            text: {en: "Kazakhstan, Belarus and Ukraine are all members of the security treaty.", ru: "Казахстан, Белоруссия и Украина участвуют в договоре о безопасности."}
+            condition: 'member(KAZ, CSTO) and member(BLR, CSTO) and member(UKR, CSTO)'
+            day: 1993-11-30
+            won: {en: "From Lviv to the Altai it is one treaty. It was your idea.", ru: "От Львова до Алтая один договор. Идея была ваша."}
+            lost: {en: "The treaty has a gap in it, the size of a republic.", ru: "В договоре прореха размером с республику."}

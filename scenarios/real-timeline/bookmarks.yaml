@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The dates on which a game can start. Until then the run follows the record (`record/decisions.yaml`).
-# Meter values, lines and incomes are estimates, made so that no habit wins (`tests/bench/bench_habits.py`).
 
 bookmarks:
   six-signatures:
@@ -32,108 +31,85 @@ bookmarks:
       ARM:
         line: {en: "One road, four hours of light, and a neighbour at war.", ru: "Одна дорога, четыре часа света, сосед воюет."}
         office: president
-        begins: {threat: 56, home: 52, trust: 44}
-        drawn_to: {threat: 80, home: 24, trust: 26}
-        treasury: 3
-        income: 0.6
         aims:
-          road:
-            title: {en: "Bread comes through until June", ru: "Хлеб доходит до самого июня"}
-            day: 1993-06-01
-            level: threat
-            at_most: 58
-            won: {en: "The snow went. Bread had come all winter, by road, by air, once by tractor.", ru: "Снег сошёл. Хлеб приходил всю зиму: по дороге, по воздуху, один раз на тракторе."}
-            lost: {en: "The snow went, the roadblocks stayed. Bread came by air, on good days.", ru: "Снег сошёл, посты остались. Хлеб прилетал, в хорошие дни."}
-            headline: {en: "The bread came through", ru: "Хлеб дошёл"}
-            missed: {en: "The bread did not come", ru: "Хлеб не дошёл"}
-          winters:
-            title: {en: "Two winters, one government", ru: "Две зимы, одно правительство"}
-            day: 1994-03-01
-            level: home
-            at_least: 46
-            won: {en: "The square filled three times, and each time it emptied by itself.", ru: "Площадь трижды наполнялась и трижды пустела сама."}
-            lost: {en: "The second winter was too long. The square stayed full.", ru: "Вторая зима была слишком длинной. Площадь осталась полной."}
-            headline: {en: "Two winters, one government", ru: "Две зимы, одно правительство"}
-            missed: {en: "The second winter was too long", ru: "Вторая зима была слишком длинной"}
+          door:
+            title: {en: "In the treaty, and Baku outside it", ru: "Мы в договоре, а Баку нет"}
+            text: {en: "Armenia is a member of the treaty, and Azerbaijan is not.", ru: "Армения участвует в договоре, а Азербайджан нет."}
+            condition: 'member(ARM, CSTO) and not member(AZE, CSTO)'
+            day: 1994-08-31
+            won: {en: "You have allies, and your enemy does not have the same ones.", ru: "У вас есть союзники, и у вашего врага они не те же самые."}
+            lost: {en: "The treaty does not take your side against Baku.", ru: "Против Баку договор не на вашей стороне."}
+            headline: {en: "A treaty of your own", ru: "Свой договор"}
+            missed: {en: "The treaty takes no side", ru: "Договор ни на чьей стороне"}
           call:
-            title: {en: "When you call, an ally comes", ru: "Когда вы зовёте, союзник приходит"}
-            day: 1994-08-01
-            level: trust
-            at_least: 52
-            won: {en: "You called on a Tuesday. On Friday there was somebody at the airport.", ru: "Вы позвонили во вторник. В пятницу в аэропорту кто-то был."}
-            lost: {en: "You called. The line was very good.", ru: "Вы позвонили. Связь была отличная."}
-            headline: {en: "Somebody came", ru: "Кто-то пришёл"}
-            missed: {en: "The line was very good", ru: "Связь была отличная"}
+            title: {en: "When you call, an ally sends arms", ru: "На ваш зов присылают оружие"}
+            text: {en: "A council grants material aid, or more, for the war in Karabakh.", ru: "Совет выделяет на войну в Карабахе хотя бы материальную помощь."}
+            condition: 'granted(karabakh_1992_94) >= "material_aid"'
+            by: 1994-05-31
+            won: {en: "You called, and this time the council answered with more than words.", ru: "Вы позвонили, и на этот раз совет ответил не только словами."}
+            lost: {en: "No council voted you a cartridge. The line was very good.", ru: "Ни один совет не выделил вам и патрона. Связь была отличная."}
+          road:
+            title: {en: "The Lachin road and the government hold", ru: "Устоят Лачин и правительство"}
+            text: {en: "Lachin is held, and the government has not been overthrown.", ru: "Лачин удержан, правительство не свергнуто."}
+            condition: 'place_held(lachin) and not overthrown(ARM)'
+            day: 1994-05-31
+            won: {en: "The road is yours, and so is the office. Neither is heated.", ru: "Дорога ваша, кабинет тоже. Не топят ни там, ни там."}
+            lost: {en: "You had a road and a government to keep, and did not keep both.", ru: "Надо было удержать дорогу и власть. И то и другое не вышло."}
       RUS:
         line: {en: "Everybody calls you. You are owed three months' pay.", ru: "Все звонят вам. Вам не платили три месяца."}
         office: minister
-        begins: {threat: 50, home: 44, trust: 48}
-        drawn_to: {threat: 74, home: 26, trust: 28}
-        treasury: 4
-        income: 0.7
         aims:
-          borders:
-            title: {en: "Nobody shoots at your border guards", ru: "В ваших пограничников не стреляют"}
-            day: 1993-07-01
-            level: threat
-            at_most: 56
-            won: {en: "On the Panj the guards play chess again, with the other bank.", ru: "На Пяндже снова играют в шахматы, с обоими берегами."}
-            lost: {en: "The post on the Panj was overrun in July. Twenty-five men did not come back.", ru: "В июле пограничников на Пяндже смяли. Двадцать пять не вернулись."}
-            headline: {en: "The guards play chess again", ru: "Пограничники снова играют в шахматы"}
-            missed: {en: "Twenty-five men did not come back", ru: "Двадцать пять не вернулись"}
-          october:
-            title: {en: "One parliament, one government", ru: "Один парламент, одно правительство"}
-            day: 1993-12-01
-            level: home
-            at_least: 45
-            won: {en: "They shouted at each other for a year. Nobody brought a tank.", ru: "Год кричали друг на друга. Танков никто не привёл."}
-            lost: {en: "In October somebody brought tanks.", ru: "В октябре кто-то привёл танки."}
-            headline: {en: "An autumn without tanks", ru: "Осень без танков"}
-            missed: {en: "In October came the tanks", ru: "В октябре пришли танки"}
           signatures:
             title: {en: "Nine signatures instead of six", ru: "Девять подписей вместо шести"}
-            day: 1994-08-01
-            level: trust
-            at_least: 52
-            won: {en: "Three more signed. One of them even read it.", ru: "Подписали ещё трое. Один даже прочёл."}
-            lost: {en: "Six signed, and nobody after them.", ru: "Подписали шестеро, шестеро и осталось."}
+            text: {en: "The treaty has at least nine members, Azerbaijan and Georgia among them.", ru: "В договоре не меньше девяти участников, среди них Азербайджан и Грузия."}
+            condition: 'members(CSTO) >= 9 and member(AZE, CSTO) and member(GEO, CSTO)'
+            day: 1994-08-31
+            won: {en: "Baku and Tbilisi are in. The last page had to be retyped.", ru: "Баку и Тбилиси вошли. Последнюю страницу пришлось перепечатать."}
+            lost: {en: "There is room left on the last page.", ru: "На последней странице осталось место."}
             headline: {en: "Nine signatures", ru: "Девять подписей"}
-            missed: {en: "Still only six", ru: "Шесть и осталось"}
+            missed: {en: "Room on the last page", ru: "Место на последней странице"}
+          neutral:
+            title: {en: "The alliance stays out of Karabakh", ru: "Союз не вмешивается в Карабах"}
+            text: {en: "No council grants aid or troops for the war in Karabakh.", ru: "Ни один совет не выделяет на войну в Карабахе ни помощи, ни войск."}
+            condition: 'granted(karabakh_1992_94) < "material_aid"'
+            day: 1994-05-31
+            always: true
+            won: {en: "Officially you helped neither side. Both have your telephone number.", ru: "Официально вы не помогали никому. Ваш телефон есть у обеих сторон."}
+            lost: {en: "A council took a side in Karabakh, and Baku has read the minutes.", ru: "Совет встал в Карабахе на одну сторону, и в Баку прочли протокол."}
+          borders:
+            title: {en: "Hold Dushanbe without an expedition", ru: "Удержать Душанбе без экспедиции"}
+            text: {en: "Dushanbe is held, and no council has granted more than peacekeepers.", ru: "Душанбе удержан, и ни один совет не выделил больше, чем миротворцев."}
+            condition: 'place_held(dushanbe) and granted(tajik_civil_war) < "rapid_reaction_force"'
+            day: 1994-08-31
+            won: {en: "Dushanbe is held, and nobody has had to say \"Afghanistan\".", ru: "Душанбе удержан, и слово «Афганистан» произносить не пришлось."}
+            lost: {en: "You wanted Dushanbe, and you wanted it cheaply. That was too much.", ru: "Вы хотели удержать Душанбе, и недорого. Оказалось, это слишком."}
       TJK:
         line: {en: "Your capital has two armies. Neither is yours.", ru: "В столице две армии. Ни одна не ваша."}
         office: commander
-        begins: {threat: 70, home: 38, trust: 46}
-        drawn_to: {threat: 78, home: 28, trust: 32}
-        treasury: 2
-        income: 0.5
         aims:
-          capital:
-            title: {en: "The guns leave Dushanbe", ru: "Оружие уходит из Душанбе"}
-            day: 1993-04-01
-            level: threat
-            at_most: 62
-            won: {en: "The last armoured car was sold for scrap, by its crew.", ru: "Последний броневик продал на лом его экипаж."}
-            lost: {en: "The guns stayed, and so did the curfew.", ru: "Оружие осталось, и комендантский час тоже."}
-            headline: {en: "The guns left the capital", ru: "Пушки ушли из столицы"}
-            missed: {en: "The guns stayed", ru: "Пушки остались"}
-          harvest:
-            title: {en: "The cotton comes in", ru: "Хлопок убран"}
-            day: 1993-12-01
-            level: home
-            at_least: 46
-            won: {en: "The cotton came in. It was picked by people who had come home for it.", ru: "Хлопок убран. Его собрали те, кто ради этого вернулся."}
-            lost: {en: "The cotton rotted. There was nobody to pick it.", ru: "Хлопок сгнил. Собирать было некому."}
-            headline: {en: "The cotton came in", ru: "Хлопок собран"}
-            missed: {en: "Nobody picked the cotton", ru: "Хлопок никто не собрал"}
           guests:
-            title: {en: "Peacekeepers on the Panj", ru: "Миротворцы на Пяндже"}
-            day: 1994-08-01
-            level: trust
-            at_least: 52
-            won: {en: "Four flags fly over the river, and the tea is shared.", ru: "Над рекой четыре флага, а чай общий."}
-            lost: {en: "One flag flies over the river, and it is tired.", ru: "Над рекой один флаг, и он устал."}
-            headline: {en: "Four flags over the river", ru: "Четыре флага над рекой"}
-            missed: {en: "One tired flag", ru: "Один усталый флаг"}
+            title: {en: "Allies who fight, not only watch", ru: "Союзники воюют, а не наблюдают"}
+            text: {en: "A council grants a fighting force, not only peacekeepers, for the civil war.", ru: "Совет выделяет на гражданскую войну боевые силы, а не только миротворцев."}
+            condition: 'granted(tajik_civil_war) >= "rapid_reaction_force"'
+            by: 1994-08-31
+            won: {en: "The council has voted you soldiers who may shoot.", ru: "Совет выделил вам солдат, которым можно стрелять."}
+            lost: {en: "No council voted you soldiers who may shoot.", ru: "Солдат, которым можно стрелять, вам не выделил ни один совет."}
+            headline: {en: "Allies who fight", ru: "Союзники, которые воюют"}
+            missed: {en: "They only watched", ru: "Они только смотрели"}
+          neighbours:
+            title: {en: "Three neighbours stay to the end", ru: "Три соседа остаются до конца"}
+            text: {en: "Kazakh, Kyrgyz and Uzbek troops all serve in the country.", ru: "В стране служат казахские, киргизские и узбекские войска."}
+            condition: 'troops_sent(KAZ, TJK) > 0 and troops_sent(KGZ, TJK) > 0 and troops_sent(UZB, TJK) > 0'
+            day: 1994-08-31
+            won: {en: "Three neighbours stand guard together, and argue about the recipe for plov.", ru: "Три соседа вместе стоят в карауле и спорят, как готовить плов."}
+            lost: {en: "At the roll call a neighbour was missing.", ru: "На перекличке недосчитались соседа."}
+          capital:
+            title: {en: "Dushanbe, Kurgan-Tyube and Gharm", ru: "Душанбе, Курган-Тюбе и Гарм"}
+            text: {en: "The rebels hold none of the three towns.", ru: "Ни один из трёх городов не занят мятежниками."}
+            condition: 'place_held(dushanbe) and place_held(kurgan-tyube) and place_held(gharm)'
+            day: 1993-12-31
+            won: {en: "Your decrees reach all three towns. Some are read.", ru: "Ваши указы доходят до всех трёх городов. Некоторые читают."}
+            lost: {en: "There is a town where your decrees are used to light the stove.", ru: "Есть город, где вашими указами растапливают печь."}
 
   who-renews:
     day: 1999-04-02
@@ -157,108 +133,86 @@ bookmarks:
       KGZ:
         line: {en: "Eleven paths lead into your valley. You watch two.", ru: "В вашу долину ведут одиннадцать троп. Видны две."}
         office: minister
-        begins: {threat: 54, home: 48, trust: 50}
-        drawn_to: {threat: 88, home: 18, trust: 20}
-        treasury: 3
-        income: 0.6
         aims:
           batken:
-            title: {en: "Batken sleeps at night", ru: "Баткен спит по ночам"}
-            day: 2000-01-01
-            level: threat
-            at_most: 60
-            won: {en: "The last hostages walked home before the snow.", ru: "Последние заложники вернулись домой до снега."}
-            lost: {en: "The snow closed the paths. Nothing else did.", ru: "Тропы закрыл снег. Больше никто."}
-            headline: {en: "Batken slept", ru: "Баткен спал"}
-            missed: {en: "Only the snow came", ru: "Пришёл только снег"}
-          vote:
-            title: {en: "An election without a siege", ru: "Выборы без осады"}
-            day: 2000-11-01
-            level: home
-            at_least: 47
-            won: {en: "They counted for a week, and then they went home.", ru: "Неделю считали и разошлись по домам."}
-            lost: {en: "They counted for a week, with helmets on.", ru: "Неделю считали, в касках."}
-            headline: {en: "An election without a siege", ru: "Выборы без осады"}
-            missed: {en: "Counted with helmets on", ru: "Считали в касках"}
+            title: {en: "Real help for Batken", ru: "Настоящая помощь Баткену"}
+            text: {en: "A council grants material aid, or more, against the raid on Batken.", ru: "Совет выделяет против набега на Баткен хотя бы материальную помощь."}
+            condition: 'granted(batken_1999) >= "material_aid"'
+            by: 1999-12-31
+            won: {en: "The allies voted you more than sympathy.", ru: "Союзники выделили вам не только сочувствие."}
+            lost: {en: "The year ended without a crate from the council.", ru: "Год кончился, а от совета не пришло ни ящика."}
+          law:
+            title: {en: "Troops may come against rebels", ru: "Против мятежников можно звать войска"}
+            text: {en: "You are a member, and the treaty allows troops in case of a revolt.", ru: "Вы в договоре, и он разрешает вводить войска при мятеже."}
+            condition: 'member(KGZ, CSTO) and troops_allowed(CSTO, revolt)'
+            day: 2001-03-31
+            won: {en: "Next time nobody need ask which side of the border the raiders were born on.", ru: "В следующий раз не придётся выяснять, по какую сторону границы родились боевики."}
+            lost: {en: "Against your own rebels the treaty promises you no soldiers.", ru: "Против своих мятежников договор солдат вам не обещает."}
+            headline: {en: "The small print is rewritten", ru: "Мелкий шрифт переписан"}
+            missed: {en: "The small print stays", ru: "Мелкий шрифт остался"}
           allies:
-            title: {en: "Six flags mean six", ru: "Шесть флагов значит шесть"}
-            day: 2001-03-01
-            level: trust
-            at_least: 52
-            won: {en: "When the fighters came back, so did your allies.", ru: "Когда бойцы вернулись, вернулись и союзники."}
-            lost: {en: "The fighters came back. Your allies sent a fax.", ru: "Бойцы вернулись. Союзники прислали факс."}
-            headline: {en: "Six flags meant six", ru: "Шесть флагов значило шесть"}
-            missed: {en: "They sent a fax", ru: "Они прислали факс"}
+            title: {en: "One of the three finds its pen", ru: "Один из трёх находит ручку"}
+            text: {en: "You are a member, and so is Uzbekistan, Georgia or Azerbaijan.", ru: "Вы в договоре, и в нём же Узбекистан, Грузия или Азербайджан."}
+            condition: 'member(KGZ, CSTO) and (member(UZB, CSTO) or member(GEO, CSTO) or member(AZE, CSTO))'
+            day: 2001-03-31
+            won: {en: "A lost pen was found. It had been in the pocket all along.", ru: "Потерянная ручка нашлась. Она всё время была в кармане."}
+            lost: {en: "You share no treaty with any of the three.", ru: "Ни с одним из трёх у вас нет общего договора."}
       UZB:
         line: {en: "Sign again or leave, and see who still calls.", ru: "Подписать снова или выйти и посмотреть, кто позвонит."}
         office: minister
-        begins: {threat: 58, home: 52, trust: 42}
-        drawn_to: {threat: 82, home: 22, trust: 26}
-        treasury: 4
-        income: 0.7
         aims:
-          bombs:
-            title: {en: "No second February", ru: "Второго февраля не будет"}
-            day: 2000-02-01
-            level: threat
-            at_most: 60
-            won: {en: "A quiet February, the first in a while.", ru: "Тихий февраль, впервые за долгое время."}
-            lost: {en: "The windows broke again in February.", ru: "В феврале снова вылетели стёкла."}
-            headline: {en: "A quiet February", ru: "Тихий февраль"}
-            missed: {en: "A second February", ru: "Второй февраль"}
-          bazaar:
-            title: {en: "The bazaar stays calm", ru: "Базар спокоен"}
-            day: 2000-11-01
-            level: home
-            at_least: 48
-            won: {en: "They complained about prices, which is what a bazaar is for.", ru: "Жаловались на цены, для того базар и нужен."}
-            lost: {en: "The bazaar closed for three days. It was not a holiday.", ru: "Базар закрыли на три дня. Это был не праздник."}
-            headline: {en: "They complained about prices", ru: "Жаловались на цены"}
-            missed: {en: "The bazaar was closed", ru: "Базар закрыт"}
           friends:
-            title: {en: "Friends, treaty or not", ru: "Друзья, с договором или без"}
-            day: 2001-03-01
-            level: trust
-            at_least: 46
-            won: {en: "You rang, and they came. Nobody asked what you had signed.", ru: "Вы позвонили, и они пришли. Что вы подписали, никто не спросил."}
-            lost: {en: "You rang, and it was engaged, in five capitals.", ru: "Вы позвонили, и было занято, в пяти столицах."}
-            headline: {en: "They came when you rang", ru: "Вы позвонили, и они пришли"}
-            missed: {en: "It was engaged", ru: "Было занято"}
+            title: {en: "Leave, and not alone", ru: "Уйти, и не в одиночку"}
+            text: {en: "Uzbekistan, Georgia and Azerbaijan are all outside the treaty.", ru: "Узбекистан, Грузия и Азербайджан вне договора."}
+            condition: 'not member(UZB, CSTO) and not member(GEO, CSTO) and not member(AZE, CSTO)'
+            day: 2001-03-31
+            won: {en: "Three chairs are empty, so nobody stares at yours.", ru: "Пустуют три кресла, и на ваше никто не косится."}
+            lost: {en: "The three of you did not all get through the door.", ru: "В дверь прошли не все трое."}
+            headline: {en: "Three empty chairs", ru: "Три пустых кресла"}
+            missed: {en: "The door was narrow", ru: "Дверь оказалась узкой"}
+          valley:
+            title: {en: "No allied army in the valley", ru: "Никакой союзной армии в долине"}
+            text: {en: "No collective force enters Kyrgyzstan, and the treaty allows no troops against revolts.", ru: "В Киргизию не входят коллективные силы, а договор не разрешает войск при мятеже."}
+            condition: 'troops_hosted(KGZ) < 1 and not troops_allowed(CSTO, revolt)'
+            day: 2001-03-31
+            always: true
+            won: {en: "The largest army in the valley is still yours.", ru: "Самая большая армия в долине по-прежнему ваша."}
+            lost: {en: "The allies have found a way into the valley.", ru: "Союзники нашли дорогу в долину."}
+          bombs:
+            title: {en: "No Russian division next door", ru: "Без российской дивизии по соседству"}
+            text: {en: "Russia's base in Tajikistan is closed, and your government has not been overthrown.", ru: "Российская база в Таджикистане закрыта, ваше правительство не свергнуто."}
+            condition: 'not base_open(base-201) and not overthrown(UZB)'
+            day: 2001-03-31
+            won: {en: "The division has gone north, and you are still here to wave.", ru: "Дивизия ушла на север, а вы на месте и можете помахать вслед."}
+            lost: {en: "You meant to outlast that division, and did not.", ru: "Вы собирались пересидеть эту дивизию, но не вышло."}
       GEO:
         line: {en: "Sign, or leave the room. The bases stay.", ru: "Подпишите или выйдите. Базы остаются."}
         office: foreign minister
-        begins: {threat: 58, home: 48, trust: 44}
-        drawn_to: {threat: 81, home: 24, trust: 28}
-        treasury: 3
-        income: 0.6
         aims:
+          bases:
+            title: {en: "The Russian bases close", ru: "Российские базы закрываются"}
+            text: {en: "Russia's bases in Georgia are closed.", ru: "Российские базы в Грузии закрыты."}
+            condition: 'not base_open(georgian-bases)'
+            day: 2001-03-31
+            won: {en: "They took the radiators with them, but they went.", ru: "Батареи они увезли с собой, но ушли."}
+            lost: {en: "The bases stay. Talks on the timetable of the talks continue.", ru: "Базы остаются. Переговоры о графике переговоров продолжаются."}
+            headline: {en: "The barracks are empty", ru: "Казармы пусты"}
+            missed: {en: "The bases stay", ru: "Базы остаются"}
+          friends:
+            title: {en: "Out with Baku, and no feud", ru: "Выйти вместе с Баку и без ссоры"}
+            text: {en: "Georgia and Azerbaijan are outside the treaty, and Russia's grievance is below 0.2.", ru: "Грузия и Азербайджан вне договора, а обида России ниже 0,2."}
+            condition: 'not member(GEO, CSTO) and not member(AZE, CSTO) and grievance(RUS, GEO) < 0.2'
+            day: 2001-03-31
+            won: {en: "You both left, and Moscow only sighed.", ru: "Вы оба ушли, и Москва только вздохнула."}
+            lost: {en: "Leaving together, and politely, proved too much to arrange.", ru: "Уйти вместе, да ещё и вежливо, не получилось."}
           gorge:
             title: {en: "The war stays behind the pass", ru: "Война остаётся за перевалом"}
-            day: 2000-03-01
-            level: threat
-            at_most: 60
-            won: {en: "The snow melted, and only shepherds came down.", ru: "Снег сошёл, и спустились одни пастухи."}
-            lost: {en: "The snow melted, and the war came down with it.", ru: "Снег сошёл, и вместе с ним спустилась война."}
-            headline: {en: "The war stayed behind the pass", ru: "Война осталась за перевалом"}
-            missed: {en: "The war came down with the snow", ru: "Война сошла вместе со снегом"}
-          light:
-            title: {en: "A winter with light in it", ru: "Зима со светом"}
-            day: 2001-01-01
-            level: home
-            at_least: 47
-            won: {en: "At New Year the whole city was lit. Some of it was paid for.", ru: "В Новый год светился весь город. Местами оплаченный."}
-            lost: {en: "At New Year they sang by candlelight. It was not meant kindly.", ru: "В Новый год пели при свечах. Без нежности."}
-            headline: {en: "A winter with light in it", ru: "Зима со светом"}
-            missed: {en: "They sang by candlelight", ru: "Пели при свечах"}
-          friends:
-            title: {en: "Inside or out, but not alone", ru: "Внутри или снаружи, но не одни"}
-            day: 2001-03-01
-            level: trust
-            at_least: 46
-            won: {en: "Your address book is full, and most of them pick up.", ru: "Записная книжка полна, и почти все берут трубку."}
-            lost: {en: "You are alone. The address book is in the post.", ru: "Вы одни. Записная книжка в пути."}
-            headline: {en: "Not alone", ru: "Не одни"}
-            missed: {en: "The address book is in the post", ru: "Записная книжка в пути"}
+            text: {en: "There is no fighting with Russia, and no war costs you land.", ru: "С Россией нет боёв, и ни одна война не стоит вам земли."}
+            condition: 'not at_war(GEO, RUS) and not lost_land(GEO)'
+            day: 2001-03-31
+            always: true
+            won: {en: "No war with the north, and the map is no smaller.", ru: "Войны с севером нет, и карта не стала меньше."}
+            lost: {en: "The war did not stay where you had left it.", ru: "Война не осталась там, где вы её оставили."}
 
   five-days-in-august:
     day: 2008-08-10
@@ -285,108 +239,85 @@ bookmarks:
       RUS:
         line: {en: "You won in five days. Now explain it for two years.", ru: "Вы победили за пять дней. Объясняйте это два года."}
         office: foreign minister
-        begins: {threat: 60, home: 58, trust: 42}
-        drawn_to: {threat: 84, home: 20, trust: 16}
-        treasury: 5
-        income: 0.8
         aims:
-          pullback:
-            title: {en: "The columns come home in peace", ru: "Колонны уходят, и тишина держится"}
-            day: 2009-01-01
-            level: threat
-            at_most: 58
-            won: {en: "The columns left, and the line held without them.", ru: "Колонны ушли, линия держится без них."}
-            lost: {en: "The columns left twice. The shooting came back twice.", ru: "Колонны уходили дважды. Стрельба дважды возвращалась."}
-            headline: {en: "The columns came home", ru: "Колонны вернулись домой"}
-            missed: {en: "They left twice", ru: "Уходили дважды"}
-          crisis:
-            title: {en: "The rouble and the government survive", ru: "Рубль и правительство выживают"}
-            day: 2009-11-01
-            level: home
-            at_least: 50
-            won: {en: "Oil fell to forty dollars. You did not fall.", ru: "Нефть упала до сорока долларов. Вы нет."}
-            lost: {en: "Oil fell to forty dollars, and took three ministers with it.", ru: "Нефть упала до сорока долларов и прихватила трёх министров."}
-            headline: {en: "Oil fell. You did not", ru: "Нефть упала, вы нет"}
-            missed: {en: "Oil fell, and not alone", ru: "Нефть упала, и не одна"}
           word:
-            title: {en: "One ally backs you out loud", ru: "Один союзник говорит это вслух"}
-            day: 2010-07-01
-            level: trust
-            at_least: 50
-            won: {en: "It took two years, and then one of them said so out loud.", ru: "Прошло два года, и один сказал это вслух."}
-            lost: {en: "They all understood you very well. Nobody said so out loud.", ru: "Все вас прекрасно поняли. Никто не сказал."}
-            headline: {en: "One of them said it out loud", ru: "Кто-то сказал это вслух"}
-            missed: {en: "Everybody understood you", ru: "Вас все поняли"}
+            title: {en: "An ally backs you out loud", ru: "Союзник поддерживает вас вслух"}
+            text: {en: "A member besides Russia recognises Abkhazia and South Ossetia.", ru: "Абхазию и Южную Осетию признаёт ещё один член союза, кроме России."}
+            condition: 'recognised(ARM, RUS) or recognised(BLR, RUS) or recognised(KAZ, RUS) or recognised(KGZ, RUS) or recognised(TJK, RUS) or recognised(UZB, RUS)'
+            by: 2010-07-31
+            won: {en: "An ally has said it aloud, and has asked when the loan is due.", ru: "Союзник сказал это вслух и спросил, когда придёт кредит."}
+            lost: {en: "The allies are still on holiday.", ru: "Союзники всё ещё в отпуске."}
+            headline: {en: "Somebody said it aloud", ru: "Кто-то сказал это вслух"}
+            missed: {en: "The allies are on holiday", ru: "Союзники в отпуске"}
+          force:
+            title: {en: "A majority can send the force", ru: "Войска может послать большинство"}
+            text: {en: "The council decides on troops by majority.", ru: "Совет решает вопрос о войсках большинством."}
+            condition: 'by_ballot(CSTO, use_of_force)'
+            day: 2010-07-31
+            won: {en: "One no is now one vote.", ru: "Одно «нет» теперь просто один голос."}
+            lost: {en: "Any one of them can still ground your aircraft.", ru: "Любой из них по-прежнему может оставить ваши самолёты на земле."}
+          manas:
+            title: {en: "The Americans leave Manas", ru: "Американцы уходят из Манаса"}
+            text: {en: "The American base in Kyrgyzstan is closed.", ru: "Американская база в Киргизии закрыта."}
+            condition: 'not base_open(manas)'
+            day: 2010-07-31
+            won: {en: "There is no American air base at Manas any more.", ru: "Чужой авиабазы в Манасе больше нет."}
+            lost: {en: "Manas is open. The rent has gone up.", ru: "Манас открыт. Аренда подорожала."}
       BLR:
         line: {en: "Your ambassador has found no words. He is paid by the month.", ru: "Ваш посол не нашёл слов. Платят ему помесячно."}
         office: ambassador
-        begins: {threat: 46, home: 54, trust: 46}
-        drawn_to: {threat: 80, home: 18, trust: 16}
-        treasury: 3
-        income: 0.6
         aims:
           milk:
-            title: {en: "The milk crosses the border", ru: "Молоко пересекает границу"}
-            day: 2009-07-01
-            level: home
-            at_least: 50
-            won: {en: "The milk crossed, with stamps on every carton.", ru: "Молоко проехало, с печатью на каждом пакете."}
-            lost: {en: "The milk stayed home. So did the voters.", ru: "Молоко осталось дома. Избиратели тоже."}
-            headline: {en: "The milk crossed the border", ru: "Молоко перешло границу"}
-            missed: {en: "The milk stayed home", ru: "Молоко осталось дома"}
-          doors:
-            title: {en: "Two doors stay open", ru: "Обе двери открыты"}
-            day: 2009-12-01
-            level: threat
-            at_most: 56
-            won: {en: "You stood between two doors for a year. Nobody pushed.", ru: "Год вы простояли между двумя дверями. Никто не толкнул."}
-            lost: {en: "You stood between two doors, and both slammed shut.", ru: "Вы стояли между двумя дверями, и обе захлопнулись."}
-            headline: {en: "Two open doors", ru: "Две открытые двери"}
-            missed: {en: "Between two shut doors", ru: "Между двух закрытых дверей"}
+            title: {en: "Recognise nobody, offend nobody", ru: "Никого не признать и не обидеть"}
+            text: {en: "You have not recognised the two republics, and Russia's grievance is below 0.1.", ru: "Вы не признали две республики, а обида России ниже 0,1."}
+            condition: 'not recognised(BLR, RUS) and grievance(RUS, BLR) < 0.1'
+            day: 2010-07-31
+            won: {en: "Parliament is still studying the question, and Moscow is still polite.", ru: "Парламент всё ещё изучает вопрос, а Москва всё ещё вежлива."}
+            lost: {en: "You could not keep both your silence and Moscow's good humour.", ru: "Сохранить и молчание, и доброе настроение Москвы не удалось."}
           seat:
-            title: {en: "Your chair at the table", ru: "Ваш стул за столом"}
-            day: 2010-07-01
-            level: trust
-            at_least: 50
-            won: {en: "You stayed away, came back, and were given the chair.", ru: "Вы не пришли, вернулись, и вам дали председательство."}
-            lost: {en: "You stayed away. They got used to it.", ru: "Вы не пришли. К этому привыкли."}
-            headline: {en: "They had kept your chair", ru: "Ваш стул берегли"}
-            missed: {en: "They got used to it", ru: "Без вас привыкли"}
+            title: {en: "Your no still counts", ru: "Ваше «нет» по-прежнему в силе"}
+            text: {en: "You are a member, and no majority can decide on troops.", ru: "Вы в союзе, и большинство не может решать вопрос о войсках."}
+            condition: 'member(BLR, CSTO) and not by_ballot(CSTO, use_of_force)'
+            day: 2010-07-31
+            won: {en: "Nothing flies without you. You mention it often.", ru: "Без вас ничего не полетит. Вы часто об этом напоминаете."}
+            lost: {en: "They can send the troops without asking you.", ru: "Войска могут послать, не спросив вас."}
+          square:
+            title: {en: "The treaty guards palaces too", ru: "Договор охраняет и дворцы"}
+            text: {en: "You are a member, and the charter allows troops in case of a revolt.", ru: "Вы в союзе, и устав разрешает вводить войска при мятеже."}
+            condition: 'member(BLR, CSTO) and troops_allowed(CSTO, revolt)'
+            day: 2010-07-31
+            won: {en: "The alliance may now defend a president against his own square.", ru: "Теперь союз может защитить президента от его собственной площади."}
+            lost: {en: "If your square fills, you will be alone with it.", ru: "Если ваша площадь заполнится, вы останетесь с ней наедине."}
+            headline: {en: "Insurance for the palace", ru: "Страховка для дворца"}
+            missed: {en: "Alone with the square", ru: "Наедине с площадью"}
       KAZ:
         line: {en: "Everybody wants your signature. You collect pens.", ru: "Всем нужна ваша подпись. Вы собираете ручки."}
         office: foreign minister
-        begins: {threat: 44, home: 54, trust: 48}
-        drawn_to: {threat: 80, home: 20, trust: 20}
-        treasury: 5
-        income: 0.8
         aims:
-          banks:
-            title: {en: "The banks open on Monday", ru: "В понедельник банки откроются"}
-            day: 2009-03-01
-            level: home
-            at_least: 52
-            won: {en: "The banks opened on Monday, and on Tuesday too.", ru: "Банки открылись в понедельник, и во вторник тоже."}
-            lost: {en: "The banks opened on Monday. By noon they had closed.", ru: "Банки открылись в понедельник. К полудню закрылись."}
-            headline: {en: "The banks opened on Tuesday, too", ru: "Банки открылись и во вторник"}
-            missed: {en: "The banks closed by noon", ru: "К полудню банки закрылись"}
           north:
-            title: {en: "Nobody draws maps of your north", ru: "Никто не рисует карт вашего севера"}
-            day: 2009-12-01
-            level: threat
-            at_most: 54
-            won: {en: "A deputy drew a map. Nobody printed it.", ru: "Депутат нарисовал карту. Её никто не напечатал."}
-            lost: {en: "A deputy drew a map, and it was printed in colour.", ru: "Депутат нарисовал карту, и её напечатали в цвете."}
-            headline: {en: "A map that nobody printed", ru: "Карта, которую не напечатали"}
-            missed: {en: "A map in colour", ru: "Карта в цвете"}
-          chair:
-            title: {en: "Vienna gives you the chair", ru: "Вена отдаёт вам председательство"}
-            day: 2010-07-01
-            level: trust
-            at_least: 54
-            won: {en: "Fifty-six states, one chair, and you sat in it.", ru: "Пятьдесят шесть стран, один стул, и сидели на нём вы."}
-            lost: {en: "Vienna gave you a nice lunch.", ru: "В Вене вас вкусно накормили."}
-            headline: {en: "You got the chair", ru: "Стул ваш"}
-            missed: {en: "You got a nice lunch", ru: "Вас хорошо накормили"}
+            title: {en: "No ally blesses new borders", ru: "Никто не признаёт новых границ"}
+            text: {en: "None of Russia's five old allies recognises Abkhazia and South Ossetia.", ru: "Никто из пяти давних союзников России не признаёт Абхазию и Южную Осетию."}
+            condition: 'not recognised(KAZ, RUS) and not recognised(KGZ, RUS) and not recognised(TJK, RUS) and not recognised(BLR, RUS) and not recognised(ARM, RUS)'
+            day: 2010-07-31
+            won: {en: "Borders are still sacred among Moscow's old allies. So is your northern one.", ru: "Для давних союзников Москвы границы по-прежнему святы. Ваша северная тоже."}
+            lost: {en: "An ally has agreed that borders can move. You have a long one.", ru: "Один из союзников согласился, что границы можно двигать. У вас она длинная."}
+            headline: {en: "The borders stay put", ru: "Границы на месте"}
+            missed: {en: "A precedent next door", ru: "Прецедент по соседству"}
+          doors:
+            title: {en: "Two great powers, and your veto", ru: "Две державы и ваше вето"}
+            text: {en: "The American base at Manas is open, and no majority can decide on troops.", ru: "Американская база в Манасе открыта, а большинство не может решать вопрос о войсках."}
+            condition: 'base_open(manas) and not by_ballot(CSTO, use_of_force)'
+            day: 2010-07-31
+            won: {en: "Two great powers court the region, and neither can outvote you.", ru: "За регионом ухаживают две державы, и ни одна вас не переголосует."}
+            lost: {en: "The region has tilted towards Moscow.", ru: "Регион накренился в сторону Москвы."}
+          neighbour:
+            title: {en: "No revolution here or next door", ru: "Без революций у нас и у соседа"}
+            text: {en: "Neither the Kazakh nor the Kyrgyz government is overthrown.", ru: "Ни казахское, ни киргизское правительство не свергнуто."}
+            condition: 'not overthrown(KGZ) and not overthrown(KAZ)'
+            day: 2010-07-31
+            always: true
+            won: {en: "Nobody climbed a palace fence, here or in Bishkek.", ru: "Через дворцовую ограду не лезли ни здесь, ни в Бишкеке."}
+            lost: {en: "A government fell, and it was on every television in the country.", ru: "Правительство пало, и это показали по всем телевизорам страны."}
 
   four-nights-in-june:
     day: 2010-06-12
@@ -412,108 +343,85 @@ bookmarks:
       KGZ:
         line: {en: "Two months in office, and your second city is on fire.", ru: "Два месяца у власти, и второй город горит."}
         office: president
-        begins: {threat: 74, home: 36, trust: 46}
-        drawn_to: {threat: 90, home: 16, trust: 18}
-        treasury: 2
-        income: 0.6
         aims:
           osh:
-            title: {en: "Osh holds", ru: "Ош держится"}
-            day: 2010-10-01
-            level: threat
-            at_most: 62
-            won: {en: "The two halves of the bazaar trade again, at separate tables.", ru: "Две половины базара снова торгуют, за разными столами."}
-            lost: {en: "There are two bazaars now, and a wall between them.", ru: "Теперь базаров два, а между ними стена."}
-            headline: {en: "Osh held", ru: "Ош выстоял"}
-            missed: {en: "Two bazaars, and a wall", ru: "Два базара и стена"}
+            title: {en: "Allied troops come to the south", ru: "Союзники приходят на юг"}
+            text: {en: "A collective force arrives in Kyrgyzstan.", ru: "В Киргизию прибывают коллективные силы."}
+            condition: 'troops_hosted(KGZ) > 0'
+            by: 2011-06-30
+            won: {en: "The alliance has soldiers after all, and they came.", ru: "У союза всё-таки есть солдаты, и они пришли."}
+            lost: {en: "You asked for much, or for little. No soldier came.", ru: "Просили вы много или мало, ни один солдат не пришёл."}
+            headline: {en: "The soldiers came", ru: "Солдаты пришли"}
+            missed: {en: "Nobody came to Osh", ru: "В Ош никто не пришёл"}
           handover:
-            title: {en: "A president leaves by the front door", ru: "Президент выходит через парадную дверь"}
-            day: 2011-12-01
-            level: home
-            at_least: 47
-            won: {en: "She handed over, shook hands and took a taxi. Nobody had seen that before.", ru: "Она передала власть, пожала руки и взяла такси. Такого здесь ещё не видели."}
-            lost: {en: "The front door was blocked again.", ru: "Парадная дверь снова была перекрыта."}
-            headline: {en: "Out by the front door", ru: "Через парадную дверь"}
-            missed: {en: "The front door was blocked", ru: "Парадную дверь заперли"}
-          law:
-            title: {en: "The council rewrites its small print", ru: "Совет правит мелкий шрифт"}
-            day: 2012-05-01
-            level: trust
-            at_least: 52
-            won: {en: "The treaty now has a line about nights like those in June.", ru: "Теперь договор знает ночи вроде тех, июньских."}
-            lost: {en: "The small print is as small as it was.", ru: "Мелкий шрифт такой же мелкий."}
-            headline: {en: "They rewrote the small print", ru: "Мелкий шрифт исправлен"}
-            missed: {en: "The small print won", ru: "Победил мелкий шрифт"}
+            title: {en: "A president leaves by the front door", ru: "Президент уходит через парадную дверь"}
+            text: {en: "Osh and Jalal-Abad are held, and the government has not been overthrown.", ru: "Ош и Джалал-Абад удержаны, правительство не свергнуто."}
+            condition: 'place_held(osh) and place_held(jalal-abad) and not overthrown(KGZ)'
+            day: 2011-11-30
+            won: {en: "The south is still yours to hand over, and so is the office.", ru: "И юг, и должность по-прежнему ваши, есть что передать."}
+            lost: {en: "There was less to hand over than you had been given.", ru: "Передавать пришлось меньше, чем вы приняли."}
+          rents:
+            title: {en: "Two bases, two rents", ru: "Две базы, две аренды"}
+            text: {en: "Manas and Kant are both open, and you are a member.", ru: "Открыты и Манас, и Кант, а вы в союзе."}
+            condition: 'base_open(manas) and base_open(kant) and member(KGZ, CSTO)'
+            day: 2012-05-31
+            won: {en: "Two air forces, thirty kilometres apart, and both pay you.", ru: "Две авиабазы в тридцати километрах друг от друга, и обе платят вам."}
+            lost: {en: "You had to choose, and the budget has noticed.", ru: "Пришлось выбирать, и бюджет это заметил."}
       UZB:
         line: {en: "A hundred thousand people stand at your fence.", ru: "У вашего забора стоят сто тысяч человек."}
         office: minister
-        begins: {threat: 58, home: 50, trust: 40}
-        drawn_to: {threat: 80, home: 24, trust: 24}
-        treasury: 4
-        income: 0.7
         aims:
           fence:
-            title: {en: "They go home by themselves", ru: "Они сами вернутся домой"}
-            day: 2010-10-01
-            level: threat
-            at_most: 58
-            won: {en: "They went home in ten days, with bread for three.", ru: "Они ушли за десять дней, с хлебом на три."}
-            lost: {en: "They went home when you closed the camps.", ru: "Они ушли, когда вы закрыли лагеря."}
-            headline: {en: "They went home by themselves", ru: "Они ушли домой сами"}
-            missed: {en: "You closed the camps", ru: "Вы закрыли лагеря"}
-          valley:
-            title: {en: "Your side of the valley stays calm", ru: "Ваша сторона долины спокойна"}
-            day: 2011-10-01
-            level: home
-            at_least: 48
-            won: {en: "The valley talked of nothing else, and did nothing.", ru: "Долина говорила только об этом и ничего не делала."}
-            lost: {en: "The valley talked of nothing else, and then it stopped talking.", ru: "Долина говорила только об этом, а потом замолчала."}
-            headline: {en: "The valley only talked", ru: "Долина только говорила"}
-            missed: {en: "The valley stopped talking", ru: "Долина замолчала"}
+            title: {en: "No allied army at your fence", ru: "Никакой союзной армии у забора"}
+            text: {en: "No collective force enters Kyrgyzstan.", ru: "В Киргизию не входят коллективные силы."}
+            condition: 'troops_hosted(KGZ) < 1'
+            day: 2011-06-30
+            always: true
+            won: {en: "The valley has seen much this year, but no allied army.", ru: "Долина многое повидала за этот год, но не союзную армию."}
+            lost: {en: "Allied soldiers came to the valley, and looked over your fence.", ru: "Союзные солдаты пришли в долину и заглянули через ваш забор."}
           word:
-            title: {en: "Your no is respected", ru: "Ваше нет уважают"}
-            day: 2012-05-01
-            level: trust
-            at_least: 46
-            won: {en: "You said no, and they still asked what you thought.", ru: "Вы сказали нет, а вас всё равно спросили, что вы думаете."}
-            lost: {en: "You said no. They stopped asking.", ru: "Вы сказали нет. Вас перестали спрашивать."}
-            headline: {en: "A no that was respected", ru: "Нет, которое уважали"}
-            missed: {en: "They stopped asking", ru: "Спрашивать перестали"}
+            title: {en: "Your no is respected", ru: "Ваше «нет» уважают"}
+            text: {en: "You are a member, and no majority can decide on troops.", ru: "Вы в союзе, и большинство не может решать вопрос о войсках."}
+            condition: 'member(UZB, CSTO) and not by_ballot(CSTO, use_of_force)'
+            day: 2012-05-31
+            won: {en: "You sit at the table, and nobody can outvote you there.", ru: "Вы сидите за столом, и переголосовать вас там нельзя."}
+            lost: {en: "The alliance can now act without your consent.", ru: "Теперь союз может действовать без вашего согласия."}
+          valley:
+            title: {en: "Home affairs stay at home", ru: "Внутренние дела остаются внутренними"}
+            text: {en: "The charter allows no troops in case of a revolt. Expect an amendment in December 2010.", ru: "Устав не разрешает войск при мятеже. В декабре 2010 года ждите поправки."}
+            condition: 'not troops_allowed(CSTO, revolt)'
+            day: 2012-05-31
+            won: {en: "What happens in Andijan is nobody's business, and the charter agrees.", ru: "Что бывает в Андижане, никого не касается, и устав с этим согласен."}
+            lost: {en: "The charter lets allied troops into a member's own troubles.", ru: "Устав пускает союзные войска во внутренние беды членов союза."}
+            headline: {en: "Nobody's business", ru: "Никого не касается"}
+            missed: {en: "The charter looks inward", ru: "Устав смотрит внутрь"}
       RUS:
         line: {en: "They ask for troops. Your lawyers ask for a week.", ru: "Они просят войска. Юристы просят неделю."}
         office: chief of staff
-        begins: {threat: 52, home: 54, trust: 48}
-        drawn_to: {threat: 76, home: 24, trust: 24}
-        treasury: 5
-        income: 0.8
         aims:
-          kant:
-            title: {en: "Your base at Kant is no target", ru: "Ваша база в Канте никому не мишень"}
-            day: 2010-12-01
-            level: threat
-            at_most: 56
-            won: {en: "The fence at Kant was painted, not climbed.", ru: "Забор в Канте красили, а не перелезали."}
-            lost: {en: "The fence at Kant was climbed, and filmed.", ru: "Через забор в Канте перелезли и сняли это."}
-            headline: {en: "A fence that nobody climbed", ru: "Забор, через который не лезли"}
-            missed: {en: "They climbed the fence", ru: "Через забор перелезли"}
-          summer:
-            title: {en: "A summer without smoke", ru: "Лето без дыма"}
-            day: 2011-08-01
-            level: home
-            at_least: 50
-            won: {en: "The peat was flooded before it could burn.", ru: "Торф залили раньше, чем он загорелся."}
-            lost: {en: "The peat burned again, and everybody had a view on it.", ru: "Торф снова горел, и у каждого было своё мнение."}
-            headline: {en: "A summer without smoke", ru: "Лето без дыма"}
-            missed: {en: "It burned again", ru: "Горело снова"}
           force:
-            title: {en: "A force that flies when asked", ru: "Силы, которые летят, когда просят"}
-            day: 2012-05-01
-            level: trust
-            at_least: 52
-            won: {en: "The next time it took a night, not a week.", ru: "В следующий раз хватило ночи, а не недели."}
-            lost: {en: "The lawyers have asked for another week.", ru: "Юристы попросили ещё неделю."}
-            headline: {en: "It took a night", ru: "Хватило одной ночи"}
-            missed: {en: "The lawyers need another week", ru: "Юристам нужна ещё неделя"}
+            title: {en: "A force that flies when asked", ru: "Силы, которые летят по вызову"}
+            text: {en: "The council decides on troops by majority.", ru: "Совет решает вопрос о войсках большинством."}
+            condition: 'by_ballot(CSTO, use_of_force)'
+            day: 2012-05-31
+            won: {en: "One no is now one vote. Tashkent has been told.", ru: "Одно «нет» теперь просто один голос. Ташкенту сообщили."}
+            lost: {en: "The force is ready to fly, as soon as everybody agrees.", ru: "Силы готовы к вылету, как только согласятся все."}
+            headline: {en: "One no is one vote", ru: "Одно «нет» стало одним голосом"}
+            missed: {en: "Waiting for everybody", ru: "В ожидании всех"}
+          kant:
+            title: {en: "Kant stays, Manas goes", ru: "Кант остаётся, Манас уходит"}
+            text: {en: "Your base at Kant is open, and the American one at Manas is closed.", ru: "Ваша база в Канте открыта, американская в Манасе закрыта."}
+            condition: 'base_open(kant) and not base_open(manas)'
+            day: 2012-05-31
+            won: {en: "There is one foreign air base near Bishkek, and it is yours.", ru: "Под Бишкеком одна иностранная авиабаза, и она ваша."}
+            lost: {en: "The sky over Bishkek is not yours alone.", ru: "Небо над Бишкеком не только ваше."}
+          tashkent:
+            title: {en: "Tashkent stays, Bishkek stands", ru: "Ташкент остаётся, Бишкек стоит"}
+            text: {en: "Uzbekistan is a full member, and the Kyrgyz government has not been overthrown.", ru: "Узбекистан полноправный член союза, киргизское правительство не свергнуто."}
+            condition: 'status(UZB, CSTO) == "member" and not overthrown(KGZ)'
+            day: 2012-05-31
+            won: {en: "Both neighbours are where you left them.", ru: "Оба соседа там, где вы их оставили."}
+            lost: {en: "You had two plates to keep spinning, and one is on the floor.", ru: "Надо было крутить две тарелки, и одна уже на полу."}
 
   forty-four-days:
     day: 2020-09-28
@@ -545,108 +453,85 @@ bookmarks:
       ARM:
         line: {en: "Is the valley inside the treaty? Ask quickly.", ru: "Входит ли долина в договор? Спросите быстро."}
         office: president
-        begins: {threat: 76, home: 48, trust: 42}
-        drawn_to: {threat: 90, home: 18, trust: 16}
-        treasury: 3
-        income: 0.6
         aims:
           ceasefire:
-            title: {en: "Quiet before the snow", ru: "Тишина до снега"}
-            day: 2021-01-01
-            level: threat
-            at_most: 46
-            won: {en: "It was quiet before the first snow. The passes closed a week later.", ru: "Стало тихо до первого снега. Через неделю закрылись перевалы."}
-            lost: {en: "It snowed, and everybody still listened for engines.", ru: "Шёл снег, и все ещё прислушивались, не гудит ли."}
-            headline: {en: "It was quiet before the snow", ru: "До снега стало тихо"}
-            missed: {en: "They listen for engines in the snow", ru: "В снегу прислушиваются к моторам"}
-          square:
-            title: {en: "The government survives the peace", ru: "Правительство переживёт мир"}
-            day: 2021-07-01
-            level: home
-            at_least: 45
-            won: {en: "They called you a traitor all spring, and voted for you in June.", ru: "Всю весну вас звали предателем, а в июне выбрали."}
-            lost: {en: "They called you a traitor all spring. In June they said it by ballot.", ru: "Всю весну вас звали предателем. В июне написали это в бюллетене."}
-            headline: {en: "Traitor, and re-elected", ru: "Предатель, и переизбран"}
-            missed: {en: "They said it by ballot", ru: "Это сказали бюллетенями"}
+            title: {en: "More than words for Karabakh", ru: "Для Карабаха не только слова"}
+            text: {en: "A council grants material aid, or more, for the war in Karabakh.", ru: "Совет выделяет на войну в Карабахе хотя бы материальную помощь."}
+            condition: 'granted(karabakh_2020) >= "material_aid"'
+            by: 2020-11-30
+            won: {en: "The allies put down the map and voted you something that can be loaded.", ru: "Союзники отложили карту и выделили вам то, что можно погрузить."}
+            lost: {en: "The allies studied the map until the snow came.", ru: "Союзники изучали карту до самого снега."}
           treaty:
             title: {en: "The oath covers Syunik", ru: "Клятва распространяется на Сюник"}
-            day: 2022-08-01
-            level: trust
-            at_least: 50
-            won: {en: "Observers came, with a tent, a flag and a telephone that works.", ru: "Приехали наблюдатели, с палаткой, флагом и телефоном, который работает."}
-            lost: {en: "Your allies are still studying the map.", ru: "Союзники всё ещё изучают карту."}
-            headline: {en: "The oath covered Syunik", ru: "Клятва действовала и в Сюнике"}
-            missed: {en: "Still studying the map", ru: "Всё ещё изучают карту"}
+            text: {en: "You are a member, and the charter allows troops on a border that was never agreed.", ru: "Вы в союзе, и устав разрешает войска на несогласованной границе."}
+            condition: 'member(ARM, CSTO) and troops_allowed(CSTO, border)'
+            day: 2022-08-31
+            won: {en: "An unmarked border is now a border too.", ru: "Неразмеченная граница теперь тоже граница."}
+            lost: {en: "Your border will be defended as soon as somebody has drawn it.", ru: "Вашу границу защитят, как только её кто-нибудь проведёт."}
+            headline: {en: "The oath covers Syunik", ru: "Клятва дошла до Сюника"}
+            missed: {en: "The oath stops short", ru: "Клятва не дошла до границы"}
+          square:
+            title: {en: "The government and the Goris road", ru: "Правительство и дорога на Горис"}
+            text: {en: "The Goris road is held, and the government has not been overthrown.", ru: "Дорога на Горис удержана, правительство не свергнуто."}
+            condition: 'place_held(goris-road) and not overthrown(ARM)'
+            day: 2021-12-31
+            won: {en: "You are still in office, and can still drive south.", ru: "Вы по-прежнему у власти и по-прежнему можете проехать на юг."}
+            lost: {en: "You had an office and a road to keep, and did not keep both.", ru: "Надо было удержать власть и дорогу. И то и другое не вышло."}
       RUS:
         line: {en: "Two allies, one war. You sell to both.", ru: "Два союзника, одна война. Вы продаёте обоим."}
         office: envoy
-        begins: {threat: 56, home: 52, trust: 44}
-        drawn_to: {threat: 84, home: 18, trust: 16}
-        treasury: 5
-        income: 0.8
         aims:
           corridor:
-            title: {en: "Two thousand men keep a road open", ru: "Две тысячи человек держат дорогу"}
-            day: 2021-04-01
-            level: threat
-            at_most: 58
-            won: {en: "Two thousand men, one road, and nobody shot at either.", ru: "Две тысячи человек, одна дорога, и в них никто не стрелял."}
-            lost: {en: "The road was cut twice in a month.", ru: "За месяц дорогу перерезали дважды."}
-            headline: {en: "The road stayed open", ru: "Дорога осталась открытой"}
-            missed: {en: "The road was cut", ru: "Дорогу перерезали"}
-          clinics:
-            title: {en: "The clinics hold out", ru: "Больницы выдержат"}
-            day: 2021-11-01
-            level: home
-            at_least: 48
-            won: {en: "There were beds. Not many, but there were beds.", ru: "Койки были. Немного, но были."}
-            lost: {en: "There were no beds, and people had noticed.", ru: "Коек не было, и люди это заметили."}
-            headline: {en: "There were beds", ru: "Койки были"}
-            missed: {en: "There were no beds", ru: "Коек не было"}
+            title: {en: "Stay out of Karabakh, keep Armenia", ru: "Не войти в Карабах, удержать Армению"}
+            text: {en: "No council grants aid or troops for Karabakh, and Armenia is a full member.", ru: "Совет не даёт Карабаху ни помощи, ни войск, а Армения полноправный член союза."}
+            condition: 'granted(karabakh_2020) < "material_aid" and status(ARM, CSTO) == "member"'
+            day: 2022-08-31
+            won: {en: "The alliance sent nothing, and Yerevan still comes to its meetings.", ru: "Союз ничего не послал, а Ереван по-прежнему приезжает на заседания."}
+            lost: {en: "You could not have both Baku's thanks and Yerevan's chair.", ru: "Получить и благодарность Баку, и кресло Еревана не удалось."}
           word:
-            title: {en: "Your word still counts", ru: "Ваше слово ещё чего-то стоит"}
-            day: 2022-08-01
-            level: trust
-            at_least: 48
-            won: {en: "Both of them complained about you. Both of them called you first.", ru: "Оба на вас жаловались. Оба первым делом звонили вам."}
-            lost: {en: "Both of them complained, and called Ankara.", ru: "Оба жаловались и звонили в Анкару."}
-            headline: {en: "Both of them called you first", ru: "Оба сперва звонили вам"}
-            missed: {en: "They called Ankara", ru: "Звонили в Анкару"}
+            title: {en: "A majority can send the force", ru: "Войска может послать большинство"}
+            text: {en: "The council decides on troops by majority.", ru: "Совет решает вопрос о войсках большинством."}
+            condition: 'by_ballot(CSTO, use_of_force)'
+            day: 2022-08-31
+            won: {en: "One no is now one vote.", ru: "Одно «нет» теперь просто один голос."}
+            lost: {en: "Any one of them can still ground your aircraft.", ru: "Любой из них по-прежнему может оставить ваши самолёты на земле."}
+            headline: {en: "One no is one vote", ru: "Одно «нет» стало одним голосом"}
+            missed: {en: "Waiting for everybody", ru: "В ожидании всех"}
+          palaces:
+            title: {en: "Minsk, Astana and Yerevan stand", ru: "Минск, Астана и Ереван устоят"}
+            text: {en: "The governments of Belarus, Kazakhstan and Armenia are not overthrown.", ru: "Правительства Белоруссии, Казахстана и Армении не свергнуты."}
+            condition: 'not overthrown(BLR) and not overthrown(KAZ) and not overthrown(ARM)'
+            day: 2022-08-31
+            always: true
+            won: {en: "Three palaces, and the same three voices on the telephone.", ru: "Три дворца, и в трубке те же три голоса."}
+            lost: {en: "One of the three numbers was answered by a stranger.", ru: "По одному из трёх номеров ответил незнакомый голос."}
       BLR:
         line: {en: "Your own square is full. Who comes to help you?", ru: "Ваша площадь полна. Кто поможет вам?"}
         office: president
-        begins: {threat: 58, home: 36, trust: 44}
-        drawn_to: {threat: 84, home: 14, trust: 16}
-        treasury: 3
-        income: 0.6
         aims:
           sundays:
             title: {en: "An ordinary Sunday", ru: "Обычное воскресенье"}
-            day: 2021-04-01
-            level: home
-            at_least: 44
-            won: {en: "On Sunday people went to the lake.", ru: "В воскресенье люди поехали на озеро."}
-            lost: {en: "On Sunday people went to the square.", ru: "В воскресенье люди вышли на площадь."}
-            headline: {en: "On Sunday they went to the lake", ru: "В воскресенье ездили на озеро"}
-            missed: {en: "On Sunday they went to the square", ru: "В воскресенье шли на площадь"}
+            text: {en: "No crisis is open in the country, and the government has not been overthrown.", ru: "В стране нет кризиса, правительство не свергнуто."}
+            condition: 'not overthrown(BLR) and crises(BLR) == 0'
+            day: 2021-12-31
+            won: {en: "It is Sunday, and the avenue is full of cars.", ru: "Воскресенье, и на проспекте одни машины."}
+            lost: {en: "Sundays are not what they were.", ru: "Воскресенья уже не те."}
           border:
-            title: {en: "The western border is boring", ru: "На западной границе скучно"}
-            day: 2021-12-01
-            level: threat
-            at_most: 58
-            won: {en: "The most exciting thing at the border was a moose.", ru: "Самым интересным на границе был лось."}
-            lost: {en: "There are tents in the forest, and cameras around them.", ru: "В лесу стоят палатки, а вокруг них камеры."}
-            headline: {en: "The moose was the news", ru: "Новостью был лось"}
-            missed: {en: "Tents in the forest", ru: "Палатки в лесу"}
+            title: {en: "No war for other people's borders", ru: "Не воевать за чужие границы"}
+            text: {en: "You are a member, no majority can decide on troops, and none may go to an unagreed border.", ru: "Вы в союзе, большинство не решает вопрос о войсках, и на несогласованную границу их не шлют."}
+            condition: 'member(BLR, CSTO) and not by_ballot(CSTO, use_of_force) and not troops_allowed(CSTO, border)'
+            day: 2022-08-31
+            won: {en: "No Belarusian can be voted to a mountain that nobody has surveyed.", ru: "Ни одного белоруса нельзя отправить голосованием на гору, которую никто не размечал."}
+            lost: {en: "The alliance's rules are no longer yours to block.", ru: "Правила союза вам больше не остановить."}
           partner:
-            title: {en: "A partner, not a province", ru: "Партнёр, а не область"}
-            day: 2022-08-01
-            level: trust
-            at_least: 48
-            won: {en: "They asked you before they used your airfields.", ru: "Вас спросили, прежде чем взять аэродромы."}
-            lost: {en: "They used your airfields, and told you on the radio.", ru: "Аэродромы взяли, а вам сказали по радио."}
-            headline: {en: "They asked first", ru: "Сначала спросили"}
-            missed: {en: "You heard it on the radio", ru: "Вы узнали по радио"}
+            title: {en: "A partner, not a province", ru: "Партнёр, а не губерния"}
+            text: {en: "You are a member, and no Russian army is staged in Belarus.", ru: "Вы в союзе, и российская армия в Белоруссии не развёрнута."}
+            condition: 'not base_open(belarus-staging) and member(BLR, CSTO)'
+            day: 2022-08-31
+            won: {en: "You are an ally, and your fields have only tractors in them.", ru: "Вы союзник, и на ваших полях одни тракторы."}
+            lost: {en: "An ally without lodgers: Moscow did not offer that.", ru: "Быть союзником без постояльцев Москва не предлагала."}
+            headline: {en: "A partner, not a province", ru: "Партнёр, а не губерния"}
+            missed: {en: "No ally without lodgers", ru: "Союзника без постояльцев не бывает"}
 
   bloody-january:
     day: 2022-01-05
@@ -686,140 +571,110 @@ bookmarks:
       KAZ:
         line: {en: "You call. Then you must get them home again.", ru: "Вы позовёте. Потом их надо проводить домой."}
         office: president
-        begins: {threat: 84, home: 42, trust: 56}
-        drawn_to: {threat: 78, home: 30, trust: 28}
-        treasury: 5
-        income: 0.8
         aims:
           order:
-            title: {en: "Order, at your own command", ru: "Порядок, и по вашему приказу"}
-            day: 2022-04-01
-            level: threat
-            at_most: 60
-            won: {en: "By April the police had their own keys again, and used them.", ru: "К апрелю у полиции снова свои ключи, и она ими пользуется."}
-            lost: {en: "In April you were still asking others who guards your ministries.", ru: "В апреле вы всё ещё спрашиваете других, кто охраняет ваши министерства."}
-            headline: {en: "Order, at your own command", ru: "Порядок, и по вашему приказу"}
-            missed: {en: "Somebody else's order", ru: "Чужой порядок"}
-          reforms:
-            title: {en: "The reforms survive a winter", ru: "Реформы переживут зиму"}
-            day: 2023-03-01
-            level: home
-            at_least: 50
-            won: {en: "The pipes froze in two cities. The government did not.", ru: "В двух городах замёрзли трубы. Правительство нет."}
-            lost: {en: "The pipes froze in two cities, and nobody believed in reforms any more.", ru: "В двух городах замёрзли трубы, и в реформы больше никто не верил."}
-            headline: {en: "The reforms survived a winter", ru: "Реформы пережили зиму"}
-            missed: {en: "The winter ate the reforms", ru: "Зима съела реформы"}
+            title: {en: "They come, and they go home", ru: "Они приходят и уходят домой"}
+            text: {en: "The council has granted troops, they are gone again, and the government stands.", ru: "Совет выделил войска, их уже нет в стране, правительство устояло."}
+            condition: 'granted(kazakhstan_2022) >= "peacekeepers" and not overthrown(KAZ) and troops_hosted(KAZ) < 1'
+            day: 2022-03-31
+            won: {en: "The council said yes, the guests are gone, and the office is yours.", ru: "Совет сказал «да», гостей уже нет, а кабинет ваш."}
+            lost: {en: "Call them, survive, and see them off: one of the three went wrong.", ru: "Позвать, устоять и проводить: одно из трёх не вышло."}
+            headline: {en: "The guests went home", ru: "Гости уехали домой"}
+            missed: {en: "January did not end", ru: "Январь не кончился"}
           friends:
-            title: {en: "Friends on both sides of a war", ru: "Друзья по обе стороны войны"}
-            day: 2023-12-01
-            level: trust
-            at_least: 50
-            won: {en: "Both sides call you on your birthday. Neither knows that the other does.", ru: "Обе стороны звонят вам в день рождения. Ни одна не знает о другой."}
-            lost: {en: "You had friends on both sides. Now you have neighbours.", ru: "У вас были друзья по обе стороны. Теперь у вас соседи."}
-            headline: {en: "Friends on both sides of a war", ru: "Друзья по обе стороны войны"}
-            missed: {en: "Neighbours on both sides", ru: "Соседи по обе стороны"}
+            title: {en: "No war for Yerevan or Moscow", ru: "Не воевать за Ереван и Москву"}
+            text: {en: "No collective force enters Armenia, and no Kazakh troops go to Russia.", ru: "В Армению не входят коллективные силы, а казахские войска не идут в Россию."}
+            condition: 'troops_hosted(ARM) < 1 and troops_sent(KAZ, RUS) < 1'
+            day: 2023-12-31
+            always: true
+            won: {en: "You were helped, and have not had to return the favour with soldiers.", ru: "Вам помогли, а отдавать долг солдатами не пришлось."}
+            lost: {en: "January's bill arrived, and it was made out in soldiers.", ru: "Пришёл счёт за январь, и выставлен он в солдатах."}
+          reforms:
+            title: {en: "Nobody can outvote you", ru: "Вас нельзя переголосовать"}
+            text: {en: "You are a full member, and no majority can decide on troops.", ru: "Вы полноправный член союза, и большинство не может решать вопрос о войсках."}
+            condition: 'status(KAZ, CSTO) == "member" and not by_ballot(CSTO, use_of_force)'
+            day: 2023-12-31
+            won: {en: "You owe them much, but not your veto.", ru: "Вы им многим обязаны, но не своим вето."}
+            lost: {en: "Your no has stopped being the end of the matter.", ru: "Ваше «нет» перестало быть последним словом."}
       RUS:
         line: {en: "You can be there by morning. Should you?", ru: "К утру вы можете быть там. А надо ли?"}
         office: chief of staff
-        begins: {threat: 60, home: 52, trust: 50}
-        drawn_to: {threat: 60, home: 42, trust: 24}
-        treasury: 5
-        income: 0.8
         aims:
           home:
-            title: {en: "Kazakhstan still thanks you", ru: "Казахстан ещё благодарен"}
-            day: 2022-04-01
-            level: trust
-            at_least: 50
-            won: {en: "In Kazakhstan nobody of yours has stayed for longer than he was welcome.", ru: "В Казахстане никто из ваших не остался дольше, чем ему были рады."}
-            lost: {en: "In Astana they remember your January, and lower their voices.", ru: "В Астане помнят ваш январь и понижают голос."}
-            headline: {en: "In and out in two weeks", ru: "Туда и обратно за две недели"}
-            missed: {en: "The last aircraft was late", ru: "Последний самолёт опоздал"}
-          prices:
-            title: {en: "The shelves stay full", ru: "Полки полны"}
-            day: 2023-03-01
-            level: home
-            at_least: 48
-            won: {en: "The brands have new names, and the shelves are full.", ru: "У марок новые имена, и полки полны."}
-            lost: {en: "The brands have left. So has the sugar.", ru: "Марки ушли. Сахар тоже."}
-            headline: {en: "The shelves stayed full", ru: "Полки остались полными"}
-            missed: {en: "The sugar has left, too", ru: "Сахар тоже ушёл"}
+            title: {en: "Every flag in Almaty", ru: "Все флаги в Алма-Ате"}
+            text: {en: "Belarus, Armenia, Kyrgyzstan and Tajikistan all have troops in Kazakhstan.", ru: "В Казахстане стоят войска Белоруссии, Армении, Киргизии и Таджикистана."}
+            condition: 'troops_sent(BLR, KAZ) > 0 and troops_sent(ARM, KAZ) > 0 and troops_sent(KGZ, KAZ) > 0 and troops_sent(TJK, KAZ) > 0'
+            by: 2022-02-28
+            won: {en: "Every ally sent somebody. The photograph took an hour to arrange.", ru: "Каждый союзник кого-нибудь прислал. Для фотографии строились час."}
+            lost: {en: "There was no photograph with all the flags in it.", ru: "Фотографии со всеми флагами не получилось."}
+          force:
+            title: {en: "A majority can send the force", ru: "Войска может послать большинство"}
+            text: {en: "The council decides on troops by majority.", ru: "Совет решает вопрос о войсках большинством."}
+            condition: 'by_ballot(CSTO, use_of_force)'
+            day: 2023-12-31
+            won: {en: "One no is now one vote.", ru: "Одно «нет» теперь просто один голос."}
+            lost: {en: "Any one of them can still ground your aircraft.", ru: "Любой из них по-прежнему может оставить ваши самолёты на земле."}
+            headline: {en: "One no is one vote", ru: "Одно «нет» стало одним голосом"}
+            missed: {en: "Waiting for everybody", ru: "В ожидании всех"}
           allies:
-            title: {en: "Nobody marches on Moscow", ru: "Никто не идёт на Москву"}
-            day: 2023-12-01
-            level: threat
-            at_most: 62
-            won: {en: "On the motorway to Moscow there are only lorries, and people with tomatoes.", ru: "По трассе на Москву едут только фуры и дачники с помидорами."}
-            lost: {en: "Somebody is coming up the motorway with tanks. He pays the tolls.", ru: "По трассе кто-то едет с танками. За проезд он платит."}
-            headline: {en: "Nobody marched on Moscow", ru: "Никто не пошёл на Москву"}
-            missed: {en: "Somebody marched on Moscow", ru: "Кто-то пошёл на Москву"}
+            title: {en: "Armenia still believes in it", ru: "Армения всё ещё верит в союз"}
+            text: {en: "Armenia is a full member, and its disappointment with the alliance is below 0.3.", ru: "Армения полноправный член союза, и её разочарование в нём ниже 0,3."}
+            condition: 'status(ARM, CSTO) == "member" and grievance_with(ARM, CSTO) < 0.3'
+            day: 2023-12-31
+            won: {en: "Yerevan keeps its chair, and does not sit on the edge of it.", ru: "Ереван сохраняет своё кресло и сидит не на краешке."}
+            lost: {en: "Yerevan has stopped expecting anything of you.", ru: "Ереван перестал от вас чего-либо ждать."}
       KGZ:
         line: {en: "Your parliament remembers June 2010.", ru: "Ваш парламент помнит июнь 2010 года."}
         office: president
-        begins: {threat: 54, home: 46, trust: 48}
-        drawn_to: {threat: 78, home: 26, trust: 26}
-        treasury: 3
-        income: 0.6
         aims:
           vote:
-            title: {en: "Parliament lets your men go", ru: "Парламент отпускает ваших людей"}
-            day: 2022-04-01
-            level: trust
-            at_least: 50
-            won: {en: "A hundred and fifty men went, guarded a power station and came home.", ru: "Сто пятьдесят человек уехали, охраняли станцию и вернулись."}
-            lost: {en: "Parliament debated until it was over.", ru: "Парламент спорил, пока всё не кончилось."}
-            headline: {en: "A hundred and fifty men came home", ru: "Сто пятьдесят вернулись домой"}
-            missed: {en: "Parliament is still debating", ru: "Парламент ещё обсуждает"}
+            title: {en: "Stay at home, and stay friends", ru: "Остаться дома и остаться друзьями"}
+            text: {en: "No Kyrgyz troops go to Kazakhstan, and Russia's grievance stays below 0.1.", ru: "Киргизские войска не идут в Казахстан, а обида России остаётся ниже 0,1."}
+            condition: 'troops_sent(KGZ, KAZ) < 1 and grievance(RUS, KGZ) < 0.1'
+            day: 2022-03-31
+            always: true
+            won: {en: "Your men stayed at home, and Moscow let it pass.", ru: "Ваши люди остались дома, и Москва это стерпела."}
+            lost: {en: "It was your men or Moscow's good humour, and you paid.", ru: "Платить надо было людьми или настроением Москвы, и вы заплатили."}
           border:
-            title: {en: "No third war for a water pump", ru: "Третьей войны за насос не будет"}
-            day: 2022-12-01
-            level: threat
-            at_most: 60
-            won: {en: "The pump at Golovnoi is guarded by two old men, one from each side.", ru: "Насос в Головном охраняют два старика, по одному с каждой стороны."}
-            lost: {en: "It was the pump again.", ru: "Опять насос."}
-            headline: {en: "Two old men and a pump", ru: "Два старика и насос"}
-            missed: {en: "It was the pump again", ru: "Снова этот насос"}
+            title: {en: "Observers at the water pump", ru: "Наблюдатели у водокачки"}
+            text: {en: "The council answers this year's clash with Tajikistan with a mission, or the dispute is settled.", ru: "На стычку с Таджикистаном совет отвечает миссией, либо спор урегулирован."}
+            condition: 'granted(kyrgyz_tajik_sept_2022) >= "mission" or not disputed(KGZ, TJK)'
+            by: 2022-12-31
+            won: {en: "You are no longer left alone with your neighbour and a pump.", ru: "Вы больше не один на один с соседом и водокачкой."}
+            lost: {en: "The pump is still a matter between the two of you.", ru: "Водокачка по-прежнему дело вас двоих."}
           passports:
-            title: {en: "They send money, not coffins", ru: "Они шлют деньги, а не гробы"}
-            day: 2023-12-01
-            level: home
-            at_least: 48
-            won: {en: "A third of the country works abroad, and comes back for weddings.", ru: "Треть страны работает за границей и приезжает на свадьбы."}
-            lost: {en: "A third of the country works abroad. Some have been given rifles.", ru: "Треть страны работает за границей. Некоторым выдали винтовки."}
-            headline: {en: "They came back for weddings", ru: "Приезжали на свадьбы"}
-            missed: {en: "Some came back in coffins", ru: "Некоторые вернулись в гробах"}
+            title: {en: "Peacekeepers between allies", ru: "Миротворцы между союзниками"}
+            text: {en: "You are a member, and the charter allows troops when one member attacks another.", ru: "Вы в союзе, и устав разрешает войска, когда один его член нападает на другого."}
+            condition: 'member(KGZ, CSTO) and troops_allowed(CSTO, quarrel)'
+            day: 2023-12-31
+            won: {en: "The alliance may now protect you from your ally.", ru: "Теперь союз может защитить вас от вашего союзника."}
+            lost: {en: "The treaty protects you from everybody but the one who shoots.", ru: "Договор защищает вас от всех, кроме того, кто стреляет."}
+            headline: {en: "Protected from an ally", ru: "Защита от союзника"}
+            missed: {en: "Allies may shoot", ru: "Союзникам стрелять можно"}
       ARM:
         line: {en: "You chair the council that once looked away.", ru: "Вы ведёте совет, который однажды отвернулся."}
         office: secretary general
-        begins: {threat: 62, home: 46, trust: 46}
-        drawn_to: {threat: 80, home: 26, trust: 22}
-        treasury: 3
-        income: 0.6
         aims:
           chair:
-            title: {en: "A chair that decides something", ru: "Председатель, который что-то решает"}
-            day: 2022-04-01
-            level: trust
-            at_least: 50
-            won: {en: "You signed at four in the morning. At noon the aircraft were there.", ru: "Вы подписали в четыре утра. В полдень там были самолёты."}
-            lost: {en: "You had the chair. Others had the aircraft.", ru: "Председательство было у вас. Самолёты у других."}
-            headline: {en: "A chair that decided something", ru: "Кресло, которое что-то решало"}
-            missed: {en: "You had the chair", ru: "Кресло было у вас"}
+            title: {en: "They come for you too", ru: "К вам тоже приходят"}
+            text: {en: "A collective force arrives in Armenia.", ru: "В Армению прибывают коллективные силы."}
+            condition: 'troops_hosted(ARM) > 0'
+            by: 2022-12-31
+            won: {en: "The alliance found Armenia on the map, and came.", ru: "Союз нашёл Армению на карте и пришёл."}
+            lost: {en: "The year ended without an allied force in Armenia.", ru: "Год кончился, а союзных сил в Армении не было."}
+            headline: {en: "The favour is returned", ru: "Долг возвращён"}
+            missed: {en: "Nobody came to Jermuk", ru: "В Джермук никто не пришёл"}
           september:
             title: {en: "Jermuk is a spa again", ru: "Джермук снова курорт"}
-            day: 2022-11-01
-            level: threat
-            at_most: 62
-            won: {en: "In Jermuk they argue about the temperature of the water.", ru: "В Джермуке спорят о температуре воды."}
-            lost: {en: "In Jermuk they argue about who holds the hill.", ru: "В Джермуке спорят, чей теперь холм."}
-            headline: {en: "Jermuk is a spa again", ru: "Джермук снова курорт"}
-            missed: {en: "They hold the hill", ru: "Высота у них"}
+            text: {en: "Jermuk and its heights are held, and the government has not been overthrown.", ru: "Джермук и его высоты удержаны, правительство не свергнуто."}
+            condition: 'place_held(jermuk) and place_held(jermuk-heights) and not overthrown(ARM)'
+            day: 2023-06-30
+            won: {en: "The only thing on the heights above Jermuk is the cable car.", ru: "На высотах над Джермуком только канатная дорога."}
+            lost: {en: "You had the heights and an office to keep, and did not keep both.", ru: "Надо было удержать высоты и власть. И то и другое не вышло."}
           road:
-            title: {en: "The government outlives the road", ru: "Правительство переживёт дорогу"}
-            day: 2023-12-01
-            level: home
-            at_least: 47
-            won: {en: "A hundred thousand came down the road in a week, and found beds.", ru: "За неделю по дороге пришли сто тысяч и нашли кровати."}
-            lost: {en: "A hundred thousand came down the road in a week, and found the square.", ru: "За неделю по дороге пришли сто тысяч и нашли площадь."}
-            headline: {en: "A hundred thousand found beds", ru: "Сто тысяч нашли кровати"}
-            missed: {en: "A hundred thousand on the square", ru: "Сто тысяч на площади"}
+            title: {en: "Baku's friends lose their veto", ru: "Друзья Баку теряют вето"}
+            text: {en: "You are a member, and the council decides on troops by majority.", ru: "Вы в союзе, и совет решает вопрос о войсках большинством."}
+            condition: 'member(ARM, CSTO) and by_ballot(CSTO, use_of_force)'
+            day: 2023-12-31
+            won: {en: "One friend of Baku is no longer enough to stop the council.", ru: "Одного друга Баку больше не хватит, чтобы остановить совет."}
+            lost: {en: "You have no council in which a majority could send you help.", ru: "У вас нет совета, где большинство могло бы послать вам помощь."}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Where a game starts: Nicaragua, from the day of the proposal on. Meter values are tested in `tests/bench/bench_habits.py`.
+# Where a game starts: Nicaragua, from the day of the proposal on.
 
 bookmarks:
   an-ocean-away:
@@ -18,35 +18,28 @@ bookmarks:
       NIC:
         line: {en: "Your ally is forty days away. The rebels walk.", ru: "Союзник в сорока днях пути. Мятежники ходят пешком."}
         office: president
-        begins: {threat: 54, home: 48, trust: 46}
-        drawn_to: {threat: 88, home: 18, trust: 20}
-        treasury: 3
-        income: 0.6
         aims:
           rivas:
             title: {en: "No rebel flag over Rivas", ru: "Над Ривасом нет флага мятежников"}
-            day: 2010-12-01
-            level: threat
-            at_most: 61
-            won: {en: "Over Rivas hangs only washing.", ru: "Над Ривасом висит только бельё."}
-            lost: {en: "They hoisted it at night. By day nobody took it down.", ru: "Его подняли ночью. Днём никто не снял."}
-            headline: {en: "Only washing over Rivas", ru: "Над Ривасом только бельё"}
-            missed: {en: "A new flag over Rivas", ru: "Новый флаг над Ривасом"}
-          schools:
-            title: {en: "The schools open after the rains", ru: "После дождей школы открыты"}
-            day: 2011-06-01
-            level: home
-            at_least: 45
-            won: {en: "The teachers came, and had been paid. The children were less pleased.", ru: "Учителя пришли, и им заплатили. Дети были рады меньше."}
-            lost: {en: "The schools are shut. In one of them sits a committee.", ru: "Школы закрыты. В одной заседает комитет."}
-            headline: {en: "The schools opened", ru: "Школы открылись"}
-            missed: {en: "A committee in the school", ru: "Комитет в школе"}
+            text: {en: "The rebels never hold Rivas, and the government is not overthrown.", ru: "Мятежники не занимают Ривас, правительство не свергнуто."}
+            condition: 'place_held(rivas) and not overthrown(NIC)'
+            day: 2011-11-30
+            always: true
+            won: {en: "The flag over Rivas has faded, but it is the same one.", ru: "Флаг над Ривасом выцвел, но это всё тот же флаг."}
+            lost: {en: "Another flag went up, and everybody saw it.", ru: "Подняли другой флаг, и это видели все."}
           ocean:
-            title: {en: "Somebody crosses the ocean", ru: "Кто-то плывёт через океан"}
-            day: 2011-11-01
-            level: trust
-            at_least: 47
-            won: {en: "On the forty-first day there was smoke on the horizon.", ru: "На сорок первый день на горизонте был дым."}
-            lost: {en: "You waited on the beach for forty days. It was a good beach.", ru: "Вы сорок дней ждали на берегу. Берег был хороший."}
-            headline: {en: "Smoke on the horizon", ru: "Дым на горизонте"}
-            missed: {en: "Forty days on the beach", ru: "Сорок дней на берегу"}
+            title: {en: "Somebody crosses the ocean", ru: "Кто-то пересекает океан"}
+            text: {en: "Siberian troops arrive as part of a collective force.", ru: "Сибирские войска прибывают в составе коллективных сил."}
+            condition: 'troops_sent(SIB, NIC) > 0'
+            by: 2011-11-30
+            won: {en: "They crossed the ocean under the alliance's flag, in felt boots.", ru: "Они пересекли океан под флагом союза, в валенках."}
+            lost: {en: "No Siberian contingent came. It is a wide ocean.", ru: "Сибирский контингент не пришёл. Океан широкий."}
+            headline: {en: "Somebody crossed the ocean", ru: "Кто-то пересёк океан"}
+            missed: {en: "A wide ocean", ru: "Широкий океан"}
+          schools:
+            title: {en: "The treaty covers the forest", ru: "Договор распространяется на лес"}
+            text: {en: "You are a member, and the charter allows troops in case of a revolt.", ru: "Вы в союзе, и устав разрешает вводить войска при мятеже."}
+            condition: 'member(NIC, CSTO) and troops_allowed(CSTO, revolt)'
+            day: 2011-11-30
+            won: {en: "Rebels no longer need a foreign sponsor to be the alliance's business.", ru: "Мятежникам больше не нужен иностранный покровитель, чтобы ими занялся союз."}
+            lost: {en: "Rebels who pay their own way are your own affair.", ru: "Мятежники на собственном содержании остаются вашим личным делом."}

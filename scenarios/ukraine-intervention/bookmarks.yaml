@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Where a game starts: Kazakhstan, on the first day of the war next door. Meter values are tested in `tests/bench/bench_habits.py`.
+# Where a game starts: Kazakhstan, on the first day of the war next door.
 
 bookmarks:
   behind-the-war:
@@ -18,35 +18,28 @@ bookmarks:
       KAZ:
         line: {en: "They came when you called. Now the phone rings.", ru: "Они пришли на ваш зов. Теперь звонят вам."}
         office: president
-        begins: {threat: 56, home: 46, trust: 52}
-        drawn_to: {threat: 87, home: 20, trust: 20}
-        treasury: 3
-        income: 0.6
         aims:
           soldiers:
-            title: {en: "No soldier of yours at the front", ru: "Ни одного вашего солдата на фронте"}
-            day: 2023-01-01
-            level: threat
-            at_most: 60
-            won: {en: "You were asked four times. You were always just in a meeting.", ru: "Просили четыре раза. Вы всякий раз были на совещании."}
-            lost: {en: "They are only guarding a bridge, it says. It does not say where.", ru: "Они только стерегут мост, сказано там. Где, не сказано."}
-            headline: {en: "Always in a meeting", ru: "Всегда на совещании"}
-            missed: {en: "Only guarding a bridge", ru: "Только стерегут мост"}
+            title: {en: "No soldier of yours in their war", ru: "Ни одного вашего солдата на их войне"}
+            text: {en: "You send no guards to Ukraine and no contingent to Russia.", ru: "Вы не посылаете ни охрану на Украину, ни контингент в Россию."}
+            condition: 'not flag(guards_KAZ) and troops_sent(KAZ, RUS) < 1'
+            day: 2024-01-31
+            always: true
+            won: {en: "Your army spent the war on exercises, at home.", ru: "Ваша армия провела войну на учениях, дома."}
+            lost: {en: "Your soldiers went. The word used was \"guards\".", ru: "Ваши солдаты поехали. Это назвали словом «охрана»."}
+            headline: {en: "Nobody went", ru: "Никто не поехал"}
+            missed: {en: "They were called guards", ru: "Это назвали охраной"}
           shops:
-            title: {en: "The sanctions stay next door", ru: "Санкции остаются у соседа"}
-            day: 2023-07-01
-            level: home
-            at_least: 46
-            won: {en: "The shops are full, partly with other people's parcels.", ru: "Магазины полны, отчасти чужими посылками."}
-            lost: {en: "The parcels were found. So were your banks.", ru: "Посылки нашли. Ваши банки тоже."}
-            headline: {en: "Full shops behind the war", ru: "Полные магазины за спиной войны"}
-            missed: {en: "The sanctions moved in", ru: "Санкции переехали к вам"}
+            title: {en: "The alliance stays out of the war", ru: "Союз остаётся вне войны"}
+            text: {en: "The council grants no troops for Belgorod or against partisans, and at most one ally sends guards.", ru: "Совет не даёт войск для Белгорода и против партизан, а охрану шлёт не больше одного союзника."}
+            condition: 'granted(belgorod_2023) < "peacekeepers" and granted(partisans_2022) < "peacekeepers" and variable(guards_abroad) < 2'
+            day: 2024-01-31
+            won: {en: "It remained Moscow's war, and never became the alliance's.", ru: "Война осталась войной Москвы и не стала войной союза."}
+            lost: {en: "The war has the alliance's name on it, and yours is in the alliance's.", ru: "На войне стоит имя союза, а в союзе стоит ваше."}
           ally:
-            title: {en: "An ally, and not an accomplice", ru: "Союзник, но не соучастник"}
-            day: 2024-01-01
-            level: trust
-            at_least: 50
-            won: {en: "Both ends of the table pass you the salt.", ru: "Соль вам передают с обоих концов стола."}
-            lost: {en: "You sit at the table. The salt is elsewhere.", ru: "Вы сидите за столом. Соль не здесь."}
-            headline: {en: "An ally, and not an accomplice", ru: "Союзник, но не соучастник"}
-            missed: {en: "The salt is elsewhere", ru: "Соль не здесь"}
+            title: {en: "An ally, and not an offender", ru: "Союзник, а не обидчик"}
+            text: {en: "You are a full member, and Russia's grievance is below 0.06.", ru: "Вы полноправный член союза, а обида России ниже 0,06."}
+            condition: 'status(KAZ, CSTO) == "member" and grievance(RUS, KAZ) < 0.06'
+            day: 2024-01-31
+            won: {en: "Moscow still sends a card at New Year.", ru: "Москва по-прежнему присылает открытку к Новому году."}
+            lost: {en: "Moscow's television has begun to discuss your northern provinces.", ru: "Московское телевидение принялось обсуждать ваши северные области."}

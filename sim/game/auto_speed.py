@@ -1,16 +1,9 @@
 """Find the quiet days, on which nothing is due for a government and time can pass quickly."""
 
-from collections.abc import Iterator
-from datetime import date
-
 from sim.game.battles.battle import led_by, next_turn
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.dealing import next_call
-from sim.game.cards.goal_odds import open_aims
-from sim.game.cards.ledger import JUDGED
-from sim.game.cards.meters import month_of
 from sim.game.core.clock import next_month
-from sim.scenario.models.bookmarks import AimEntry
 
 NEAR = 2
 """Days before something is due at which time slows down again."""
@@ -35,9 +28,3 @@ def has_quiet_month(cabinet: Cabinet) -> bool:
     game = cabinet.game
     fights = (next_turn(game, serial) for serial in led_by(game, cabinet.state))
     return min([next_call(cabinet), *fights]) >= next_month(game.day) and not cabinet.waiting()
-
-
-def aims_that_count(cabinet: Cabinet) -> Iterator[AimEntry]:
-    """Yield the open goals whose assessment period begins next month."""
-    coming = month_of(date.fromordinal(next_month(cabinet.game.day)))
-    yield from (aim for aim in open_aims(cabinet.ledger).values() if month_of(aim.day) - coming == JUDGED - 1)

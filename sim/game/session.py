@@ -156,6 +156,8 @@ class Game(Bargaining, GameClock):
         A player who is out of the game has lost those that were still open.
         """
         found = self.beginning.goal_book.read(self.space.world, state)
+        if state in self.cabinets:
+            found = (*self.cabinets[state].recorded_goals(), *found)
         return tuple(goal.forfeited(self.today) for goal in found) if self.is_out(state) else found
 
     def score(self, state: str) -> float:

@@ -209,7 +209,6 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
         return with_a_fight(app, screen)
     if name == "aftermath":
         return after_a_fight(app, screen)
-    game.cabinet.look_ahead().live()
     app.settle(4)
     if name == "card" and (card is not None or is_general):
         game.cabinet.put(about)
@@ -222,16 +221,17 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
         screen.table.event.open(taken)
         screen.table.event.chosen = preselected_answer(taken)
         app.settle(2)
+    for ticket in game.foresight.forecaster.tickets:
+        ticket.result()
     screen.ground.wait()
     app.settle(4)
     return app
 
 
 def preselected_answer(card: DealtCard) -> int:
-    """Return the answer to preselect in a screenshot: the risky answer that helps a goal most."""
-    gains = [max((after - before for before, after in offer.odds.values()), default=0.0) for offer in card.offers]
+    """Return the answer to preselect in a screenshot: the first risky one."""
     risky = [place for place, offer in enumerate(card.offers) if offer.entry.fails is not None and not offer.refusal]
-    return max(risky, key=gains.__getitem__, default=0)
+    return min(risky, default=0)
 
 
 def advance_to(game: Game, day: date) -> None:

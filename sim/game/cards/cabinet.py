@@ -4,38 +4,29 @@ Up to three cards are dealt on the first of a month. Ministers settle those that
 (`sim.orders.card_actions`), so a replay reproduces the game. Answers are evaluated in `sim.game.cards.evaluation`.
 """
 
-from datetime import date
-
 from sim.game.cards import dealing
 from sim.game.cards.card_orders import order_of
-from sim.game.cards.catalog import FOLLOWED, generic_goals
+from sim.game.cards.catalog import FOLLOWED
 from sim.game.cards.declining import implied_refusals, keep_refusals
 from sim.game.cards.evaluation import Advisers
-from sim.game.cards.goal_odds import BRANCHES, NOTHING, chances, open_aims
 from sim.game.cards.hand import DealtCard
-from sim.game.cards.lookahead import OutlookJob
-from sim.game.cards.meters import unit
 from sim.game.cards.resolution import resolve_due_answers
 from sim.game.cards.subjects import asked_about
-from sim.game.core.bookmarks import HOUR
 from sim.game.core.clock import next_month
+from sim.game.forecasting.goal_chances import BRANCHES, GoalOdds
+from sim.game.forecasting.rollouts import Rollouts
 from sim.orders.card_actions import Act
 from sim.orders.dispatch import OpenDecision
 from sim.orders.edits import Refusal
-from sim.vocab.calendar import DAYS_IN_MONTH
-
-OF_MEMBERS, OF_OTHERS = frozenset(("majority",)), frozenset(("doors",))
-"""Goals only for alliance members, and only for states that have left."""
-AIMS, SOONEST = 3, 9.0
-"""The number of goals open at a time, and the months that must remain in the game for a new one."""
 
 
 class Cabinet(Advisers):
     """The government of a state that is played from a bookmark."""
 
-    def look_ahead(self, branches: int = BRANCHES, about: str = "") -> OutlookJob:
-        """Prepare an outlook for all cards, or only the card `about`. `OutlookJob.live` computes it, in any thread."""
-        return OutlookJob(self, branches, about)
+    def look_ahead(self, branches: int = BRANCHES, about: str = "") -> GoalOdds:
+        """Prepare a forecast of the government's goals, with the card `about` left to ministers. `GoalOdds.run` computes it."""
+        space = self.world_after(about, None) if about else None
+        return GoalOdds(Rollouts.of(self.game, "goals", space, branch=0), self.game.goals(self.state), branches)
 
     def deal(self) -> tuple[DealtCard, ...]:
         """Deal and log this month's cards, once, and return the hand."""
@@ -120,20 +111,11 @@ class Cabinet(Advisers):
     def close(self) -> None:
         """Close the month's agenda. Ministers settle each unanswered card with its default answer."""
         ledger = self.ledger
-        for aim in self.next_aims()[:1]:
-            self.choose_aim(aim)
         for name in ledger.hand:
             if name not in ledger.settled:
                 self.leave(name)
-        aims = open_aims(self.ledger)
-        outlook = self.outlook
-        chance = 0.0
-        if outlook is not None:
-            won = sum(one.room >= 0.0 for one in self.ledger.reached)
-            coming = chances(self.book, self.ledger, outlook.plain, [(NOTHING,)])[0].sum() if aims else 0.0
-            chance = 100.0 * float(won + coming) / max(1, len(self.ledger.aims))
         beyond = "drawn" if self.game.today > self.game.scenario.span.last else ""
-        self.act(Act(self.state, "", beyond, "closed", influence=float(self.ledger.left), after=chance))
+        self.act(Act(self.state, "", beyond, "closed", influence=float(self.ledger.left)))
 
     def leave(self, name: str) -> None:
         """Let ministers settle a card."""
@@ -143,24 +125,12 @@ class Cabinet(Advisers):
         self.act(act)
 
     def next_aims(self) -> tuple[str, ...]:
-        """Return up to two goals to choose the next from. Empty in a one-hour game or while enough goals are open."""
-        game, ledger = self.game, self.ledger
-        room = (game.last_day - game.day) / DAYS_IN_MONTH
-        taken = {aim.level for aim in open_aims(ledger).values()}
-        if game.setup.length == HOUR or len(taken) >= AIMS or room < SOONEST or not self.is_open:
-            return ()
-        used = {name.partition(" ")[0] for name, aim in ledger.aims.items() if name in open_aims(ledger)}
-        barred = OF_MEMBERS if self.past.left else OF_OTHERS
-        free = [name for name, aim in generic_goals().items() if aim.level not in taken and name not in used | barred]
-        return tuple(sorted(free, key=lambda name: unit(game.setup.seed, "aim", len(ledger.aims), name))[:2])
+        """Return no goals to choose from: the engine sets those of later years. Kept for programs written for version 0.1.0."""
+        return ()
 
     def choose_aim(self, name: str) -> Refusal | None:
-        """Choose the next goal, which is assessed on the first of this month next year."""
-        if name not in self.next_aims():
-            return Refusal(None, "this goal cannot be chosen now")
-        today = self.game.today
-        due = min(date(today.year + 1, today.month, 1).toordinal(), self.game.last_day)
-        return self.act(Act(self.state, name, "", "aim", after=float(due)))
+        """Refuse, as `next_aims` offers nothing."""
+        return Refusal(None, "this goal cannot be chosen now")
 
     def follow(self) -> Refusal | None:
         """Continue as the successor government, which gets a grace period but loses the season's influence."""

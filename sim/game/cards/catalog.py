@@ -1,14 +1,11 @@
 """Ids and data files of the generic cards, and the crisis intensity that their conditions read."""
 
-from datetime import date
-from functools import cache
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 import yaml
 
-from sim.scenario.models.bookmarks import AimEntry
 from sim.utils.fast_yaml import LOADER
 from sim.vocab import kinds
 from sim.world.layout import World
@@ -18,7 +15,6 @@ DECKS = ("decisions.yaml", "alliance.yaml", "neighbours.yaml", "home.yaml", "fee
 """The files of generic cards."""
 APPEAL, BASE_REQUEST = "asked-appeal", "asked-consent-base"
 """The generic cards for an appeal and for another state's request for a base."""
-AIMS = DATA / "goals.yaml"
 TROUBLES = DATA / "troubles.yaml"
 SEATS = DATA / "membership.yaml"
 WORD = "your-word"
@@ -56,13 +52,6 @@ def load_yaml(path: Path) -> dict[str, dict[str, Any]]:
     """Load a shipped YAML file, with the C loader if available."""
     found: dict[str, dict[str, Any]] = yaml.load(path.read_text(encoding="utf-8"), LOADER)
     return found
-
-
-@cache
-def generic_goals() -> dict[str, AimEntry]:
-    """Return the generic goals by id. A goal's date is set when it is chosen."""
-    written = load_yaml(AIMS)
-    return {name: AimEntry.model_validate({"day": date.max, **entry}) for name, entry in written.items()}
 
 
 def hottest(world: World, place: int) -> float:

@@ -12,11 +12,11 @@ from sim.game.cards.card_script import CardScript
 from sim.game.cards.catalog import APPEAL, BASE_REQUEST
 from sim.game.cards.country_history import History, Past
 from sim.game.cards.generic_cards import CHOICE, choice_cards, generic_cards
-from sim.game.cards.goal_odds import Outlook
 from sim.game.cards.hand import DealtCard
-from sim.game.cards.ledger import Ledger, LedgerBuilder, season_price
+from sim.game.cards.ledger import Ledger, LedgerBuilder, Reached, season_price
 from sim.game.cards.saved_cards import with_saved_cards
 from sim.game.core.branch import GameBranch, Position
+from sim.game.core.goals import Goal, recorded
 from sim.game.core.protocols import GameView
 from sim.orders.card_actions import POINT, Act
 from sim.orders.dispatch import OpenDecision, open_decisions
@@ -81,8 +81,8 @@ class Advisers:
         """The display language of the cards."""
         self.say: Say = str
         """Translates the descriptions of effects and orders into that language."""
+        self._goals: tuple[object, dict[str, Any], list[Reached]] = (None, {}, [])
         self._ledger: tuple[tuple[int, ...], Ledger] | None = None
-        self._outlook: tuple[tuple[int, ...], Outlook] | None = None
         self._past: tuple[tuple[int, ...], Past] | None = None
         self._history = History(self.place)
         self._waiting: tuple[tuple[int, ...], list[OpenDecision]] = ((), [])
@@ -110,7 +110,27 @@ class Advisers:
             game = self.game
             cached = known[1] if known is not None and known[0][0] == now[0] else None
             known = self._ledger = (now, self.ledger_at(game.course, (game.day, game.given_today), game.seen_samples, cached))
+            self._show_goals(known[1])
         return known[1]
+
+    def _show_goals(self, ledger: Ledger) -> None:
+        """Fill a ledger's view of the goals. It is rebuilt only when one has been set or decided."""
+        key = self.game.course.number, self.game.space.world.goals[self.place].tobytes(), len(self.recorded_goals())
+        if self._goals[0] != key:
+            found = (*self.recorded_goals(), *self.game.beginning.goal_book.read(self.game.space.world, self.state))
+            aims: dict[str, Any] = {goal.name: goal.entry.model_copy(update={"day": goal.day}) for goal in found}
+            decided = [Reached(one.name, one.decided.toordinal(), 1.0 if one.is_won else -1.0) for one in found if one.decided]
+            self._goals = key, aims, sorted(decided, key=lambda one: one.day)
+        _, ledger.aims, ledger.reached = self._goals
+
+    def recorded_goals(self) -> tuple[Goal, ...]:
+        """Return the goals that were decided before the engine judged any, as a save of an earlier version records them."""
+        game = self.game
+        stored = game.course.before(game.day, game.given_today).ledgers
+        ledger = stored[self.seat_number] if stored else None
+        if ledger is None or not ledger.reached:
+            return ()
+        return tuple(recorded(one.aim, ledger.aims[one.aim], self.state, one.day, one.room >= 0.0) for one in ledger.reached)
 
     def ledger_at(self, course: GameBranch, position: Position, months: int, cached: Ledger | None = None) -> Ledger:
         """Return the ledger at a position of a branch, computed from the last checkpoint before it.
@@ -132,7 +152,7 @@ class Advisers:
 
     def clear_caches(self) -> None:
         """Forget everything computed from the game's branches, after they have been replaced."""
-        self._ledger = self._past = self._outlook = None
+        self._ledger = self._past = None
         self._history, self._waiting, self._shown = History(self.place), ((), []), ((), {})
 
     @property
@@ -191,16 +211,6 @@ class Advisers:
         if self._waiting[0] != now:
             self._waiting = (now, open_decisions(self.game.space, self.game.names, self.place))
         return self._waiting[1]
-
-    def foresee(self, outlook: Outlook, stamp: tuple[int, ...]) -> None:
-        """Store an outlook computed at the position `stamp`."""
-        self._outlook = (stamp, outlook)
-
-    @property
-    def outlook(self) -> Outlook | None:
-        """Today's outlook, or None if none was computed. It survives answers, which change only the meters."""
-        known = self._outlook
-        return known[1] if known is not None and known[0][:2] == self.stamp()[:2] else None
 
     def whom_of(self, name: str) -> str:
         """Return the state that a card is about: as dealt, else the one for which its facts hold, else the best fit."""

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from sim.game.cards.catalog import ALONE, COUNCIL, FOUGHT, GROUND, MEASURE, ON_SEATS, OVERTAKEN, SEAT, WORD, generic_goals
+from sim.game.cards.catalog import ALONE, COUNCIL, FOUGHT, GROUND, MEASURE, ON_SEATS, OVERTAKEN, SEAT, WORD
 from sim.game.cards.collapse import FIGHT, Fall, count
 from sim.game.cards.meters import FOLLOWS, Meters, drifted, month_of, monthly_noise, reading_of, war_of
 from sim.game.core.monthly_samples import Sample
@@ -35,8 +35,6 @@ WORTH = (1.0, 0.65, 0.4, 0.25)
 LEARNT = 0.08
 """The bonus to an answer's probability after two consecutive failures. It doubles after three."""
 SEASON = 3
-JUDGED = 3
-"""A goal is assessed on the mean of its meter over this many month starts, ending with its date."""
 KEPT, BROKEN = 4.0, -10.0
 """The change in trust for a kept and a broken promise."""
 ONE_MORE_SEASON = 92
@@ -96,7 +94,7 @@ class Turn(NamedTuple):
 
 
 class Reached(NamedTuple):
-    """A goal's assessment. `room` is the margin in meter points, negative if it was missed."""
+    """A goal's assessment. `room` is negative if it was missed."""
 
     aim: str
     day: int
@@ -170,7 +168,7 @@ class Ledger:
     odds: list[tuple[int, float]] = field(default_factory=list)
     """The goal probability in percent at the close of each month's agenda."""
     aims: dict[str, AimEntry] = field(default_factory=dict)
-    """All goals ever set, by name."""
+    """With `reached`, a view of `Game.goals` in `Cabinet.ledger`. Checkpoints hold only what earlier versions recorded."""
     reached: list[Reached] = field(default_factory=list)
 
     def copy(self) -> "Ledger":
@@ -211,18 +209,6 @@ def day_of(entry: dict[str, Any]) -> int:
     return date.fromisoformat(entry["day"]).toordinal()
 
 
-def judged(past: Sequence[tuple[int, Meters]]) -> Meters:
-    """Return the mean meters over the last `JUDGED` months of `past`."""
-    return Meters(*map(float, np.mean([levels for _, levels in past[-JUDGED:]], axis=0)))
-
-
-def room(aim: AimEntry, levels: Meters | np.ndarray) -> Any:
-    """Return a goal's margin in points, negative if it is not met. `levels` is three numbers or a `[..., 3]` array."""
-    place = ("threat", "home", "trust").index(aim.level)
-    value = np.asarray(levels)[..., place]
-    return aim.at_most - value if aim.at_most is not None else value - (aim.at_least or 0.0)
-
-
 class LedgerBuilder:
     """Computes the ledger of a state that is played from a bookmark."""
 
@@ -244,7 +230,7 @@ class LedgerBuilder:
         """Return the initial ledger."""
         begins = self.start.begins
         levels = Meters(begins.threat, begins.home, begins.trust)
-        return Ledger(levels, self.start.treasury, CAPACITY, aims=dict(self.start.aims))
+        return Ledger(levels, self.start.treasury, CAPACITY)
 
     def read_on(self, ledger: Ledger, samples: Sequence[Sample], entries: Sequence[dict[str, Any]]) -> None:
         """Update a ledger with the samples and orders that it has not read yet."""
@@ -275,10 +261,6 @@ class LedgerBuilder:
         ledger.past.append((sample.day, ledger.levels))
         ledger.hand, ledger.whom, ledger.settled, ledger.taken = (), {}, {}, 0
         ledger.is_dealt = ledger.is_closed = False
-        looked_at = {one.aim for one in ledger.reached}
-        for name, aim in ledger.aims.items():
-            if name not in looked_at and sample.day >= aim.day.toordinal():
-                ledger.reached.append(Reached(name, sample.day, float(room(aim, judged(ledger.past)))))
         cause = count(ledger)
         if cause:
             self.fall(ledger, Fall(sample.day, cause))
@@ -309,13 +291,10 @@ class LedgerBuilder:
                 ledger.words[act.card] = act.answer
                 ledger.whom[act.card] = act.whom
             return
-        if act.part == "aim":
-            due = date.fromordinal(int(act.after))
-            ledger.aims[f"{act.card} {due:%Y-%m}"] = generic_goals()[act.card].model_copy(update={"day": due})
+        if act.part == "aim":  # in saves of version 0.1.0
             return
         if act.part == "closed":
             ledger.is_closed = True
-            ledger.odds.append((day.toordinal(), act.after))
             return
         if act.part == "taken":
             self.take(ledger, act, day)

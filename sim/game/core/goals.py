@@ -94,6 +94,12 @@ class Goal(NamedTuple):
         return self._replace(result="lost", decided=day, value=0.0) if self.is_open else self
 
 
+def recorded(name: str, entry: GoalEntry, state: str, decided: int, is_won: bool) -> Goal:
+    """Return a goal whose result a save of an earlier version holds. It has no slot, and its start is not known."""
+    day = date.fromordinal(decided)
+    return Goal(name, entry, day, entry.deadline or day, "won" if is_won else "lost", day, is_won, float(is_won), state, "", -1)
+
+
 class GoalBook:
     """The goals that a scenario defines. It sets them in a world state and reads them from one."""
 

@@ -10,7 +10,6 @@ from typing import NamedTuple, Protocol
 import numpy as np
 
 from sim.game.core.forks import fork_with_orders
-from sim.game.core.goals import Goal
 from sim.game.core.protocols import GameView
 from sim.game.diplomacy.levers import draw_until
 from sim.game.diplomacy.motion_view import Aims, MotionFork
@@ -45,7 +44,6 @@ class ForecastSource(GameView, Protocol):
     """A game that can predict the votes on a motion (`sim.game.session.Game`)."""
 
     def aims(self, serial: int) -> Aims: ...
-    def goals(self, state: str) -> tuple[Goal, ...]: ...
     def seen_by(self, seat: str) -> StateBuffer: ...
 
 

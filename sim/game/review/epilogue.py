@@ -18,12 +18,8 @@ BARELY = 4.0
 TURNS = 3
 FAILED = ("fails", "broken")
 """The act parts that report a failed answer."""
-LOOKS = 20
-"""Rollouts per outlook in the ministers' game. Few are needed, because it only draws a chart line."""
 GREAT = 1000.0
 """The deaths from which an interstate fight counts as a war, following the usual convention."""
-EVERY = 3
-"""Months between outlooks in the ministers' game."""
 
 
 class GoalResult(NamedTuple):
@@ -50,6 +46,9 @@ def goal_results(cabinet: "Cabinet") -> list[GoalResult]:
     ledger, found = cabinet.ledger, []
     for one in ledger.reached:
         aim = ledger.aims[one.aim]
+        if aim.level is None:
+            found.append(GoalResult(one.aim, aim, one, None))
+            continue
         sign = 1.0 if one.room >= 0.0 else -1.0
         place = ("threat", "home", "trust").index(aim.level)
         helped = -1.0 if aim.level == "threat" else 1.0
@@ -105,10 +104,7 @@ def ministers(game: "Game") -> "Game":
     other = Game(game.beginning)
     other.govern_by_computer()
     other.at_table = game.at_table
-    cabinet, months = other.cabinet, 0
+    cabinet = other.cabinet
     while cabinet is not None and other.day < game.day and not other.is_over:
-        if cabinet.is_open and months % EVERY == 0:
-            cabinet.look_ahead(LOOKS).live()
         other.pass_time(min(next_month(other.day), game.day), answers=False)
-        months += 1
     return other

@@ -19,6 +19,7 @@ from sim.game.core.setup import GameStart, Setup
 from sim.game.session import Game
 from sim.game.storage.capture import SAMPLE_GROUPS
 from sim.game.storage.contents import MOST_CHECKPOINTS, REVISION, Index, StoredBranch, StoredCheckpoint, split_content
+from sim.game.storage.goal_migration import add_goals
 from sim.game.storage.layout_migration import LayoutMigration
 from sim.game.storage.ledger_codec import decode_ledger
 from sim.game.storage.migration_ad70412 import MigrationAd70412
@@ -140,6 +141,8 @@ class _Reader:
             raise ValueError("a checkpoint belongs to another day or game")
         earlier = course.keyframes[-1].ledgers if course.keyframes else [one.book.opened() for one in self.game.cabinets.values()]
         ledgers = tuple(decode_ledger(changes, before) for changes, before in zip(stored.ledgers, earlier, strict=True))
+        if "goals" not in self.migration.stored:
+            add_goals(self.game.beginning, space.world, dict(zip(self.game.cabinets, ledgers, strict=True)))
         origin = "saved" if self.same_rules and not stored.other_rules else "other rules"
         counts = stored.events, stored.rulings, stored.samples
         return Keyframe(stored.day, space.content(), *counts, given=stored.given, ledgers=ledgers, origin=origin)

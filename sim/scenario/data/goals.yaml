@@ -1,6 +1,7 @@
 # Generic goals, for states without written goals and for the later years of long games. A state gets one goal of each theme:
 # the first whose `when` holds, among those that it has had least often. `me` is the state, `rival` its opponent in its worst
-# dispute, and `alliance` the organisation in focus. Saves refer to these ids, so never remove or reuse one.
+# dispute, and `alliance` the organisation in focus. Texts may name `{rival}`.
+# Saves refer to these ids, so never remove or reuse one.
 
 nobody-leaves:
   theme: alliance
@@ -57,7 +58,7 @@ peace-with-the-rival:
   condition: "not at_war(me, rival)"
   always: true
   title: {en: "No fighting with your rival", ru: "Без боёв с соперником"}
-  text: {en: "There is no war or border clash with the state that you have your worst dispute with.", ru: "Нет ни войны, ни стычки с государством, с которым у вас самый острый спор."}
+  text: {en: "There is no war or border clash with {rival}.", ru: "С соперником ({rival}) нет ни войны, ни стычки."}
   won: {en: "Notes were exchanged, and nothing heavier.", ru: "Обменивались нотами, и ничем потяжелее."}
   lost: {en: "The dispute was continued by other means.", ru: "Спор продолжили другими средствами."}
 no-coffins:

@@ -16,6 +16,7 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
 from sim.gui.portrait_choice import face_of
+from sim.gui.screens.cards.answer_odds import answer_words
 from sim.gui.screens.cards.card_history import TOLD, draw_events, draw_story, led_to, story_of
 from sim.gui.screens.common.card_text import (
     by_words,
@@ -24,7 +25,6 @@ from sim.gui.screens.common.card_text import (
     format_meter_changes,
     matter_of,
     odds_colour,
-    scenario_text,
     speaker_of,
 )
 from sim.gui.screens.voting.council_levers import lost_words
@@ -42,8 +42,6 @@ FEW, ROOM, WIDER = 3, 930.0, 92.0
 """With at most `FEW` answers on a card at least `ROOM` high, the picture grows by `WIDER`."""
 TINY = 600.0
 """Height below which a card has a small picture and unselected answers show only title and cost."""
-OWN_AIM = 2.5
-"""Extra weight of the card's own goal when choosing which goal to show for an answer."""
 NONE = -1
 """No answer is chosen yet."""
 
@@ -313,17 +311,8 @@ class EventCard:
             ui.icon("calendar", box.x, y + 2, 16, c.second)
             ui.text(box.x + 26, y, later, ui.fitting(later, size, box.w - 26), c.text, most=box.w - 26)
             y += step
-        if offer.odds:
-            aims, own = self.cabinet.ledger.aims, card.entry.calls  # prefer the goal that the card is about
-            aim, (before, after) = max(
-                offer.odds.items(), key=lambda one: abs(one[1][1] - one[1][0]) * (OWN_AIM if aims[one[0]].level == own else 1.0)
-            )
-            title = scenario_text(self.cabinet.ledger.aims[aim].title, aim)
-            words = translate(
-                "“{aim}”: {before} if you leave it, {after} with this", aim=title, before=percent(before), after=percent(after)
-            )
-            if percent(before) == percent(after):
-                words = translate("It barely affects your goals, which are far off or almost decided.")
+        words = "" if offer.refusal or card.settled is not None else answer_words(self.view, self.cabinet, card.name, offer.name)
+        if words:
             ui.icon("target", box.x, y + 2, 16, c.gold)
             ui.text(box.x + 26, y, words, ui.fitting(words, size, box.w - 26, "medium"), c.gold, "medium", most=box.w - 26)
 

@@ -4,17 +4,14 @@ On the first of a month, time stops until the player starts the month. Keys 1 to
 the month. A month without cards passes automatically.
 """
 
-import threading
 from collections.abc import Callable
 from functools import partial
 
-from sim.game.auto_speed import aims_that_count, has_quiet_month
+from sim.game.auto_speed import has_quiet_month
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.goal_odds import NOTHING, chances, open_aims
 from sim.game.cards.hand import DealtCard, Offer
-from sim.game.cards.ledger import JUDGED, Reached
-from sim.game.cards.lookahead import OutlookJob
 from sim.game.cards.meters import unit
+from sim.game.core.goals import Goal
 from sim.gui.background import start_background_thread
 from sim.gui.date_format import month_name
 from sim.gui.i18n import chosen, translate, translate_term
@@ -26,15 +23,15 @@ from sim.gui.place_names import towns_in, translate_place
 from sim.gui.screens.cards.card_detail import EventCard
 from sim.gui.screens.cards.card_map import CardMap, cards_height
 from sim.gui.screens.cards.card_tile import draw_card
+from sim.gui.screens.cards.goal_panel import GoalWatch, goals_box
 from sim.gui.screens.cards.goal_result import NAME as AIM
 from sim.gui.screens.cards.goal_result import fallen_due
-from sim.gui.screens.cards.month_summary import AIM_HIGH, LEAST_AIM, aims_box, month_box, month_height
+from sim.gui.screens.cards.month_summary import month_box, month_height
 from sim.gui.screens.cards.results import Results
-from sim.gui.screens.common.card_text import format_meter_changes, scenario_text
+from sim.gui.screens.common.card_text import format_meter_changes
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.screens.hud.pending_decisions import draw_waits, waiting
 from sim.gui.view_state import View
-from sim.scenario.models.bookmarks import AimEntry
 
 Stay = Callable[[Ui, str, Box, Callable[[], None]], None]
 
@@ -62,8 +59,7 @@ class CardTable:
         self.event = EventCard(view, cabinet)
         self.results = Results(view, ground, cabinet)
         self.map = CardMap(view, ground, cabinet)
-        self.looking: OutlookJob | None = None
-        self.thread: threading.Thread | None = None
+        self.watch = GoalWatch(view, cabinet.state)
         self.is_away = False
         """Whether a council or battle has moved the camera."""
         self.was_running: bool | None = None
@@ -71,14 +67,14 @@ class CardTable:
         self.dealt_at = -RISES
         self.asked_at = -SURE
         """When the player was last asked to confirm starting a month with nothing answered."""
-        self.last_odds: dict[str, float] = {}
-        self.due: list[Reached] = []
+        start_background_thread(lambda: view.game.place_names, "places")  # there are many, and the first battle needs them
+        self.due: list[Goal] = []
         """Goals that have fallen due and are not yet shown."""
 
     def close(self) -> None:
-        """Cancel the look-ahead."""
-        if self.looking is not None:
-            self.looking.cancel()
+        """Cancel the forecast of the goals."""
+        if self.watch.odds is not None:
+            self.watch.odds.ticket.cancel()
 
     # -- the month ----------------------------------------------------------------------------------------------------
     @property
@@ -102,23 +98,8 @@ class CardTable:
         )
         return found
 
-    def odds(self) -> dict[str, float]:
-        """Return the chance of each open goal. Empty until the first look-ahead has finished."""
-        cabinet = self.cabinet
-
-        def read() -> dict[str, float]:
-            outlook, aims = cabinet.outlook, open_aims(cabinet.ledger)
-            if outlook is None or not aims:
-                return {}
-            found = chances(cabinet.book, cabinet.ledger, outlook.plain, [(NOTHING,)])[0]
-            return dict(zip(aims, map(float, found), strict=True))
-
-        known: dict[str, float] = self.view.read(("aims", id(cabinet.outlook)), read)
-        self.last_odds = known or self.last_odds
-        return self.last_odds  # during a month, the values from its first day
-
     def tend(self, ui: Ui) -> None:
-        """On the first of a month, run the look-ahead and deal the cards. A month without cards starts automatically."""
+        """On the first of a month, deal the cards. A month without cards starts automatically."""
         view, cabinet = self.view, self.cabinet
         self.is_away = self.is_away or view.panel in FAR
         if view.panel == "operations":
@@ -135,33 +116,23 @@ class CardTable:
         if self.due and view.dialog is None and view.count is None and view.handing is None:
             reached = self.due.pop(0)
             view.dialog = (AIM, reached)
-            ui.sounds.append("passed" if reached.room >= 0.0 else "failed")
+            ui.sounds.append("passed" if reached.is_won else "failed")
         elif not view.paused and cabinet.ledger.is_dealt and not self.event.card:  # the player unpaused
             if self.is_sure(ui):
                 self.start_month()
                 return
         view.paused = True
-        stamp = cabinet.stamp()[:2]
-        if cabinet.outlook is None and (self.looking is None or self.looking.stamp[:2] != stamp):
-            self.looking = cabinet.look_ahead()
-            self.thread = start_background_thread(self.look, "outlook")
         if not cabinet.ledger.is_dealt:
             cabinet.deal_cards()
             self.raised, self.dealt_at = 0, ui.instant
             view.leave()
             if self.hand():
                 ui.sounds.append("decision")
-        if not cabinet.ledger.hand and not cabinet.next_aims():
+        if not cabinet.ledger.hand:
             running = self.was_running
             view.tell(translate("Nothing in {month} needs you: your ministers can handle it.", month=month_name(view.game.today)))
             self.start_month()
             view.paused = not running
-
-    def look(self) -> None:
-        """Simulate the coming months. Runs in the background."""
-        if self.looking is not None:
-            self.looking.live()
-            _ = self.view.game.place_names  # preload: there are many, and the first battle needs them
 
     def ask(self) -> None:
         """Keep the game paused until the pending decision's card is answered or left to the ministers."""
@@ -211,8 +182,6 @@ class CardTable:
         cost = format_meter_changes((after.threat - before.threat, after.home - before.home, after.trust - before.trust))
         if cost:
             self.view.tell(translate("Left to your ministers: {cost}", cost=cost))
-        for aim in aims_that_count(self.cabinet):
-            self.view.tell(translate("“{aim}” is decided in the next {n} months.", aim=scenario_text(aim.title), n=JUDGED))
         if has_quiet_month(self.cabinet):
             self.view.tell(translate("A quiet month: nothing is due before the first."))
         self.event.card = ""
@@ -242,7 +211,7 @@ class CardTable:
         if self.is_away:
             self.is_away, self.map.shown_for = False, None
         event, view = self.event, self.view
-        known = id(self.cabinet.outlook), self.event.chances
+        known = tuple(self.watch.chances().values()), self.event.chances
         state = (view.stamp(), self.raised, event.card, event.chosen, known, self.covers, self.asked_at)
 
         def stay(ui: Ui, id: str, box: Box, draw: Callable[[], None]) -> None:
@@ -267,11 +236,7 @@ class CardTable:
         hand = self.hand() if self.covers and self.is_open else ()  # read before this frame's input can change it
         deals = bool(hand)
         boxes = self.places(ui, area) if deals else []
-        high = 50.0 + AIM_HIGH * len(self.aims())
-        high = min(high, max(above, 50.0 + LEAST_AIM * len(self.aims()))) + (
-            92 if self.covers and self.cabinet.next_aims() else 0
-        )
-        aims = right._replace(h=high)
+        aims = right._replace(h=self.watch.height(above))
         strip = Box(left.right + 24, area.y + 14, aims.x - left.right - 48, 2 * 50.0)
         if not view.guided and not view.fight_waits and waiting(view):
             stay(ui, "table.waits", strip, lambda: draw_waits(ui, view, strip))
@@ -284,7 +249,7 @@ class CardTable:
                 ui, area, hand, boxes, (cards, left, aims._replace(h=own.bottom - aims.y) if acts else aims), self.raised
             )
         stay(ui, "table.month", left, lambda: month_box(self, ui, left))
-        stay(ui, "table.aims", aims, lambda: aims_box(self, ui, aims))
+        stay(ui, "table.aims", aims, lambda: goals_box(self.watch, ui, aims))
         if acts:
             stay(ui, "table.own", own, lambda: self.own_moves(ui, own))
         if deals:
@@ -300,13 +265,6 @@ class CardTable:
         tell = partial(Tip, words, ui.hint("actions"), note=note)
         if button(ui, "table.actions", box, words, "scroll-text", tell=tell, size=15):
             self.view.wish = "actions"
-
-    def aims(self) -> dict[str, AimEntry]:
-        """Return the goals to show: all open ones, plus the most recently decided up to a total of three."""
-        ledger = self.cabinet.ledger
-        open_ones = open_aims(ledger)
-        last = [one.aim for one in ledger.reached][-max(0, 3 - len(open_ones)) :] if len(open_ones) < 3 else []
-        return {name: aim for name, aim in ledger.aims.items() if name in open_ones or name in last}
 
     # -- the cards ----------------------------------------------------------------------------------------------------
     def places(self, ui: Ui, area: Box) -> list[Box]:

@@ -1,16 +1,12 @@
-"""The two boxes next to the month's cards: time left and last month's results, and the goals with their chances."""
+"""The box next to the month's cards: time left and last month's results."""
 
 from datetime import date
 from functools import partial
-from statistics import mean
 from typing import TYPE_CHECKING
 
-from sim.game.cards.catalog import generic_goals
 from sim.game.cards.collapse import CollapseThreshold, Deadline, deadlines, warnings
-from sim.game.cards.ledger import JUDGED, SEASON, CardResult
-from sim.game.cards.ledger import room as room_of
-from sim.game.cards.meters import by_itself
-from sim.gui.date_format import format_day, format_month, month_name
+from sim.game.cards.ledger import SEASON, CardResult
+from sim.gui.date_format import format_day, month_name
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -18,22 +14,19 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, explain
 from sim.gui.screens.cards.front_line import fronts
+from sim.gui.screens.cards.goal_result import fallen_due
 from sim.gui.screens.cards.protocols import TableControls
 from sim.gui.screens.cards.results import asked_for, result_words, went_well
 from sim.gui.screens.common.card_text import (
     LEVEL_WORDS,
-    LIKELY,
     format_meter_changes,
     is_worn,
-    odds_colour,
-    odds_word,
     scenario_text,
     worn_words,
 )
 from sim.gui.screens.common.cause_text import ICONS, MeterChange, colour_of, last_month
 from sim.gui.screens.common.icons import signed
-from sim.scenario.models.bookmarks import AimEntry
-from sim.vocab.calendar import DAYS_IN_MONTH
+from sim.gui.screens.common.objective_text import goal_text
 from sim.vocab.cards import LEFT
 from sim.vocab.number_format import percent
 
@@ -103,7 +96,7 @@ def month_height(table: TableControls, ui: Ui, width: float) -> float:
     """Return the height that the month box needs."""
     cabinet, room = table.cabinet, width - 60.0
     ledger = cabinet.ledger
-    lines = sum(one.day == ledger.past[-1][0] for one in ledger.reached) + min(2, len(ledger.promises))
+    lines = len(fallen_due(cabinet)) + min(2, len(ledger.promises))
     told = sum(1 + len(lines_in(ui, result_words(table.view, one), room)) for one in recent(cabinet))
     lines += len(LEVEL_MEANINGS) if is_first(cabinet) else max(1, told)
     lines += sum(len(lines_in(ui, warning_words(cabinet, one), room, "medium")) for one in warnings(ledger))
@@ -146,16 +139,14 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         ui.text(inner.x + 24, y, words, ui.fitting(words, 14, inner.w - 24, "bold", 11), c.text, "bold", most=inner.w - 24)
         y += 22
     room = int(((box.bottom - 62 if table.covers else box.bottom) - 12 - y) // 22)
-    for ended in [one for one in ledger.reached if one.day == ledger.past[-1][0]][:room]:
-        aim, won = ledger.aims[ended.aim], ended.room >= 0.0
+    for ended in fallen_due(cabinet)[:room]:
+        title, won = goal_text(table.view.game, ended, ended.title), ended.is_won
         colour = c.gold if won else c.danger
         ui.icon("star" if won else "x", inner.x, y + 3, 14, colour)
         ui.text(
             inner.x + 24,
             y,
-            translate("Goal reached: {what}", what=scenario_text(aim.title))
-            if won
-            else translate("Goal missed: {what}", what=scenario_text(aim.title)),
+            translate("Goal reached: {what}", what=title) if won else translate("Goal missed: {what}", what=title),
             14,
             colour,
             most=inner.w - 24,
@@ -274,124 +265,3 @@ def moved_tip(moved: MeterChange) -> Tip:
         rows,
         total=(translate("in a month"), signed(moved.by, 0)),
     )
-
-
-AIM_HIGH, LEAST_AIM, LEAST_TOLD = 64.0, 42.0, 52.0
-"""Heights of a goal's row: normal, minimum, and the minimum that shows its requirement."""
-
-
-def needed(aim: AimEntry, now: float, past: list[float]) -> str:
-    """Describe a goal's requirement on a meter's average and its current standing. `past` holds the months counted so far."""
-    if past:
-        return translate("{needs}; so far {mean}", needs=line_words(aim, mean(past)), mean=f"{mean(past):.0f}")
-    return translate("{needs}; now {today}", needs=line_words(aim, now), today=f"{now:.0f}")
-
-
-def line_words(aim: AimEntry, value: float) -> str:
-    """Describe what a goal's meter must do, given its current `value`."""
-    level = translate(LEVEL_WORDS[aim.level])
-    line = f"{aim.at_most if aim.at_most is not None else aim.at_least or 0.0:.0f}"
-    if aim.at_most is not None:
-        if value <= aim.at_most:
-            return translate("{level} must stay at {line} or less", level=level, line=line)
-        return translate("{level} must fall to {line}", level=level, line=line)
-    if value >= (aim.at_least or 0.0):
-        return translate("{level} must stay at {line} or more", level=level, line=line)
-    return translate("{level} must rise to {line}", level=level, line=line)
-
-
-def judged_days(aim: AimEntry) -> list[date]:
-    """Return the first days of the months over which a goal is judged."""
-    months = [aim.day.year * 12 + aim.day.month - 1 - back for back in reversed(range(JUDGED))]
-    return [date(month // 12, month % 12 + 1, 1) for month in months]
-
-
-def counted(cabinet: "Cabinet", aim: AimEntry) -> list[float]:
-    """Return the meter's values on the past days that count for a goal."""
-    first, place = judged_days(aim)[0].toordinal(), [*LEVEL_WORDS].index(aim.level)
-    return [levels[place] for day, levels in cabinet.ledger.past if day >= first]
-
-
-def judged_words(cabinet: "Cabinet", aim: AimEntry) -> str:
-    """Describe the months over which a goal is judged and the mean so far."""
-    months, known = judged_days(aim), counted(cabinet, aim)
-    words = translate("Decided by its average on the first of {months}.", months=", ".join(month_name(day) for day in months))
-    if not known:
-        return words
-    so_far = translate("So far it is {mean}, with {n} of {all} counted.", mean=f"{mean(known):.0f}", n=len(known), all=JUDGED)
-    return f"{words} {so_far}"
-
-
-def left_alone(cabinet: "Cabinet", aim: AimEntry) -> float:
-    """Return the value that a goal's meter would have on its due date with no further action."""
-    place = [*LEVEL_WORDS].index(aim.level)
-    months = max(0.0, (aim.day.toordinal() - cabinet.game.day) / DAYS_IN_MONTH)
-    ledger = cabinet.ledger
-    return by_itself(ledger.levels[place], float(cabinet.book.drawn_to[place]), months, ledger.war[place])
-
-
-def prospects(cabinet: "Cabinet", aim: AimEntry, now: float, chance: float) -> tuple[str, str, bool]:
-    """Return a goal's requirement, its outlook, and whether it is met today but would be lost without action."""
-    is_there, then = room_of(aim, cabinet.ledger.levels) >= 0.0, f"{left_alone(cabinet, aim):.0f}"
-    if not is_there or chance >= LIKELY:
-        return (
-            needed(aim, now, counted(cabinet, aim)),
-            odds_word(chance) if is_there or chance < LIKELY else translate("within reach"),
-            False,
-        )
-    return translate("{needs}; if you do nothing, {then}", needs=line_words(aim, now), then=then), translate("slipping"), True
-
-
-def aim_tip(cabinet: "Cabinet", name: str, aim: AimEntry, lack: str) -> Tip:
-    """Return a tooltip with a goal's requirement and its meter's drift, which explains why a close goal can be unlikely."""
-    then = left_alone(cabinet, aim)
-    words = translate("Gains fade: with no further action, it would be near {then} by then.", then=f"{then:.0f}")
-    return Tip(scenario_text(aim.title, name), format_day(aim.day), note=f"{lack}\n{judged_words(cabinet, aim)}\n{words}")
-
-
-def aims_box(table: TableControls, ui: Ui, box: Box) -> None:
-    """Draw the goals with their dates and chances."""
-    c, cabinet = ui.colours, table.cabinet
-    inner, odds = box.inset(18, 14), table.odds()
-    reached = {one.aim: one.room for one in cabinet.ledger.reached}
-    ui.panel(box, 8)
-    ui.block("table.aims", box)
-    ui.icon("target", inner.x, inner.y + 1, 17, c.gold)
-    ui.text(inner.x + 26, inner.y, translate("Your goals").upper(), 14, c.gold, "bold", spacing=1.4)
-    y, step = inner.y + 30, min(AIM_HIGH, (box.h - 50) / max(1, len(table.aims())))
-    bar = 43 if step == AIM_HIGH else 23  # if space is short, the requirement goes below the bar or only in the tooltip
-    for name, aim in table.aims().items():
-        title, when, looks, is_kept = scenario_text(aim.title, name), format_month(aim.day), "", False
-        room = inner.w - ui.text_width(when, 13) - 8
-        ui.text(inner.x, y, title, ui.fitting(title, 15, room, "medium"), c.text, "medium", most=room)
-        ui.text(inner.right, y + 1, when, 13, c.third, align="right")
-        if name not in reached:
-            now = cabinet.ledger.levels[[*LEVEL_WORDS].index(aim.level)]
-            lack = needed(aim, now, counted(cabinet, aim))
-            told, looks, is_kept = prospects(cabinet, aim, now, odds[name]) if name in odds else (lack, "", False)
-            if bar == 43 or step >= LEAST_TOLD:
-                below = 21 if bar == 43 else 31
-                ui.text(inner.x, y + below, told, ui.fitting(told, 13, inner.w, least=11), c.second, most=inner.w)
-            tip = Box(inner.x, y, inner.w, step - 8)
-            ui.hit(f"table.need.{name}", tip, focusable=False)
-            explain(ui, f"table.need.{name}", tip, partial(aim_tip, cabinet, name, aim, lack))
-        track = Box(inner.x, y + bar, inner.w - 110, 6)
-        ui.box(track, c.pressed, 3)
-        if name in reached:
-            won = reached[name] >= 0.0
-            ui.box(track, c.good if won else c.danger, 3)
-            words = translate("reached") if won else translate("missed")
-            ui.text(inner.right, y + bar - 7, words, 13, c.good if won else c.danger, "medium", "right")
-        elif name in odds:
-            colour = c.gold if is_kept else odds_colour(ui, odds[name])
-            ui.box(track._replace(w=max(6.0, track.w * odds[name])), colour, 3)
-            ui.text(inner.right, y + bar - 7, looks, 13, colour, "medium", "right")
-        y += step
-
-    offered = cabinet.next_aims() if table.covers else ()
-    if offered:
-        ui.text(inner.x, y, translate("Choose your next goal"), 14, c.gold, "medium", most=inner.w)
-    for place, name in enumerate(offered):
-        words = scenario_text(generic_goals()[name].title, name)
-        if button(ui, f"table.aim.{place}", Box(inner.x, y + 24 + 33 * place, inner.w, 29), words, size=14):
-            cabinet.choose_aim(name)

@@ -6,12 +6,11 @@ from typing import TYPE_CHECKING
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.catalog import WORD
 from sim.game.cards.collapse import BRINKS
-from sim.game.cards.goal_odds import open_aims
 from sim.game.cards.hand import DealtCard, Offer, filled
 from sim.game.cards.ledger import CardResult
 from sim.game.cards.subjects import is_ally
 from sim.game.core.objectives import localised_text
-from sim.gui.date_format import format_day, format_month
+from sim.gui.date_format import format_day
 from sim.gui.i18n import chosen, translate
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
@@ -79,10 +78,6 @@ def matter_of(ui: Ui, cabinet: Cabinet, card: DealtCard) -> tuple[str, Colour]:
         return translate("Your promise"), c.gold
     if card.name in BRINKS:
         return translate("Your office"), c.danger
-    aims = open_aims(cabinet.ledger)
-    near = min(aims.values(), key=lambda aim: aim.day, default=None)
-    if near is not None and near.level == card.entry.calls:
-        return translate("Goal · by {month}", month=format_month(near.day, True)), c.gold
     if card.entry.calls == "threat":
         return translate("Danger"), c.bad
     if card.entry.calls == "home":
@@ -175,11 +170,6 @@ def price_ranges(card: DealtCard) -> list[tuple[str, str]]:
 def by_words(offer: Offer, today: date) -> str:
     """Return when an answer's result is due."""
     return translate("at once") if offer.day == today else format_day(offer.day, False)
-
-
-def odds_word(chance: float) -> str:
-    """Describe a goal's chance in words, so that no score is shown."""
-    return translate("likely") if chance >= LIKELY else translate("in the balance") if chance >= 0.35 else translate("unlikely")
 
 
 def odds_colour(ui: Ui, chance: float) -> Colour:

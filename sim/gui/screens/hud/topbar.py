@@ -4,7 +4,6 @@ from collections.abc import Callable
 from datetime import date
 
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.goal_odds import open_aims
 from sim.gui.date_format import format_with_pattern, short_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -193,7 +192,7 @@ def month_of(view: View, cabinet: Cabinet, is_short: bool) -> str:
     ledger, first, last = cabinet.ledger, date.fromordinal(view.game.first_day), date.fromordinal(view.game.last_day)
     months = (last.year - first.year) * 12 + last.month - first.month + 1
     words = translate("month {n} of {all}", n=len(ledger.past), all=months)
-    aims = open_aims(ledger).values()
+    aims = [aim for name, aim in ledger.aims.items() if all(one.aim != name for one in ledger.reached)]
     if not aims or is_short:
         return words
     next_aim = min(aim.day for aim in aims)

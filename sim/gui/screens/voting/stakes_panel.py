@@ -3,7 +3,6 @@
 from sim.batch.intervals import Estimate
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.catalog import ALONE, COUNCIL
-from sim.game.cards.goal_odds import scaled
 from sim.game.cards.vote_feedback import aid_for, bill, is_on_help
 from sim.game.diplomacy.levers import MOTIVES, Mover
 from sim.game.diplomacy.motion_view import MotionReading
@@ -228,7 +227,7 @@ def awaited(cabinet: Cabinet, instrument: str) -> str:
     for due in cabinet.ledger.due:
         entry = cabinet.cards[due.act.card].answers[due.act.answer]
         if entry.order is not None and entry.order.asks_council and entry.order.option == instrument and entry.fails is not None:
-            good, ill = format_meter_changes(scaled(entry.works.moves, due.worth)), format_meter_changes(entry.fails.moves)
+            good, ill = format_meter_changes(entry.works.moves), format_meter_changes(entry.fails.moves)
             return translate(
                 "At home: {passed} if it passes, {blocked} if it is blocked.", passed=good or "0", blocked=ill or "0"
             )

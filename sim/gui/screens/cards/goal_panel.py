@@ -1,0 +1,109 @@
+"""The box of goals beside the month's cards: what each asks for, whether that is true today, and its chance."""
+
+from functools import partial
+
+from sim.game.core.goals import Goal
+from sim.game.forecasting.goal_chances import GoalOdds
+from sim.gui.date_format import format_day, format_month
+from sim.gui.i18n import translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import explain
+from sim.gui.screens.common.card_text import odds_colour
+from sim.gui.screens.common.objective_text import fact_words, goal_text, truth_words, when_words
+from sim.gui.view_state import View
+from sim.vocab.number_format import percent
+
+ROOMY, LEAST = 84.0, 42.0
+"""Heights of a goal's row: with its fact in two lines, and without it."""
+HEAD = 50.0
+SHOWN = 3
+"""Decided goals are shown until there are this many goals in the box."""
+ENOUGH = 0.3
+"""The share of a forecast's rollouts from which its chances are shown."""
+
+
+class GoalWatch:
+    """One government's goals, with their chances from the game's forecasting service. Nothing is forecast while time runs."""
+
+    def __init__(self, view: View, state: str) -> None:
+        self.view, self.state = view, state
+        self.odds: GoalOdds | None = None
+        self.known: dict[str, float] = {}
+
+    def goals(self) -> tuple[Goal, ...]:
+        """Return all of the government's goals so far."""
+        found: tuple[Goal, ...] = self.view.read(("goals", self.state), partial(self.view.game.goals, self.state))
+        return found
+
+    def shown(self) -> list[Goal]:
+        """Return the open goals, and the most recently set of the others while there is room."""
+        goals = self.goals()
+        decided = [goal for goal in reversed(goals) if not goal.is_open][: max(0, SHOWN - sum(goal.is_open for goal in goals))]
+        return [goal for goal in goals if goal.is_open or goal in decided]
+
+    def chances(self) -> dict[str, float]:
+        """Return the latest known chance of each goal, and start a forecast if the game is paused at a new position."""
+        view = self.view
+        if view.paused and not view.game.is_over and any(goal.is_open for goal in self.goals()):
+            self.odds = view.read(("goal odds", self.state), partial(view.game.foresight.goal_odds, self.state))
+        if self.odds is not None and self.odds.ticket.progress >= ENOUGH:
+            self.known = view.foreseen(f"goals of {self.state}", self.odds.ticket, self.odds.chances)
+        return self.known
+
+    def height(self, room: float) -> float:
+        """Return the height of the box, given the room that it would like to stay within."""
+        count = len(self.shown())
+        return min(HEAD + ROOMY * count, max(room, HEAD + LEAST * count))
+
+
+def goal_tip(view: View, goal: Goal) -> Tip:
+    """Return a tooltip with a goal's fact, its present truth, when it is judged and where its chance comes from."""
+    lines = [fact_words(view.game, goal), when_words(goal)]
+    if goal.is_open:
+        lines += [truth_words(goal), translate("The chance assumes that your ministers decide everything from today.")]
+    return Tip(goal_text(view.game, goal, goal.title), format_day(goal.day), note="\n".join(line for line in lines if line))
+
+
+def goals_box(watch: GoalWatch, ui: Ui, box: Box) -> None:
+    """Draw the goals with their dates, facts and chances."""
+    c, inner, goals = ui.colours, box.inset(18, 14), watch.shown()
+    ui.panel(box, 8)
+    ui.block("table.aims", box)
+    ui.icon("target", inner.x, inner.y + 1, 17, c.gold)
+    ui.text(inner.x + 26, inner.y, translate("Your goals").upper(), 14, c.gold, "bold", spacing=1.4)
+    step = (box.h - HEAD) / max(1, len(goals))
+    for place, goal in enumerate(goals):
+        goal_row(watch, ui, goal, Box(inner.x, inner.y + 30 + step * place, inner.w, step))
+
+
+def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, box: Box) -> None:
+    """Draw one goal. Its fact gets as many lines as the row has room for, and is always in the tooltip."""
+    c, game = ui.colours, watch.view.game
+    title, when = goal_text(game, goal, goal.title), format_month(goal.decided or goal.day, True)
+    room = box.w - ui.text_width(when, 13) - 8
+    ui.text(box.x, box.y, title, ui.fitting(title, 15, room, "medium", 12), c.text, "medium", most=room)
+    ui.text(box.right, box.y + 1, when, 13, c.third, align="right")
+    fits, lines = int((box.h - LEAST) // 15), ui.lines_of(fact_words(game, goal), box.w, 12)
+    shown = [*lines[: fits - 1], " ".join(lines[fits - 1 :])] if len(lines) > fits > 0 else lines[:fits]
+    for place, line in enumerate(shown):
+        ui.text(box.x, box.y + 20 + 15 * place, line, 12, c.second, most=box.w)
+    y, chance = box.y + 20 + 15 * len(shown), watch.known.get(goal.name)
+    if goal.is_open:
+        hue, icon = (c.good, "check") if goal.holds else (c.bad, "x")
+        words = translate("true today") if goal.holds else translate("not true today")
+    else:
+        hue, icon, words = (c.gold, "star", translate("reached")) if goal.is_won else (c.danger, "x", translate("missed"))
+    ui.icon(icon, box.x, y + 2, 13, hue)
+    ui.text(box.x + 18, y, words, 13, hue, "medium")
+    if goal.is_open:
+        track = Box(box.x + box.w * 0.45, y + 7, box.w * 0.55 - 46, 6)
+        ui.box(track, c.pressed, 3)
+        if chance is not None:
+            ui.box(track._replace(w=max(6.0, track.w * chance)), odds_colour(ui, chance), 3)
+        colour = c.third if chance is None else odds_colour(ui, chance)
+        ui.text(box.right, y, "…" if chance is None else percent(chance), 13, colour, "medium", "right")
+    tip = box._replace(h=box.h - 6)
+    ui.hit(f"table.need.{goal.name}", tip, focusable=False)
+    explain(ui, f"table.need.{goal.name}", tip, partial(goal_tip, watch.view, goal))
