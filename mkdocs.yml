@@ -38,6 +38,7 @@ nav:
       - how-to/crises.md
       - how-to/scenario-recipes.md
       - how-to/write-cards.md
+      - how-to/write-goals.md
       - how-to/debug-a-scenario.md
       - how-to/screenshots.md
       - how-to/play-from-a-program.md

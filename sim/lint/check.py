@@ -17,7 +17,7 @@ OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused")
 """Findings that are suppressed in a parent's files: its flags are its own concern, even if a child removes their readers."""
 
 
-OF_A_SPAN = ("event-cannot-fire", "condition-always-true")
+OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds")
 """Findings on inherited conditions that a narrower span can cause."""
 
 

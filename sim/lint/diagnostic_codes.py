@@ -312,6 +312,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     ),
     CodeInfo("flag-unused", "meaning", "a flag or variable that is neither set nor read", "remove it"),
     CodeInfo("event-cannot-fire", "meaning", "the event can never be triggered", "the message names the clause that cannot hold"),
+    CodeInfo("goal-never-holds", "meaning", "a goal can never be won", "change its condition or its date"),
     CodeInfo("condition-always-true", "meaning", "a condition is always true", "remove or fix it"),
     CodeInfo(
         "effect-ruled-out",

@@ -60,6 +60,8 @@ CASES = (
     ("flag-unused", changed("pairs:", "flags: {open: false}\npairs:")),
     ("event-cannot-fire", changed('"affinity(BET, GAM) < 0"', '"stability(BET) < -1"')),
     ("condition-always-true", changed('"affinity(BET, GAM) < 0"', '"stability(BET) >= 0"')),
+    ("goal-never-holds", changed("active_military: 150000", "active_military: 150000\n    playable: true\n"
+        "    objectives: {calm: {title: Calm, condition: stability(BET) > 1}}")),
     ("effect-ruled-out", changed(
         "crisis: {kind: unrest,", "do: [{join: {organisation: PACT, state: BET}}]\n    crisis: {kind: unrest,")),
     ("crisis-cannot-begin", changed("active_military: 150000", "active_military: 150000\n    troops_at_home: 2001-01-01")),

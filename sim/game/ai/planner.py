@@ -16,6 +16,7 @@ from sim.game.core.objectives import Objective, general, mean_of_general, object
 from sim.game.core.players import LOOK_AHEAD, OBJECTIVES
 from sim.game.core.protocols import Played
 from sim.game.forecasting.forecast import Forecast
+from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.hidden_information import MaskedWorld
 from sim.game.forecasting.rollouts import Rollouts
 from sim.vocab.calendar import DAYS_IN_YEAR
@@ -104,7 +105,11 @@ class PlanEvaluator:
 
     def scores(self, plan: Plan, first: int, count: int) -> np.ndarray:
         """Return a plan's scores in `count` rollouts starting at `first`. Raises ValueError if an order is refused."""
-        ticket = self.rollouts.with_orders(plan.orders, self.ordered).run(self.years, count, first, QUARTER, self.scratch)
+        rollouts = self.rollouts.with_orders(plan.orders, self.ordered)
+        if self.game.setup.bookmark:  # a state's objectives are for the scenario's whole span, not for this game
+            goals = self.game.beginning.goal_book.read(self.game.space.world, self.state)
+            return GoalOdds(rollouts, goals, first + count, self.years).run(first, self.scratch).scores()[first:] / 100.0
+        ticket = rollouts.run(self.years, count, first, QUARTER, self.scratch)
         found = ticket.so_far()
         return score_of(self.game, found._replace(values=found.values[first:]), ticket.ends[first:], self.state, self.aims)
 

@@ -48,7 +48,12 @@ LEAVE = Plan()
 
 
 def plans_on(game: Played, decision: OpenDecision) -> list[Plan]:
-    """Return the plans for a decision: each useful answer and, for a motion that concerns the state, a yes with levers."""
+    """Return the plans for a decision: each useful answer and, for a motion that concerns the state, a yes with levers.
+
+    In a game from a bookmark votes have no plans. They follow interests and promises, so that offers can move them.
+    """
+    if decision.kind == "vote" and game.setup.bookmark:
+        return []
     found = [Plan((order_of(decision, option),)) for option in options_of(decision)]
     if len(found) == 1:
         return []

@@ -32,6 +32,7 @@ class Numbered(Protocol):
 class Played(Protocol):
     """The interface that the AI needs: the world state and orders."""
 
+    beginning: GameStart
     space: StateBuffer
     setting: Setting
     names: Names

@@ -36,9 +36,10 @@ class GoalOdds:
         found = np.where(rows["result"] == OPEN, present, rows["value"])
         self.values[branch] = [found[goal.slot] if goal.is_open else goal.value for goal in self.goals]
 
-    def run(self) -> "GoalOdds":
-        """Simulate the rollouts in this thread, and return this object."""
-        self.ticket.live()
+    def run(self, first: int = 0, scratch: StateBuffer | None = None) -> "GoalOdds":
+        """Simulate the rollouts in this thread, and return this object. `Rollouts.run` describes the arguments."""
+        self.ticket.done[:first], self.ticket.next = True, first
+        self.ticket.live(scratch)
         return self
 
     @property

@@ -30,7 +30,7 @@ def begun(state: str = "KAZ", seed: int = 3) -> Game:
 def looked() -> Game:
     """The first morning, looked ahead from and dealt. It is only read."""
     game = begun()
-    game.cabinet.look_ahead(12).live()
+    game.cabinet.look_ahead(12).run()
     game.cabinet.deal()
     return game
 

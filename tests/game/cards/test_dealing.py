@@ -21,7 +21,7 @@ def test_there_is_always_more_on_the_table_than_there_is_time_for(known):
     assert len(dealing.chosen(cabinet)) > cabinet.attention
     for name, aim in cabinet.ledger.aims.items():  # as in the last month, when every aim is decided
         cabinet.ledger.reached.append(Reached(name, aim.day.toordinal(), 1.0))
-    cabinet.look_ahead(2).live()
+    cabinet.look_ahead(2).run()
     assert len(dealing.chosen(cabinet)) > cabinet.attention
 
 

@@ -19,7 +19,7 @@ def put_to(game: Game, kind: str) -> DealtCard:
     while not any(one.kind == kind for one in game.waiting()):
         game.pass_time(game.day + 1, answers=False)
     name = cabinet.ask(next(one for one in game.waiting() if one.kind == kind))
-    cabinet.look_ahead(20, name).live()
+    cabinet.look_ahead(20, name).run()
     return next(card for card in cabinet.hand if card.name == name)
 
 

@@ -24,7 +24,6 @@ from sim.gui.kit.widgets import button, explain
 from sim.gui.place_names import localised_name
 from sim.gui.portrait_choice import face_of, flag_beside
 from sim.gui.save_slots import save_folder
-from sim.gui.screens.cards.goal_result import main_cause_text
 from sim.gui.screens.common.card_text import OFFICE_WORDS, format_meter_changes, past_card_text, scenario_text
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.common.war_text import headline_words
@@ -202,7 +201,7 @@ class Epilogue:
         used = ui.text(box.x + 82, box.y + 46, word, 15, colour, "medium")
         ui.text(box.x + 96 + used, box.y + 46, format_day(date.fromordinal(aim.reached.day)), 15, c.second)
         words = scenario_text(aim.entry.won if aim.is_won else aim.entry.lost, "")
-        if most := main_cause_text(self.cabinet, aim):
+        if most := "":
             words += f" {most}."
         ui.paragraph(Box(box.x + 24, box.y + 80, box.w - 44, box.h - 84), words, 15, c.second)
 

@@ -1,0 +1,49 @@
+"""Check that every goal can be achieved within its time."""
+
+from datetime import date
+from functools import partial
+
+from sim.lint.context import LintContext
+from sim.lint.finding import CERTAIN
+from sim.lint.reachability import OF_EVENTS, Reachability
+from sim.scenario.bytecode.bounds import Bounds
+from sim.scenario.bytecode.compile_goals import compile_goal
+from sim.scenario.bytecode.satisfiability import is_possible
+from sim.scenario.models.encoder import Lookup
+from sim.scenario.models.goals import written_goals
+from sim.script import opcodes
+from sim.vocab.goals import BY_THE_DAY
+
+
+def goals_that_never_hold(view: LintContext) -> None:
+    """Report goals that are due before their game begins, and conditions that no world satisfies when they are judged."""
+    reach, scenario = Reachability.of(view), view.scenario
+    for source in written_goals(scenario):
+        entry, lookup = source.entry, Lookup(scenario, view.names)
+        first = scenario.bookmarks[source.bookmark].day if source.bookmark else scenario.span.first
+        if source.bookmark and entry.deadline is not None and entry.deadline < first:
+            message = f"this goal is due on {entry.deadline}, before its bookmark begins on {first}"
+            view.tell("goal-never-holds", source.path, message, "give it a later date", confidence=CERTAIN, at_key=True)
+            continue
+        rows = compile_goal(source, lookup)
+        if lookup.missteps or entry.score is not None:
+            continue
+        last = entry.deadline or scenario.span.last
+        earliest = first if entry.way == BY_THE_DAY or entry.deadline is None else last
+        if not is_possible([rows], partial(_known, view, reach, earliest, last)):
+            is_late = is_possible([rows], reach.known)
+            cause = f"it cannot be true {'by' if earliest < last else 'on'} {last}" if is_late else "its condition is never true"
+            hint = "give it a later date, or ask for something else" if is_late else "look for parts that contradict each other"
+            path = (*source.path, entry.key)
+            view.tell("goal-never-holds", path, f"this goal can never be won: {cause}", hint, confidence=CERTAIN)
+
+
+def _known(view: LintContext, reach: Reachability, first: date, last: date, op: int, a: int, b: int) -> Bounds | None:
+    """Return the bounds of a lookup on the days from `first` to `last`, or None."""
+    if op == opcodes.TODAY:
+        return Bounds(first.toordinal(), last.toordinal())
+    if op == opcodes.YEAR:
+        return Bounds(first.year, last.year)
+    if op in OF_EVENTS and a < len(view.names.events) and reach.earliest(view.names.events[a]) > last:
+        return OF_EVENTS[op]
+    return reach.known(op, a, b)
