@@ -164,7 +164,7 @@ def test_chances_are_blind_to_the_script_and_follow_a_changed_world(tmp_path):
 def test_a_goal_that_can_never_hold_gets_one_message(tmp_path, aim, cause):
     view = LintContext.of(examine(written(tmp_path, aim)))
     goals_that_never_hold(view)
-    assert [cause in str(finding[0].message) for finding in view.findings] == [True] * (cause is not None)
+    assert [cause in str(finding.fault.message) for finding in view.findings] == [True] * (cause is not None)
 
 
 @pytest.mark.parametrize(
