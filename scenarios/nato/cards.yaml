@@ -167,7 +167,7 @@ cards:
         works:
           says: {en: "You depend much less on Russia and are closer to Finland.", ru: "Вы намного меньше зависите от России и ближе к Финляндии."}
           do:
-            - shift: {dependence: [EST, RUS], by: -0.12}
+            - shift: {dependence: [EST, RUS], by: -0.12, lasting: true}
             - shift: {affinity: [EST, FIN], by: 0.08, lasting: true}
       bear:
         title: {en: "Bear the loss", ru: "Терпеть убытки"}

@@ -74,7 +74,7 @@ cards:
           home: 4
           do:
             - pressure: {kind: aid, from: RUS, on: ARM, strength: 0.3}
-            - shift: {dependence: [ARM, RUS], by: 0.06}
+            - shift: {dependence: [ARM, RUS], by: 0.06, lasting: true}
             - shift: {debt: [ARM, RUS], by: 0.15}
             - shift: {debt: [RUS, ARM], by: -0.15}
       guard:
@@ -462,7 +462,7 @@ cards:
           says: {en: "Work has begun, and the country is calmer. You depend more on Russia and are in its debt.", ru: "Работы начались, в стране спокойнее. Вы больше зависите от России и должны ей."}
           home: 7
           do:
-            - shift: {dependence: [ARM, RUS], by: 0.1}
+            - shift: {dependence: [ARM, RUS], by: 0.1, lasting: true}
             - shift: {debt: [ARM, RUS], by: 0.15}
             - shift: {debt: [RUS, ARM], by: -0.15}
             - shift: {stability: ARM, by: 0.05}
@@ -500,7 +500,7 @@ cards:
           says: {en: "You are closer to Iran and depend less on Russia. Washington has cooled.", ru: "Вы ближе к Ирану и меньше зависите от России. Вашингтон охладел."}
           do:
             - shift: {affinity: [ARM, IRN], by: 0.2, lasting: true}
-            - shift: {dependence: [ARM, RUS], by: -0.06}
+            - shift: {dependence: [ARM, RUS], by: -0.06, lasting: true}
             - shift: {affinity: [ARM, USA], by: -0.08, lasting: true}
             - shift: {stability: ARM, by: 0.03}
       decline:
@@ -1084,7 +1084,7 @@ cards:
         works:
           says: {en: "The country is steadier. You depend much more on Moscow and are in its debt.", ru: "Страна устойчивее. Вы намного больше зависите от Москвы и должны ей."}
           do:
-            - shift: {dependence: [TJK, RUS], by: 0.12}
+            - shift: {dependence: [TJK, RUS], by: 0.12, lasting: true}
             - shift: {debt: [TJK, RUS], by: 0.2}
             - shift: {debt: [RUS, TJK], by: -0.2}
             - shift: {stability: TJK, by: 0.04}
@@ -1097,7 +1097,7 @@ cards:
           says: {en: "You depend less on Moscow. People like the notes, but the economy is shaken.", ru: "Вы меньше зависите от Москвы. Купюры людям нравятся, но экономику трясёт."}
           home: 6
           do:
-            - shift: {dependence: [TJK, RUS], by: -0.1}
+            - shift: {dependence: [TJK, RUS], by: -0.1, lasting: true}
             - shift: {stability: TJK, by: -0.03}
     leave: {answer: rouble, says: {en: "Ministers will take the Russian rouble.", ru: "Решение министров: перейти на российский рубль."}}
 
@@ -1291,7 +1291,7 @@ cards:
           do:
             - base: {base: georgian-bases, state: close}
             - shift: {affinity: [RUS, GEO], by: 0.3, lasting: true}
-            - shift: {dependence: [GEO, RUS], by: -0.1}
+            - shift: {dependence: [GEO, RUS], by: -0.1, lasting: true}
       drift:
         title: {en: "Let them fend for themselves", ru: "Пусть выживают сами"}
         act: home
@@ -1391,7 +1391,7 @@ cards:
           do:
             - shift: {affinity: [RUS, KAZ], by: 0.12, lasting: true}
             - shift: {affinity: [RUS, UZB], by: 0.15, lasting: true}
-            - shift: {dependence: [UZB, RUS], by: 0.08}
+            - shift: {dependence: [UZB, RUS], by: 0.08, lasting: true}
     leave: {answer: expel, says: {en: "Ministers will end the rouble zone.", ru: "Решение министров: покончить с рублёвой зоной."}}
 
   peacekeepers-with-an-interest:
@@ -1430,7 +1430,7 @@ cards:
           home: 2
           do:
             - shift: {stability: GEO, by: -0.06}
-            - shift: {dependence: [GEO, RUS], by: 0.1}
+            - shift: {dependence: [GEO, RUS], by: 0.1, lasting: true}
             - shift: {grievance: [GEO, RUS], by: 0.15}
     leave: {answer: allow, says: {en: "Ministers will look the other way.", ru: "Решение министров: закрыть глаза."}}
 
@@ -1646,7 +1646,7 @@ cards:
         works:
           says: {en: "Georgia has your invitation. It depends on you more and resents it. Washington has cooled.", ru: "Грузия получила приглашение. Она больше зависит от вас и обижена. Вашингтон охладел."}
           do:
-            - shift: {dependence: [GEO, RUS], by: 0.2}
+            - shift: {dependence: [GEO, RUS], by: 0.2, lasting: true}
             - shift: {grievance: [GEO, RUS], by: 0.12}
             - shift: {affinity: [RUS, USA], by: -0.08, lasting: true}
             - invite: {organisation: CSTO, state: GEO}

@@ -107,7 +107,7 @@ cards:
           home: -5
           do:
             - shift: {readiness: UZB, by: 0.1}
-            - shift: {dependence: [UZB, RUS], by: 0.08}
+            - shift: {dependence: [UZB, RUS], by: 0.08, lasting: true}
       silence:
         title: {en: "Let the treaty lapse quietly", ru: "Тихо не продлевать договор"}
         act: talk
@@ -828,7 +828,7 @@ cards:
         works:
           says: {en: "You depend less on Russia and are closer to Washington.", ru: "Вы меньше зависите от России и ближе к Вашингтону."}
           do:
-            - shift: {dependence: [me, RUS], by: -0.08}
+            - shift: {dependence: [me, RUS], by: -0.08, lasting: true}
             - shift: {affinity: [me, USA], by: 0.1, lasting: true}
             - shift: {readiness: me, by: 0.03}
       out:
@@ -1483,7 +1483,7 @@ cards:
           do:
             - shift: {affinity: [GEO, USA], by: 0.12, lasting: true}
             - shift: {affinity: [GEO, AZE], by: 0.12, lasting: true}
-            - shift: {dependence: [GEO, RUS], by: -0.08}
+            - shift: {dependence: [GEO, RUS], by: -0.08, lasting: true}
             - shift: {grievance: [RUS, GEO], by: 0.15}
       refuse:
         title: {en: "Refuse the route", ru: "Отказать в маршруте"}
@@ -1571,7 +1571,7 @@ cards:
           home: -6
           do:
             - shift: {affinity: [GEO, RUS], by: 0.15, lasting: true}
-            - shift: {dependence: [GEO, RUS], by: 0.06}
+            - shift: {dependence: [GEO, RUS], by: 0.06, lasting: true}
       visas:
         title: {en: "Refuse, and bear the visas", ru: "Отказать и терпеть визы"}
         act: law
@@ -1609,7 +1609,7 @@ cards:
           home: 5
           do:
             - pressure: {kind: price_discount, from: RUS, on: GEO, strength: 0.3}
-            - shift: {dependence: [GEO, RUS], by: 0.12}
+            - shift: {dependence: [GEO, RUS], by: 0.12, lasting: true}
             - shift: {affinity: [GEO, USA], by: -0.05, lasting: true}
       bills:
         title: {en: "Make everybody pay", ru: "Заставить всех платить"}
@@ -1620,7 +1620,7 @@ cards:
           says: {en: "You depend less on Russia, and Washington approves. People are burning tyres in the streets.", ru: "Вы меньше зависите от России, Вашингтон одобряет. На улицах жгут покрышки."}
           home: -7
           do:
-            - shift: {dependence: [GEO, RUS], by: -0.06}
+            - shift: {dependence: [GEO, RUS], by: -0.06, lasting: true}
             - shift: {affinity: [GEO, USA], by: 0.06, lasting: true}
     leave: {answer: bills, says: {en: "Ministers will make everybody pay.", ru: "Решение министров: заставить всех платить."}}
 

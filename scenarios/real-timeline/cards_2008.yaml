@@ -233,7 +233,7 @@ cards:
           home: -5
           do:
             - shift: {affinity: [me, CHN], by: 0.12, lasting: true}
-            - shift: {dependence: [me, CHN], by: 0.08}
+            - shift: {dependence: [me, CHN], by: 0.08, lasting: true}
     leave: {answer: cut, says: {en: "Ministers will cut the army's budget.", ru: "Решение министров: урезать военный бюджет."}}
 
   three-presidents-in-a-castle:
@@ -684,7 +684,7 @@ cards:
           do:
             - shift: {affinity: [me, RUS], by: 0.08, lasting: true}
             - shift: {debt: [RUS, me], by: 0.2}
-            - shift: {dependence: [me, RUS], by: 0.1}
+            - shift: {dependence: [me, RUS], by: 0.1, lasting: true}
       out:
         title: {en: "Stay out", ru: "Не вступать"}
         act: law
@@ -694,7 +694,7 @@ cards:
           says: {en: "You depend less on Russia and are closer to China. Moscow resents it.", ru: "Вы меньше зависите от России и ближе к Китаю. Москва недовольна."}
           home: 3
           do:
-            - shift: {dependence: [me, RUS], by: -0.08}
+            - shift: {dependence: [me, RUS], by: -0.08, lasting: true}
             - shift: {affinity: [me, CHN], by: 0.08, lasting: true}
             - shift: {grievance: [RUS, me], by: 0.2}
     leave: {answer: join, says: {en: "Ministers will join.", ru: "Решение министров: вступить."}}
@@ -843,7 +843,7 @@ cards:
           says: {en: "You depend less on Russia and are closer to Washington. Savers are furious.", ru: "Вы меньше зависите от России и ближе к Вашингтону. Вкладчики в ярости."}
           home: -8
           do:
-            - shift: {dependence: [BLR, RUS], by: -0.05}
+            - shift: {dependence: [BLR, RUS], by: -0.05, lasting: true}
             - shift: {affinity: [BLR, USA], by: 0.08, lasting: true}
       moscow:
         title: {en: "Take Moscow's loan", ru: "Взять кредит у Москвы"}
@@ -854,7 +854,7 @@ cards:
         works:
           says: {en: "Savings are safe. You depend more on Russia and owe it a large favour.", ru: "Сбережения целы. Вы больше зависите от России и крупно ей обязаны."}
           do:
-            - shift: {dependence: [BLR, RUS], by: 0.1}
+            - shift: {dependence: [BLR, RUS], by: 0.1, lasting: true}
             - shift: {debt: [BLR, RUS], by: 0.25}
     leave: {answer: fund, says: {en: "Ministers will devalue for the Fund's loan.", ru: "Решение министров: девальвировать ради кредита фонда."}}
 
@@ -972,7 +972,7 @@ cards:
           home: -6
           do:
             - shift: {affinity: [BLR, RUS], by: 0.08, lasting: true}
-            - shift: {dependence: [BLR, RUS], by: 0.06}
+            - shift: {dependence: [BLR, RUS], by: 0.06, lasting: true}
       attend:
         title: {en: "Attend and say nothing", ru: "Приехать и промолчать"}
         act: talk
@@ -1099,7 +1099,7 @@ cards:
           home: -4
           do:
             - pressure: {kind: price_discount, from: RUS, on: BLR, strength: 0.4}
-            - shift: {dependence: [BLR, RUS], by: 0.12}
+            - shift: {dependence: [BLR, RUS], by: 0.12, lasting: true}
             - cancel: {event: gas_cut_2010}
       tankers:
         title: {en: "Ship oil from Venezuela", ru: "Возить нефть из Венесуэлы"}
@@ -1110,7 +1110,7 @@ cards:
           says: {en: "You depend less on Russia and are closer to Ukraine, whose port you use. Moscow resents it.", ru: "Вы меньше зависите от России и ближе к Украине, чьим портом пользуетесь. Москва недовольна."}
           home: 3
           do:
-            - shift: {dependence: [BLR, RUS], by: -0.12}
+            - shift: {dependence: [BLR, RUS], by: -0.12, lasting: true}
             - shift: {affinity: [BLR, UKR], by: 0.1, lasting: true}
             - shift: {grievance: [RUS, BLR], by: 0.1}
       pay:
@@ -1309,7 +1309,7 @@ cards:
         works:
           says: {en: "You depend less on Russia and are closer to Baku and Washington. Moscow resents it.", ru: "Вы меньше зависите от России и ближе к Баку и Вашингтону. Москва недовольна."}
           do:
-            - shift: {dependence: [KAZ, RUS], by: -0.1}
+            - shift: {dependence: [KAZ, RUS], by: -0.1, lasting: true}
             - shift: {affinity: [KAZ, AZE], by: 0.1, lasting: true}
             - shift: {affinity: [KAZ, USA], by: 0.06, lasting: true}
             - shift: {grievance: [RUS, KAZ], by: 0.12}
@@ -1322,7 +1322,7 @@ cards:
           says: {en: "Moscow owes you a favour, and you depend on it more.", ru: "Москва вам обязана, и вы больше от неё зависите."}
           do:
             - shift: {debt: [RUS, KAZ], by: 0.2}
-            - shift: {dependence: [KAZ, RUS], by: 0.05}
+            - shift: {dependence: [KAZ, RUS], by: 0.05, lasting: true}
             - shift: {affinity: [KAZ, GEO], by: -0.1, lasting: true}
     leave: {answer: drop, says: {en: "Ministers will drop the plans.", ru: "Решение министров: свернуть планы."}}
 
@@ -1509,7 +1509,7 @@ cards:
           home: -8
           do:
             - shift: {affinity: [KAZ, CHN], by: 0.2, lasting: true}
-            - shift: {dependence: [KAZ, RUS], by: -0.06}
+            - shift: {dependence: [KAZ, RUS], by: -0.06, lasting: true}
             - shift: {stability: KAZ, by: -0.04}
       refuse:
         title: {en: "Refuse", ru: "Отказать"}

@@ -444,7 +444,7 @@ cards:
         works:
           says: {en: "The base stays, on Russian fuel. You depend more on Moscow.", ru: "База остаётся, на российском топливе. Вы больше зависите от Москвы."}
           do:
-            - shift: {dependence: [KGZ, RUS], by: 0.06}
+            - shift: {dependence: [KGZ, RUS], by: 0.06, lasting: true}
             - shift: {debt: [RUS, KGZ], by: 0.08}
             - shift: {affinity: [KGZ, USA], by: -0.05, lasting: true}
     leave: {answer: fuel, says: {en: "Ministers will give Russia the fuel contract.", ru: "Решение министров: отдать России контракт на топливо."}}
@@ -483,7 +483,7 @@ cards:
           home: 2
           do:
             - pressure: {kind: price_discount, from: RUS, on: KGZ, strength: 0.3}
-            - shift: {dependence: [KGZ, RUS], by: 0.12}
+            - shift: {dependence: [KGZ, RUS], by: 0.12, lasting: true}
             - shift: {grievance: [UZB, KGZ], by: 0.08}
       coal:
         title: {en: "Tell people to burn coal", ru: "Посоветовать топить углём"}
@@ -560,7 +560,7 @@ cards:
           do:
             - shift: {affinity: [KGZ, RUS], by: 0.1, lasting: true}
             - shift: {affinity: [KGZ, KAZ], by: 0.1, lasting: true}
-            - shift: {dependence: [KGZ, RUS], by: 0.08}
+            - shift: {dependence: [KGZ, RUS], by: 0.08, lasting: true}
       out:
         title: {en: "Protect the bazaar", ru: "Защитить базар"}
         act: money
@@ -1127,7 +1127,7 @@ cards:
           home: -3
           do:
             - shift: {affinity: [UZB, CHN], by: 0.12, lasting: true}
-            - shift: {dependence: [UZB, RUS], by: -0.08}
+            - shift: {dependence: [UZB, RUS], by: -0.08, lasting: true}
             - shift: {grievance: [RUS, UZB], by: 0.1}
       russia:
         title: {en: "Put Russia first", ru: "Сначала России"}
@@ -1605,7 +1605,7 @@ cards:
             - settle: {between: [ARM, AZE]}
             - shift: {affinity: [ARM, AZE], by: 0.4, lasting: true}
             - shift: {stability: ARM, by: -0.06}
-            - shift: {dependence: [ARM, RUS], by: -0.1}
+            - shift: {dependence: [ARM, RUS], by: -0.1, lasting: true}
         fails:
           says: {en: "The dispute remains open, and both sides resent your pressure.", ru: "Спор не решён, и обе стороны обижены вашим нажимом."}
           do:
@@ -1756,7 +1756,7 @@ cards:
           says: {en: "Belarus is steadier, depends much more on you, and resents it.", ru: "Белоруссия устойчивее, намного больше зависит от вас и обижена этим."}
           do:
             - shift: {stability: BLR, by: 0.04}
-            - shift: {dependence: [BLR, RUS], by: 0.15}
+            - shift: {dependence: [BLR, RUS], by: 0.15, lasting: true}
             - shift: {grievance: [BLR, RUS], by: 0.12}
       wait:
         title: {en: "Let it wait", ru: "Пусть подождёт"}

@@ -3,7 +3,7 @@
 from sim.compiler import rule
 from sim.script import opcodes
 from sim.vocab.arithmetic import clamp
-from sim.world.lasting import shift_affinity_baseline
+from sim.world.lasting import AFFINITY, DEPENDENCE, shift_baseline
 from sim.world.memberships import register_for_decay
 
 
@@ -28,7 +28,8 @@ def change_quantity(world, setting, step):
     world.reals[known.word + step.a * known.step_a + step.b * known.step_b] = held
     if known.is_mirrored == 1:
         world.reals[known.word + step.b * known.step_a + step.a * known.step_b] = held
-    if step.y > 0.0:  # `lasting`, which only affinity allows
-        shift_affinity_baseline(world, setting, step.a, step.b, step.x)
+    if step.y > 0.0:  # `lasting`, which only affinity (mirrored) and dependence allow
+        which = AFFINITY if known.is_mirrored == 1 else DEPENDENCE
+        shift_baseline(world, setting, step.a, step.b, which=which, amount=step.x)
     if known.is_of_pair == 1:
         register_for_decay(world, step.a, step.b)

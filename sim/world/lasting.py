@@ -5,14 +5,14 @@ from sim.vocab.calendar import NEVER
 from sim.world.memberships import move_affinity
 from sim.world.row_types import PairStretchRow, SettingRows, StretchRow, WorldRows
 
-AFFINITY = 0
-"""The index of affinity in `setting.pair_courses`."""
+AFFINITY, DEPENDENCE = 0, 1
+"""The indices of affinity and dependence in `setting.pair_courses`."""
 
 
 @rule
-def shift_affinity_baseline(world: WorldRows, setting: SettingRows, first: int, second: int, amount: float) -> None:
-    """Move the baseline of a pair's affinity. A pair without a series has none: its affinity stays where it is put."""
-    course = setting.pair_courses[first, second, AFFINITY].course
+def shift_baseline(world: WorldRows, setting: SettingRows, first: int, second: int, which: int, amount: float) -> None:
+    """Move the baseline of a pair's affinity or dependence. A pair without a series has none: it stays where it is put."""
+    course = setting.pair_courses[first, second, which].course
     if course > 0:
         world.pair_stretches[course - 1].lasting += amount
 
@@ -21,7 +21,7 @@ def shift_affinity_baseline(world: WorldRows, setting: SettingRows, first: int, 
 def shift_affinity_for_good(world: WorldRows, setting: SettingRows, first: int, second: int, amount: float) -> None:
     """Change a pair's affinity and its baseline by the same amount."""
     move_affinity(world, first, second, amount)
-    shift_affinity_baseline(world, setting, first, second, amount)
+    shift_baseline(world, setting, first, second, which=AFFINITY, amount=amount)
 
 
 @rule

@@ -163,8 +163,20 @@ def test_what_living_history_cannot_use_gets_a_warning(change, code):
     assert code in [warning.key for warning in variant(change).warnings]
 
 
-def test_only_affinity_has_a_lasting_shift():
-    with pytest.raises(ScenarioError, match="only a shift of affinity can be lasting"):
+@pytest.mark.parametrize(("lasting", "kept"), [("true", -0.1), ("false", 0.0)])
+def test_only_a_lasting_shift_of_dependence_survives_the_new_year(lasting, kept):
+    def dependence(change):
+        start = build(variant(change))
+        armenia, russia = start.names.state("ARM"), start.names.state("RUS")
+        both = world_on(start, 1, date(1993, 1, 15)).pairs["dependence"]
+        return np.array([both[armenia, russia], both[russia, armenia]])
+
+    shifted = dependence(on("1992-11-01", f"shift: {{dependence: [ARM, RUS], by: -0.1, lasting: {lasting}}}"))
+    assert shifted - dependence("") == pytest.approx([kept, 0.0])
+
+
+def test_only_affinity_and_dependence_have_a_lasting_shift():
+    with pytest.raises(ScenarioError, match="only a shift of affinity or dependence can be lasting"):
         variant(on("2001-01-01", "shift: {stability: KGZ, by: 0.1, lasting: true}"))
 
 

@@ -94,12 +94,12 @@ class Shift(_OfNumbers):  # type: ignore[valid-type, misc]
     op = opcodes.SHIFT
     describe = staticmethod(describe_quantity)
     by: float = Field(description="the amount, negative to subtract")
-    lasting: bool = Field(False, description="for affinity: also move the baseline, so that the change does not fade")
+    lasting: bool = Field(False, description="for affinity and dependence: also move the baseline, so that the change stays")
 
     @model_validator(mode="after")
-    def _lasting_affinity(self) -> "Shift":
-        if self.lasting and self.quantities() != ["affinity"]:
-            raise ValueError("only a shift of affinity can be lasting; remove `lasting`")
+    def _has_a_baseline(self) -> "Shift":
+        if self.lasting and self.quantities() not in (["affinity"], ["dependence"]):
+            raise ValueError("only a shift of affinity or dependence can be lasting; remove `lasting`")
         return self
 
     def encode(self, encoder: Encoder) -> None:
