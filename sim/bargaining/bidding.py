@@ -10,7 +10,7 @@ from sim.bargaining.offers import BID, draft, submit
 from sim.bargaining.wants import want
 from sim.compiler import rule
 from sim.judgement.headcount import chance_of_adoption, has_a_say
-from sim.judgement.terms import can_block
+from sim.judgement.terms import can_block, is_war
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import ratio
 from sim.world.deals import is_paid_in_money
@@ -20,6 +20,10 @@ from sim.world.row_types import SettingRows, WorldRows
 
 MOST_BIDS = 3
 """Bids that one state makes on one motion."""
+BID_STEPS, MARGIN_STEP = 3, 0.75
+"""A bid is tried with the full margin, a quarter of it, and half of it below the expected price."""
+WITHIN_REACH = 0.5
+"""Computer states bid for waverers: for prices up to this share of the most that a payment can be worth. An assumption."""
 
 
 @rule
@@ -56,7 +60,7 @@ def opponent_of(world: WorldRows, motion: int) -> int:
     proposal = world.proposals[motion]
     crisis, found, lowest = crisis_slot(world, proposal.crisis), -1, 0.0
     if crisis >= 0:
-        found = world.crises[crisis].aggressor
+        found = world.crises[crisis].aggressor if is_war(world.crises[crisis].kind) else -1  # a covert sponsor stays covert
     elif proposal.matter == kinds.DECLARATION:
         found = proposal.subject
     if found < 0:
@@ -84,8 +88,8 @@ def campaign(world: WorldRows, setting: SettingRows, motion: int, buyer: int, te
         seller, gain, price = cheapest_vote(world, setting, motion, buyer, term, is_safe)
         if seller < 0 or u >= p.deal_will * wish * gain:
             return
-        give, money, cost = cheapest_payment(world, setting, motion, buyer, seller, price + p.deal_margin)
-        if give == deals.NOTHING or cost > wish * gain:
+        give, money = affordable_payment(world, setting, motion, buyer, seller, price=price, benefit=wish * gain)
+        if give == deals.NOTHING:
             return
         deal = draft(
             world, setting, proposal.organisation, buyer, seller, proposer=buyer, give=give, get=term, subject=proposal.serial,
@@ -93,6 +97,23 @@ def campaign(world: WorldRows, setting: SettingRows, motion: int, buyer: int, te
         )  # fmt: skip
         submit(world, setting, deal)
         prices.poll(world, setting, motion)
+
+
+@rule
+def affordable_payment(
+    world: WorldRows, setting: SettingRows, motion: int, buyer: int, seller: int, price: float, benefit: float
+) -> tuple[int, float]:
+    """Return (term, money) of a payment that costs a buyer less than its benefit; `deals.NOTHING` if there is none.
+
+    A buyer that cannot afford the usual margin bids lower, since a refusal costs it little.
+    """
+    organisation, margin = world.proposals[motion].organisation, setting.parameters[0].deal_margin
+    for step in range(BID_STEPS):
+        worth = price + margin * (1.0 - MARGIN_STEP * step)
+        give, money, cost = cheapest_payment(world, setting, organisation, motion, buyer=buyer, seller=seller, worth=worth)
+        if give != deals.NOTHING and cost <= benefit:
+            return give, money
+    return deals.NOTHING, 0.0
 
 
 @rule
@@ -124,17 +145,20 @@ def cheapest_vote(
         price = prices.reluctance(world, setting, proposal.organisation, seller, term, proposal.serial)
         price += prices.leverage(world, setting, seller, term, proposal.serial) - prices.relations(world, setting, seller, buyer)
         price, gain = max(0.0, price), prices.swing(world, setting, motion, seller, term)
-        if price < p.deal_most_worth and gain > best * (price + p.deal_margin):
+        if price < WITHIN_REACH * p.deal_most_worth and gain > best * (price + p.deal_margin):
             found, best, best_gain, best_price = seller, ratio(gain, price + p.deal_margin), gain, price
     return found, best_gain, best_price
 
 
 @rule
 def cheapest_payment(
-    world: WorldRows, setting: SettingRows, motion: int, buyer: int, seller: int, worth: float
+    world: WorldRows, setting: SettingRows, organisation: int, motion: int, buyer: int, seller: int, worth: float
 ) -> tuple[int, float, float]:
-    """Return (term, money, cost to the buyer) of the cheapest payment with a given worth; `deals.NOTHING` if it has none."""
-    organisation, found, spent, lowest = world.proposals[motion].organisation, deals.NOTHING, 0.0, 0.0
+    """Return (term, money, cost to the buyer) of the cheapest payment with a given worth; `deals.NOTHING` if it has none.
+
+    `motion` is the index of the motion on which a vote is bought, or -1.
+    """
+    found, spent, lowest = deals.NOTHING, 0.0, 0.0
     for term in range(deals.MONEY, deals.BASE_CLOSED + 1):
         if payment_obstacle(world, setting, organisation, buyer, seller, term=term, motion=motion) == deals.NO_OBSTACLE:
             fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=term, motion=motion)

@@ -4,6 +4,7 @@ from sim.bargaining.wants import can_deliver_base, want
 from sim.charter.charter_12_decisions import vote_bar
 from sim.charter.charter_19_membership import move_refusal
 from sim.compiler import rule
+from sim.judgement.beneficiary import service
 from sim.judgement.vote import is_away
 from sim.vocab import deals, kinds
 from sim.world.deals import is_base, is_vote
@@ -30,7 +31,7 @@ def request_obstacle(
     if world.now[0].deals_open >= world.deals.shape[0] - RESERVED_ROWS:
         return deals.TOO_MANY
     if is_vote(term):
-        return vote_obstacle(world, setting, proposal_slot(world, subject), seller, term)
+        return vote_obstacle(world, setting, proposal_slot(world, subject), buyer, seller, term)
     if owes(world, seller, buyer, term):
         return deals.ALREADY_PROMISED
     if is_base(term):
@@ -63,7 +64,7 @@ def seat_obstacle(world: WorldRows, setting: SettingRows, organisation: int, sel
 
 
 @rule
-def vote_obstacle(world: WorldRows, setting: SettingRows, motion: int, seller: int, term: int) -> int:
+def vote_obstacle(world: WorldRows, setting: SettingRows, motion: int, buyer: int, seller: int, term: int) -> int:
     """Return why a member's vote on a motion cannot be bought. A played state draws its own red lines."""
     if motion < 0 or world.proposals[motion].stage != kinds.PROPOSAL_OPEN:
         return deals.NO_MOTION
@@ -80,11 +81,16 @@ def vote_obstacle(world: WorldRows, setting: SettingRows, motion: int, seller: i
     proposal = world.proposals[motion]
     if proposal.proposer == seller:
         return deals.OWN_MOTION
-    if term == deals.YES and is_aimed_at(world, motion, seller):
-        return deals.AGAINST_ITSELF
-    if term == deals.NO or world.states[seller].played == 1:
-        return deals.NO_OBSTACLE
     crisis, opponent = crisis_slot(world, proposal.crisis), -1
+    is_slighted = proposal.target == seller and service(world, motion, crisis, seller) < 0.0
+    if term == deals.YES and (is_slighted or is_aimed_at(world, motion, seller)):
+        return deals.AGAINST_ITSELF
+    if world.states[seller].played == 1:
+        return deals.NO_OBSTACLE
+    if term == deals.NO:
+        is_appeal = crisis >= 0 and world.crises[crisis].against == 0 and is_member(world, proposal.organisation, proposal.target)
+        is_closer = is_appeal and world.pairs[seller, proposal.target].affinity > world.pairs[seller, buyer].affinity
+        return deals.AGAINST_AN_ALLY if is_closer else deals.NO_OBSTACLE
     if is_sanction(world, motion):
         opponent = proposal.target
     elif crisis >= 0 and proposal.matter == kinds.USE_OF_FORCE:

@@ -29,6 +29,7 @@ RUNS = RUN | {
     "fault_day": Column("date", "date of that error"),
     "last_day": Column("date", "the last day that was simulated"),
     "lost_deployments": Column("count", "deployments omitted because the run's list was full"),
+    "lost_deals": Column("count", "offers and deals omitted because the run's list was full"),
 }
 DECISIONS = RUN | {
     "date": Column("date", "date of the ruling"),
@@ -39,6 +40,8 @@ DECISIONS = RUN | {
     "target": Column("", "the state that the motion concerns"),
     "aggressor": Column("", "the state named as the aggressor"),
     "matter": Column("", "the subject of the vote"),
+    "motion": Column("", "number of the motion within its run"),
+    "business": Column("", "the kind of routine business; null for any other motion"),
     "seat": Column("", "the status that a membership motion would grant"),
     "asked_on": Column("date", "date on which the matter first came before the council"),
     "asked": Column("", "the measure originally requested"),
@@ -71,6 +74,26 @@ DEPLOYMENTS = RUN | {
     "days_until_gone": Column("days", "from the first arrival to the completed withdrawal"),
     "still_there": Column("", "in place on the last day"),
 }
+DEALS = RUN | {
+    "date": Column("date", "date of the offer"),
+    "organisation": Column("", "the organisation concerned"),
+    "giver": Column("", "the state that pays"),
+    "taker": Column("", "the state that is paid"),
+    "proposer": Column("", "the one of the two that proposed it"),
+    "give": Column("", "what the giver hands over or promises"),
+    "money": Column("million USD", "what the giver spends at once"),
+    "get": Column("", "what the taker promises; null for a one-sided promise"),
+    "motion": Column("", "number of the motion on which a vote is bought, as in `decisions`"),
+    "accepted": Column("", "the offer became a deal"),
+    "probability": Column("share", "the probability of acceptance; 1 for a scripted deal"),
+    "give_status": Column("", "the giver's side at the end: owed, kept, broken or lapsed; null without a deal"),
+    "get_status": Column("", "the same for the taker's side"),
+    "finished": Column("date", "date on which it was refused, or nothing was owed any more"),
+    "motive_worth": Column("logit", "what the answering state would gain"),
+    "motive_reluctance": Column("logit", "what it would give up"),
+    "motive_leverage": Column("logit", "the rent for a pivotal vote"),
+    "motive_relations": Column("logit", "its goodwill towards the other state"),
+}
 SUMMED_YEARS = {
     "year": Column("", "the year; values refer to its last day"),
     "quantity": Column("", "the quantity reported; `member`: the share of runs in which the state is a member"),
@@ -85,6 +108,7 @@ TABLES: Mapping[str, Mapping[str, Column]] = {
     "runs": RUNS | {statistic.name: Column(statistic.unit, statistic.meaning) for statistic in STATISTICS},
     "decisions": DECISIONS,
     "deployments": DEPLOYMENTS,
+    "deals": DEALS,
     "series": A_YEAR,
     "years": SUMMED_YEARS,
     "draws": {

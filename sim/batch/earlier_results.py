@@ -112,10 +112,15 @@ def set_aside(folder: Path, before: Data) -> Path | None:
     return target
 
 
+def stored_tables(request: Data) -> list[str]:
+    """Return the tables in the shards of a stored request. Format 1 has no deals."""
+    return [name for name in names_of(request["series"]) if name != "deals" or request.get("format", 1) > 1]
+
+
 def valid_shards(folders: Iterable[Path], request: Data) -> list[Shard]:
     """Return the undamaged shards of a stored request in some folders, in run order and without overlaps."""
     first_seed, runs = request["seeds"]["first"], request["seeds"]["runs"]
-    marks, tables = released_fingerprints(request), names_of(request["series"])
+    marks, tables = released_fingerprints(request), stored_tables(request)
     valid: list[Shard] = []
     for shard in sorted(shard for folder in folders for shard in shards.find_shards(folder / SHARDS)):
         if (valid[-1].last + 1 if valid else 0) <= shard.first <= shard.last < runs:
@@ -147,7 +152,7 @@ def assemble_stored(finished: Sequence[Shard], request: Data, source: Path, targ
     meanings = {measure.column: Column(measure.unit, measure.meaning) for measure in measures}
     findings, go_on = SummaryAccumulator(), threading.Event()
     go_on.set()
-    for name in names_of(request["series"]):
+    for name in stored_tables(request):
         sink_table(target, name, finished, meanings, findings.take, go_on)
     runs_file = target / "runs.parquet"
     states = [column.removeprefix("member_") for column in column_names(runs_file) if column.startswith("member_")]

@@ -111,6 +111,8 @@ STATISTICS: tuple[Statistic, ...] = (
     Statistic("rulings", "count", "mean", "rulings of the council", rulings_that(lambda r: r["serial"] >= 0)),
     Statistic("adopted", "count", "mean", "motions that were carried", rulings_that(was_adopted)),
     Statistic("inadmissible", "count", "mean", "motions ruled inadmissible", rulings_that(lambda r: r["reason"] > 0)),
+    Statistic("deals", "count", "mean", "deals between states, in any organisation", lambda d: d.runs["deals"]),
+    Statistic("promises_broken", "count", "mean", "promises that were broken", lambda d: d.runs["promises_broken"]),
     Statistic("deployed", "", "share", "at least one force was deployed", lambda d: d.years["deployments"].sum(axis=1) > 0),
     Statistic("deployments", "count", "mean", "forces deployed", in_all("deployments")),
     Statistic(

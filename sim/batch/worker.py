@@ -37,6 +37,9 @@ class RunResults(NamedTuple):
     """One row per run: measures and objectives in the order of `sim.scenario.models.readings.readings_of`."""
     focus: int
     """The organisation in focus."""
+    deals: np.ndarray
+    """One row per run and deal; a row that is not used has the number 0."""
+    promises: np.ndarray
 
 
 class LocalWorker:
@@ -106,7 +109,8 @@ def _with_room(found: Harvest, rulings: int) -> Harvest:
     more.rulings[:filled] = found.rulings
     more.ruling_runs[:filled] = found.ruling_runs
     more.votes[:filled] = found.votes
-    return Harvest(found.runs, found.years, found.seats, found.deployments, more.rulings, more.ruling_runs, more.votes)
+    kept = (found.runs, found.years, found.seats, found.deployments)
+    return Harvest(*kept, more.rulings, more.ruling_runs, more.votes, found.deals, found.promises)
 
 
 def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: int) -> RunResults:
@@ -124,6 +128,8 @@ def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: 
         found.votes[:filled],
         readings[:runs],
         focus,
+        found.deals[:runs],
+        found.promises[:runs],
     )
 
 

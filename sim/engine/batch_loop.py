@@ -11,12 +11,14 @@ import numpy as np
 from sim.compiler import entry, rule
 from sim.compiler.ffi import Reals
 from sim.compiler.tables import Tables
-from sim.engine.day import OF_NOBODY, TO_BE_DRAINED, begin, simulate_until
+from sim.engine.day import AT_THE_DAY, OF_NOBODY, TO_BE_DRAINED, begin, simulate_until
 from sim.script.readings import readings_now
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting, World
 from sim.world.records import record
+from sim.world.row_types import WorldRows
+from sim.world.tables.deals import DEALS, PROMISES
 from sim.world.tables.log import RULINGS, YEAR_SEATS, YEARS
 
 DEPLOYMENT_ROW = np.dtype(
@@ -47,18 +49,25 @@ RUN_ROW = np.dtype(
             ("rulings", "i8"),
             ("deployments", "i8"),
             ("lost_deployments", "i8"),
+            ("offers", "i8"),
+            ("deals", "i8"),
+            ("promises_broken", "i8"),
         ],
     )
 )
 VOTE_ROW = np.dtype((np.record, [("choice", "i8"), ("probability", "f8")]))
 DEPLOYMENTS_KEPT = 24
 """Maximum deployments stored per run. Further ones are counted in `lost_deployments`."""
+DEALS_KEPT = 96
+"""Maximum offers and deals stored per run. Further ones are counted in `lost_deals`."""
+DEALS_READ_DAYS = 365
+"""Days between two readings of the table of deals, which reuses the rows of finished ones."""
 
 
 class Harvest(Tables):
     """Result arrays for a chunk of runs: one row per run, per run and year, per ruling, and so on."""
 
-    _fields = ("runs", "years", "seats", "deployments", "rulings", "ruling_runs", "votes")
+    _fields = ("runs", "years", "seats", "deployments", "rulings", "ruling_runs", "votes", "deals", "promises")
     runs: np.ndarray
     years: np.ndarray
     seats: np.ndarray
@@ -66,6 +75,8 @@ class Harvest(Tables):
     rulings: np.ndarray
     ruling_runs: np.ndarray
     votes: np.ndarray
+    deals: np.ndarray
+    promises: np.ndarray
 
 
 Harvest.register(
@@ -77,6 +88,8 @@ Harvest.register(
         "rulings": (record(RULINGS), 1),
         "ruling_runs": (np.dtype("i8"), 1),
         "votes": (VOTE_ROW, 2),
+        "deals": (record(DEALS), 2),
+        "promises": (record(PROMISES), 3),
     }
 )
 
@@ -91,6 +104,8 @@ def harvest(runs: int, years: int, states: int, rulings: int) -> Harvest:
         np.zeros(rulings, record(RULINGS)),
         np.zeros(rulings, np.int64),
         np.zeros((rulings, states), VOTE_ROW),
+        np.zeros((runs, DEALS_KEPT), record(DEALS)),
+        np.zeros((runs, DEALS_KEPT, 2), record(PROMISES)),
     )
 
 
@@ -130,13 +145,17 @@ def note_deployment(kept, run, event):
 
 @rule
 def drain_chronicle(world, kept, run):
-    """Drain the event buffer, storing only deployment events."""
+    """Drain the event buffer, storing deployment events and counting deals."""
     now = world.now[0]
     size = world.chronicle.shape[0]
     while now.chronicle_drained < now.chronicle_written:
         event = world.chronicle[now.chronicle_drained % size]
         if event.kind >= kinds.E_MOBILISED and event.kind <= kinds.E_GONE:
             note_deployment(kept, run, event)
+        elif event.kind == kinds.E_DEAL:
+            run.deals += 1
+        elif event.kind == kinds.E_PROMISE_BROKEN:
+            run.promises_broken += 1
         now.chronicle_drained += 1
 
 
@@ -158,6 +177,18 @@ def drain_rulings(world, harvested, number, filled):
         harvested.runs[number].rulings += 1
         now.rulings_drained += 1
     return filled
+
+
+@rule
+def record_deals(world: WorldRows, harvested: Harvest, number: int) -> None:
+    """Copy the present state of the world's deals into the results, each to the row of its number."""
+    harvested.runs[number].offers = world.now[0].deals_proposed
+    for deal in range(world.now[0].deals_used):
+        row = world.deals[deal].number - 1
+        if row < harvested.deals.shape[1]:
+            harvested.deals[number, row] = world.deals[deal]
+            harvested.promises[number, row, deals.GIVE] = world.promises[deal, deals.GIVE]
+            harvested.promises[number, row, deals.GET] = world.promises[deal, deals.GET]
 
 
 @rule
@@ -202,8 +233,9 @@ def simulate_run(world: World, setting: Setting, harvested: Harvest, readings: R
     now, why = world.now[0], TO_BE_DRAINED
     if now.day == now.first_day:
         begin(world, setting)
-    while why == TO_BE_DRAINED:
-        why = simulate_until(world, setting, now.last_day + 1, OF_NOBODY)
+    while why == TO_BE_DRAINED or (why == AT_THE_DAY and now.day <= now.last_day):
+        why = simulate_until(world, setting, min(now.day + DEALS_READ_DAYS, now.last_day + 1), OF_NOBODY)
+        record_deals(world, harvested, number)
         drain_chronicle(world, harvested.deployments[number], harvested.runs[number])
         filled = drain_rulings(world, harvested, number, filled)
         if filled < 0:
@@ -245,7 +277,7 @@ def simulate_runs(
     for place in range(first, seeds.shape[0]):
         np.copyto(space.buffer, start)
         world.now["seed"] = seeds[place]
-        into.runs[place] = (seeds[place], 0, 0, 0, 0, 0, 0)
+        into.runs[place] = (seeds[place], *(0,) * (len(RUN_ROW) - 1))
         rows = simulate_run(world, setting, into, readings[place], place, filled)
         if rows < 0:
             return place, filled

@@ -64,6 +64,12 @@ def read_price(
 
 
 @entry
+def read_unit_price(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return the million USD that are worth one logit to a state."""
+    return prices.unit_price(world, setting, state)
+
+
+@entry
 def suppose_accepted(world: WorldRows, setting: SettingRows, deal: int) -> None:
     """Strike a drafted offer without asking the other state."""
     strike(world, setting, deal)

@@ -63,6 +63,11 @@ class Results:
         return self._table("deployments")
 
     @cached_property
+    def deals(self) -> pl.DataFrame:
+        """One row per offer or deal between states. Raises FileNotFoundError for a result of format 1, which has none."""
+        return self._table("deals")
+
+    @cached_property
     def years(self) -> pl.DataFrame:
         """Yearly means over all runs, with 95 % intervals."""
         return self._table("years")

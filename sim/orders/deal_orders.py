@@ -24,6 +24,7 @@ OBSTACLES = {
     deals.STAYS_AWAY: Message("that state stays away from the council"),
     deals.AGAINST_ITSELF: Message("not for sale: the motion is aimed at that state itself"),
     deals.AGAINST_A_PARTNER: Message("not for sale: it will not vote for force or sanctions against a close partner"),
+    deals.AGAINST_AN_ALLY: Message("not for sale: it will not block help for an ally that is closer to it than the buyer"),
     deals.OWN_MOTION: Message("not for sale: it is that state's own motion"),
     deals.ALREADY_PROMISED: Message("that has already been promised"),
     deals.CANNOT_DELIVER: Message("the paying state cannot deliver that"),

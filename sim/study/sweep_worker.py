@@ -20,7 +20,7 @@ from sim.scenario.portable_start import Opening, opening_from_buffers
 from sim.world.layout import Setting
 from sim.world.uncertainty import VALUE
 
-LEFT_OUT = ("fault", "fault_day", "last_day", "lost_deployments")
+LEFT_OUT = ("fault", "fault_day", "last_day", "lost_deployments", "lost_deals")
 """Batch columns that a sweep omits, in addition to the per-state status columns."""
 
 

@@ -49,12 +49,12 @@ def deal_slot(world: WorldRows, number: int) -> int:
 
 @rule
 def free_deal_slot(world: WorldRows) -> int:
-    """Return an unused row, else that of the oldest finished deal, else -1."""
+    """Return an unused row, else that of the deal that finished first, else -1."""
     if world.now[0].deals_used < world.deals.shape[0]:
         return world.now[0].deals_used
     oldest = -1
     for deal in range(world.deals.shape[0]):
-        if world.deals[deal].stage >= deals.CLOSED and (oldest < 0 or world.deals[deal].number < world.deals[oldest].number):
+        if world.deals[deal].stage >= deals.CLOSED and (oldest < 0 or world.deals[deal].finished < world.deals[oldest].finished):
             oldest = deal
     return oldest
 
@@ -73,7 +73,7 @@ def open_deal(
     now.deals_open += 1
     record.number, record.stage, record.opened, record.first_serial = now.deals_proposed, deals.OFFERED, now.day, now.next_serial
     record.giver, record.taker, record.proposer, record.organisation, record.money = giver, taker, proposer, organisation, money
-    record.probability = 1.0
+    record.probability, record.finished = 1.0, 0
     record.motive_worth, record.motive_reluctance, record.motive_leverage, record.motive_relations = 0.0, 0.0, 0.0, 0.0
     for side in range(2):
         promise = world.promises[deal, side]
@@ -107,7 +107,7 @@ def log_deal(world: WorldRows, deal: int, event: int, who: int) -> None:
 @rule
 def refuse(world: WorldRows, deal: int) -> None:
     """Record that an offer was not taken up."""
-    world.deals[deal].stage = deals.REFUSED
+    world.deals[deal].stage, world.deals[deal].finished = deals.REFUSED, world.now[0].day
     world.now[0].deals_open -= 1
     log_deal(world, deal, kinds.E_DEAL_REFUSED, world.deals[deal].giver)
 
@@ -211,7 +211,7 @@ def close_if_settled(world: WorldRows, deal: int) -> None:
     """Close a deal of which nothing is owed any more."""
     is_owed = world.promises[deal, deals.GIVE].status == deals.OWED or world.promises[deal, deals.GET].status == deals.OWED
     if world.deals[deal].stage == deals.AGREED and not is_owed:
-        world.deals[deal].stage = deals.CLOSED
+        world.deals[deal].stage, world.deals[deal].finished = deals.CLOSED, world.now[0].day
         world.now[0].deals_open -= 1
 
 

@@ -94,6 +94,7 @@ class Tables:
         self.series, self.decisions, self.forces = (
             table(path, name).filter(pl.col("seed") == seed).to_dicts() for name in ("series", "decisions", "deployments")
         )
+        self.deals = table(path, "deals").filter(pl.col("seed") == seed).to_dicts()
         self.decisions = [row for row in self.decisions if row["organisation"] == focus]
         self.forces = [row for row in self.forces if row["organisation"] == focus and row["troops"] > 0]
 
@@ -145,6 +146,8 @@ ANEW = {
     "rulings": lambda t: len(t.decisions),
     "adopted": lambda t: sum(row["verdict"] in WON for row in t.decisions),
     "inadmissible": lambda t: sum(row["reason"] is not None for row in t.decisions),
+    "deals": lambda t: sum(row["accepted"] for row in t.deals),
+    "promises_broken": lambda t: sum(row[side] == "broken" for row in t.deals for side in ("give_status", "get_status")),
     "deployed": lambda t: len(t.forces) > 0,
     "deployments": lambda t: len(t.forces),
     "deployment_days": lambda t: sum(row["days_in_place"] or 0 for row in t.forces),

@@ -65,6 +65,8 @@ GOOD = {
     "at_war(CEL, ARD)": False,
     "disputed(BOR, FEN) and disputed(FEN, BOR)": True,
     "disputed(ARD, BOR)": False,
+    "owes(ARD, BOR)": False,
+    "promises_kept(ARD) + promises_broken(ARD) == 0": True,
     "chairs(ARD, PACT)": True,
     "chairs(BOR, PACT)": False,
     "heads(ARD, PACT)": False,

@@ -21,6 +21,8 @@ CLASH = (
 )
 
 BAD = {
+    "deal": ("{from: ARD, to: BOR, give: gas, get: support}", "`give: gas` needs `money`"),
+    "promise": ("{from: ARD, to: BOR, give: base_closed}", "`base` goes with exactly one term"),
     "shift": ("{affinity: [ARD, BOR], stability: ARD, by: 0.1}", "exactly one quantity can be changed at a time"),
     "set": ("{flag: alarm, to: 1}", "a flag is set to true or false, a quantity to a number"),
     "crisis": ("{kind: unrest, target: CLE}", 'there is no state "CLE"'),
@@ -83,6 +85,8 @@ BAD = {
 }
 
 GOOD = {
+    "deal": "{from: ARD, to: BOR, give: gas, money: 5, get: support}",
+    "promise": "{from: ARD, to: BOR, give: troops, months: 6}",
     "shift": "{opinion: [CEL, PACT], by: 0.05}",
     "set": "{flag: calm, to: true}",
     "crisis": "{kind: unrest, target: CEL}",

@@ -291,6 +291,9 @@ def test_what_is_stored_nowhere_is_computed_each_week_or_when_the_chronicle_has_
     with_time = {"allied", "chosen", "days_since", "deployed", "disputed", "formed", "in_force", "leader_days", "month", "year"}
     assert {row.name for row in others if not row.in_chronicle} == with_time | {
         "outcome",
+        "owes",
+        "promises_kept",
+        "promises_broken",
         "threat_meter",
         "home_meter",
         "trust_meter",

@@ -125,6 +125,8 @@ class OfferDesk:
             return [self.refused(ask, check_whom(self.space, ask) or Refusal(None, deal_orders.OBSTACLES[obstacle]))]
         margin = float(self.setting.parameters["deal_margin"][0]) if kind == kinds.OFFER else ASKING
         purse, asks = max(0.0, free_money(self.space, self.setting, buyer)), []
+        if kind == kinds.DEMAND:  # a poor buyer cannot be asked for a rich seller's price
+            purse = min(purse, ASKING * quotes.read_unit_price(world, self.setting, buyer))
         for give in deals.PAYMENTS:
             price = quotes.read_price(world, self.setting, organisation, buyer, seller, give, get, subject, margin)
             money = rounded(price, purse)

@@ -11,20 +11,20 @@ from sim.game.storage.contents import Index, StoredTable
 from sim.game.storage.world_validation import REFERENCES
 from sim.scenario.build import Start
 from sim.script.opcodes import BY_DATE
-from sim.vocab import history, kinds, law, theatre
+from sim.vocab import deals, history, kinds, law, theatre
 from sim.world.buffer import StateBuffer
 from sim.world.law import CLAUSE, NUMBER
 
 VOCABULARIES: dict[str, tuple[str, ...]] = {
     prefix + name: words
-    for prefix, module in (("", kinds), ("theatre.", theatre), ("law.", law), ("history.", history))
+    for prefix, module in (("", kinds), ("theatre.", theatre), ("law.", law), ("history.", history), ("deals.", deals))
     for name, words in vars(module).items()
     if name.isupper() and isinstance(words, tuple) and words and all(isinstance(word, str) for word in words)
 }
 """Every list of words whose positions may be stored as numbers. They are append-only."""
 ROWS_MADE_IN_PLAY = frozenset((
     "crises", "theatres", "theatre_sides", "theatre_places", "formations", "proposals", "decisions", "deployments", "rulings",
-    "chronicle",
+    "chronicle", "deals", "promises",
 ))  # fmt: skip
 """Tables whose rows the scenario does not fill, so its first day has no useful value for a new field."""
 ABOUT_EVENTS = (

@@ -18,7 +18,7 @@ BARGAINING_PARAMETERS: tuple[Parameter, ...] = (
     assumed("deal_honour", 3.0, 0.0, 10.0, "logit", "weight of a promise for a government of middling reputation"),
     assumed("deal_red_line", 0.6, 0.0, 1.0, "index", "affinity above which a vote for force or sanctions is not for sale"),
     assumed("deal_will", 0.3, 0.0, 5.0, "per logit", "probability of making a bid, per logit of expected benefit"),
-    assumed("deal_enough", 0.8, 0.0, 1.0, "share", "probability of its preferred outcome at which a state stops bidding"),
+    assumed("deal_enough", 0.9, 0.0, 1.0, "share", "probability of its preferred outcome at which a state stops bidding"),
     assumed("deal_influence", 2.0, 0.0, 50.0, "points", "influence spent on an offer"),
     assumed("deal_months", 24.0, 1.0, 120.0, "months", "how long a promise binds"),
     assumed("deal_base_days", 60.0, 1.0, 730.0, "days", "time in which a promised base is opened or closed"),

@@ -18,6 +18,7 @@ DEALS = Table(
         index("organisation", "the organisation concerned"),
         real("money", "million USD", "0..", "what the giver spends at once"),
         day("opened", "day on which it was proposed"),
+        integer("finished", "0..", "day on which it was refused or closed; 0 before that", "day"),
         integer("first_serial", "0..", "a promised later vote applies to motions from this serial on"),
         real("probability", "share", UNIT, "estimated probability that it is accepted"),
         *(real(f"motive_{name}", "logit", "", f"the motive {name} of the state that answers") for name in deals.MOTIVES),

@@ -1,0 +1,96 @@
+"""What bargaining costs in a batch, and what it does in games.
+
+    python tests/bench/bench_deals.py batch [--runs N]
+    python tests/bench/bench_deals.py games [--seeds N] [BOOKMARK:STATE[:WORLD] ...]
+
+`batch` times the same seeds with and without deals, interleaved in one process. `games` plays two years of each start, with cards
+left to the ministers, and counts the seat's decisions about the alliance. A vote is contested if its chance is between 10 % and
+90 %. It can be moved if one affordable offer changes that chance by 15 points in either direction and is likely to be accepted.
+"""
+
+import argparse
+import time
+from collections import Counter
+
+import numpy as np
+
+from sim.batch.worker import LocalWorker
+from sim.game.core.setup import start_of
+from sim.game.session import Game
+
+STARTS = (
+    "six-signatures:RUS", "who-renews:UZB", "five-days-in-august:BLR", "four-nights-in-june:KGZ", "forty-four-days:ARM",
+    "bloody-january:KAZ",
+)  # fmt: skip
+ALLIANCE = ("vote", "deal", "keep", "appeal", "contribute", "consent", "renew", "membership")
+ROUNDS = 5
+
+
+def batch(runs: int) -> None:
+    """Print the CPU time of a run with and without deals, and how deals change the council's answers."""
+    workers = {
+        name: LocalWorker(start_of("real-timeline", (f"parameters.bargaining={value}",), "scripted", False))
+        for name, value in (("without", 0), ("with", 1))
+    }
+    seeds, times, results = np.arange(1, runs + 1, dtype=np.uint64), {name: [] for name in workers}, {}
+    for _ in range(ROUNDS + 1):
+        for name, worker in workers.items():
+            began = time.process_time()
+            results[name] = worker.live(seeds)
+            times[name].append(time.process_time() - began)
+    for name, lived in results.items():
+        years, per_run = lived.years, {field: lived.runs[field].mean() for field in ("offers", "deals", "promises_broken")}
+        per_run |= {field: years[field].sum(axis=1).mean() for field in ("appeals", "granted_aid", "granted_force", "refused")}
+        print(f"{name}: {1000 * min(times[name]) / runs:.2f} ms a run;", ", ".join(f"{k} {v:.2f}" for k, v in per_run.items()))
+    print(f"ratio {min(times['with']) / min(times['without']):.2f}")
+
+
+def look_at_vote(game: Game, seat: str, serial: int, counts: Counter[str]) -> None:
+    """Count whether a vote is contested, and whether the seat could move it."""
+    if 0.1 <= game.motion(serial).chance <= 0.9:
+        offers = [offer for side in ("yes", "no") for offer in game.offers(serial, seat, side=side)]
+        moving = [offer for offer in offers if offer.refusal is None and offer.acceptance >= 0.5 and abs(offer.gain) >= 0.15]
+        counts.update(contested=1, moved=bool(moving), raised=any(offer.gain > 0.0 for offer in moving))
+
+
+def play(start: str, seed: int) -> Counter[str]:
+    """Let two years pass from a bookmark, and count what the seat is asked."""
+    bookmark, seat, world = (*start.split(":"), "real-timeline")[:3]
+    game, counts = Game.start(world, seed, {seat: "person"}, bookmark=bookmark, length="evening"), Counter[str]()
+    first, seen = game.day, set()
+    while game.day < first + 730 and not game.is_over:
+        for decision in game.waiting(seat):
+            if decision.kind in ALLIANCE and decision.deadline.toordinal() <= game.day and decision.serial not in seen:
+                seen.add(decision.serial)
+                counts.update([decision.kind, "decisions"])
+                if decision.kind == "vote":
+                    look_at_vote(game, seat, decision.subject, counts)
+        game.halted_on = game.day
+        game.advance(first + 730)
+    told = game.space.world.dealings
+    counts.update(days=game.day - first, deals=int(told["made"].sum()) // 2, broken=int(told["broken"].sum()))
+    return counts
+
+
+def games(starts: list[str], seeds: int) -> None:
+    """Print the counts per two years played, for each start and in all."""
+    whole = Counter[str]()
+    for start in starts:
+        counts = sum((play(start, seed) for seed in range(1, seeds + 1)), Counter[str]())
+        whole += counts
+        print(start, ", ".join(f"{name} {730 * count / counts['days']:.1f}" for name, count in counts.items() if name != "days"))
+    print(f"{730 * whole['decisions'] / whole['days']:.1f} decisions in two years; of {whole['contested']} contested votes")
+    print(f"an offer moves {whole['moved'] / whole['contested']:.0%}, and raises {whole['raised'] / whole['contested']:.0%}")
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("what", choices=("batch", "games"))
+    parser.add_argument("starts", nargs="*", default=list(STARTS))
+    parser.add_argument("--runs", type=int, default=200)
+    parser.add_argument("--seeds", type=int, default=4)
+    options = parser.parse_args()
+    if options.what == "batch":
+        batch(options.runs)
+    else:
+        games(options.starts, options.seeds)
