@@ -58,6 +58,7 @@ nav:
       - explanation/model.md
       - explanation/living-history.md
       - explanation/charter.md
+      - explanation/bargaining.md
       - explanation/validation.md
       - explanation/game-balance.md
       - explanation/performance.md

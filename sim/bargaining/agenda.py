@@ -15,6 +15,8 @@ from sim.world.rng import L_DEAL, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
 MONTH = 1.0 / 12.0
+FAINTEST_WISH = 0.15
+"""The strength, after chance, below which a member does not trouble the council. An assumption."""
 SMALLEST_COUNCIL = 3
 """Two allies settle their business without a vote."""
 MAY_TABLE, NOT_SEATED, TOO_SOON, IS_PENDING, NO_ELECTION = range(5)
@@ -100,17 +102,31 @@ def table_routine_business(world: WorldRows, setting: SettingRows) -> None:
     if random_uniform(now.seed, L_DEAL, cause, 0, 0) >= now.business_owed:
         return
     now.business_owed -= 1.0
-    sponsor, chosen, best = -1, deals.NO_BUSINESS, 0.0
-    for state in range(world.states.shape[0] if member_count(world, focus) >= SMALLEST_COUNCIL else 0):
-        if world.states[state].played == 0 and world.states[state].influence >= p.lobby_cost:
-            for business in range(deals.STATEMENT, deals.AMENDMENT + 1):
-                if business != now.last_business and tabling_obstacle(world, setting, focus, state, business) == MAY_TABLE:
-                    strength, _, _ = desire(world, setting, focus, state, business)
-                    strength *= random_uniform(now.seed, L_DEAL, cause, world.states[state].number, business)
-                    if strength > best:
-                        sponsor, chosen, best = state, business, strength
+    if member_count(world, focus) < SMALLEST_COUNCIL:
+        return
+    sponsor, business = keenest_sponsor(world, setting, cause)
+    if sponsor < 0:
+        now.business_done = 0
+        sponsor, business = keenest_sponsor(world, setting, cause)
     if sponsor >= 0:
-        _, subject, value = desire(world, setting, focus, sponsor, chosen)
+        _, subject, value = desire(world, setting, focus, sponsor, business)
         world.states[sponsor].influence -= p.lobby_cost
-        now.last_business = chosen
-        table_business(world, setting, focus, sponsor, business=chosen, subject=subject, value=value)
+        now.business_done |= 1 << business
+        table_business(world, setting, focus, sponsor, business=business, subject=subject, value=value)
+
+
+@rule
+def keenest_sponsor(world: WorldRows, setting: SettingRows, cause: int) -> tuple[int, int]:
+    """Return (state, business) of the strongest wish on a subject that this round of the agenda has not had; -1 for no state."""
+    now, sponsor, chosen, best = world.now[0], -1, deals.NO_BUSINESS, FAINTEST_WISH
+    for state in range(world.states.shape[0]):
+        if world.states[state].played == 1 or world.states[state].influence < setting.parameters[0].lobby_cost:
+            continue
+        for business in range(deals.STATEMENT, deals.AMENDMENT + 1):
+            is_new = (now.business_done >> business) & 1 == 0
+            if is_new and tabling_obstacle(world, setting, now.focus, state, business) == MAY_TABLE:
+                strength, _, _ = desire(world, setting, now.focus, state, business)
+                strength *= random_uniform(now.seed, L_DEAL, cause, world.states[state].number, business)
+                if strength > best:
+                    sponsor, chosen, best = state, business, strength
+    return sponsor, chosen

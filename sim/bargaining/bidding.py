@@ -9,7 +9,7 @@ from sim.bargaining.obstacles import payment_obstacle, request_obstacle
 from sim.bargaining.offers import BID, draft, submit
 from sim.bargaining.wants import want
 from sim.compiler import rule
-from sim.judgement.headcount import chance_of_adoption, has_a_say
+from sim.judgement.headcount import chance_of_adoption, expected, has_a_say
 from sim.judgement.terms import can_block, is_war
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import ratio
@@ -81,7 +81,7 @@ def campaign(world: WorldRows, setting: SettingRows, motion: int, buyer: int, te
     u = random_uniform(world.now[0].seed, L_DEAL, derive_key(proposal.occasion, term, BID), world.states[buyer].number, 0)
     wish = prices.stake(world, setting, motion, buyer) * (1.0 if term == deals.YES else -1.0)
     for _ in range(MOST_BIDS):
-        if u >= p.deal_will * wish or world.states[buyer].influence < p.deal_influence:
+        if u >= p.deal_will * wish:
             return
         chance = chance_of_adoption(world, setting, motion)
         is_safe = (chance if term == deals.YES else 1.0 - chance) >= p.deal_enough
@@ -117,6 +117,20 @@ def affordable_payment(
 
 
 @rule
+def campaign_gain(world: WorldRows, setting: SettingRows, motion: int, seller: int, term: int) -> float:
+    """Return what a vote adds to a campaign, in probability.
+
+    Vetoes are complements: lifting one is worth more once the others are lifted. A veto therefore counts at the mean of its
+    effect today and its effect as the last obstacle.
+    """
+    proposal, today = world.proposals[motion], prices.swing(world, setting, motion, seller, term)
+    if term == deals.NO or not can_block(world, proposal.organisation, proposal.matter, seller):
+        return today
+    _, bearable = expected(world, setting, motion, seller)
+    return max(today, (today + 1.0 - bearable) / 2.0)
+
+
+@rule
 def has_approached(world: WorldRows, buyer: int, seller: int, serial: int) -> bool:
     """Return True if two states have already bargained over a vote on a motion."""
     for deal in range(world.now[0].deals_used):
@@ -144,7 +158,7 @@ def cheapest_vote(
             continue
         price = prices.reluctance(world, setting, proposal.organisation, seller, term, proposal.serial)
         price += prices.leverage(world, setting, seller, term, proposal.serial) - prices.relations(world, setting, seller, buyer)
-        price, gain = max(0.0, price), prices.swing(world, setting, motion, seller, term)
+        price, gain = max(0.0, price), campaign_gain(world, setting, motion, seller, term)
         if price < WITHIN_REACH * p.deal_most_worth and gain > best * (price + p.deal_margin):
             found, best, best_gain, best_price = seller, ratio(gain, price + p.deal_margin), gain, price
     return found, best_gain, best_price

@@ -15,6 +15,9 @@ from sim.world.row_types import SettingRows, WorldRows
 
 SUPPLIER = 0.15
 """Dependence on a state above which it can supply cheap gas. An assumption."""
+MOST_REFUSALS = 2
+"""Refusals after which talks end, so that a reservation price cannot be found by trial. An assumption."""
+YEAR_DAYS = 365
 RESERVED_ROWS = 12
 """Rows of the table that offers leave free for the deals of a scenario's events."""
 
@@ -30,6 +33,8 @@ def request_obstacle(
         return deals.AT_WAR
     if world.now[0].deals_open >= world.deals.shape[0] - RESERVED_ROWS:
         return deals.TOO_MANY
+    if refusals(world, buyer, seller, term, subject) >= MOST_REFUSALS:
+        return deals.TALKS_OVER
     if is_vote(term):
         return vote_obstacle(world, setting, proposal_slot(world, subject), buyer, seller, term)
     if owes(world, seller, buyer, term):
@@ -46,6 +51,18 @@ def request_obstacle(
     if term == deals.SUPPORT:
         return deals.NO_OBSTACLE if is_member(world, organisation, seller) else deals.NO_VOTE
     return seat_obstacle(world, setting, organisation, seller, term)
+
+
+@rule
+def refusals(world: WorldRows, buyer: int, seller: int, term: int, subject: int) -> int:
+    """Return how often two states have failed to agree on a request within a year."""
+    count = 0
+    for deal in range(world.now[0].deals_used):
+        record, get = world.deals[deal], world.promises[deal, deals.GET]
+        if record.stage == deals.REFUSED and record.giver == buyer and record.taker == seller:
+            if get.term == term and get.subject == subject and world.now[0].day - record.finished < YEAR_DAYS:
+                count += 1
+    return count
 
 
 @rule

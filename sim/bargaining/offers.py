@@ -86,19 +86,19 @@ def appraise(world: WorldRows, setting: SettingRows, deal: int) -> None:
 
 @rule
 def submit(world: WorldRows, setting: SettingRows, deal: int) -> None:
-    """Put an offer to the other state at the proposer's cost. A computer state answers at once; a played one gets a decision."""
+    """Put an offer to the other state. A computer state answers at once; a played one gets a decision."""
     record, get = world.deals[deal], world.promises[deal, deals.GET]
     other = record.taker if record.proposer == record.giver else record.giver
-    proposer = world.states[record.proposer]
-    proposer.influence = max(0.0, proposer.influence - setting.parameters[0].deal_influence)
     if world.states[other].played == 0:
         conclude(world, setting, deal, accepts(world, deal))
         return
     deadline = world.now[0].day + ANSWER_DAYS
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
-        is_meant = decision.kind == (kinds.VOTE if is_vote(get.term) else kinds.CONTRIBUTE) and get.term != deals.BASE_OPEN
-        if decision.serial > 0 and is_meant and decision.subject == get.subject and get.term != deals.BASE_CLOSED:
+        is_meant = (
+            decision.kind == kinds.VOTE if is_vote(get.term) else decision.kind == kinds.CONTRIBUTE and get.term == deals.TROOPS
+        )
+        if decision.serial > 0 and is_meant and decision.subject == get.subject:
             deadline = decision.deadline
     log_deal(world, deal, kinds.E_OFFER if record.proposer == record.giver else kinds.E_DEMAND, record.proposer)
     question = open_decision(
@@ -138,8 +138,10 @@ def standing_obstacle(world: WorldRows, setting: SettingRows, deal: int) -> int:
 
 @rule
 def conclude(world: WorldRows, setting: SettingRows, deal: int, is_accepted: bool) -> None:
-    """Strike an offer if it is accepted and still possible; otherwise record its refusal."""
+    """Strike an offer if it is accepted and still possible; otherwise record its refusal, which costs the proposer face."""
     if is_accepted and standing_obstacle(world, setting, deal) == deals.NO_OBSTACLE:
         strike(world, setting, deal)
     else:
+        proposer = world.states[world.deals[deal].proposer]
+        proposer.influence = max(0.0, proposer.influence - setting.parameters[0].deal_influence)
         refuse(world, deal)

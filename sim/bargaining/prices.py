@@ -110,7 +110,7 @@ def leverage(world: WorldRows, setting: SettingRows, seller: int, term: int, sub
     motion, rent = proposal_slot(world, subject), setting.parameters[0].deal_veto_rent
     proposal = world.proposals[motion]
     if can_block(world, proposal.organisation, proposal.matter, seller):
-        return rent if term == deals.YES else 0.0  # where every no blocks, sellers of a no compete
+        return rent
     return rent * (chance_if(world, setting, motion, seller, kinds.YES) - chance_if(world, setting, motion, seller, kinds.NO))
 
 

@@ -26,7 +26,7 @@ from babel.messages.pofile import read_po, write_po
 from sim.gui.kit.asset_paths import asset, asset_folder
 from sim.orders.citations import citation
 from sim.report import names
-from sim.scenario.models.effects import diplomacy, organisations, world
+from sim.scenario.models.effects import deals, diplomacy, organisations, world
 from sim.utils.fast_yaml import LOADER
 from sim.utils.messages import Message, message_id
 from sim.vocab import kinds, theatre
@@ -235,7 +235,7 @@ def texts_of_effects() -> Iterator[str]:
     """Yield the effect descriptions that are stored in tables, with `{}` for placeholders."""
     for quantity in REGISTER:
         yield from (text for text in quantity.told if text != "{}")
-    tables = (organisations.OFFICES, diplomacy.BASES, world.UNITS, *diplomacy.PRESSURES.values())
+    tables = (organisations.OFFICES, diplomacy.BASES, world.UNITS, *diplomacy.PRESSURES.values(), deals.GIVEN.values())
     yield from (text for table in tables for text in table if text)
 
 

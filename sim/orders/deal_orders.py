@@ -32,6 +32,7 @@ OBSTACLES = {
     deals.NO_SUCH_BASE: Message("that state cannot open or close that base"),
     deals.MEMBERSHIP_BARRED: Message("not for sale: that state cannot or will not change its membership in this way"),
     deals.NO_TROOPS: Message("that state has no troops to promise for this"),
+    deals.TALKS_OVER: Message("after two refusals, the talks on this are over"),
     deals.TOO_MANY: Message("too many deals are unfinished"),
 }
 """The message for each of `deals.OBSTACLES`."""
@@ -85,12 +86,10 @@ def check_deal(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None
         return Refusal(None, OBSTACLES[int(found)])
     if refusal := check_turn(space, ask):
         return refusal
-    if money > (available := max(0.0, free_money(space, setting, buyer))):
-        if kind == kinds.DEMAND:
-            return Refusal(None, Message("the other state cannot pay {:,.1f} million USD", money))
-        return refuse_if_unaffordable(money, available, "million USD")
-    price = float(setting.parameters["deal_influence"][0])
-    return refuse_if_unaffordable(price, free_influence(space, setting, ask.state), "influence points")
+    available = max(0.0, free_money(space, setting, buyer))
+    if kind == kinds.DEMAND and money > available:
+        return Refusal(None, Message("the other state cannot pay {:,.1f} million USD", money))
+    return refuse_if_unaffordable(money, available, "million USD")
 
 
 def check_turn(space: StateBuffer, ask: Ask) -> Refusal | None:

@@ -36,7 +36,7 @@ class NowRow:
     deals_open: int
     deals_proposed: int
     business_owed: float
-    last_business: int
+    business_done: int
     seats_awaited: int
     wake: int
     events_due: int
@@ -868,6 +868,7 @@ class DealRow:
     organisation: int
     money: float
     opened: int
+    finished: int
     first_serial: int
     probability: float
     motive_worth: float

@@ -64,7 +64,7 @@ def test_a_veto_costs_more_than_a_vote_in_a_ballot():
     assert rents[0] == council.setting.parameters["deal_veto_rent"][0] > 1.5 * rents[1] > 0.0
 
 
-def test_repeating_a_refused_offer_does_not_help():
+def test_repeating_a_refused_offer_does_not_help_and_ends_the_talks():
     refused = 0
     for seed in range(8):
         council = Council(seed, played=("TJK",))
@@ -72,8 +72,8 @@ def test_repeating_a_refused_offer_does_not_help():
         council.order("TJK", "offer", "money_for_yes", serial, 15.0, "KAZ")
         if council.world.deals["stage"][0] == deals.REFUSED:
             refused += 1
-            for _ in range(5):
-                assert council.order("TJK", "offer", "money_for_yes", serial, 15.0, "KAZ") is None
+            assert council.order("TJK", "offer", "money_for_yes", serial, 15.0, "KAZ") is None
+            assert "talks on this are over" in council.order("TJK", "offer", "money_for_yes", serial, PLENTY, "KAZ").reason
             assert council.world.dealings["made"].sum() == 0
             assert council.world.states["treasury"][council.at("TJK")] == 500.0
     assert refused > 0
@@ -196,12 +196,15 @@ def test_a_buyer_pays_the_going_price_but_not_ten_times_as_much():
 
 
 def offers_made(rule: int, **parameters: float) -> int:
-    """Count the offers of a computer sponsor of a programme over some seeds."""
+    """Count, over some seeds, the offers of a computer sponsor that has a majority of friends and two opponents."""
     made = 0
     for seed in range(12):
         council = Council(seed, interest_bill=2.0, deal_will=1.0, **parameters)
         council.world.procedures["rule"][0, kinds.AID], council.world.procedures["majority"][0, kinds.AID] = rule, 0.5
-        council.world.pairs["affinity"][[council.at(state) for state in ("RUS", "BLR", "ARM")], council.at("TJK")] = 1.0
+        friends = [council.at(state) for state in ("RUS", "BLR", "ARM")]
+        council.world.pairs["affinity"][friends, council.at("TJK")] = council.world.pairs["debt"][friends, council.at("TJK")] = (
+            1.0
+        )
         council.table()
         council.live(15)
         made += council.world.now["deals_proposed"][0]

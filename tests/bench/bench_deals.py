@@ -3,8 +3,8 @@
     python tests/bench/bench_deals.py batch [--runs N]
     python tests/bench/bench_deals.py games [--seeds N] [BOOKMARK:STATE[:WORLD] ...]
 
-`batch` times the same seeds with and without deals, interleaved in one process. `games` plays two years of each start, with cards
-left to the ministers, and counts the seat's decisions about the alliance. A vote is contested if its chance is between 10 % and
+`batch` times the same seeds with and without deals, interleaved in one process. `games` plays each start by the baseline
+`judgement` and counts the seat's decisions about the alliance. A vote is contested if its chance is between 10 % and
 90 %. It can be moved if one affordable offer changes that chance by 15 points in either direction and is likely to be accepted.
 """
 
@@ -17,9 +17,11 @@ import numpy as np
 from sim.batch.worker import LocalWorker
 from sim.game.core.setup import start_of
 from sim.game.session import Game
+from sim.game.turns.baselines import judgement
+from sim.game.turns.table import Table
 
 STARTS = (
-    "six-signatures:RUS", "who-renews:UZB", "five-days-in-august:BLR", "four-nights-in-june:KGZ", "forty-four-days:ARM",
+    "who-renews:UZB", "five-days-in-august:BLR", "four-nights-in-june:KGZ", "forty-four-days:ARM",
     "bloody-january:KAZ",
 )  # fmt: skip
 ALLIANCE = ("vote", "deal", "keep", "appeal", "contribute", "consent", "renew", "membership")
@@ -54,21 +56,20 @@ def look_at_vote(game: Game, seat: str, serial: int, counts: Counter[str]) -> No
 
 
 def play(start: str, seed: int) -> Counter[str]:
-    """Let two years pass from a bookmark, and count what the seat is asked."""
+    """Play a start by judgement without offers, and count what the seat is asked."""
     bookmark, seat, world = (*start.split(":"), "real-timeline")[:3]
-    game, counts = Game.start(world, seed, {seat: "person"}, bookmark=bookmark, length="evening"), Counter[str]()
-    first, seen = game.day, set()
-    while game.day < first + 730 and not game.is_over:
+    table, counts = Table.start(world, seat, bookmark, seed, ask=("hand", "card", "decision", "vote")), Counter[str]()
+    game, first, seen = table.game, table.game.day, set()
+    while (question := table.question) is not None:
         for decision in game.waiting(seat):
-            if decision.kind in ALLIANCE and decision.deadline.toordinal() <= game.day and decision.serial not in seen:
+            if decision.kind in ALLIANCE and decision.deadline <= game.today and decision.serial not in seen:
                 seen.add(decision.serial)
                 counts.update([decision.kind, "decisions"])
-                if decision.kind == "vote":
-                    look_at_vote(game, seat, decision.subject, counts)
-        game.halted_on = game.day
-        game.advance(first + 730)
-    told = game.space.world.dealings
-    counts.update(days=game.day - first, deals=int(told["made"].sum()) // 2, broken=int(told["broken"].sum()))
+        if question.kind == "vote":
+            look_at_vote(game, seat, int(question.turn.subject), counts)
+        table.play(judgement(table, bargains=False))
+    dealings = game.space.world.dealings
+    counts.update(days=game.day - first, deals=int(dealings["made"].sum()) // 2, broken=int(dealings["broken"].sum()))
     return counts
 
 
@@ -78,7 +79,11 @@ def games(starts: list[str], seeds: int) -> None:
     for start in starts:
         counts = sum((play(start, seed) for seed in range(1, seeds + 1)), Counter[str]())
         whole += counts
-        print(start, ", ".join(f"{name} {730 * count / counts['days']:.1f}" for name, count in counts.items() if name != "days"))
+        print(
+            start,
+            f"({counts['days'] // seeds} days)",
+            ", ".join(f"{name} {730 * count / counts['days']:.1f}" for name, count in counts.items() if name != "days"),
+        )
     print(f"{730 * whole['decisions'] / whole['days']:.1f} decisions in two years; of {whole['contested']} contested votes")
     print(f"an offer moves {whole['moved'] / whole['contested']:.0%}, and raises {whole['raised'] / whole['contested']:.0%}")
 

@@ -15,7 +15,7 @@ from sim.orders import deal_orders
 from sim.orders.ask import Ask, check_whom
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
-from sim.orders.prices import free_influence, free_money, refuse_if_unaffordable
+from sim.orders.prices import free_money
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message
 from sim.vocab import deals, kinds
@@ -36,7 +36,7 @@ class Offer(NamedTuple):
         whom: The other state.
         give: The payment (`deals.TERMS`), with `money` in million USD. `text` describes both.
         get: What is requested.
-        influence: The points that making it costs.
+        influence: The points that a refusal costs.
         acceptance: The probability that a computer state accepts.
         gain: The change in the motion's chance of passing if it is accepted; 0 without a motion.
         motives: The other state's motives (`deals.MOTIVES`) in logits, strongest first.
@@ -170,9 +170,7 @@ class OfferDesk:
             quotes.suppose_accepted(self.fork.world, self.setting, place)
             after = MotionFork(self.fork, self.setting, ask.subject, reading.aims)
             gains[is_shorter] = after.chance(draws=DRAWS) - base
-        refusal = deal_orders.check_turn(self.space, ask) or refuse_if_unaffordable(
-            self.influence, free_influence(self.space, self.setting, self.index), "influence points"
-        )
+        refusal = deal_orders.check_turn(self.space, ask)
         return Offer(
             self.order_of(ask), self.names.states[ask.whom], deals.TERMS[give], deals.TERMS[get], ask.value, self.influence, text,
             acceptance, gains.get(is_shorter, 0.0), motives, refusal,

@@ -13,7 +13,6 @@ from sim.game.turns.questions import Move
 from sim.orders import deal_orders
 from sim.orders.ask import Ask
 from sim.orders.order import Order
-from sim.orders.prices import free_influence
 from sim.vocab import deals, kinds
 
 
@@ -48,8 +47,6 @@ def made_today(game: Game, seat: str, serial: int) -> set[tuple[str, str, str]]:
 def vote_bargains(game: Game, seat: str, serial: int) -> Iterator[Move]:
     """Yield a seat's offers for the other votes on a motion, and its demands for its own. None is listed twice."""
     desk = PriceList(game.seen_by(seat), game.setting, game.names, seat)
-    if free_influence(desk.space, desk.setting, desk.index) < desk.influence:
-        return
     reading = MotionFork(desk.space, desk.setting, serial)
     voters = [voter for voter in reading.votes() if voter != desk.index]
     found = [

@@ -23,7 +23,7 @@ NOW = Table(
         integer("deals_open", "0..", "offers that await an answer, and deals of which something is owed"),
         integer("deals_proposed", "0..", "offers and deals so far; the number of the latest"),
         real("business_owed", "motions", "", "routine motions that are due by their rate, less those that were tabled"),
-        integer("last_business", "0..5", "the latest routine motion of a computer state (`deals.BUSINESS`)"),
+        integer("business_done", "0..63", "routine motions tabled in this round of the agenda (bit of `deals.BUSINESS`)"),
         integer("seats_awaited", "0..", "memberships with a pending date: signatories, and members under notice"),
         day("wake", "next day on which a decision, a legal step or a deployment is due"),
         day("events_due", "earliest day on which an undated event can be due; recomputed on that day"),
