@@ -1,0 +1,155 @@
+"""Measure what a vote for troops changes in the crisis of each shipped start.
+
+    python tests/bench/bench_deployment.py [--runs 200] [--only bloody-january]
+
+The crisis of a start is the first fight of its period, a border clash aside, whose target is a playable state. Failing that, it is
+the first whose target is a member of the alliance. On the first morning of it, the council adopts the strongest force that fits the
+crisis in one arm, and refuses it in the other. The law is not consulted, since the question is what troops would change. The whole
+model then runs to the end of the start's period, with the same seeds in both arms: members decide on their contingents, and a
+recorded end binds the fight wherever it would in a game.
+"""
+
+import argparse
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
+
+import numpy as np
+
+from sim.charter.appeals import conclude, table
+from sim.charter.contributions import deploy
+from sim.compiler import call
+from sim.engine.day import OF_NOBODY, TO_BE_DRAINED, begin_if_new, simulate_until
+from sim.game.core.bookmarks import HOUR, begun_at
+from sim.game.forecasting.hidden_information import seeds_of
+from sim.hindcast.questions import world_with
+from sim.orders.troop_orders import theatre_of
+from sim.scenario.build import Start, build
+from sim.scenario.reader.discovery import shipped
+from sim.theatre.setup import hide
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
+from sim.world.pools import close_decision, free_proposal
+
+TARGET = 20.0
+"""The difference, in percentage points of one ending, from which a vote counts as deciding the fight."""
+UNKNOWN = 0.5
+"""The share of both sides' hidden resolve and skill that is drawn again for each seed, as in the game's forecast."""
+NEVER_AGAIN = 99
+"""A count of appeals after which the target does not ask again, so that a refusal stands."""
+
+
+class Case(NamedTuple):
+    space: StateBuffer
+    crisis: int
+    """The index of the crisis."""
+
+
+def run_until(space: StateBuffer, setting: Setting, day: int) -> None:
+    now, why = space.world.now, TO_BE_DRAINED
+    while why == TO_BE_DRAINED:
+        why = simulate_until(space.world, setting, day, OF_NOBODY)
+        now["chronicle_drained"], now["rulings_drained"] = now["chronicle_written"], now["rulings_written"]
+
+
+def starts() -> Iterator[tuple[str, Start]]:
+    """Yield each shipped bookmark once, from the scenario that defines it."""
+    built = {world: build(world_with(world, None, ())) for world in shipped()}
+    seen = set()
+    for world in sorted(built, key=lambda world: world != "real-timeline"):
+        for name in built[world].scenario.bookmarks:
+            if name not in seen:
+                seen.add(name)
+                yield name, begun_at(built[world], world, name, HOUR)
+
+
+def crisis_of(start: Start, name: str) -> Case | None:
+    """Return the world on the first morning of the start's crisis, or None if its period has no fight."""
+    space, bookmark, fallback = start.space.fork(), start.scenario.bookmarks[name], None
+    world, seats = space.world, {start.names.state(seat) for seat in bookmark.seats}
+    begin_if_new(world, start.setting)
+    for day in range(bookmark.day.toordinal(), bookmark.until.toordinal()):
+        run_until(space, start.setting, day)
+        crises = world.crises
+        for index in np.flatnonzero((crises["stage"] == kinds.CRISIS_OPEN) & (crises["theatre"] >= 0)):
+            target = int(crises["target"][index])
+            if crises["kind"][index] == kinds.BORDER_CLASH or crises["granted"][index] >= kinds.PEACEKEEPERS:
+                continue
+            if target in seats:
+                return Case(space.fork(), int(index))
+            if fallback is None and world.seats["status"][world.now["focus"][0], target] in kinds.IN:
+                fallback = Case(space.fork(), int(index))
+    return fallback
+
+
+def answer(case: Case, space: StateBuffer, setting: Setting, is_granted: bool) -> None:
+    """Replace whatever is pending in the crisis by the council's final answer to a request for troops."""
+    world, focus = space.world, int(space.world.now["focus"][0])
+    crisis = world.crises[case.crisis]
+    fitting = kinds.COLLECTIVE_DEFENCE if crisis.kind == kinds.AGGRESSION else kinds.RAPID_REACTION_FORCE
+    force = kinds.PEACEKEEPERS if crisis.kind == kinds.UNREST else fitting
+    crisis.organisation, crisis.appeal, crisis.sought, crisis.appeals = focus, kinds.APPEAL_ASKED, force, NEVER_AGAIN
+    call(table, world, case.crisis, focus, force, int(world.now["day"][0]))
+    motions = np.flatnonzero((world.proposals["serial"] > 0) & (world.proposals["crisis"] == crisis.serial))
+    subjects = [crisis.serial, *world.proposals["serial"][motions]]
+    for question in np.flatnonzero((world.decisions["serial"] > 0) & np.isin(world.decisions["subject"], subjects)):
+        call(close_decision, world, int(question))
+    call(conclude, world, case.crisis, force if is_granted else kinds.STATEMENT)
+    if is_granted:
+        motion = int(motions[world.proposals["serial"][motions].argmax()])
+        world.proposals["verdict"][motion], world.votes["choice"][motion] = kinds.ADOPTED, kinds.YES
+        call(deploy, world, setting, motion, case.crisis)
+    for motion in motions:
+        call(free_proposal, world, int(motion))
+
+
+def endings(case: Case, setting: Setting, is_granted: bool, runs: int) -> np.ndarray:
+    """Return the outcome of the crisis for each seed, as an index into `OUTCOMES`."""
+    found, space = np.zeros(runs, int), case.space.fork()
+    world, serial = space.world, int(case.space.world.crises["serial"][case.crisis])
+    row, last = theatre_of(case.space, serial), int(world.now["last_day"][0])
+    for run, seed in enumerate(seeds_of(32, runs)):
+        np.copyto(space.buffer, case.space.buffer)
+        world.now["seed"] = seed
+        call(hide, world, setting, row, np.uint64(seed), UNKNOWN)
+        answer(case, space, setting, is_granted)
+        while world.theatres["crisis"][row] == serial and world.now["day"][0] <= last and not world.now["fault"][0]:
+            run_until(space, setting, max(int(world.now["day"][0]), min(last, int(world.theatres["next_turn"][row]))) + 1)
+        found[run] = world.theatres["outcome"][row]
+    return found
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--runs", type=int, default=200)
+    parser.add_argument("--only", help="the id of one bookmark")
+    given, decided, count = parser.parse_args(), 0, 0
+    for name, start in starts():
+        if given.only not in (None, name):
+            continue
+        case, count = crisis_of(start, name), count + 1
+        if case is None:
+            print(f"{name:24} no fight in the alliance")
+            continue
+        granted, blocked = (endings(case, start.setting, arm, given.runs) for arm in (True, False))
+        changes = {end: 100.0 * ((granted == end).astype(int) - (blocked == end)) for end in range(1, len(words.OUTCOMES))}
+        end = max(changes, key=lambda end: abs(changes[end].mean()))
+        gap, error = changes[end].mean(), 1.96 * changes[end].std() / given.runs**0.5
+        crisis = case.space.world.crises[case.crisis]
+        event = start.names.events[crisis.event] if crisis.event >= 0 else kinds.CRISIS_KINDS[crisis.kind]
+        decided += abs(gap) >= TARGET
+        print(
+            f"{name:24} {event:22} {words.OUTCOMES[end]:18} granted {np.mean(granted == end):4.0%}  "
+            f"blocked {np.mean(blocked == end):4.0%}  {gap:+4.0f} ± {error:.0f}",
+            flush=True,
+        )
+    print(f"{decided} of {count} starts reach {TARGET:.0f} points")
+
+
+if __name__ == "__main__":
+    main()
