@@ -7,7 +7,7 @@ from sim.compiler import rule
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, ratio
 from sim.world.chronicle import log_event
-from sim.world.forces import order_home
+from sim.world.forces import order_home, stays_to_the_end
 from sim.world.memberships import register_for_decay
 from sim.world.pools import crisis_slot, open_decision, open_deployment
 from sim.world.queries import keeps_troops_home, strength
@@ -216,7 +216,8 @@ def take_contribution(world, force, state, contributes_now, troops, probability)
     contingent.probability = probability
     if contributes_now:
         contingent.answer = ANSWER_YES
-        contingent.troops = min(max(0.0, troops), world.states[state].active_military)
+        most = world.units[contingent.unit].personnel if contingent.unit >= 0 else world.states[state].active_military
+        contingent.troops = min(max(0.0, troops), min(most, world.states[state].active_military))
     else:
         contingent.answer = ANSWER_NO
         contingent.troops = 0.0
@@ -253,6 +254,8 @@ def cover_troop_shortfall(world, force, troops):
     left = assigned(world, deployment.organisation, leading, deployment.instrument) - contingent.troops
     more = clamp(deployment.planned - troops, 0.0, max(0.0, left))
     contingent.troops += more
+    if contingent.unit >= 0 and contingent.troops > world.units[contingent.unit].personnel:
+        contingent.unit = -1
     return troops + more
 
 
@@ -295,6 +298,12 @@ def cancel_deployment(world, force):
 
 @rule
 def end_mandate(world, force):
-    """Begin the withdrawal of a force whose mandate has run out. Clause PK.1."""
-    world.deployments[force].leaves = world.now[0].day
+    """Begin the withdrawal of a force whose mandate has run out, or renew one of collective defence. Clauses 4.3, PK.1."""
+    deployment = world.deployments[force]
+    crisis = crisis_slot(world, deployment.crisis)
+    if stays_to_the_end(world, force) and crisis >= 0 and world.crises[crisis].stage == kinds.CRISIS_OPEN:
+        deployment.mandate_until = world.now[0].day + max(1, int(world.charters[deployment.organisation].mandate_days))
+        deployment.leaves = deployment.mandate_until
+        return
+    deployment.leaves = world.now[0].day
     order_home(world, force)

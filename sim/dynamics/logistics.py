@@ -7,89 +7,32 @@ from sim.compiler import rule
 from sim.dynamics import statistics
 from sim.dynamics.economy import MILLION
 from sim.dynamics.memory import remember_senders
-from sim.vocab import kinds
-from sim.vocab.arithmetic import ratio
+from sim.vocab import contingents, kinds
 from sim.vocab.calendar import NEVER, WEEK
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.forces import order_home, release_force
+from sim.world.journeys import days_to_first_echelon, journey, origin_of
 from sim.world.yearly_counters import count_days
 
 
 @rule
-def way_to(world, setting, force, state, troops):
-    """Return the distance in km that a contingent must travel.
-
-    It is 0 if the contributor is the host or has enough troops at bases there. Otherwise it is measured from the contributor's
-    capital or the nearest station of its assigned units.
-    """
-    deployment = world.deployments[force]
-    host = deployment.host
-    if state == host or garrison(world, host, state) >= troops:
-        return 0.0
-    way = setting.roads[state, host].distance
-    for unit in range(world.units.shape[0]):
-        record = world.units[unit]
-        if record.owner == state and record.organisation == deployment.organisation and record.force == deployment.instrument:
-            if record.home >= 0 and record.since <= world.now[0].day < record.until:
-                way = min(way, setting.roads[record.home, host].distance)
-    return way
-
-
-@rule
-def garrison(world, host, state):
-    """Return the personnel that a contributor already has at open bases in the host."""
-    total = 0.0
-    for base in range(world.bases.shape[0]):
-        record = world.bases[base]
-        if record.host == host and record.holder == state and record.status == kinds.BASE_OPEN:
-            total += record.personnel
-    return total
-
-
-@rule
-def waiting_for_lift(world, force, state):
-    """Return a state's troops still in transit to other deployments, which have first claim on its airlift."""
-    total = 0.0
-    for other in range(world.now[0].deployments_used):
-        deployment = world.deployments[other]
-        if other != force and deployment.serial > 0 and deployment.stage == kinds.MOVING:
-            contingent = world.contingents[other, state]
-            if contingent.answer == 1 and world.now[0].day < contingent.arrives < NEVER:
-                total += contingent.troops
-    return total
-
-
-@rule
-def travel_days(world, setting, force, state, troops):
-    """Return the days from a contributor's yes to its arrival: mobilisation, travel and airlift.
-
-    Troops already in the country arrive the next day. The rest are limited by daily lift capacity, which is higher for the
-    leading power.
-    """
-    p = setting.parameters[0]
-    deployment = world.deployments[force]
-    there = garrison(world, deployment.host, state)
-    if state != deployment.host and there >= troops:
-        return 1
-    days = p.mobilisation_days + p.mobilisation_unready * (1.0 - world.states[state].readiness)
-    way = way_to(world, setting, force, state, troops)
-    if way > 0.0:
-        leads = world.organisations[deployment.organisation].leading == state
-        lift = p.lift_capacity if leads else p.lift_others
-        days += way / p.lift_speed + ratio(troops - there + waiting_for_lift(world, force, state), lift)
-    return max(1, int(days))
-
-
-@rule
 def set_out(world, setting, force):
-    """Dispatch a force: set each contingent's arrival day, and record which members sent troops."""
+    """Dispatch a force: set each contingent's route and arrival day, charge for lift, and record which members sent troops."""
     deployment = world.deployments[force]
     today = world.now[0].day
     deployment.troops = 0.0
     for state in range(world.states.shape[0]):
         contingent = world.contingents[force, state]
         if contingent.answer == 1 and contingent.troops > 0.0:
-            contingent.arrives = today + travel_days(world, setting, force, state, contingent.troops)
+            contingent.route, days = journey(world, setting, force, state, contingent.troops)
+            contingent.arrives = today + days_to_first_echelon(world, setting, force, state, contingent.troops)
+            contingent.complete = today + days
+            if contingent.unit >= 0:
+                world.units[contingent.unit].deployment = deployment.serial
+            if contingent.lifter >= 0 and contingent.route == contingents.AIR:
+                lifter, cost = world.states[contingent.lifter], setting.parameters[0].lift_cost * contingent.troops
+                lifter.treasury = max(0.0, lifter.treasury - cost)
+                deployment.cost += cost
             deployment.arrives = min(deployment.arrives, contingent.arrives)
             deployment.troops += contingent.troops
             world.states[state].troops_abroad += contingent.troops
@@ -130,8 +73,10 @@ def begin_withdrawal(world, setting, force):
     today = world.now[0].day
     longest = 0.0
     for state in range(world.states.shape[0]):
-        if world.contingents[force, state].answer == 1:
-            longest = max(longest, way_to(world, setting, force, state, world.contingents[force, state].troops) / p.lift_speed)
+        contingent = world.contingents[force, state]
+        if contingent.answer == 1 and contingent.route != contingents.IN_COUNTRY:
+            way = setting.roads[origin_of(world, setting, force, state), deployment.host].distance
+            longest = max(longest, way / p.lift_speed)
     count_days(world, force, today - 1)
     deployment.leaves = today
     deployment.gone = today + int(p.withdrawal_days + longest)

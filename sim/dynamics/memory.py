@@ -5,6 +5,7 @@ from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, share
 from sim.world.memberships import register_for_decay
 from sim.world.pools import crisis_slot
+from sim.world.troops import commitment_under
 
 
 @rule
@@ -57,7 +58,7 @@ def remember_voters(world, setting, crisis, worth, binds):
 
 @rule
 def remember_senders(world, setting, force):
-    """Credit a favour and reputation to members that sent troops, and penalise those that were asked and refused.
+    """Credit a favour and reputation to members that sent troops, less under a caveat, and penalise those that refused.
 
     If the force opposes the host's government, that government owes nothing and resents the senders instead.
     """
@@ -73,6 +74,8 @@ def remember_senders(world, setting, force):
             slight = p.slight_of_troops if contingent.answer == 1 and contingent.troops > 0.0 else 0.0
             remember(world, deployment.host, state=state, favour=0.0, slight=slight, reputation=0.0)
         elif contingent.answer == 1 and contingent.troops > 0.0:
-            remember(world, deployment.host, state=state, favour=p.favour_of_troops, slight=0.0, reputation=p.reputation_kept)
+            part = commitment_under(setting, contingent.caveat)
+            favour, reputation = part * p.favour_of_troops, part * p.reputation_kept
+            remember(world, deployment.host, state=state, favour=favour, slight=0.0, reputation=reputation)
         else:
             remember(world, deployment.host, state=state, favour=0.0, slight=p.slight_of_troops, reputation=-p.reputation_shirked)

@@ -12,6 +12,7 @@ from sim.dynamics.stability import note_usual_levels
 from sim.dynamics.weekly import weekly
 from sim.judgement import membership
 from sim.judgement.answers import answer_due
+from sim.judgement.arrangements import arrange_new_forces
 from sim.judgement.initiatives import take_monthly_initiatives, work_on_motions
 from sim.judgement.secretariat import consider_official_actions
 from sim.living import consequences, record, schedule
@@ -104,6 +105,7 @@ def simulate_day(world, setting):
     if is_busy:
         work_on_motions(world, setting)
         bid_for_votes(world, setting)
+        arrange_new_forces(world, setting)
         consider_official_actions(world, setting)
         refer_government_crises(world)  # states react on the next day
     if is_busy or is_month:

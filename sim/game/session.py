@@ -34,9 +34,10 @@ from sim.game.diplomacy.actions import AmendableClause, actions, clauses
 from sim.game.diplomacy.agenda import Matter, agenda
 from sim.game.diplomacy.available_orders import Action
 from sim.game.diplomacy.bargains import Bargaining
-from sim.game.diplomacy.crisis_status import chances
+from sim.game.diplomacy.contingents import Arrangement, Contingent, contingent_moves, contingents
 from sim.game.diplomacy.levers import Lever, Mover, levers, movers
 from sim.game.diplomacy.motion_view import Aims, MotionReading
+from sim.game.forecasting.crisis_outcomes import FightForecast
 from sim.game.forecasting.service import Foresight
 from sim.orders.card_actions import Act
 from sim.orders.dispatch import OpenDecision, open_decisions
@@ -358,9 +359,26 @@ class Game(Bargaining, GameClock):
         slot = theatre_of(self.space, crisis)
         return None if slot < 0 else seen_theatre(self.space.world, slot, self.names, self.place_names, self.names.language)
 
-    def ends(self, crisis: int) -> dict[str, float]:
-        """Return the probability of each outcome of a crisis's theatre (`sim.game.diplomacy.crisis_status.chances`)."""
-        return chances(self.space, self.setting, crisis)
+    def fight_forecast(self, crisis: int, state: str | None = None) -> FightForecast | None:
+        """Return how a crisis's fight is expected to end as things stand, or None if it has no theatre (`Foresight.fight`)."""
+        return self.foresight.fight(crisis, state)
+
+    def fight_stakes(self, motion: int, state: str | None = None) -> tuple[FightForecast, FightForecast] | None:
+        """Return the forecasts of a motion's fight if it is (blocked, passed), or None if there is no such fight."""
+        return self.foresight.fight_stakes(motion, state)
+
+    def ends(self, crisis: int, state: str | None = None) -> dict[str, float]:
+        """Return the outcomes of `fight_forecast` that are not rare, likeliest first; empty if the crisis has no theatre."""
+        forecast = self.fight_forecast(crisis, state)
+        return forecast.likeliest() if forecast is not None else {}
+
+    def contingents(self, force: int) -> list[Contingent]:
+        """Return the contingents of the force with this serial while it is being raised."""
+        return contingents(self, force)
+
+    def contingent_moves(self, force: int, state: str) -> list[Arrangement]:
+        """Return the changes of unit, caveat and lift that a state could make to a force that is being raised."""
+        return contingent_moves(self, force, state)
 
     @cached_property
     def place_names(self) -> Mapping[int, Mapping[Any, str]]:

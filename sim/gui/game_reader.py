@@ -266,7 +266,7 @@ class GameQueries:
             if aims is None:
                 return None
             self.foresight.drop_stale()
-            self.pairs = {key: self.foresight.if_blocked_or_passed(serial, YEARS, IF_BRANCHES, aims)}
+            self.pairs = {key: self.foresight.if_blocked_or_passed(serial, YEARS, IF_BRANCHES, aims, self.seat)}
         pair = self.pairs[key]
         return pair if pair.first.progress >= 1.0 and pair.second.progress >= 1.0 else None
 

@@ -28,7 +28,7 @@ END_MEANINGS = {
     "frozen_line": "The fighting stops without a deal.",
     "territory_lost": "Territory is ceded to end it.",
     "government_fallen": "A new government takes power.",
-    "running": "It is still going on a year from now.",
+    "running": "It is still going on in ten years.",
     "protest held": "The streets empty. Nothing changes.",
     "protest settled": "The government gives way, and stays.",
     "power held": "The bid for power fails.",

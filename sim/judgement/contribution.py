@@ -1,12 +1,13 @@
-"""Whether a member sends troops to a deployment, and how many."""
+"""Whether a member sends troops to a deployment, and under which caveat."""
 
 from sim.compiler import rule
-from sim.vocab import deals, kinds
+from sim.vocab import contingents, deals, kinds
 from sim.vocab.arithmetic import logistic
 from sim.world.facts import interest_in
 from sim.world.pools import crisis_slot
 from sim.world.queries import is_boycotting
 from sim.world.rng import L_CONTRIBUTION, random_uniform
+from sim.world.row_types import SettingRows, WorldRows
 
 A_WAR = 0.5
 """Intensity at or above which fighting at home ties down all of a state's troops."""
@@ -56,7 +57,8 @@ def contribution_utility(world, setting, force, state):
     pair = world.pairs[state, deployment.host]
     side = -1.0 if marches_on_its_host(world, force) else 1.0
     utility = p.contribute_habit + p.contribute_solidarity * pair.affinity * side
-    utility -= p.contribute_distance * setting.roads[state, deployment.host].distance / p.distance_scale
+    burden = 1.0 - p.contribute_lifted if world.contingents[force, state].lifter >= 0 else 1.0
+    utility -= burden * p.contribute_distance * setting.roads[state, deployment.host].distance / p.distance_scale
     utility -= p.contribute_overstretch * world.states[state].engaged
     utility += p.contribute_opinion * (seat.opinion - 0.5)
     utility -= p.contribute_grievance * max(pair.grievance * side, seat.grievance)
@@ -85,14 +87,32 @@ def fights_at_home(world, state):
 
 
 @rule
+def is_unable(world: WorldRows, force: int, state: int) -> bool:
+    """Return True for a member that is boycotting, frozen or at war at home, and so sends nothing of its own accord."""
+    return is_boycotting(world, world.deployments[force].organisation, state) or fights_at_home(world, state)
+
+
+@rule
+def willingness(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
+    """Return the probability that a government which is free to refuse sends its contingent."""
+    return 0.0 if is_unable(world, force, state) else logistic(contribution_utility(world, setting, force, state))
+
+
+@rule
 def judge_contribution(world, setting, force, state):
     """Return (option, probability of contributing), where option 1 sends the requested troops and 0 refuses.
 
-    A member that is boycotting, frozen or at war at home always refuses.
+    A member that is boycotting, frozen or at war at home always refuses. This also sets the contingent's caveat, unless a player
+    has: the more narrowly a government says yes, the less its troops may do. One that is bound to send them against its will bars
+    them from combat.
     """
-    probability = logistic(contribution_utility(world, setting, force, state))
-    deployment = world.deployments[force]
-    if is_boycotting(world, deployment.organisation, state) or fights_at_home(world, state):
-        return 0, 0.0
+    p, deployment, contingent = setting.parameters[0], world.deployments[force], world.contingents[force, state]
+    utility = contribution_utility(world, setting, force, state)
     u = random_uniform(world.now[0].seed, L_CONTRIBUTION, deployment.occasion, world.states[state].number, 0)
+    probability = willingness(world, setting, force, state)
+    if contingent.caveat_ordered == 0:
+        if u >= probability or u >= logistic(utility - p.caveat_no_combat):
+            contingent.caveat = contingents.NO_COMBAT
+        elif u >= logistic(utility - p.caveat_guard):
+            contingent.caveat = contingents.GUARD_ONLY
     return (1 if u < probability else 0), probability

@@ -29,7 +29,8 @@ def escalation_utility(world: WorldRows, setting: SettingRows, crisis: int) -> f
     utility -= p.escalate_dependence * world.pairs[aggressor, target].dependence
     organisation = appeal_organisation(world, target)
     if organisation >= 0:
-        utility -= p.escalate_deterrence * deterrence(world, setting, organisation)
+        news = world.theatres[record.theatre].surprise if record.theatre >= 0 else 0.0  # troops were granted, or refused
+        utility -= p.escalate_deterrence * clamp(deterrence(world, setting, organisation) + news, 0.0, 1.0)
         leading = world.organisations[organisation].leading
         if leading >= 0 and leading != aggressor:
             utility -= p.escalate_dependence * world.pairs[aggressor, leading].dependence

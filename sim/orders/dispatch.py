@@ -11,12 +11,14 @@ from typing import NamedTuple, Protocol
 
 import numpy as np
 
+from sim.orders.contingent_orders import arrange_contingent
 from sim.orders.deal_orders import check_answer, enter_answer
 from sim.orders.edits import Refusal
 from sim.orders.initiatives import OPTIONS, Ask, take_initiative
 from sim.orders.prices import today
 from sim.utils.messages import Message
 from sim.vocab import kinds
+from sim.vocab.contingents import FIRST_CAVEAT
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
@@ -119,6 +121,8 @@ def order(
     refusal = malformed(space, ask)
     if refusal is not None:
         return refusal
+    if ask.kind == kinds.CONTRIBUTE and ask.option >= FIRST_CAVEAT:
+        return arrange_contingent(space, setting, ask)
     place = decision_place(space, ask)
     if place >= 0 and ask.kind in (kinds.DEAL, kinds.KEEP):  # final at once, since the other state acts on it
         refusal = check_answer(space, setting, ask.kind, ask.subject, ask.option) or answer(space, place, ask, by)

@@ -25,7 +25,7 @@ from sim.orders.prices import (
 )
 from sim.orders.troop_orders import check_command
 from sim.utils.messages import Message
-from sim.vocab import deals, kinds, law, theatre
+from sim.vocab import contingents, deals, kinds, law, theatre
 from sim.vocab.calendar import week_of
 from sim.world.buffer import StateBuffer
 from sim.world.chronicle import schedule_wakeup
@@ -44,7 +44,7 @@ NOTHING_OR_DO = ("none", "do")
 OPTIONS: dict[int, tuple[str, ...]] = {
     kinds.APPEAL: kinds.HELP,
     kinds.VOTE: kinds.CHOICES,
-    kinds.CONTRIBUTE: NO_OR_YES,
+    kinds.CONTRIBUTE: contingents.ORDERS,
     kinds.CONSENT: NO_OR_YES,
     kinds.ESCALATE: kinds.ESCALATIONS,
     kinds.RENEW: NO_OR_YES,

@@ -29,6 +29,8 @@ BY_MANDATE: dict[int, tuple[int, ...]] = {
     kinds.COLLECTIVE_DEFENCE: (words.REST, words.GUARD, words.PATROL, words.ASSAULT),
 }  # fmt: skip
 """The tasks that the mandate of each kind of force allows."""
+BARRED = ((), (words.ASSAULT,), (words.GUARD, words.PATROL, words.SEPARATE, words.ASSAULT))
+"""The tasks that each of `contingents.CAVEATS` forbids."""
 
 
 def packed(formation: int, place: int) -> float:
@@ -132,6 +134,8 @@ def check_task(space: StateBuffer, setting: Setting, aimed: Aimed) -> Refusal | 
         if task not in BY_MANDATE.get(instrument, ()):
             name = kinds.INSTRUMENTS[instrument].replace("_", " ")
             return Refusal(None, Message("the mandate of {} does not allow this", name))
+        if task in BARRED[int(formation.caveat)]:
+            return Refusal(None, "their government's caveat does not allow this")
     elif task in (words.SEPARATE, words.TRAIN):
         return Refusal(None, "a party to the fight cannot do that")
     elif is_bound(space, aimed.theatre, aimed.formation) and (task == words.ASSAULT or aimed.place != int(formation.place)):

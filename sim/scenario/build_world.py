@@ -120,6 +120,7 @@ def _fill_disputes(world: World, scenario: Scenario, names: Names) -> None:
 def _fill_units(world: World, scenario: Scenario, names: Names) -> None:
     """Fill the units of collective forces. The placeholder row has no owner."""
     first_day = scenario.span.first.toordinal()
+    world.contingents["unit"] = world.contingents["lifter"] = NOBODY
     table = world.units
     table["organisation"] = table["owner"] = table["home"] = NOBODY
     table["since"] = table["until"] = NEVER

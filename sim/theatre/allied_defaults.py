@@ -1,9 +1,8 @@
 """Default tasks of allied troops without orders: guard where an attack is expected, otherwise assist the host."""
 
 from sim.compiler import rule
-from sim.vocab import kinds
+from sim.vocab import contingents
 from sim.vocab import theatre as words
-from sim.world.pools import deployment_slot
 from sim.world.troops import side_helped
 
 EXPOSED = 0.3
@@ -24,11 +23,11 @@ def duty_at(world, theatre, index):
 
 @rule
 def employ(world, theatre):
-    """Assign next turn's task to each allied formation that has no orders and whose mandate allows a choice."""
+    """Assign next turn's task to each allied formation that has no orders and may not attack. A caveat may bar guarding."""
     side = side_helped(world.theatres[theatre])
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
-        if guest.deployment > 0 and guest.men > 0.0 and guest.ordered == 0 and guest.side == side:
-            force = deployment_slot(world, guest.deployment)
-            if force >= 0 and world.deployments[force].instrument != kinds.COLLECTIVE_DEFENCE:
-                guest.task = duty_at(world, theatre, guest.place)
+        if guest.deployment > 0 and guest.men > 0.0 and guest.ordered == 0 and guest.side == side and guest.may_assault == 0:
+            guest.task = duty_at(world, theatre, guest.place)
+            if guest.task == words.GUARD and guest.caveat == contingents.NO_COMBAT:
+                guest.task = words.RELIEF

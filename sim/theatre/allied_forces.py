@@ -1,14 +1,19 @@
 """Allied troops ("guests") in a theatre. Each contingent is a formation, with a task set by its mandate."""
 
 from sim.compiler import rule
+from sim.theatre.commitment import might_of
 from sim.theatre.losses import KILLED
 from sim.theatre.setup import clear_formation, stand_of
-from sim.vocab import kinds
+from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import ratio, share
+from sim.vocab.arithmetic import ratio, share, square_root
+from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
+from sim.world.forces import stays_to_the_end
+from sim.world.journeys import arrival_without_airhead, readiness_of
 from sim.world.pools import deployment_slot
-from sim.world.troops import side_helped
+from sim.world.row_types import FormationRow, SettingRows, WorldRows
+from sim.world.troops import commitment_under, side_helped
 
 OF_SEVERAL = -1
 """Owner value of the formation that pools the contingents for which no row was free."""
@@ -36,30 +41,55 @@ def row_of(world, theatre, serial, state):
 
 @rule
 def take_task(world, theatre, formation, instrument):
-    """Set a formation's side and task from its mandate. Peacekeepers separate armies; otherwise troops guard."""
+    """Set a formation's side and task from its mandate and caveat.
+
+    Peacekeepers separate armies, and other troops guard. Without a caveat, any force but peacekeepers may attack an armed enemy.
+    """
     contest = world.theatres[theatre]
     armies = contest.aim == words.LAND or contest.aim == words.CLASH
     formation.side = side_helped(contest)
     formation.task = words.GUARD
     if instrument == kinds.PEACEKEEPERS and armies:
         formation.side, formation.task = words.BETWEEN, words.SEPARATE
-    formation.may_assault = 1 if instrument == kinds.COLLECTIVE_DEFENCE else 0
+    if formation.caveat == contingents.NO_COMBAT:
+        formation.task = words.RELIEF
+    may_fight = instrument == kinds.COLLECTIVE_DEFENCE or (instrument != kinds.PEACEKEEPERS and contest.kind != kinds.UNREST)
+    formation.may_assault = 1 if may_fight and formation.caveat == contingents.NO_CAVEAT else 0
     formation.garrison = 1 - formation.may_assault
 
 
 @rule
-def arrive(world, setting, theatre, index, deployment, state):
+def arrive(world, setting, theatre, index, force, state):
     """Initialise a contingent's formation: its location, task and skill."""
     p, formation = setting.parameters[0], world.formations[theatre, index]
+    deployment = world.deployments[force]
     clear_formation(formation)
     formation.owner, formation.deployment, formation.guest = state, deployment.serial, 1
+    formation.caveat = world.contingents[force, state].caveat
     take_task(world, theatre, formation, deployment.instrument)
     formation.place = stand_of(world, theatre, min(formation.side, 1), index - words.FIRST[2])
     formation.stood = formation.place
     drill = world.organisations[deployment.organisation].interoperability
-    formation.skill = 0.5 + 0.5 * world.states[state].readiness + p.skill_of_drill * drill
+    formation.skill = 0.5 + 0.5 * readiness_of(world, force, state) + p.skill_of_drill * drill
     formation.ready, formation.tempo = p.guests_rested, p.guests_rest
     formation.promised = deployment.decided
+
+
+@rule
+def add_contingent(world: WorldRows, setting: SettingRows, formation: FormationRow, force: int, state: int) -> None:
+    """Add a contingent's troops and its government's might to a formation. A pooled one arrives with its larger part."""
+    deployment, contingent = world.deployments[force], world.contingents[force, state]
+    if contingent.troops > formation.men:
+        formation.arrives, formation.complete, formation.by_road = contingent.arrives, contingent.complete, contingent.arrives
+        if contingent.arrives >= world.now[0].day:
+            formation.by_road = arrival_without_airhead(world, setting, force, state)
+    caveat = max(contingent.caveat, contingents.GUARD_ONLY if formation.side == words.BETWEEN else contingents.NO_CAVEAT)
+    pledge = commitment_under(setting, caveat) * square_root(share(ratio(deployment.troops, deployment.planned)))
+    might = might_of(world, setting, state, deployment.host)
+    formation.pledge = ratio(formation.pledge * formation.might + pledge * might, formation.might + might)
+    formation.might += might
+    formation.men += contingent.troops
+    formation.leaves = NEVER if stays_to_the_end(world, force) else min(deployment.leaves, deployment.mandate_until)
 
 
 @rule
@@ -67,7 +97,7 @@ def call_guests(world, setting, theatre):
     """Synchronise the allied formations with the contingents that are in the theatre or on their way today."""
     for index in range(words.FIRST[2], words.FIRST[3]):
         if world.formations[theatre, index].deployment > 0:  # leave a party's own brigade alone
-            world.formations[theatre, index].men = 0.0
+            world.formations[theatre, index].men, world.formations[theatre, index].might = 0.0, 0.0
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
         if is_here(world.theatres[theatre], deployment):
@@ -77,12 +107,10 @@ def call_guests(world, setting, theatre):
                     index = row_of(world, theatre, deployment.serial, state)
                     formation = world.formations[theatre, index]
                     if formation.deployment == 0:
-                        arrive(world, setting, theatre, index, deployment=deployment, state=state)
+                        arrive(world, setting, theatre, index, force=force, state=state)
                     elif formation.owner != state:
                         formation.owner = OF_SEVERAL
-                    if formation.men == 0.0 or contingent.arrives < formation.arrives:
-                        formation.arrives = contingent.arrives
-                    formation.men += contingent.troops
+                    add_contingent(world, setting, formation, force, state)
     for index in range(words.FIRST[2], words.FIRST[3]):
         if world.formations[theatre, index].men == 0.0 and world.formations[theatre, index].deployment != 0:
             clear_formation(world.formations[theatre, index])
@@ -155,21 +183,28 @@ def teach(world, theatre, side, lesson):
 
 
 @rule
-def lose_patience(world, setting, theatre):
-    """Withdraw contingents whose losses exceed their government's tolerance, which is lower in democracies.
+def has_lost_patience(world: WorldRows, setting: SettingRows, theatre: int, index: int) -> bool:
+    """Return True if a contingent's losses exceed its government's tolerance, which is lower in democracies.
 
     The leading power tolerates twice as much.
     """
-    p = setting.parameters[0]
+    p, guest = setting.parameters[0], world.formations[theatre, index]
+    force = deployment_slot(world, guest.deployment) if guest.owner >= 0 and guest.men > 0.0 else -1
+    if force < 0:
+        return False
+    borne = p.patience * (p.patience_unfree - world.states[guest.owner].democracy)
+    if world.organisations[world.deployments[force].organisation].leading == guest.owner:
+        borne *= 2.0
+    return ratio(guest.lost, guest.lost + guest.men) > borne
+
+
+@rule
+def lose_patience(world, setting, theatre):
+    """Withdraw the contingents whose governments will bear no more losses."""
     for index in range(words.FIRST[2], words.FIRST[3]):
-        guest = world.formations[theatre, index]
-        if guest.owner >= 0 and guest.men > 0.0:
-            force = deployment_slot(world, guest.deployment)
-            borne = p.patience * (p.patience_unfree - world.states[guest.owner].democracy)
-            if force >= 0 and world.organisations[world.deployments[force].organisation].leading == guest.owner:
-                borne *= 2.0
-            if force >= 0 and ratio(guest.lost, guest.lost + guest.men) > borne:
-                bring_home(world, theatre, force, guest.owner)
+        if has_lost_patience(world, setting, theatre, index):
+            guest = world.formations[theatre, index]
+            bring_home(world, theatre, deployment_slot(world, guest.deployment), guest.owner)
 
 
 @rule

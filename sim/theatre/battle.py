@@ -6,6 +6,7 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.rng import uniform_for_key
+from sim.world.row_types import FormationRow, SettingRows
 
 DRAW_ASSAULT = 0
 """First RNG index, within a turn, for assaults. The indices used by `plans` follow."""
@@ -36,10 +37,25 @@ def clear_place(place):
 
 
 @rule
+def present(formation: FormationRow) -> float:
+    """Return the troops of an arrived formation that are in the theatre in this turn."""
+    return formation.men * (1.0 - formation.en_route)
+
+
+@rule
+def build_up(setting: SettingRows, formation: FormationRow, today: int) -> None:
+    """Update the share of a large allied formation that is still on its way. It follows its first echelon at an even rate."""
+    formation.en_route = 0.0
+    if formation.arrives <= today < formation.complete < NEVER:
+        later = 1.0 - share(ratio(setting.parameters[0].first_echelon, formation.men))
+        formation.en_route = later * (formation.complete - today) / (formation.complete - formation.arrives)
+
+
+@rule
 def power_of(setting, formation):
     """Return a formation's combat power: troops times skill, reduced by fatigue."""
     tired = setting.parameters[0].tired_worth
-    return formation.men * formation.skill * (tired + (1.0 - tired) * formation.ready)
+    return present(formation) * formation.skill * (tired + (1.0 - tired) * formation.ready)
 
 
 @rule
@@ -54,26 +70,26 @@ def take_position(setting, formation, place, guns):
         formation.stood = formation.place
     power = power_of(setting, formation) * guns
     if formation.side == words.CHALLENGER:
-        place.men1 += formation.men
+        place.men1 += present(formation)
         if formation.task == words.ASSAULT:
             place.strike1 += power
         else:
             place.guard1 += power
     else:
-        place.men0 += formation.men
+        place.men0 += present(formation)
         if formation.task == words.SEPARATE:
             place.between += power
         elif formation.task == words.ASSAULT:
             place.strike0 += power
         elif formation.task == words.PATROL:
             place.guard0 += p.patrol_guard * power
-            place.watch += formation.men
+            place.watch += present(formation)
         elif formation.task == words.GUARD or formation.task == words.REST:
             place.guard0 += power
         else:  # evacuation, relief and training defend poorly
             place.guard0 += p.relief_guard * power
     if formation.guest == 1:
-        place.guests += formation.men
+        place.guests += present(formation)
 
 
 @rule
@@ -99,6 +115,7 @@ def gather(world, setting, theatre):
     for index in range(words.FORMATIONS):
         formation = world.formations[theatre, index]
         if formation.men > 0.0 and formation.arrives <= world.now[0].day:
+            build_up(setting, formation, world.now[0].day)
             guns = support_of(world, theatre, formation)
             take_position(setting, formation, world.theatre_places[theatre, formation.place], guns)
 

@@ -1,43 +1,62 @@
-"""Airports and ports, through which arms and troops without road access arrive. Capturing them all blocks outside help."""
+"""Airports and ports, through which arms and airborne troops arrive. Capturing them all blocks or diverts outside help."""
 
 from sim.compiler import rule
 from sim.theatre.allied_forces import is_here
+from sim.theatre.marches import NEXT_DOOR, is_within
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import schedule_wakeup
+from sim.world.journeys import arrival_without_airhead
+from sim.world.row_types import SettingRows, WorldRows
 from sim.world.troops import side_helped
 
 
 @rule
-def is_cut_off(world, theatre):
-    """Return True if a theatre has airports or ports and the government's enemy holds all of them."""
+def has_own_airport(world: WorldRows, theatre: int, index: int) -> bool:
+    """Return True for a capital that is far from the theatre's airports and ports, and so has one that is not fought over."""
+    capital = world.theatre_places[theatre, index]
+    if capital.kind != words.CAPITAL:
+        return False
+    for other in range(words.PLACES):
+        place = world.theatre_places[theatre, other]
+        if place.use == words.LANDING and place.worth > 0.0 and is_within(capital, place, NEXT_DOOR):
+            return False
+    return True
+
+
+@rule
+def is_cut_off(world: WorldRows, theatre: int) -> bool:
+    """Return True if a theatre has airports or ports, and the government's enemy holds all of them and any other airhead."""
     if side_helped(world.theatres[theatre]) != words.HOLDER:
         return False  # a force opposing the government needs no runway
-    landings, usable = 0, 0
+    landings = 0
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
         if place.use == words.LANDING and place.worth > 0.0:
+            if place.status > words.LOST:
+                return False
             landings += 1
-            usable += 1 if place.status > words.LOST else 0
-    return landings > 0 and usable == 0
+    if landings == 0:
+        return False
+    for index in range(words.PLACES):
+        place = world.theatre_places[theatre, index]
+        if place.worth > 0.0 and place.status > words.LOST and has_own_airport(world, theatre, index):
+            return False
+    return True
 
 
 @rule
-def comes_by_road(world, setting, state, host):
-    """Return True if a state borders the host or has troops at a base there."""
-    if setting.roads[state, host].neighbours == 1:
-        return True
-    for base in range(world.bases.shape[0]):
-        record = world.bases[base]
-        if record.host == host and record.holder == state and record.status == kinds.BASE_OPEN and record.personnel > 0.0:
-            return True
-    return False
+def delayed(arrives: int, by_road: int, today: int, days: int) -> int:
+    """Return the arrival of troops that find no airhead for the next `days`: by road, or by air afterwards if that is sooner."""
+    if not today <= arrives <= today + days:
+        return arrives
+    return max(arrives, min(by_road, today + days + 1))
 
 
 @rule
-def hold_back(world, setting, theatre, days):
-    """Delay airborne contingents due before the next turn while there is nowhere to land."""
+def hold_back(world: WorldRows, setting: SettingRows, theatre: int, days: int) -> None:
+    """Delay or divert the airborne contingents that are due before the next turn while there is nowhere to land."""
     if not is_cut_off(world, theatre):
         return
     today = world.now[0].day
@@ -48,10 +67,11 @@ def hold_back(world, setting, theatre, days):
             for state in range(world.states.shape[0]):
                 contingent = world.contingents[force, state]
                 if contingent.answer == 1 and contingent.troops > 0.0:
-                    is_due = today <= contingent.arrives <= today + days
-                    if is_due and not comes_by_road(world, setting, state, deployment.host):
-                        contingent.arrives = today + days + 1
+                    if contingent.arrives >= today:
+                        by_road = arrival_without_airhead(world, setting, force, state)
+                        delay = delayed(contingent.arrives, by_road, today, days) - contingent.arrives
+                        contingent.arrives, contingent.complete = contingent.arrives + delay, contingent.complete + delay
+                        schedule_wakeup(world, contingent.arrives)
                     first = min(first, contingent.arrives)
             if deployment.stage == kinds.MOVING:
                 deployment.arrives = first
-                schedule_wakeup(world, first)

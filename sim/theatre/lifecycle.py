@@ -1,9 +1,10 @@
 """The lifecycle of theatres: open one with its crisis, run its turns when due, and close it with an outcome."""
 
 from sim.compiler import rule
-from sim.theatre.allied_forces import call_guests, lose_patience, report_losses, serve
+from sim.theatre.allied_forces import lose_patience, report_losses, serve
+from sim.theatre.briefing import brief
 from sim.theatre.consequences import apply_theatre_consequences
-from sim.theatre.entry_points import hold_back, is_cut_off
+from sim.theatre.entry_points import hold_back
 from sim.theatre.outcome import count_places, ended_by_others
 from sim.theatre.setbacks import record_setbacks
 from sim.theatre.setup import has_places, open_theatre
@@ -15,9 +16,6 @@ from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
 from sim.world.pools import crisis_slot, end_crisis
-
-WATCHED = 0.5
-"""Minimum mediation level under an observer mission. It helps both talks and intelligence."""
 
 
 @rule
@@ -62,14 +60,8 @@ def take_turn(world, setting, theatre, crisis):
     """Run a theatre's turn, exchanging help, losses and intensity with the rest of the world."""
     contest, record, today = world.theatres[theatre], world.crises[crisis], world.now[0].day
     contest.until = record.until
-    if record.organisation >= 0:
-        contest.shield = world.organisations[record.organisation].credibility
-    is_aided = record.granted >= kinds.MATERIAL_AID and record.granted <= kinds.COLLECTIVE_DEFENCE
-    contest.supplied = 1 if is_aided and not is_cut_off(world, theatre) else 0
-    if record.granted == kinds.MISSION or record.granted == kinds.MEDIATION:
-        contest.mediation = max(contest.mediation, WATCHED)
     hold_back(world, setting, theatre, days_of(contest.turn))
-    call_guests(world, setting, theatre)
+    brief(world, setting, theatre, crisis)
     simulate_turn(world, setting, theatre, world.now[0].seed)
     serve(world, theatre, float(days_of(contest.turn - 1)))
     report_losses(world, theatre)

@@ -1,8 +1,8 @@
 """Attrition in one turn: casualties, civilian deaths, recruits and rest, and each side's strength for the next assault."""
 
 from sim.compiler import entry, rule
-from sim.theatre.battle import EVEN, power_of
-from sim.vocab import kinds
+from sim.theatre.battle import EVEN, power_of, present
+from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share, square_root
 from sim.vocab.calendar import WEEK
@@ -91,7 +91,7 @@ def apply_casualties(world, setting, theatre, formation, days):
         return 0.0  # no losses at this location
     part = toll * BETWEEN_THE_LINES if formation.task == words.SEPARATE else toll
     most = min(MOST_LOST, days * DAILY_LOSS * square_root(CORPS / max(1.0, formation.men)))
-    lost = formation.men * min(most, contest.fire * part)
+    lost = present(formation) * min(most, contest.fire * part)
     dead = KILLED * lost
     formation.lost += lost
     contest.dead += dead
@@ -141,7 +141,7 @@ def reckon(world, setting, theatre, days):
     holder, challenger = world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
     for side in range(2):
         record = world.theatre_sides[theatre, side]
-        record.men, record.strike, record.power = 0.0, 0.0, 0.0
+        record.men, record.strike, record.power, record.allied = 0.0, 0.0, 0.0, 0.0
     contest = world.theatres[theatre]
     aid = aid_of(contest)
     is_holders = side_helped(contest) == words.HOLDER
@@ -172,6 +172,8 @@ def reckon(world, setting, theatre, days):
                 formation.men += share1 if formation.side == words.CHALLENGER else share0
             side.men += formation.men
             side.power += formation.men * formation.skill
+        elif formation.side != words.BETWEEN and formation.caveat != contingents.NO_COMBAT:
+            side.allied += present(formation) * formation.skill
         if formation.ready >= p.assault_ready and (formation.guest == 0 or formation.may_assault == 1):
             if is_free(world, theatre, formation):
                 side.strike += power_of(setting, formation)

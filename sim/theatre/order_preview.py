@@ -9,6 +9,8 @@ from typing import Annotated
 import numpy as np
 
 from sim.compiler import entry, rule
+from sim.theatre.allied_forces import serve
+from sim.theatre.briefing import move_guests_alone
 from sim.theatre.consequences import final_status
 from sim.theatre.outlook import copy_theatre, seed_of
 from sim.theatre.plans import command, plan
@@ -101,11 +103,13 @@ def look_ahead(world: World, setting: Setting, theatre: int, side: int, first: i
         hide(world, setting, theatre, seed, fog)
         guess(world, setting, theatre, 1 - side, seed)
         seen[run, 6] = world.theatre_sides[theatre, 1 - side].target
-        now.day = today
+        now.day = max(today, contest.next_turn)
         turns = 0
         seen[run, 8] = -1.0
         while contest.outcome == words.RUNNING and now.day - today < longest:
+            move_guests_alone(world, setting, theatre)
             simulate_turn(world, setting, theatre, seed)
+            serve(world, theatre, float(days_of(contest.turn - 1)))
             now.day += days_of(contest.turn - 1)
             turns += 1
             if turns == 1:

@@ -153,8 +153,9 @@ def outcome_without_front(contest):
 
 @rule
 def order_of(world, theatre):
-    """Return the police's share of all power in the streets, from 0 to 1."""
+    """Return the share of all power in the streets that police and their allies have, from 0 to 1."""
     police, crowd = world.theatre_sides[theatre, words.HOLDER].power, world.theatre_sides[theatre, words.CHALLENGER].power
+    police += world.theatre_sides[theatre, words.HOLDER].allied
     return ratio(police, police + crowd)
 
 

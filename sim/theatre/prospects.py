@@ -38,8 +38,8 @@ OUTSIDE_HAND = 0.5
 
 @rule
 def in_all(side):
-    """Return a side's potential power, including its remaining reserves."""
-    return side.power * (1.0 + ratio(side.reserve, side.men))
+    """Return a side's potential power, including its remaining reserves and the allies who fight for it."""
+    return side.power * (1.0 + ratio(side.reserve, side.men)) + side.allied
 
 
 @rule

@@ -109,7 +109,7 @@ def refuses(world, setting, theatre, key, days):
     contest, police, crowd = world.theatres[theatre], world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
     if contest.aim != words.PROTEST or contest.turn == 0 or not is_crowd(world, theatre):
         return False  # the forces always obey on the first day
-    p, mass = setting.parameters[0], ratio(crowd.power, crowd.power + police.power)
+    p, mass = setting.parameters[0], ratio(crowd.power, crowd.power + police.power + police.allied)
     firm = police.will + ties(world, setting, police.state)
     doubt = logistic(p.police_doubt * (p.police_firm - firm))
     seat = seat_taken(world, setting, theatre)

@@ -128,7 +128,7 @@ def set_side(side, men, cause, flow=0.0, reserve=0.0, state=-1, actor=-1):
     side.lost = 0.0
     side.strike = 0.0
     side.power = 0.0
-    side.help = 0.0
+    side.help, side.allied = 0.0, 0.0
     side.odds = 0.0
     side.target = -1
     side.shown = -1
@@ -298,7 +298,9 @@ def clear_formation(formation):
     formation.owner, formation.deployment = -1, 0
     formation.side, formation.guest, formation.may_assault, formation.garrison, formation.ordered = 0, 0, 0, 0, 0
     formation.place, formation.stood, formation.task = 0, 0, words.REST
-    formation.promised, formation.arrives = NEVER, NEVER
+    formation.promised, formation.arrives, formation.by_road, formation.leaves = NEVER, NEVER, NEVER, NEVER
+    formation.complete, formation.en_route = NEVER, 0.0
+    formation.caveat, formation.might, formation.pledge = 0, 0.0, 0.0
     formation.men, formation.skill, formation.ready, formation.tempo, formation.lost = 0.0, 0.0, 0.0, 0.0, 0.0
 
 
@@ -306,6 +308,7 @@ def clear_formation(formation):
 def form_up(world, setting, theatre, side, skill):
     """Create a side's three formations. The first garrisons its most valuable location."""
     p, record, aim = setting.parameters[0], world.theatre_sides[theatre, side], world.theatres[theatre].aim
+    record.power = record.men * skill  # a force that is voted before the first turn is sized from this
     for order in range(words.EACH_SIDE):
         formation = world.formations[theatre, words.FIRST[side] + order]
         clear_formation(formation)
@@ -366,6 +369,8 @@ def begin_theatre(world, contest, crisis):
     contest.quiet, contest.commands, contest.offer, contest.supplied = 0, 0, 0, 0
     contest.level, contest.fed, contest.mediation, contest.shield = crisis.intensity, 1.0, 0.0, 0.0
     contest.dead, contest.civilians, contest.own_dead = 0.0, 0.0, 0.0
+    contest.answered, contest.mobilising = 0, 0
+    contest.rival, contest.reach, contest.expected, contest.surprise = 0.0, 0.0, 0.0, 0.0
 
 
 @rule

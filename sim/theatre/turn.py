@@ -3,6 +3,7 @@
 from sim.compiler import rule
 from sim.theatre.allied_defaults import employ
 from sim.theatre.battle import fight, gather
+from sim.theatre.commitment import weigh_commitment
 from sim.theatre.coups import declare
 from sim.theatre.losses import reckon
 from sim.theatre.outcome import feel, verdict
@@ -46,6 +47,7 @@ def simulate_turn(world, setting, theatre, seed):
     days = float(days_of(contest.turn))
     holder, challenger = world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
     lost0, lost1 = holder.lost, challenger.lost
+    weigh_commitment(world, setting, theatre)
     gather(world, setting, theatre)
     contest.quiet = 0 if fight(world, setting, theatre, key) > 0 else contest.quiet + 1
     reckon(world, setting, theatre, days)

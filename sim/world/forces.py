@@ -25,6 +25,14 @@ def order_home(world, force):
 
 
 @rule
+def stays_to_the_end(world: WorldRows, force: int) -> bool:
+    """Return True for a force of collective defence whose mandate was not cut short. It is renewed while the attack lasts."""
+    deployment = world.deployments[force]
+    is_whole = deployment.mandate_until - deployment.decided >= int(world.charters[deployment.organisation].mandate_days)
+    return deployment.instrument == kinds.COLLECTIVE_DEFENCE and is_whole
+
+
+@rule
 def release_force(world: WorldRows, force: int) -> None:
     """Release a force's troops and its slot in the pool."""
     deployment = world.deployments[force]

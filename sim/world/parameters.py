@@ -9,6 +9,7 @@ from sim.world.layout_tables import setting_tables
 from sim.world.params.bargaining import BARGAINING_PARAMETERS
 from sim.world.params.charter import CHARTER_PARAMETERS
 from sim.world.params.definition import Parameter
+from sim.world.params.deployment import DEPLOYMENT_PARAMETERS
 from sim.world.params.diplomacy import DIPLOMACY_PARAMETERS
 from sim.world.params.dynamics import DYNAMICS_PARAMETERS
 from sim.world.params.history import HISTORY_PARAMETERS
@@ -23,6 +24,7 @@ PARAMETERS: tuple[Parameter, ...] = (
     *JUDGEMENT_PARAMETERS,
     *SCRIPT_PARAMETERS,
     *THEATRE_PARAMETERS,
+    *DEPLOYMENT_PARAMETERS,
     *HISTORY_PARAMETERS,
     *BARGAINING_PARAMETERS,
 )

@@ -429,6 +429,8 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
                 contingent.arrives = NEVER
                 contingent.probability = 0.0
                 contingent.answer = 0
+                contingent.caveat, contingent.caveat_ordered, contingent.route = 0, 0, 0
+                contingent.unit, contingent.lifter, contingent.complete = -1, -1, NEVER
             log_event(
                 world,
                 kinds.E_MOBILISED,

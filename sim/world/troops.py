@@ -1,8 +1,9 @@
 """The number of troops a crisis requires, depending on their task."""
 
 from sim.compiler import rule
-from sim.vocab import kinds
+from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
+from sim.world.row_types import SettingRows
 
 THIRD = 1.0 / 3.0
 """Share of a side's troops at any one location, since each side has three formations."""
@@ -12,6 +13,13 @@ THIRD = 1.0 / 3.0
 def side_helped(contest):
     """Return the side that receives outside help: the government's, unless the government caused the crisis."""
     return words.CHALLENGER if contest.against == 1 else words.HOLDER
+
+
+@rule
+def commitment_under(setting: SettingRows, caveat: int) -> float:
+    """Return how far troops under a caveat commit their government, where 1 is no caveat."""
+    p = setting.parameters[0]
+    return p.pledge_no_combat if caveat == contingents.NO_COMBAT else p.pledge_guard if caveat == contingents.GUARD_ONLY else 1.0
 
 
 @rule

@@ -2,11 +2,12 @@
 
     python tests/bench/bench_deployment.py [--runs 200] [--only bloody-january]
 
-The crisis of a start is the first fight of its period, a border clash aside, whose target is a playable state. Failing that, it is
-the first whose target is a member of the alliance. On the first morning of it, the council adopts the strongest force that fits the
-crisis in one arm, and refuses it in the other. The law is not consulted, since the question is what troops would change. The whole
-model then runs to the end of the start's period, with the same seeds in both arms: members decide on their contingents, and a
-recorded end binds the fight wherever it would in a game.
+The crisis of a start is the first fight of its period, a border clash aside, whose target is a playable state; of those that are
+open on its first day, the newest. Failing that, it is the first whose target is a member of the alliance. On its first morning,
+the council adopts the force that fits the crisis in one arm, and refuses it in the other. The law is not consulted, since the
+question is what troops would change. The whole model then runs to the end of the start's period, with the same seeds in both
+arms: members decide on their contingents. The fight is released from its recorded end in both arms, as it is once a player gives
+an order in it; otherwise a certainty of the script would be compared with a chance of the model.
 """
 
 import argparse
@@ -24,11 +25,13 @@ from sim.charter.contributions import deploy
 from sim.compiler import call
 from sim.engine.day import OF_NOBODY, TO_BE_DRAINED, begin_if_new, simulate_until
 from sim.game.core.bookmarks import HOUR, begun_at
+from sim.game.forecasting.crisis_outcomes import STILL_HIDDEN, Fight
 from sim.game.forecasting.hidden_information import seeds_of
 from sim.hindcast.questions import world_with
 from sim.orders.troop_orders import theatre_of
 from sim.scenario.build import Start, build
 from sim.scenario.reader.discovery import shipped
+from sim.theatre.commands import open_end
 from sim.theatre.setup import hide
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -38,8 +41,8 @@ from sim.world.pools import close_decision, free_proposal
 
 TARGET = 20.0
 """The difference, in percentage points of one ending, from which a vote counts as deciding the fight."""
-UNKNOWN = 0.5
-"""The share of both sides' hidden resolve and skill that is drawn again for each seed, as in the game's forecast."""
+STRONGEST = {kinds.AGGRESSION: kinds.COLLECTIVE_DEFENCE, kinds.UNREST: kinds.PEACEKEEPERS}
+"""The strongest force that fits a kind of crisis, where that is not the rapid reaction force."""
 NEVER_AGAIN = 99
 """A count of appeals after which the target does not ask again, so that a refusal stands."""
 
@@ -76,7 +79,8 @@ def crisis_of(start: Start, name: str) -> Case | None:
     for day in range(bookmark.day.toordinal(), bookmark.until.toordinal()):
         run_until(space, start.setting, day)
         crises = world.crises
-        for index in np.flatnonzero((crises["stage"] == kinds.CRISIS_OPEN) & (crises["theatre"] >= 0)):
+        fights = np.flatnonzero((crises["stage"] == kinds.CRISIS_OPEN) & (crises["theatre"] >= 0))
+        for index in sorted(fights, key=lambda index: -crises["opened"][index]):
             target = int(crises["target"][index])
             if crises["kind"][index] == kinds.BORDER_CLASH or crises["granted"][index] >= kinds.PEACEKEEPERS:
                 continue
@@ -87,12 +91,10 @@ def crisis_of(start: Start, name: str) -> Case | None:
     return fallback
 
 
-def answer(case: Case, space: StateBuffer, setting: Setting, is_granted: bool) -> None:
-    """Replace whatever is pending in the crisis by the council's final answer to a request for troops."""
+def answer(case: Case, space: StateBuffer, setting: Setting, force: int, is_granted: bool) -> None:
+    """Replace whatever is pending in the crisis by the council's final answer to a request for a kind of force."""
     world, focus = space.world, int(space.world.now["focus"][0])
     crisis = world.crises[case.crisis]
-    fitting = kinds.COLLECTIVE_DEFENCE if crisis.kind == kinds.AGGRESSION else kinds.RAPID_REACTION_FORCE
-    force = kinds.PEACEKEEPERS if crisis.kind == kinds.UNREST else fitting
     crisis.organisation, crisis.appeal, crisis.sought, crisis.appeals = focus, kinds.APPEAL_ASKED, force, NEVER_AGAIN
     call(table, world, case.crisis, focus, force, int(world.now["day"][0]))
     motions = np.flatnonzero((world.proposals["serial"] > 0) & (world.proposals["crisis"] == crisis.serial))
@@ -108,26 +110,52 @@ def answer(case: Case, space: StateBuffer, setting: Setting, is_granted: bool) -
         call(free_proposal, world, int(motion))
 
 
-def endings(case: Case, setting: Setting, is_granted: bool, runs: int) -> np.ndarray:
-    """Return the outcome of the crisis for each seed, as an index into `OUTCOMES`."""
-    found, space = np.zeros(runs, int), case.space.fork()
+def force_for(case: Case, setting: Setting) -> int | None:
+    """Return the strongest kind of force that fits the crisis and for which any member can be asked, or None."""
+    strongest = STRONGEST.get(int(case.space.world.crises["kind"][case.crisis]), kinds.RAPID_REACTION_FORCE)
+    for force in range(strongest, kinds.PEACEKEEPERS - 1, -1):
+        space = case.space.fork()
+        answer(case, space, setting, force, True)
+        if space.world.crises["granted"][case.crisis] == force:
+            return force
+    return None
+
+
+def endings(case: Case, setting: Setting, force: int, is_granted: bool, runs: int, is_bound: bool) -> tuple[np.ndarray, float]:
+    """Return the outcome of the crisis for each seed, as an index into `OUTCOMES`, and the mean number of dead."""
+    found, dead, space = np.zeros(runs, int), 0.0, case.space.fork()
     world, serial = space.world, int(case.space.world.crises["serial"][case.crisis])
     row, last = theatre_of(case.space, serial), int(world.now["last_day"][0])
     for run, seed in enumerate(seeds_of(32, runs)):
         np.copyto(space.buffer, case.space.buffer)
         world.now["seed"] = seed
-        call(hide, world, setting, row, np.uint64(seed), UNKNOWN)
-        answer(case, space, setting, is_granted)
+        call(hide, world, setting, row, np.uint64(seed), STILL_HIDDEN)
+        if not is_bound:
+            call(open_end, world, case.crisis)
+        answer(case, space, setting, force, is_granted)
         while world.theatres["crisis"][row] == serial and world.now["day"][0] <= last and not world.now["fault"][0]:
             run_until(space, setting, max(int(world.now["day"][0]), min(last, int(world.theatres["next_turn"][row]))) + 1)
         found[run] = world.theatres["outcome"][row]
-    return found
+        dead += float(world.theatres["dead"][row] + world.theatres["civilians"][row]) / runs
+    return found, dead
+
+
+def forecast_gap(case: Case, setting: Setting, force: int) -> tuple[str, float]:
+    """Return the ending that the game's forecast, which looks ten years ahead, sees changed most, and the change in points."""
+    found = []
+    for is_granted in (True, False):
+        space = case.space.fork()
+        answer(case, space, setting, force, is_granted)
+        found.append(Fight(space, setting, int(space.world.crises["serial"][case.crisis]), words.HOLDER, 32).forecast())
+    gaps = {end: 100.0 * (found[0].chance(end).value - found[1].chance(end).value) for end in words.OUTCOMES[1:]}
+    return max(gaps.items(), key=lambda item: abs(item[1]))
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--runs", type=int, default=200)
     parser.add_argument("--only", help="the id of one bookmark")
+    parser.add_argument("--recorded-ends", action="store_true", help="let a recorded end bind the fight")
     given, decided, count = parser.parse_args(), 0, 0
     for name, start in starts():
         if given.only not in (None, name):
@@ -136,16 +164,23 @@ def main() -> None:
         if case is None:
             print(f"{name:24} no fight in the alliance")
             continue
-        granted, blocked = (endings(case, start.setting, arm, given.runs) for arm in (True, False))
+        force = force_for(case, start.setting)
+        if force is None:
+            print(f"{name:24} no member can be asked for troops yet")
+            continue
+        arms = (endings(case, start.setting, force, arm, given.runs, given.recorded_ends) for arm in (True, False))
+        (granted, dead), (blocked, dead_alone) = arms
         changes = {end: 100.0 * ((granted == end).astype(int) - (blocked == end)) for end in range(1, len(words.OUTCOMES))}
         end = max(changes, key=lambda end: abs(changes[end].mean()))
         gap, error = changes[end].mean(), 1.96 * changes[end].std() / given.runs**0.5
         crisis = case.space.world.crises[case.crisis]
         event = start.names.events[crisis.event] if crisis.event >= 0 else kinds.CRISIS_KINDS[crisis.kind]
+        foreseen, foreseen_gap = forecast_gap(case, start.setting, force)
         decided += abs(gap) >= TARGET
         print(
             f"{name:24} {event:22} {words.OUTCOMES[end]:18} granted {np.mean(granted == end):4.0%}  "
-            f"blocked {np.mean(blocked == end):4.0%}  {gap:+4.0f} ± {error:.0f}",
+            f"blocked {np.mean(blocked == end):4.0%}  {gap:+4.0f} ± {error:2.0f}  dead {dead:,.0f} against {dead_alone:,.0f}  "
+            f"forecast: {foreseen} {foreseen_gap:+.0f}",
             flush=True,
         )
     print(f"{decided} of {count} starts reach {TARGET:.0f} points")

@@ -1,27 +1,26 @@
 """A theatre from its commander's viewpoint at the start of a turn: the available orders and their expected effects.
 
 The player is asked only if some order clearly beats the local commanders' plan. A fight left to the General Staff gets the best
-order of each turn that costs no influence. Forecasts are rollouts from `sim.theatre.order_preview`, which do not know the enemy's
-real plans.
+order of each turn that costs no influence. Forecasts come from `sim.game.forecasting.crisis_outcomes`.
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, cast
 
 import numpy as np
 
-from sim.batch.intervals import Estimate, share
+from sim.batch.intervals import Estimate
 from sim.compiler import call
 from sim.game.core.forks import fork_with_orders
 from sim.game.core.protocols import GameView
 from sim.game.diplomacy.available_orders import refusal_of
-from sim.game.forecasting.hidden_information import fork_rng_key
+from sim.game.forecasting.crisis_outcomes import LIVES, Fight, FightForecast
 from sim.orders.card_actions import Act
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.troop_orders import commands_of, costs_influence, free_orders, packed, side_of, theatre_of
 from sim.theatre.commands import obey
-from sim.theatre.order_preview import KEPT, LEFT, PLACE, SEEN, look_ahead
+from sim.theatre.order_preview import KEPT, LEFT, PLACE
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -30,12 +29,8 @@ from sim.world.buffer import StateBuffer
 if TYPE_CHECKING:
     from sim.game.session import Game
 
-LIVES, FEW = 300, 80
-"""Rollouts for reported probabilities, and for screening every order."""
-LOOKED_AHEAD = 3650
-"""The rollout horizon in days. A fight that lasts longer counts as `running`."""
-STILL_HIDDEN = 0.5
-"""The fraction of a crisis's initially hidden information that stays unknown while it runs."""
+FEW = 80
+"""Rollouts for screening every order."""
 MATTERS = 3.0
 """Points by which the best order must beat the commanders' own plans for the player to be asked."""
 WORTHS = {
@@ -174,11 +169,9 @@ class Battle:
         if self.slot < 0 or (side_of(self.space, self.slot, self.place) < 0 and not mine):
             raise ValueError(f"{state} has no units in crisis {serial}")
         world = self.space.world
-        led = side_of(self.space, self.slot, self.place)
-        self.side = led if led >= 0 else min(words.CHALLENGER, int(world.formations["side"][self.slot, mine[0]]) % 2)
-        self.is_party = led >= 0
+        self.fight = cast(Fight, Fight.of(game, serial, state))._replace(space=self.space)
+        self.side, self.is_party = self.fight.side, side_of(self.space, self.slot, self.place) >= 0
         self.units = mine
-        self.first = fork_rng_key(game.setup.seed, game.course.number, game.day, f"operations {serial}") >> 2
         self.places = [place for place in range(words.PLACES) if float(world.theatre_places["worth"][self.slot, place]) > 0.0]
         self.is_for_land = int(world.theatres["aim"][self.slot]) != words.RAID
         """False if territory is not at stake. The staff then minimises deaths and may abandon locations."""
@@ -231,13 +224,7 @@ class Battle:
         """Return the outlook of some orders. Equal `fresh` gives equal seeds. Raises ValueError for a refusal."""
         key = (orders, lives, fresh)
         if key not in self.known:
-            fork = self.with_orders(orders)
-            call(obey, fork.world, self.setting)
-            theatres = fork.world.theatres
-            theatres["until"][self.slot], theatres["ends"][self.slot] = NEVER, words.RUNNING
-            seen = np.zeros((lives, len(SEEN)))
-            first = self.first + fresh * 1_000_003
-            look_ahead(fork.world, self.setting, self.slot, self.side, first, LOOKED_AHEAD, STILL_HIDDEN, seen)
+            seen = self.fight._replace(space=self.with_orders(orders)).rollouts(lives, fresh)
             self.known[key] = read(seen, self.side, self.places)
         return self.known[key]
 
@@ -340,7 +327,7 @@ class Battle:
 
 def read(seen: np.ndarray, side: int, places: list[int]) -> Outlook:
     """Summarise the rows of `look_ahead` as an outlook."""
-    lives = len(seen)
+    lives, forecast = len(seen), FightForecast.of(seen)
     ends = np.bincount(seen[:, 0].astype(int), minlength=len(words.OUTCOMES))
     worths = np.array([100.0 * WORTHS[end][side] for end in words.OUTCOMES])[seen[:, 0].astype(int)]
     held = seen[:, 8] if side == words.HOLDER else 1.0 - seen[:, 8]
@@ -348,10 +335,10 @@ def read(seen: np.ndarray, side: int, places: list[int]) -> Outlook:
     after = seen[:, PLACE:KEPT].astype(int)
     keeps = seen[:, KEPT] if side == words.HOLDER else 1.0 - seen[:, KEPT]
     return Outlook(
-        {end: share(int(ends[number]), lives) for number, end in enumerate(words.OUTCOMES)},
+        forecast.ends,
         tuple(tuple(float(np.mean(after[:, place] == status)) for status in range(3)) for place in places),  # type: ignore[misc]
         {place - 1: float(part) for place, part in enumerate(targets) if part > 0.0},
-        float(seen[:, 2].mean()),
+        forecast.dead,
         float(seen[:, 5].mean()),
         float(worths.mean()),
         float(np.where(seen[:, 8] < 0.0, worths, 100.0 * held).mean()),

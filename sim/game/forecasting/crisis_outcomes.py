@@ -1,54 +1,136 @@
-"""Record one crisis's outcome and deaths in each rollout of a forecast."""
+"""The one forecast of how a fight ends. The battle map, the council, cards and dialogs all read it from here.
+
+A forecast rolls the theatre out with seeds that depend only on the game, the day and the crisis. Forecasts of one day therefore
+differ only by what they assume, and can be compared rollout by rollout. None knows a recorded end or the enemy's true plan.
+"""
+
+from collections.abc import Callable
+from typing import NamedTuple
 
 import numpy as np
 
 from sim.batch.intervals import Estimate, share
-from sim.orders.troop_orders import theatre_of
+from sim.compiler import call
+from sim.engine.council_days import answer_ahead
+from sim.game.core.protocols import GameView
+from sim.game.forecasting.hidden_information import fork_rng_key, seeds_of
+from sim.orders.prices import open_crisis_index
+from sim.orders.troop_orders import commands_of, side_of, theatre_of
+from sim.theatre.briefing import brief
+from sim.theatre.commands import obey
+from sim.theatre.order_preview import SEEN, look_ahead
+from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
 
-TABLES = ("theatres", "theatre_sides", "theatre_places", "formations")
-"""The tables that hold a theatre, by its row."""
-
-
-def set_apart(space: StateBuffer, crisis: int) -> int:
-    """Move a crisis's theatre to the last row of its pool, and return the row, or -1 if it has no theatre.
-
-    Free rows are reused from the front, so the last row's outcome stays readable after other crises.
-    """
-    world, row = space.world, theatre_of(space, crisis)
-    last = len(world.theatres) - 1
-    if row < 0 or row == last or int(world.theatres["crisis"][last]) > 0:
-        return row
-    for name in TABLES:
-        table = getattr(world, name)
-        table[last] = table[row]
-    world.theatres["crisis"][row] = 0
-    world.crises["theatre"][world.crises["serial"] == crisis] = last
-    return last
+LIVES = 300
+"""Rollouts per forecast."""
+DRAWS = 15
+"""Draws of the votes and contingents that are still open. The rollouts are divided among them."""
+LOOKED_AHEAD = 3650
+"""The rollout horizon in days. A fight that lasts longer counts as `running`."""
+STILL_HIDDEN = 0.5
+"""The fraction of a crisis's initially hidden information that stays unknown while it runs."""
+SEEDS_APART = 1_000_003
+"""The distance between independent sets of consecutive seeds."""
+RARE = 0.01
+"""The probability below which `FightForecast.likeliest` omits an outcome."""
+Votes = Callable[[StateBuffer, int], None]
+"""A callback that fills in the open votes of a world, given the number of the draw."""
 
 
-class Fates:
-    """The outcomes of the crisis in one row of `theatres`, by rollout."""
+class FightForecast(NamedTuple):
+    """How a fight is expected to end."""
 
-    def __init__(self, row: int, branches: int) -> None:
-        self.row = row
-        self.ends = np.full(branches, -1)
-        """Indices into `words.OUTCOMES`; -1 for a rollout not yet simulated."""
-        self.dead = np.zeros(branches)
+    ends: dict[str, Estimate]
+    """The probability of each outcome (`theatre.OUTCOMES`)."""
+    dead: float
+    """The mean number of deaths still to come."""
 
-    def note(self, space: StateBuffer, branch: int) -> None:
-        """Record the outcome of a rollout that has just finished."""
-        theatre = space.world.theatres[self.row]
-        self.dead[branch] = float(theatre["dead"] + theatre["civilians"])
-        self.ends[branch] = int(theatre["outcome"])
+    @classmethod
+    def of(cls, seen: np.ndarray) -> "FightForecast":
+        """Summarise the rows of `Fight.rollouts`."""
+        counts = np.bincount(seen[:, SEEN.index("outcome")].astype(int), minlength=len(words.OUTCOMES))
+        ends = {end: share(int(count), len(seen)) for end, count in zip(words.OUTCOMES, counts, strict=True)}
+        return cls(ends, float(seen[:, SEEN.index("dead")].mean()))
 
     def chance(self, end: str) -> Estimate:
-        """Return the proportion of rollouts with an outcome (`words.OUTCOMES`). `running` means it outlasts the forecast."""
-        return share(int((self.ends == words.OUTCOMES.index(end)).sum()), int((self.ends >= 0).sum()))
+        """Return the probability of an outcome. Raises KeyError if it is not in `theatre.OUTCOMES`."""
+        return self.ends[end]
 
-    @property
-    def killed(self) -> float:
-        """The median number of deaths over the rollouts."""
-        lived = self.ends >= 0
-        return float(np.median(self.dead[lived])) if lived.any() else 0.0
+    def likeliest(self) -> dict[str, float]:
+        """Return the probabilities of the outcomes that are not rare, likeliest first."""
+        ranked = sorted(self.ends.items(), key=lambda item: -item[1].value)
+        return {end: chance.value for end, chance in ranked if chance.value >= RARE}
+
+
+class Fight(NamedTuple):
+    """A fight as one side sees it today. To forecast some orders, replace `space` by a fork in which they were given."""
+
+    space: StateBuffer
+    setting: Setting
+    serial: int
+    side: int
+    """0 for the holder, 1 for the challenger."""
+    first: int
+    """The first of the consecutive seeds."""
+
+    @classmethod
+    def of(cls, game: GameView, serial: int, state: str | None = None) -> "Fight | None":
+        """Return a crisis's fight, or None if it has no theatre. A state without troops in it sees what the holder sees."""
+        slot = theatre_of(game.space, serial)
+        if slot < 0:
+            return None
+        side = words.HOLDER if state is None else side_seen_by(game.space, slot, game.names.state(state))
+        first = fork_rng_key(game.setup.seed, game.course.number, game.day, f"operations {serial}") >> 2
+        return cls(game.space, game.setting, serial, side, first)
+
+    def rollouts(self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None) -> np.ndarray:
+        """Return one row of `order_preview.SEEN` per rollout, without changing the world.
+
+        Troops that have been voted are raised first. Motions are left undecided, unless `votes` says how they are decided.
+
+        Args:
+            fresh: Selects an independent set of seeds.
+        """
+        slot, crisis = theatre_of(self.space, self.serial), open_crisis_index(self.space, self.serial)
+        forces = self.space.world.deployments
+        is_raised = (forces["serial"] > 0) & (forces["crisis"] == self.serial) & (forces["stage"] == kinds.MOBILISING)
+        is_open = votes is not None or bool(is_raised.any())
+        first, seen, fork = self.first + fresh * SEEDS_APART, np.zeros((lives, len(SEEN))), self.space.fork()
+        world, draws = fork.world, min(DRAWS, lives) if is_open else 1
+        for draw, seed in enumerate(seeds_of(first, draws)):
+            if draw > 0:
+                np.copyto(fork.buffer, self.space.buffer)
+            call(obey, world, self.setting)
+            world.crises["until"][crisis] = world.theatres["until"][slot] = NEVER
+            world.theatres["ends"][slot], world.now["seed"] = words.RUNNING, seed
+            if votes is not None:
+                votes(fork, draw)
+            if is_open:
+                answer_ahead(world, self.setting, crisis)
+            brief(world, self.setting, slot, crisis)
+            low, high = draw * lives // draws, (draw + 1) * lives // draws
+            look_ahead(world, self.setting, slot, self.side, first + low, LOOKED_AHEAD, STILL_HIDDEN, seen[low:high])
+        return seen
+
+    def forecast(self, votes: Votes | None = None) -> FightForecast:
+        """Return the forecast as things stand, or with the open motion decided by `votes`."""
+        return FightForecast.of(self.rollouts(votes=votes))
+
+    def mediated(self) -> "Fight":
+        """Return the fight after one successful mediation."""
+        fork, slot = self.space.fork(), theatre_of(self.space, self.serial)
+        mediation = fork.world.theatres["mediation"]
+        mediation[slot] = min(1.0, float(mediation[slot]) + float(self.setting.parameters["mediation_effect"][0]))
+        return self._replace(space=fork)
+
+
+def side_seen_by(space: StateBuffer, slot: int, state: int) -> int:
+    """Return the side whose plans a state knows: the one that it leads or has troops with, else the holder's."""
+    led, mine = side_of(space, slot, state), commands_of(space, slot, state)
+    if led >= 0:
+        return led
+    return int(mine != [] and space.world.formations["side"][slot, mine[0]] == words.CHALLENGER)

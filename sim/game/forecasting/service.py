@@ -5,6 +5,8 @@ rollout. Pending forecasts are cancelled when the game moves on, except the watc
 """
 
 import threading
+from collections.abc import Callable
+from functools import partial
 from typing import NamedTuple, Protocol
 
 import numpy as np
@@ -13,7 +15,7 @@ from sim.game.core.forks import fork_with_orders
 from sim.game.core.protocols import GameView
 from sim.game.diplomacy.levers import draw_until
 from sim.game.diplomacy.motion_view import Aims, MotionFork
-from sim.game.forecasting.crisis_outcomes import Fates, set_apart
+from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
 from sim.game.forecasting.forecast import Forecaster, Prepare, Ticket
 from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.hidden_information import MaskedWorld
@@ -22,7 +24,6 @@ from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.order_log import OrderRefused
 from sim.vocab import kinds
-from sim.vocab import theatre as words
 from sim.world.buffer import StateBuffer
 
 YEARS, BRANCHES = 3.0, 500
@@ -52,8 +53,8 @@ class Pair(NamedTuple):
 
     first: Ticket
     second: Ticket
-    fates: tuple[Fates, Fates] | None = None
-    """The outcomes of the motion's crisis in both, if it has a theatre."""
+    fates: tuple[FightForecast, FightForecast] | None = None
+    """The forecast of the motion's fight in both cases, if it has a theatre."""
 
 
 class Foresight:
@@ -64,6 +65,7 @@ class Foresight:
         self.game = game
         self.forecaster = forecaster or Forecaster()
         self.asked: list[tuple[tuple[int, int, int], Ticket]] = []
+        self._fights: dict[tuple[object, ...], FightForecast] = {}
         self._watched: tuple[tuple[int, int, int, bytes], Ticket] | None = None
 
     def _stamp(self) -> tuple[int, int, int]:
@@ -88,6 +90,41 @@ class Foresight:
         self._start(odds.ticket)
         return odds
 
+    def fight(self, crisis: int, state: str | None = None) -> FightForecast | None:
+        """Return the forecast of a crisis's fight as things stand, or None if it has no theatre. Runs synchronously.
+
+        `state` is the viewer, who knows its own side's plans but not the enemy's. The default is the holder.
+        """
+        fight = Fight.of(self.game, crisis, state)
+        return None if fight is None else self._once((crisis, fight.side), fight.forecast)
+
+    def fight_stakes(
+        self, serial: int, state: str | None = None, aims: Aims | None = None
+    ) -> tuple[FightForecast, FightForecast] | None:
+        """Return the forecasts of a motion's fight if it is (blocked, passed), or None without a fight. Runs synchronously.
+
+        After a blocked motion, the council still votes on the lesser measures.
+        """
+        game, rows = self.game, self.game.space.world.proposals
+        fight = Fight.of(game, int(rows["crisis"][rows["serial"] == serial].max(initial=0)), state)
+        if fight is None:
+            return None
+
+        def forecast(passes: bool) -> FightForecast:
+            known = game.aims(serial) if aims is None else aims
+            return fight.forecast(self._voting(MaskedWorld(game.space.fork(), game.setting), serial, passes, known))
+
+        blocked, passed = (self._once((serial, fight.side, passes), partial(forecast, passes)) for passes in (False, True))
+        return blocked, passed
+
+    def _once(self, question: tuple[object, ...], forecast: Callable[[], FightForecast]) -> FightForecast:
+        """Return a forecast of a fight, computing it once for each position of the game."""
+        stamp = self._stamp()
+        self._fights = {key: known for key, known in self._fights.items() if key[0] == stamp}
+        if (stamp, question) not in self._fights:
+            self._fights[stamp, question] = forecast()
+        return self._fights[stamp, question]
+
     def if_ordered(self, order: Order, years: float = YEARS, branches: int = IF_BRANCHES) -> Pair | Refusal:
         """Start forecasts without and with an order, or return its refusal."""
         game = self.game
@@ -98,17 +135,17 @@ class Foresight:
         return Pair(self.ask(years, branches), self._start(Rollouts.of(game, space=fork).ticket(years, branches)))
 
     def if_blocked_or_passed(
-        self, serial: int, years: float = YEARS, branches: int = IF_BRANCHES, aims: Aims | None = None
+        self, serial: int, years: float = YEARS, branches: int = IF_BRANCHES, aims: Aims | None = None, state: str | None = None
     ) -> Pair:
         """Start forecasts for an open motion being blocked (first) and passing (second).
 
         Both are also sampled after `SOON` days. In each rollout, votes are sampled conditional on that result. `aims` defaults to
-        those of the game's AI states.
+        those of the game's AI states. `state` is the viewer of the motion's fight, as in `fight`.
 
         Raises:
             ValueError: The motion is not open.
         """
-        pair = self._vote_pair(serial, years, branches, aims)
+        pair = self._vote_pair(serial, years, branches, aims, state)
         self._start(pair.first)
         self._start(pair.second)
         return pair
@@ -124,23 +161,18 @@ class Foresight:
         pair, seen = self._vote_pair(serial, 1.0, branches), []
         for ticket, fates in zip((pair.first, pair.second), pair.fates or (None, None), strict=True):
             ticket.live()
-            ends = np.bincount(fates.ends[fates.ends >= 0], minlength=len(words.OUTCOMES)) if fates is not None else np.zeros(0)
-            seen.append(np.concatenate([ends, (ticket.told[:, PARTS] > 0).any(axis=2).sum(axis=0)]) / branches)
+            ends = [chance.value for chance in fates.ends.values()] if fates is not None else []
+            seen.append(np.concatenate([ends, (ticket.told[:, PARTS] > 0).any(axis=2).mean(axis=0)]))
         return bool(np.abs(seen[1] - seen[0]).max(initial=0.0) >= APART)
 
-    def _vote_pair(self, serial: int, years: float, branches: int, aims: Aims | None = None) -> Pair:
+    def _vote_pair(self, serial: int, years: float, branches: int, aims: Aims | None = None, state: str | None = None) -> Pair:
         """Return the forecasts for a motion being blocked and passing, not yet started."""
         rollouts = Rollouts.of(self.game)
         masked, known = rollouts.masked, self.game.aims(serial) if aims is None else aims
-        rows = masked.space.world.proposals
-        row = set_apart(masked.space, int(rows["crisis"][rows["serial"] == serial].max(initial=0)))
-        fates = (Fates(row, branches), Fates(row, branches)) if row >= 0 else None
-
-        def ticket(passes: bool) -> Ticket:
-            vote = self._voting(masked, serial, passes, known)
-            return rollouts.ticket(years, branches, vote, soon=SOON, note=fates[passes].note if fates else None)
-
-        return Pair(ticket(False), ticket(True), fates)
+        tickets = (
+            rollouts.ticket(years, branches, self._voting(masked, serial, passes, known), soon=SOON) for passes in (False, True)
+        )
+        return Pair(next(tickets), next(tickets), self.fight_stakes(serial, state, known))
 
     def _voting(self, blind: MaskedWorld, serial: int, passes: bool, aims: Aims) -> Prepare:
         """Return a callback that sets the members' votes so that the motion passes or fails."""

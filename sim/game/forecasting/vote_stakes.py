@@ -10,7 +10,7 @@ from sim.game.forecasting.service import Pair
 from sim.vocab import theatre as words
 
 YEARS = 1.0
-"""Forecast horizon in years."""
+"""The horizon of the events, in years. A fight is forecast to its end (`crisis_outcomes`)."""
 MOST = 5
 """Maximum number of outcomes and events reported."""
 SEEN = 0.02
@@ -71,5 +71,5 @@ def crisis_outcomes(pair: Pair) -> list[Consequence]:
 
 
 def deaths(pair: Pair) -> tuple[float, float] | None:
-    """Return the median deaths in the motion's crisis if it (passes, is blocked), or None if it has no theatre."""
-    return (pair.fates[1].killed, pair.fates[0].killed) if pair.fates else None
+    """Return the further deaths expected in the motion's crisis if it (passes, is blocked), or None if it has no theatre."""
+    return (pair.fates[1].dead, pair.fates[0].dead) if pair.fates else None

@@ -4,7 +4,7 @@ from functools import partial
 
 from sim.game.cards.membership_feedback import feared_by, what_parts, who_comes
 from sim.game.diplomacy.available_orders import Action
-from sim.game.diplomacy.crisis_status import chances_if_mediated
+from sim.game.forecasting.crisis_outcomes import Fight
 from sim.gui.i18n import translate
 from sim.gui.screens.common.icons import points
 from sim.gui.view_state import View
@@ -59,14 +59,14 @@ def talks(view: View, crisis: int) -> str:
     """Describe the chance that mediation succeeds and its effect on the battle's outcome."""
     game, parameters = view.game, view.game.setting.parameters[0]
     share, part = percent(float(parameters["mediation_success"])), percent(float(parameters["mediation_effect"]))
-    now = view.read(("ends", crisis), lambda: game.ends(crisis))
-    if not now:
+    now, fight = game.ends(crisis, view.seat), Fight.of(game, crisis, view.seat)
+    if fight is None:
         return translate(
             "{share} of such talks succeed, cutting the intensity by {part}. Otherwise you only pay the cost.",
             share=share,
             part=part,
         )
-    then = view.read(("heard", crisis), lambda: chances_if_mediated(game.space, game.setting, crisis))
+    then = view.read(("heard", crisis), lambda: fight.mediated().forecast().likeliest())
     before, after = (percent(sum(ends.get(end, 0.0) for end in AGREED)) for ends in (now, then))
     if before == after:
         return translate(

@@ -10,11 +10,13 @@ from sim.gui.screens.flow.game_menu import menu_dialog
 from sim.gui.screens.flow.save_dialogs import load_dialog, save_dialog
 from sim.gui.screens.flow.settings_dialog import settings_dialog
 from sim.gui.screens.inspectors.action_dialogs import amend_dialog, amount_dialog, confirm_dialog, cut_dialog
+from sim.gui.screens.inspectors.contingent_dialog import contingent_dialog
 from sim.gui.screens.inspectors.decision_dialog import decision_dialog
 from sim.gui.view_state import View
 
 DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
     "decision": decision_dialog,
+    "contingents": contingent_dialog,
     "amount": amount_dialog,
     "sure": confirm_dialog,
     "cut": cut_dialog,

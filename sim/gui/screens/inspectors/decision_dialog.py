@@ -1,4 +1,4 @@
-"""The dialog for any pending decision: appeal, contribution, consent, escalation, renewal or scripted choice.
+"""The dialog for any pending decision: appeal, consent, escalation, renewal or scripted choice.
 
 Each option shows its meaning and, where it can be computed, its likely result. If the player does not answer, the model decides
 at the deadline.
@@ -12,9 +12,9 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.theme import mix_colours
-from sim.gui.kit.widgets import button, slider
+from sim.gui.kit.widgets import button
 from sim.gui.screens.common.decision_text import ICONS, Answer, answer_of, story_of, subject_of, title_of
-from sim.gui.screens.common.icons import men
+from sim.gui.screens.inspectors.contingent_dialog import contingent_dialog
 from sim.gui.screens.voting.council_levers import lost_words
 from sim.gui.view_state import View
 from sim.orders.order import Order
@@ -37,20 +37,20 @@ def decision_dialog(ui: Ui, view: View, serial: int) -> None:
     if one is None or view.seat is None:
         view.dialog = None
         return
+    if one.kind == "contribute":
+        contingent_dialog(ui, view, one.subject)
+        return
     options = [option for option in one.options if option != "none" or one.kind == "appeal"]
     answers = {option: with_prospect(view, one, option, answer_of(view, one, option)) for option in options}
     width = WIDE - 40
     heights = [answer_height(ui, answer, width) for answer in answers.values()]
-    slider_high = 50.0 if one.kind == "contribute" else 0.0
-    high = about_height(ui, view, one, width) + slider_high + sum(heights) + GAP * len(heights) + FOOT + 72
+    high = about_height(ui, view, one, width) + sum(heights) + GAP * len(heights) + FOOT + 72
     with dialog(ui, "decision", title_of(view, one), WIDE, high, ICONS[one.kind]) as opened:
         inner = opened.inner
         y = inner.y + about(ui, view, one, inner)
-        value = troops(ui, one, Box(inner.x, y, inner.w, 40)) if one.kind == "contribute" else 0.0
-        y += slider_high
         taken: Order | None = None
         for (option, answer), tall in zip(answers.items(), heights, strict=True):
-            taken = choice(ui, view, one, option, answer, value, Box(inner.x, y, inner.w, tall)) or taken
+            taken = choice(ui, view, one, option, answer, Box(inner.x, y, inner.w, tall)) or taken
             y += tall + GAP
         later = Box(inner.right - 250, inner.bottom - 34, 250, 34)
         if button(ui, "decision.later", later, translate("Decide later"), "clock", size=14):
@@ -90,25 +90,11 @@ def answer_height(ui: Ui, answer: Answer, width: float) -> float:
     return 34 + ui.paragraph_height(room, answer.text, 13) + ui.paragraph_height(room, answer.effects, 13)
 
 
-def troops(ui: Ui, one: "OpenDecision", box: Box) -> float:
-    """Draw a slider from zero to the troops requested, and return its value."""
-    key = f"decision.troops.{one.serial}"
-    known = ui.memory.get(key, one.value)
-    value = float(known) if isinstance(known, (int, float)) else one.value
-    step = max(1.0, round(one.value / 20))
-    value = slider(ui, "decision.troops", Box(box.x, box.y, box.w, 34), value, 0.0, max(1.0, one.value), step, men(value))
-    ui.memory[key] = value
-    return value
-
-
-def choice(ui: Ui, view: View, one: "OpenDecision", option: str, answer: Answer, value: float, box: Box) -> Order | None:
+def choice(ui: Ui, view: View, one: "OpenDecision", option: str, answer: Answer, box: Box) -> Order | None:
     """Draw one option with its meaning and effects. Return its order if it was chosen."""
     c = ui.colours
     id = f"decision.{option}"
-    order = Order(
-        str(one.state), one.kind, option, one.subject, value if option == "yes" and one.kind == "contribute" else 0.0,
-        None, str(one.organisation) if one.organisation else None,
-    )  # fmt: skip
+    order = Order(str(one.state), one.kind, option, one.subject, 0.0, None, str(one.organisation) if one.organisation else None)
     reason = view.refusal(order)
     hit = ui.hit(id, box, text=answer.title, state=f"disabled: {reason}" if reason else "")
     ui.box(

@@ -4,6 +4,7 @@ from datetime import date
 
 import numpy as np
 
+from sim.game.diplomacy.contingents import CAVEAT_TITLES
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
@@ -14,6 +15,7 @@ from sim.gui.screens.common.panel import Flow, body, empty_panel, head, headline
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.vocab import kinds
+from sim.vocab.contingents import AIR, CAVEATS
 
 ANSWER_WORDS = ("no answer yet", "contributes", "refuses")
 
@@ -95,6 +97,9 @@ def contingents(ui: Ui, view: View, place: int, flow: Flow) -> None:
             "bold",
             "right",
         )
+        if answer == 1:
+            below = flow.take(22)
+            ui.text(below.x + 24, below.y, arrangement_words(view, rows[state]), 13, c.third, most=below.w - 24)
     flow.y += 8
     mine = [one for one in view.waiting() if one.kind == "contribute" and one.subject == int(view.shown)]
     for one in mine:
@@ -102,6 +107,18 @@ def contingents(ui: Ui, view: View, place: int, flow: Flow) -> None:
             ui, f"force.contribute.{one.serial}", flow.take(36, 4), translate("Decide on troops"), "users", primary=True, size=14
         ):
             view.dialog = ("decision", one.serial)
+    is_raised = int(view.snapshot.world.deployments["stage"][place]) == kinds.MOBILISING
+    if is_raised and not mine and view.seat is not None:
+        if button(ui, "force.offers", flow.take(36, 4), translate("Make offers"), "handshake", size=14):
+            view.dialog = ("contingents", int(view.shown))
+
+
+def arrangement_words(view: View, row) -> str:
+    """Describe a contingent's caveat, arrival and lift."""
+    parts = [translate_term(CAVEAT_TITLES[CAVEATS[int(row["caveat"])]]), day_text(int(row["arrives"]))]
+    if int(row["lifter"]) >= 0 and int(row["route"]) == AIR:
+        parts.append(translate("Lift: {state}.", state=view.state_name(view.code(int(row["lifter"])))))
+    return " · ".join(parts)
 
 
 __all__ = ["Box", "force_panel"]

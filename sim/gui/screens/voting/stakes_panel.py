@@ -179,7 +179,7 @@ def summary(view: View, motion: MotionReading, told: Stakes) -> str:
         passed, blocked = (format_number(round(dead, -1 if dead >= 100 else 0)) for dead in told.killed)
         return translate("Expected deaths: {passed} if it passes, {blocked} if it is blocked.", passed=passed, blocked=blocked)
     if told.matters:
-        return translate("The columns show the next year with and without this decision.")
+        return translate("The columns show what follows with and without this decision.")
     if motion.target == view.seat and motion.instrument in TROOPS:
         return translate("The fight would end before the troops arrive.")
     if vote_consequence_text(view, motion):

@@ -1,0 +1,46 @@
+"""What a theatre takes from the rest of the world before a turn, and what stands in for that world during a forecast."""
+
+from sim.compiler import entry, rule
+from sim.theatre.allied_forces import call_guests, has_lost_patience
+from sim.theatre.commitment import hear_answer
+from sim.theatre.entry_points import delayed, is_cut_off
+from sim.theatre.setup import clear_formation
+from sim.theatre.turn import days_of
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+from sim.world.layout import Setting, World
+from sim.world.row_types import SettingRows, WorldRows
+
+WATCHED = 0.5
+"""Minimum mediation level under an observer mission. It helps both talks and intelligence."""
+
+
+@entry
+def brief(world: World, setting: Setting, theatre: int, crisis: int) -> None:
+    """Update a theatre with the alliance's credibility, answer, aid, mission and contingents as they are today."""
+    contest, record = world.theatres[theatre], world.crises[crisis]
+    if record.organisation >= 0:
+        contest.shield = world.organisations[record.organisation].credibility
+    is_aided = record.granted >= kinds.MATERIAL_AID and record.granted <= kinds.COLLECTIVE_DEFENCE
+    contest.supplied = 1 if is_aided and not is_cut_off(world, theatre) else 0
+    if record.granted == kinds.MISSION or record.granted == kinds.MEDIATION:
+        contest.mediation = max(contest.mediation, WATCHED)
+    call_guests(world, setting, theatre)
+    hear_answer(world, setting, theatre, crisis)
+
+
+@rule
+def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int) -> None:
+    """Before a turn of a forecast, do to the allied formations what the law and logistics do to their contingents in a run.
+
+    They wait or divert while no airhead is open, and leave when their mandate or their government's patience ends.
+    """
+    today = world.now[0].day
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        guest = world.formations[theatre, index]
+        if guest.guest == 1 and guest.men > 0.0:
+            if guest.leaves <= today or has_lost_patience(world, setting, theatre, index):
+                clear_formation(guest)
+            elif guest.arrives >= today and is_cut_off(world, theatre):
+                delay = delayed(guest.arrives, guest.by_road, today, days_of(world.theatres[theatre].turn)) - guest.arrives
+                guest.arrives, guest.complete = guest.arrives + delay, guest.complete + delay

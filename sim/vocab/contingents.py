@@ -1,0 +1,27 @@
+"""Vocabulary of national contingents: their caveats, their routes, and the orders that arrange them.
+
+Numbers are stored in world states and saves, so append and never reorder.
+"""
+
+CAVEATS = ("no_caveat", "guard_only", "no_combat")
+"""What a government forbids its troops.
+
+- no_caveat: they do whatever the mandate allows.
+- guard_only: they defend the place where they stand, and never attack.
+- no_combat: they evacuate, bring relief and train, and fight only in self-defence.
+"""
+NO_CAVEAT, GUARD_ONLY, NO_COMBAT = range(3)
+
+ROUTES = ("none", "in_country", "road", "air")
+"""How a contingent reaches its host. `road` includes rail."""
+NO_ROUTE, IN_COUNTRY, ROAD, AIR = range(4)
+
+ORDERS = ("no", "yes", *CAVEATS, "unit", "offer_lift", "withdraw_lift")
+"""The options of a `contribute` order. The first two answer the request; the others arrange a contingent before it sets out.
+
+- a caveat: attach it to one's own contingent.
+- unit: send the unit whose index is the order's value minus 1. With 0 the troops are drawn from the whole army.
+- offer_lift, withdraw_lift: fly the contingent of `whom`, or no longer do so.
+"""
+FIRST_CAVEAT = 2
+UNIT, OFFER_LIFT, WITHDRAW_LIFT = range(5, 8)

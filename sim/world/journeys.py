@@ -1,0 +1,150 @@
+"""How long a contingent takes to reach its host, given its unit, its route and whose aircraft carry it."""
+
+from sim.compiler import rarely_called, rule
+from sim.vocab import contingents, kinds
+from sim.vocab.arithmetic import ratio
+from sim.vocab.calendar import NEVER
+from sim.world.routes import NO_ROAD, flight_length, road_length
+from sim.world.row_types import SettingRows, WorldRows
+
+
+@rule
+def garrison(world: WorldRows, host: int, state: int) -> float:
+    """Return the personnel that a contributor already has at open bases in the host."""
+    total = 0.0
+    for base in range(world.bases.shape[0]):
+        record = world.bases[base]
+        if record.host == host and record.holder == state and record.status == kinds.BASE_OPEN:
+            total += record.personnel
+    return total
+
+
+@rule
+def is_available(world: WorldRows, force: int, state: int, unit: int) -> bool:
+    """Return True for a unit that a state has assigned to this kind of force and that is not serving in another deployment."""
+    record, deployment = world.units[unit], world.deployments[force]
+    if record.owner != state or record.organisation != deployment.organisation or record.force != deployment.instrument:
+        return False
+    return record.since <= world.now[0].day < record.until and (record.deployment == 0 or record.deployment == deployment.serial)
+
+
+@rule
+def origin_of(world: WorldRows, setting: SettingRows, force: int, state: int) -> int:
+    """Return the state from which a contingent sets out: its unit's station, or else the nearest of its available units'."""
+    chosen, host = world.contingents[force, state].unit, world.deployments[force].host
+    if chosen >= 0:
+        return world.units[chosen].home if world.units[chosen].home >= 0 else state
+    origin = state
+    for unit in range(world.units.shape[0]):
+        home = world.units[unit].home
+        if home >= 0 and is_available(world, force, state, unit):
+            if setting.roads[home, host].distance < setting.roads[origin, host].distance:
+                origin = home
+    return origin
+
+
+@rule
+def readiness_of(world: WorldRows, force: int, state: int) -> float:
+    """Return a contingent's readiness: that of its army, averaged with its unit's if it is a single unit."""
+    unit, army = world.contingents[force, state].unit, world.states[state].readiness
+    return army if unit < 0 else 0.5 * (army + world.units[unit].readiness)
+
+
+@rule
+def expected_troops(world: WorldRows, force: int, state: int) -> float:
+    """Return the troops that a state sends, or those that it is asked for while it has not answered."""
+    contingent = world.contingents[force, state]
+    return contingent.asked if contingent.answer == 0 else contingent.troops
+
+
+@rule
+def carrier_of(world: WorldRows, force: int, state: int) -> int:
+    """Return the state whose aircraft carry a contingent."""
+    lifter = world.contingents[force, state].lifter
+    return lifter if lifter >= 0 else state
+
+
+@rule
+def waiting_for_lift(world: WorldRows, force: int, state: int) -> float:
+    """Return the troops that a contingent's carrier flies before it: those of earlier forces, and its guests in this one."""
+    total, carrier = 0.0, carrier_of(world, force, state)
+    for other in range(world.now[0].deployments_used):
+        deployment = world.deployments[other]
+        if deployment.serial > 0:
+            for sender in range(world.states.shape[0]):
+                contingent = world.contingents[other, sender]
+                if other == force:
+                    total += expected_troops(world, force, sender) if sender != state and contingent.lifter == carrier else 0.0
+                elif deployment.stage == kinds.MOVING and contingent.route == contingents.AIR:
+                    if world.now[0].day < contingent.arrives < NEVER and carrier_of(world, other, sender) == carrier:
+                        total += contingent.troops
+    return total
+
+
+@rule
+def days_by_air(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> float:
+    """Return the days needed to fly troops in. The leading power has more aircraft, and long flights mean fewer sorties."""
+    p, carrier = setting.parameters[0], carrier_of(world, force, state)
+    way = flight_length(world, setting, force, state, origin_of(world, setting, force, state))
+    leads = world.organisations[world.deployments[force].organisation].leading == carrier
+    lift = (p.lift_capacity if leads else p.lift_others) * p.lift_range / max(way, p.lift_range)
+    return way / p.lift_speed + ratio(troops + waiting_for_lift(world, force, state), lift)
+
+
+@rule
+def days_by_road(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> float:
+    """Return the days needed to move troops overland, or `NO_ROAD`."""
+    p = setting.parameters[0]
+    way = road_length(world, setting, force, state, origin_of(world, setting, force, state))
+    return NO_ROAD if way >= NO_ROAD else way / p.road_speed + troops / p.road_capacity
+
+
+@rule
+def days_to_mobilise(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
+    """Return the days from a contributor's yes to its departure."""
+    p = setting.parameters[0]
+    return p.mobilisation_days + p.mobilisation_unready * (1.0 - readiness_of(world, force, state))
+
+
+@rarely_called
+@rule
+def journey(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> tuple[int, int]:
+    """Return a contingent's fastest route (`contingents.ROUTES`) and the days from its government's yes to its arrival.
+
+    Troops at bases in the host arrive the next day, and only the rest have to be moved.
+    """
+    host = world.deployments[force].host
+    moved = troops - garrison(world, host, state)
+    if state != host and moved <= 0.0:
+        return contingents.IN_COUNTRY, 1
+    days = days_to_mobilise(world, setting, force, state)
+    if state == host or origin_of(world, setting, force, state) == host:
+        return contingents.IN_COUNTRY, max(1, int(days))
+    air, road = days_by_air(world, setting, force, state, moved), days_by_road(world, setting, force, state, moved)
+    return (contingents.AIR if air < road else contingents.ROAD), max(1, int(days + min(air, road)))
+
+
+@rule
+def travel_days(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> int:
+    """Return the days from a contributor's yes to its arrival by the fastest route."""
+    return journey(world, setting, force, state, troops)[1]
+
+
+@rule
+def days_to_first_echelon(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> int:
+    """Return the days until enough of a contingent has arrived to act. A small one arrives all at once."""
+    return travel_days(world, setting, force, state, min(troops, setting.parameters[0].first_echelon))
+
+
+@rarely_called
+@rule
+def arrival_without_airhead(world: WorldRows, setting: SettingRows, force: int, state: int) -> int:
+    """Return the day on which a contingent arrives if no airport is open, or `NEVER` if it has no other way in.
+
+    A state with a base in the host lands there.
+    """
+    contingent, deployment = world.contingents[force, state], world.deployments[force]
+    if contingent.route != contingents.AIR or garrison(world, deployment.host, state) > 0.0:
+        return contingent.arrives
+    road = days_by_road(world, setting, force, state, min(contingent.troops, setting.parameters[0].first_echelon))
+    return NEVER if road >= NO_ROAD else deployment.decided + 1 + int(days_to_mobilise(world, setting, force, state) + road)
