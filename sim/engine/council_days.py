@@ -1,5 +1,7 @@
 """Run the council and the raising of troops ahead of the fighting, for forecasts of what they would change."""
 
+from sim.bargaining.keeping import answer_deals
+from sim.bargaining.troop_bids import bid_for_troops
 from sim.charter import enact as charter
 from sim.compiler import entry, rule
 from sim.dynamics import logistics
@@ -41,10 +43,12 @@ def answer_ahead(world: World, setting: Setting, crisis: int) -> None:
     now, record = world.now[0], world.crises[crisis]
     today = now.day
     while is_pending(world, record.serial) and now.day < today + LONGEST:
+        answer_deals(world, setting)
         answer_due(world, setting)
         charter.enact(world, setting)
         logistics.move(world, setting)
         arrange_new_forces(world, setting)
+        bid_for_troops(world, setting)
         brief(world, setting, record.theatre, crisis)
         now.chronicle_drained, now.rulings_drained = now.chronicle_written, now.rulings_written
         now.day += 1

@@ -3,6 +3,7 @@
 from sim.bargaining.agenda import table_routine_business
 from sim.bargaining.bidding import bid_for_votes
 from sim.bargaining.keeping import answer_deals, review_promises
+from sim.bargaining.troop_bids import bid_for_troops
 from sim.charter import enact as charter
 from sim.charter.appeals import refer_government_crises
 from sim.compiler import entry, rule
@@ -106,6 +107,7 @@ def simulate_day(world, setting):
         work_on_motions(world, setting)
         bid_for_votes(world, setting)
         arrange_new_forces(world, setting)
+        bid_for_troops(world, setting)
         consider_official_actions(world, setting)
         refer_government_crises(world)  # states react on the next day
     if is_busy or is_month:

@@ -5,6 +5,7 @@ from sim.vocab import contingents, deals, kinds
 from sim.vocab.arithmetic import logistic
 from sim.world.facts import interest_in
 from sim.world.pools import crisis_slot
+from sim.world.promises import pull_to_send
 from sim.world.queries import is_boycotting
 from sim.world.rng import L_CONTRIBUTION, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
@@ -72,7 +73,7 @@ def contribution_utility(world, setting, force, state):
     utility += interest_in(world, state, deals.SEND, deployment.host) + interest_in(world, state, deals.SEND, state)
     if seat.case_by_case == 1:
         utility -= p.contribute_case_by_case
-    return utility
+    return utility + pull_to_send(world, setting, state, force)
 
 
 @rule

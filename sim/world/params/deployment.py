@@ -12,6 +12,7 @@ DEPLOYMENT_PARAMETERS: tuple[Parameter, ...] = (
     assumed("corridor_detour", 0.6, 0.0, 3.0, "share", "distance added to a flight that must avoid closed airspace"),
     assumed("transit_affinity", -0.1, -1.0, 1.0, "index", "affinity with sender or host below which a state refuses transit"),
     assumed("contribute_lifted", 0.6, 0.0, 1.0, "share", "share of the reluctance due to distance that an offer of lift removes"),
+    assumed("force_worth", 6.0, 0.0, 20.0, "logit", "what a host or leading power would give for a whole force"),
     assumed("caveat_guard", 1.5, 0.0, 6.0, "logit", "margin of willingness below which troops are sent only to guard"),
     assumed("caveat_no_combat", 0.5, 0.0, 6.0, "logit", "margin of willingness below which troops are barred from combat"),
     assumed("pledge_guard", 0.7, 0.0, 1.0, "share", "commitment shown by troops that only guard, relative to combat troops"),

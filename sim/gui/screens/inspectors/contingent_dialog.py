@@ -26,8 +26,8 @@ if TYPE_CHECKING:
 WIDE, HIGH, GAP = 980.0, 650.0, 28.0
 ROW = 50.0
 """Height of another member's contingent."""
-OTHERS, ENDS = 8, 3
-"""The most contingents on a page, and the most outcomes listed."""
+OTHERS, OFFERS, ENDS = 8, 5, 3
+"""The most contingents on a page, and the most offers and outcomes listed."""
 CAVEAT_MEANINGS = {
     "no_caveat": Message("They do whatever the mandate allows. The strongest signal, and the greatest risk."),
     "guard_only": Message("They defend the place where they stand and never attack. A weaker signal."),
@@ -48,7 +48,12 @@ def contingent_dialog(ui: Ui, view: View, serial: int) -> None:
         inner = opened.inner
         half = (inner.w - GAP) / 2 if asked is not None else inner.w
         others = [one for one in all_of_them if one.state != view.seat]
-        other_contingents(ui, view, serial, others, Box(inner.right - half, inner.y, half, inner.h - 50))
+        right, partner = Box(inner.right - half, inner.y, half, inner.h - 70), ui.memory.get(f"decision.partner.{serial}")
+        chosen = next((one for one in others if one.state == partner), None)
+        if chosen is None:
+            other_contingents(ui, view, serial, others, right)
+        else:
+            offers_to(ui, view, serial, chosen, right)
         later = translate("Decide later") if asked is not None else translate("Close")
         if asked is not None:
             answer = our_contingent(ui, view, asked, Box(inner.x, inner.y, half, inner.h))
@@ -124,7 +129,9 @@ def journey_words(view: View, one: Contingent) -> str:
     day = short_day(one.arrives)
     if one.route == "in_country":
         return translate("Already in the country; in position on {day}.", day=day)
-    text = translate("Arrives by air on {day}.", day=day) if one.route == "air" else translate("Arrives overland on {day}.", day=day)
+    text = translate("Arrives overland on {day}.", day=day)
+    if one.route == "air":
+        text = translate("Arrives by air on {day}.", day=day)
     if one.complete > one.arrives:
         text = f"{text} {translate('Complete on {day}.', day=short_day(one.complete))}"
     if one.lifter is not None and one.route == "air":
@@ -165,25 +172,56 @@ def forecast(ui: Ui, view: View, force: int, answers: tuple[Order, Order], box: 
 
 
 def other_contingents(ui: Ui, view: View, serial: int, others: list[Contingent], box: Box) -> None:
-    """Draw a page of the other members' contingents, each with our offer of lift."""
+    """Draw a page of the other members' contingents, each with a button for our offers."""
     c, y = ui.colours, heading(ui, box, box.y, translate("Other contingents"))
     if not others:
         ui.text(box.x, y, translate("Nobody else has been asked."), 14, c.third, most=box.w)
     page, pages = ui.memory.get("decision.page", 0), -(-len(others) // OTHERS)
     page = page % pages if isinstance(page, int) and pages else 0
-    moves = view.read(("contingent moves", serial), lambda: view.game.contingent_moves(serial, str(view.seat)))
     for one in others[page * OTHERS : (page + 1) * OTHERS]:
-        ui.flag(view.flag(one.state), box.x, y + 5, 12)
-        said = translate(
-            "{state}: {n}, {chance} likely", state=view.state_name(one.state), n=men(one.troops), chance=percent(one.chance)
-        )
-        ui.text(box.x + 26, y, said, 14, c.text, "medium", most=box.w - 156)
-        ui.text(box.x + 26, y + 24, journey_words(view, one), 13, c.second, most=box.w - 26)
-        for move in (move for move in moves if move.order.whom == one.state):
-            is_offered, at = move.order.option == "withdraw_lift", Box(box.right - 124, y - 2, 124, 26)
-            reason = translate_term(move.refusal) if move.refusal else ""
-            if button(ui, f"decision.lift.{one.state}", at, translate("Offer lift"), on=is_offered, reason=reason, size=13):
-                view.give(move.order)
+        contingent_row(ui, view, one, Box(box.x, y, box.w, ROW))
+        if button(ui, f"decision.offers.{one.state}", Box(box.right - 110, y - 2, 110, 26), translate("Offers"), size=13):
+            ui.memory[f"decision.partner.{serial}"] = one.state
         y += ROW
     if pages > 1 and button(ui, "decision.page", Box(box.x, y, 200, 28), translate("More contingents"), size=13):
         ui.memory["decision.page"] = page + 1
+
+
+def contingent_row(ui: Ui, view: View, one: Contingent, box: Box) -> None:
+    """Draw another member's contingent: its size, the chance that it is sent, and its journey."""
+    ui.flag(view.flag(one.state), box.x, box.y + 5, 12)
+    name, chance = view.state_name(one.state), percent(one.chance)
+    said = translate("{state}: {n} troops, {chance} likely", state=name, n=men(one.troops), chance=chance)
+    ui.text(box.x + 26, box.y, said, 14, ui.colours.text, "medium", most=box.w - 142)
+    ui.text(box.x + 26, box.y + 24, journey_words(view, one), 13, ui.colours.second, most=box.w - 26)
+
+
+def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> None:
+    """Draw what we can offer for another member's contingent: lift, payments and promises, or the deal already made."""
+    game, seat, y = view.game, str(view.seat), heading(ui, box, box.y, translate("Offers"))
+    contingent_row(ui, view, one, Box(box.x, y, box.w, ROW))
+    if button(ui, "decision.back", Box(box.right - 110, y - 2, 110, 26), translate("Back"), size=13):
+        ui.memory[f"decision.partner.{serial}"] = None
+    y += ROW + 8
+    for move in view.read(("contingent moves", serial), lambda: game.contingent_moves(serial, seat)):
+        if move.order.whom == one.state:
+            text = translate("Offer lift") if move.order.option == "offer_lift" else translate("Withdraw our offer of lift")
+            reason = translate_term(move.refusal) if move.refusal else ""
+            if button(ui, "decision.lift", Box(box.x, y, box.w, 34), text, "plane", reason=reason, size=14):
+                view.give(move.order)
+            y += 44
+    made = [deal for deal in view.read("deals", game.deals) if (deal.giver, deal.taker) == (seat, one.state)]
+    if made and made[-1].opened == game.today:
+        stage = translate("They accepted.") if made[-1].stage == "agreed" else translate("They refused.")
+        stage = translate("They have not answered yet.") if made[-1].stage == "offered" else stage
+        y += ui.paragraph(Box(box.x, y, box.w, 60), f"{made[-1].text} {stage}", 13, ui.colours.gold) + 10
+    offers = view.read(("troop offers", serial, one.state), lambda: game.offers_for(seat, one.state, "troops", serial))
+    for number, offer in enumerate(offers[:OFFERS] if one.chance < 1.0 else ()):
+        ui.paragraph(
+            Box(box.x, y, box.w - 150, ROW), translate_term(offer.refusal) if offer.refusal else offer.text, 13, ui.colours.second
+        )
+        if not offer.refusal:
+            text = translate("Offer ({chance})", chance=percent(offer.acceptance))
+            if button(ui, f"decision.offer.{number}", Box(box.right - 140, y, 140, 32), text, size=13):
+                view.give(offer.order)
+        y += ROW + 4
