@@ -12,7 +12,7 @@ events:
     title: {en: "War for Karabakh: a republic of the Union against a member of the alliance", ru: "Война за Карабах: республика Союза против участника военного союза"}
     at: 1992-06-12
     requires: "affinity(ARM, AZE) < 0.2"
-    crisis: {kind: aggression, target: ARM, aggressor: AZE, intensity: {value: 0.6, range: [0.45, 0.75]}, external: 1.0, clarity: 0.4, treaty_territory: false, delimited: false, until: 1994-05-12, decay: 0.01}
+    crisis: {kind: aggression, target: ARM, aggressor: AZE, intensity: {value: 0.6, range: [0.45, 0.75]}, external: 1.0, clarity: 0.4, treaty_territory: false, delimited: false, until: 1994-05-12, unless: 'granted(karabakh_1992) >= "rapid_reaction_force"', decay: 0.01}
     do:
       - war_effort: {state: ARM, engaged: 0.5}
       - war_effort: {state: AZE, engaged: 0.5}
@@ -57,7 +57,7 @@ events:
     title: {en: "Civil war in Tajikistan", ru: "Гражданская война в Таджикистане"}
     at: 1992-06-27
     requires: "stability(TJK) < 0.6"
-    crisis: {kind: insurgency, target: TJK, aggressor: AFG, intensity: {value: 0.65, range: [0.5, 0.8]}, external: 0.4, clarity: 0.5, until: 1997-06-27, decay: 0.01}
+    crisis: {kind: insurgency, target: TJK, aggressor: AFG, intensity: {value: 0.65, range: [0.5, 0.8]}, external: 0.4, clarity: 0.5, until: 1997-06-27, unless: 'granted(tajik_war_1992) >= "rapid_reaction_force"', decay: 0.01}
     source: "decisions.yaml tajik_civil_war; 0.65 against 0.75: the garrisons of the Union stay under one command (judgement)"
 
   tajik_peacekeepers_1993:

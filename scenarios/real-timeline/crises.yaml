@@ -234,6 +234,7 @@ events:
       clarity: 0.75
       until: 1999-10-25
       ends: held
+      unless: "granted(batken_1999) >= \"peacekeepers\""
       men: 800
       holders: 2500
       places:

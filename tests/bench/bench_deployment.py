@@ -2,12 +2,12 @@
 
     python tests/bench/bench_deployment.py [--runs 200] [--only bloody-january]
 
-The crisis of a start is the first fight of its period, a border clash aside, whose target is a playable state; of those that are
-open on its first day, the newest. Failing that, it is the first whose target is a member of the alliance. On its first morning,
-the council adopts the force that fits the crisis in one arm, and refuses it in the other. The law is not consulted, since the
-question is what troops would change. The whole model then runs to the end of the start's period, with the same seeds in both
-arms: members decide on their contingents. The fight is released from its recorded end in both arms, as it is once a player gives
-an order in it; otherwise a certainty of the script would be compared with a chance of the model.
+The crisis of a start is the first fight of its period, a border clash aside, for which a force can be raised and whose target is
+a playable state; of those that are open on its first day, the newest. Failing that, it is the first whose target is a member of
+the alliance. On its first morning, the council adopts the force that fits the crisis in one arm, and refuses it in the other. The
+law is not consulted, since the question is what troops would change. The whole model then runs to the end of the start's period,
+with the same seeds in both arms: members decide on their contingents. The fight is released from its recorded end in both arms,
+as it is once a player gives an order in it; otherwise a certainty of the script would be compared with a chance of the model.
 """
 
 import argparse
@@ -83,6 +83,8 @@ def crisis_of(start: Start, name: str) -> Case | None:
         for index in sorted(fights, key=lambda index: -crises["opened"][index]):
             target = int(crises["target"][index])
             if crises["kind"][index] == kinds.BORDER_CLASH or crises["granted"][index] >= kinds.PEACEKEEPERS:
+                continue
+            if force_for(Case(space, int(index)), start.setting) is None:
                 continue
             if target in seats:
                 return Case(space.fork(), int(index))
@@ -162,12 +164,10 @@ def main() -> None:
             continue
         case, count = crisis_of(start, name), count + 1
         if case is None:
-            print(f"{name:24} no fight in the alliance")
+            print(f"{name:24} no fight for which the alliance can raise a force")
             continue
         force = force_for(case, start.setting)
-        if force is None:
-            print(f"{name:24} no member can be asked for troops yet")
-            continue
+        assert force is not None
         arms = (endings(case, start.setting, force, arm, given.runs, given.recorded_ends) for arm in (True, False))
         (granted, dead), (blocked, dead_alone) = arms
         changes = {end: 100.0 * ((granted == end).astype(int) - (blocked == end)) for end in range(1, len(words.OUTCOMES))}

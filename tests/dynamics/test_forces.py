@@ -9,12 +9,14 @@ from sim.dynamics import logistics, operations, statistics
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER, ordinal
 from sim.vocab.theatre import HELD_OUT, SETTLED
+from sim.world import journeys
 
 
 def days(small, state=FRIEND, troops=700.0):
     force = small.world.deployments[0]
     force.host, force.organisation, force.instrument = VICTIM, 0, kinds.RAPID_REACTION_FORCE
-    return call(logistics.travel_days, small.world, small.setting, 0, state, troops)
+    small.world.contingents["unit"] = small.world.contingents["lifter"] = -1
+    return call(journeys.travel_days, small.world, small.setting, 0, state, troops)
 
 
 def test_distance_size_and_unreadiness_delay():

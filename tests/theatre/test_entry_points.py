@@ -6,7 +6,7 @@ from dynamics.dynamics_world import FAR, FRIEND, VICTIM, small_world
 from sim.compiler import call
 from sim.scenario.models.battlefields import LANDINGS
 from sim.theatre import allied_defaults, entry_points
-from sim.vocab import kinds
+from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.pools import open_crisis, open_deployment
@@ -25,6 +25,7 @@ def besieged(status: int, against: int = 0):
     for state in (FRIEND, FAR):
         contingent = world.contingents[force, state]
         contingent.answer, contingent.troops, contingent.arrives = 1, 500.0, today + 1
+        contingent.route = contingents.ROAD if state == FRIEND else contingents.AIR
     world.deployments["stage"][force], world.deployments["arrives"][force] = kinds.MOVING, today + 1
     return small, today
 
@@ -57,6 +58,21 @@ def test_aid_does_not_land_either_and_nobody_asks_a_palace_for_its_runway():
     small, _ = besieged(words.LOST)
     small.world.theatre_places["use"][0] = words.NO_USE
     assert not call(entry_points.is_cut_off, small.world, 0), "where no airport is fought over, aircraft land as always"
+
+
+def test_a_distant_capital_has_an_airport_of_its_own():
+    small, _ = besieged(words.LOST)
+    capital = small.world.theatre_places[0, 1]
+    capital.kind, capital.worth, capital.status = words.CAPITAL, 0.3, words.HELD
+    assert call(entry_points.is_cut_off, small.world, 0), "the lost airport is the capital's"
+    capital.latitude = 8.0
+    assert not call(entry_points.is_cut_off, small.world, 0)
+
+
+def test_troops_without_an_airhead_take_the_road_once_that_is_sooner():
+    assert call(entry_points.delayed, 101, 104, 100, 1) == 102
+    assert call(entry_points.delayed, 101, 104, 100, 7) == 104
+    assert call(entry_points.delayed, 101, NEVER, 100, 7) == 108
 
 
 def test_every_kind_of_landing_is_a_kind_of_place():

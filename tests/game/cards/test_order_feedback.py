@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from sim.game.cards.catalog import MEASURE
-from sim.game.diplomacy.crisis_status import chances, chances_if_mediated
+from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.session import Game
 from sim.orders.order import Order
 from sim.vocab import kinds
@@ -40,9 +40,8 @@ def test_a_mediation_is_told_with_what_it_changed(game):
 
 
 def test_who_is_heard_makes_an_agreement_likelier(game):
-    war = war_of(game)
-    agreed = [sum(found(game.space, game.setting, war).get(end, 0.0) for end in ("settled", "frozen_line"))
-              for found in (chances, chances_if_mediated)]  # fmt: skip
+    fight = Fight.of(game, war_of(game))
+    agreed = [sum(one.forecast().chance(end).value for end in ("settled", "frozen_line")) for one in (fight, fight.mediated())]
     assert agreed[1] >= agreed[0]
 
 

@@ -3,9 +3,7 @@
 import pytest
 from gui.games import game_on, stage_on
 
-from sim.game.diplomacy.crisis_status import theatre_of
 from sim.game.diplomacy.motion_commitments import task_of
-from sim.game.forecasting.crisis_outcomes import set_apart
 from sim.game.forecasting.service import Foresight
 from sim.game.forecasting.vote_stakes import EVENTS, WORTH
 from sim.gui.screens.voting.council_members import pivotal_member
@@ -56,15 +54,6 @@ def test_every_compared_event_has_a_title_a_description_and_an_icon():
 def test_every_future_has_one_end(pair):
     for fates in pair.fates:
         assert sum(fates.chance(end).value for end in words.OUTCOMES) == pytest.approx(1.0)
-
-
-def test_a_theatre_that_is_set_apart_is_the_same_theatre(game, motion):
-    fork = game.space.fork()
-    before = fork.world.theatres[theatre_of(fork, motion.crisis)].copy()
-    row = set_apart(fork, motion.crisis)
-    assert row == len(fork.world.theatres) - 1 == theatre_of(fork, motion.crisis)
-    assert fork.world.theatres[row] == before
-    assert set_apart(fork, motion.crisis) == row and set_apart(fork, 987654) == -1
 
 
 def test_a_motion_for_troops_says_how_many_from_whom_and_for_how_long(game, motion):

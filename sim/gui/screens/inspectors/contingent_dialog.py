@@ -210,15 +210,20 @@ def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> Non
             if button(ui, "decision.lift", Box(box.x, y, box.w, 34), text, "plane", reason=reason, size=14):
                 view.give(move.order)
             y += 44
-    made = [deal for deal in view.read("deals", game.deals) if (deal.giver, deal.taker) == (seat, one.state)]
-    if made and made[-1].opened == game.today:
+    made = [
+        deal for deal in view.read("deals", game.deals) if (deal.giver, deal.taker, deal.subject) == (seat, one.state, serial)
+    ]
+    if made:
         stage = translate("They accepted.") if made[-1].stage == "agreed" else translate("They refused.")
         stage = translate("They have not answered yet.") if made[-1].stage == "offered" else stage
         y += ui.paragraph(Box(box.x, y, box.w, 60), f"{made[-1].text} {stage}", 13, ui.colours.gold) + 10
     offers = view.read(("troop offers", serial, one.state), lambda: game.offers_for(seat, one.state, "troops", serial))
     for number, offer in enumerate(offers[:OFFERS] if one.chance < 1.0 else ()):
         ui.paragraph(
-            Box(box.x, y, box.w - 150, ROW), translate_term(offer.refusal) if offer.refusal else offer.text, 13, ui.colours.second
+            Box(box.x, y, box.w - 150, ROW),
+            translate_term(offer.refusal.text) if offer.refusal else offer.text,
+            13,
+            ui.colours.second,
         )
         if not offer.refusal:
             text = translate("Offer ({chance})", chance=percent(offer.acceptance))
