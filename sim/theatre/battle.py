@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.theatre.insurgency import is_rebel_terrain
+from sim.vocab import contingents
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
@@ -88,7 +89,7 @@ def take_position(setting, formation, place, guns):
             place.guard0 += power
         else:  # evacuation, relief and training defend poorly
             place.guard0 += p.relief_guard * power
-    if formation.guest == 1:
+    if formation.guest == 1 and formation.caveat != contingents.NO_COMBAT:  # others neither deter nor relieve a garrison
         place.guests += present(formation)
 
 

@@ -40,7 +40,7 @@ def note_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: in
         is_third = state != record.target and state != record.aggressor
         if is_third and is_member(world, record.organisation, state) and not keeps_troops_home(world, setting, state):
             might += might_of(world, setting, state, record.target)
-    contest.rival = strength(world, enemy.state) if enemy.state >= 0 else in_all(enemy)
+    contest.rival = max(1.0, strength(world, enemy.state) if enemy.state >= 0 else in_all(enemy))
     contest.answered, contest.reach = day, ratio(might, might + contest.rival)
     contest.expected = contest.shield * contest.reach
 
@@ -76,7 +76,8 @@ def backing_of(world: WorldRows, setting: SettingRows, theatre: int) -> float:
         if guest.guest == 1 and guest.men > 0.0 and guest.promised <= today:
             might += guest.might
             believed += guest.might * guest.pledge * (1.0 if guest.arrives <= today else announced)
-    backing = ratio(believed, might + contest.rival)
+    everybody = ratio(contest.rival, 1.0 - contest.reach)  # members that stay away are counted, and missed
+    backing = ratio(believed, max(everybody, might + contest.rival))
     return max(backing, announced * contest.reach) if contest.mobilising == 1 else backing
 
 

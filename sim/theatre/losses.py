@@ -58,7 +58,7 @@ def update_will_for_help(world, setting, theatre, side, sent):
 def promise_of(world, theatre, formation):
     """Return the perceived power of an allied formation. Until it arrives, this is scaled by the alliance's credibility."""
     today = world.now[0].day
-    if formation.guest == 0 or formation.promised > today:
+    if formation.guest == 0 or formation.promised > today or formation.caveat == contingents.NO_COMBAT:
         return 0.0
     believed = 1.0 if formation.arrives <= today else world.theatres[theatre].shield
     return formation.men * formation.skill * believed
@@ -172,7 +172,8 @@ def reckon(world, setting, theatre, days):
                 formation.men += share1 if formation.side == words.CHALLENGER else share0
             side.men += formation.men
             side.power += formation.men * formation.skill
-        elif formation.side != words.BETWEEN and formation.caveat != contingents.NO_COMBAT:
+        elif formation.may_assault == 1 or (contest.kind == kinds.UNREST and formation.caveat != contingents.NO_COMBAT):
+            # Guards free the police for the streets, but they do not defeat an army or rebels.
             side.allied += present(formation) * formation.skill
         if formation.ready >= p.assault_ready and (formation.guest == 0 or formation.may_assault == 1):
             if is_free(world, theatre, formation):

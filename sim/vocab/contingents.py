@@ -8,7 +8,7 @@ CAVEATS = ("no_caveat", "guard_only", "no_combat")
 
 - no_caveat: they do whatever the mandate allows.
 - guard_only: they defend the place where they stand, and never attack.
-- no_combat: they evacuate, bring relief and train, and fight only in self-defence.
+- no_combat: they evacuate, bring relief and train, and fight only in self-defence. They deter nobody.
 """
 NO_CAVEAT, GUARD_ONLY, NO_COMBAT = range(3)
 

@@ -24,8 +24,10 @@ def test_distance_size_and_unreadiness_delay():
     assert days(small_world(), FAR) > usual
     assert days(small_world(), troops=5_000.0) > usual
     unready = small_world()
+    unready.setting.parameters["mobilisation_unready"] = 3.0  # arrivals are whole days, and the default adds less than one
+    ready = days(unready)
     unready.world.states["readiness"][FRIEND] = 0.0
-    assert days(unready) > usual
+    assert days(unready) > ready
     assert days(small_world(), VICTIM) <= usual
 
 

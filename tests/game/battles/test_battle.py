@@ -89,7 +89,7 @@ def test_who_goes_home_gives_ground_up(streets):
 
 def test_an_offer_of_talks_makes_a_settlement_likelier_and_calls_the_staffs_attack_off(streets):
     talks = (streets.order("talks"),)
-    assert streets.outlook(talks).ends["settled"].value > streets.outlook().ends["settled"].value
+    assert streets.outlook(talks, 3000).ends["settled"].value > streets.outlook((), 3000).ends["settled"].value
     assert held(streets, 0, *talks) < held(streets, 0)
 
 

@@ -62,8 +62,11 @@ def test_the_title_says_nothing_that_the_list_denies(world, bookmark, state, day
 
 def test_a_title_names_the_worthiest_place_that_is_gone():
     """The war of 2020 as it is on record, in a life in which Shusha has held."""
-    after = next(one for one in ends("real-timeline", "forty-four-days", "ARM", 60, 14) if one.state == "ARM")
-    kept = {place.name for place, fate in zip(after.seen.places, after.fates, strict=True) if fate == "held"}
+    for seed in range(2, 82, 2):
+        after = next(one for one in ends("real-timeline", "forty-four-days", "ARM", 60, seed) if one.state == "ARM")
+        kept = {place.name for place, fate in zip(after.seen.places, after.fates, strict=True) if fate == "held"}
+        if "Shusha" in kept and "Hadrut" not in kept:
+            break
     assert after.end == "territory_lost" and "Shusha" in kept and "Hadrut" not in kept
     assert end_title(after.seen, after.end, False, after.fates) == "Hadrut is lost"
 

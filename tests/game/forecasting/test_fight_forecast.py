@@ -79,7 +79,10 @@ def test_a_caveat_weakens_the_forecast_and_binds_the_troops():
     assert game.give(Order("RUS", "contribute", "yes", request.subject)) is None
     free = game.fight_forecast(crisis).chance("held").value
     assert game.give(Order("RUS", "contribute", "no_combat", request.subject)) is None
-    assert game.fight_forecast(crisis).chance("held").value < free - 0.05
+    token = game.fight_forecast(crisis).chance("held").value
+    assert game.give(Order("RUS", "contribute", "no", request.subject)) is None
+    assert game.fight_forecast(crisis).chance("held").value < token < free
+    assert game.give(Order("RUS", "contribute", "yes", request.subject)) is None
     ours = next(one for one in game.contingents(request.subject) if one.state == "RUS")
     game.advance(answers=False)
     force = list(game.space.world.deployments["serial"]).index(request.subject)
