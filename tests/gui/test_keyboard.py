@@ -75,6 +75,7 @@ def play_to_the_end(stage) -> int:
         elif view.dialog is not None:
             options = [note.id for note in stage.ui.notes if note.id.startswith("decision.") and not note.state]
             choices = [id for id in options if id not in ("decision.later", "decision.close", "decision.troops")]
+            choices = [id for id in choices if id in ("decision.no", "decision.yes")] or choices  # the others only arrange
             press(stage, choices[min(1, len(choices) - 1)])
             answered += 1
         elif view.panel == "council" and any(one.kind == "vote" for one in view.waiting()):

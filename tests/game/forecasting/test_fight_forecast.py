@@ -13,9 +13,9 @@ from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 
 
-def before_the_vote() -> tuple[Game, int, int]:
-    """Return a game of Russia and Kazakhstan, the serial of the motion for peacekeepers, and that of its crisis."""
-    game = Game.start("real-timeline", 1, {"RUS": "person", "KAZ": "person"}, bookmark="bloody-january")
+def before_the_vote(people: tuple[str, ...] = ("RUS", "KAZ")) -> tuple[Game, int, int]:
+    """Return a game, the serial of the motion for peacekeepers, and that of its crisis."""
+    game = Game.start("real-timeline", 1, dict.fromkeys(people, "person"), bookmark="bloody-january")
     appeal = next(one for one in game.waiting("KAZ") if one.kind == "appeal")
     assert game.give(Order("KAZ", "appeal", "peacekeepers", appeal.subject, organisation="CSTO")) is None
     while not game.motions():
@@ -23,8 +23,8 @@ def before_the_vote() -> tuple[Game, int, int]:
     return game, game.motions()[0], appeal.subject
 
 
-def after_the_vote(choice: str) -> tuple[Game, int]:
-    game, motion, crisis = before_the_vote()
+def after_the_vote(choice: str, people: tuple[str, ...] = ("RUS", "KAZ")) -> tuple[Game, int]:
+    game, motion, crisis = before_the_vote(people)
     rows = game.space.world.decisions
     votes = (rows["kind"] == kinds.VOTE) & (rows["subject"] == motion)
     rows["option"][votes], rows["chosen_by"][votes] = kinds.CHOICES.index(choice), kinds.BY_POLICY

@@ -17,6 +17,7 @@ from sim.gui.screens.common.icons import men
 from sim.gui.view_state import View
 from sim.orders.contingent_orders import force_being_raised
 from sim.orders.order import Order
+from sim.report.names import sentence_case
 from sim.utils.messages import Message
 from sim.vocab.number_format import percent
 
@@ -24,9 +25,9 @@ if TYPE_CHECKING:
     from sim.orders.dispatch import OpenDecision
 
 WIDE, HIGH, GAP = 980.0, 650.0, 28.0
-ROW = 50.0
+ROW = 62.0
 """Height of another member's contingent."""
-OTHERS, OFFERS, ENDS = 8, 5, 3
+OTHERS, OFFERS, ENDS = 7, 4, 3
 """The most contingents on a page, and the most offers and outcomes listed."""
 CAVEAT_MEANINGS = {
     "no_caveat": Message("They do whatever the mandate allows. The strongest signal, and the greatest risk."),
@@ -128,7 +129,7 @@ def journey_words(view: View, one: Contingent) -> str:
     """Describe when and how a contingent would arrive."""
     day = short_day(one.arrives)
     if one.route == "in_country":
-        return translate("Already in the country; in position on {day}.", day=day)
+        return translate("Deploys from a base in the country on {day}.", day=day)
     text = translate("Arrives overland on {day}.", day=day)
     if one.route == "air":
         text = translate("Arrives by air on {day}.", day=day)
@@ -193,7 +194,7 @@ def contingent_row(ui: Ui, view: View, one: Contingent, box: Box) -> None:
     name, chance = view.state_name(one.state), percent(one.chance)
     said = translate("{state}: {n} troops, {chance} likely", state=name, n=men(one.troops), chance=chance)
     ui.text(box.x + 26, box.y, said, 14, ui.colours.text, "medium", most=box.w - 142)
-    ui.text(box.x + 26, box.y + 24, journey_words(view, one), 13, ui.colours.second, most=box.w - 26)
+    ui.paragraph(Box(box.x + 26, box.y + 24, box.w - 26, ROW - 24), journey_words(view, one), 13, ui.colours.second)
 
 
 def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> None:
@@ -221,7 +222,7 @@ def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> Non
     for number, offer in enumerate(offers[:OFFERS] if one.chance < 1.0 else ()):
         ui.paragraph(
             Box(box.x, y, box.w - 150, ROW),
-            translate_term(offer.refusal.text) if offer.refusal else offer.text,
+            translate_term(offer.refusal.text) if offer.refusal else sentence_case(offer.text),
             13,
             ui.colours.second,
         )

@@ -1,0 +1,33 @@
+"""The dialog after a vote for troops, as Russia on 7 January 2022."""
+
+import pytest
+from game.forecasting.test_fight_forecast import after_the_vote, request_of
+from gui.stage import Stage
+
+from sim.gui.screens.flow.game_screen import GameScreen
+
+
+def opened(**settings) -> Stage:
+    game, _ = after_the_vote("yes", ("RUS",))
+    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), **settings)
+    stage.past_the_scenes()
+    stage.app.top.view.dialog = ("decision", request_of(game).serial)
+    stage.step(count=30)
+    return stage
+
+
+@pytest.fixture
+def stage():
+    return opened()
+
+
+def test_a_caveat_and_an_offer_of_lift_are_orders_and_the_answer_closes_the_dialog(stage):
+    view = stage.app.top.view
+    force = request_of(view.game).subject
+    stage.click("decision.guard_only")
+    stage.click("decision.offers.BLR")
+    stage.click("decision.lift")
+    now = {one.state: one for one in view.game.contingents(force)}
+    assert now["RUS"].caveat == "guard_only" and now["BLR"].lifter is None
+    stage.click("decision.yes")
+    assert not [one for one in view.game.waiting("RUS") if one.kind == "contribute"]
