@@ -112,9 +112,10 @@ class Foresight:
 
         def forecast(passes: bool) -> FightForecast:
             known = game.aims(serial) if aims is None else aims
-            return fight.forecast(self._voting(MaskedWorld(game.space.fork(), game.setting), serial, passes, known))
+            seen = game.space if state is None else game.seen_by(state)
+            return fight.forecast(self._voting(MaskedWorld(seen.fork(), game.setting), serial, passes, known))
 
-        blocked, passed = (self._once((serial, fight.side, passes), partial(forecast, passes)) for passes in (False, True))
+        blocked, passed = (self._once((serial, state, passes), partial(forecast, passes)) for passes in (False, True))
         return blocked, passed
 
     def _once(self, question: tuple[object, ...], forecast: Callable[[], FightForecast]) -> FightForecast:
