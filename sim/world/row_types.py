@@ -329,6 +329,12 @@ class TheatreRow:
     supplied: int
     mediation: float
     shield: float
+    answered: int
+    mobilising: int
+    rival: float
+    reach: float
+    expected: float
+    surprise: float
     taken: float
     wanted: float
     dead: float
@@ -350,6 +356,7 @@ class TheatreSideRow:
     lost: float
     strike: float
     power: float
+    allied: float
     help: float
     target: int
     shown: int
@@ -403,6 +410,13 @@ class FormationRow:
     task: int
     promised: int
     arrives: int
+    complete: int
+    en_route: float
+    by_road: int
+    leaves: int
+    caveat: int
+    might: float
+    pledge: float
     men: float
     skill: float
     ready: float
@@ -514,6 +528,12 @@ class ContingentRow:
     arrives: int
     probability: float
     answer: int
+    complete: int
+    caveat: int
+    caveat_ordered: int
+    route: int
+    unit: int
+    lifter: int
 
 
 class UnitRow:
@@ -1582,6 +1602,23 @@ class ParameterRow:
     mark_ousted: float
     mark_sheltered: float
     hidden_spread: float
+    road_speed: float
+    road_capacity: float
+    first_echelon: float
+    lift_range: float
+    lift_cost: float
+    corridor_width: float
+    corridor_detour: float
+    transit_affinity: float
+    contribute_lifted: float
+    force_worth: float
+    caveat_guard: float
+    caveat_no_combat: float
+    pledge_guard: float
+    pledge_no_combat: float
+    pledge_announced: float
+    commitment_steadies: float
+    commitment_deters: float
     deterrence_weight: float
     deterrence_usual_belief: float
     deterrence_charter_cases: float
