@@ -479,25 +479,25 @@ cards:
     calls: home
     since: 2026-10-01
     opens: true
-    when: 'status(me, CSTO) == "member" and not troops_allowed(CSTO, revolt)'
+    when: 'status(me, CSTO) == "member" and not by_ballot(CSTO, use_of_force)'
     once: true
     place: capital
     speaker: {office: minister}
     title: {en: "Insurance for a succession", ru: "Страховка на время транзита"}
     text:
-      en: "Power here will change hands before long, and that is when risings happen. The charter promises no troops against a revolt. You can try to write them in, or pay for a guard of your own."
-      ru: "Власть у вас скоро перейдёт в другие руки, а восстания случаются именно тогда. Против восстаний устав войск не обещает. Можно попытаться их туда вписать или заплатить за собственную гвардию."
-    stake: {en: "What the alliance may do inside a member", ru: "Что союзу можно внутри страны-участницы"}
+      en: "Power here will change hands before long, and that is when risings happen. Allied troops could come, unless one member objects. You can try to end that veto, yours included, or pay for a guard of your own."
+      ru: "Власть у вас скоро перейдёт в другие руки, а восстания случаются именно тогда. Союзные войска придут, если не возразит ни один участник. Можно попытаться отменить это вето, включая ваше, или заплатить за собственную гвардию."
+    stake: {en: "Who would save your heir", ru: "Кто спасёт вашего преемника"}
     answers:
       troops:
-        title: {en: "Propose troops against revolts", ru: "Предложить войска против восстаний"}
+        title: {en: "Propose majority voting on troops", ru: "Предложить решать о войсках большинством"}
         act: law
         costs: {influence: 2}
         works:
           says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
           home: -3
           do:
-            - propose_amendment: {organisation: CSTO, by: me, set: {in_case_of: {revolt: force}}}
+            - propose_amendment: {organisation: CSTO, by: me, set: {votes: {use_of_force: majority}}}
       guard:
         title: {en: "Build up your own guard", ru: "Усилить собственную гвардию"}
         act: arms

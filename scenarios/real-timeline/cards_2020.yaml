@@ -1061,8 +1061,8 @@ cards:
     speaker: {office: ambassador, of: RUS}
     title: {en: "A reserve that waits at Smolensk", ru: "Резерв, который ждёт в Смоленске"}
     text:
-      en: "Russia has a reserve of riot police ready for you, and will roll over your debts. In return it expects your vote when it next needs one. You could instead ask the whole alliance to treat revolts as its business."
-      ru: "Россия держит для вас резерв силовиков и готова отсрочить ваши долги. Взамен она ждёт вашего голоса, когда тот понадобится. Вместо этого можно предложить, чтобы восстания стали делом всего союза."
+      en: "Russia has a reserve of riot police ready for you, and will roll over your debts. In return it expects your vote when it next needs one. You could rely on the whole alliance instead, but its troops may stay for only a month."
+      ru: "Россия держит для вас резерв силовиков и готова отсрочить ваши долги. Взамен она ждёт вашего голоса, когда тот понадобится. Можно опереться на весь союз, но его войска вправе остаться лишь на месяц."
     stake: {en: "Who guarantees your rule", ru: "Кто гарантирует вашу власть"}
     answers:
       accept:
@@ -1077,14 +1077,13 @@ cards:
             - shift: {stability: BLR, by: 0.06}
             - shift: {dependence: [BLR, RUS], by: 0.05}
       clause:
-        title: {en: "Propose allied troops against revolts", ru: "Предложить союзные войска против восстаний"}
-        when: "not troops_allowed(CSTO, revolt)"
+        title: {en: "Propose mandates of half a year", ru: "Предложить мандаты на полгода"}
         act: law
         costs: {influence: 2}
         works:
           says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
           do:
-            - propose_amendment: {organisation: CSTO, by: BLR, set: {in_case_of: {revolt: force}}}
+            - propose_amendment: {organisation: CSTO, by: BLR, set: {mandate_days: 180}}
       alone:
         title: {en: "Pay your own police and your own debts", ru: "Самим платить и милиции, и по долгам"}
         act: money
@@ -1360,15 +1359,17 @@ cards:
           do:
             - shift: {debt: [KAZ, BLR], by: 0.3}
             - shift: {readiness: BLR, by: 0.04}
-      clause:
-        title: {en: "Propose troops against every revolt", ru: "Предложить войска против любого восстания"}
-        when: "not troops_allowed(CSTO, revolt)"
+      plot:
+        title: {en: "Move a statement that blames the West", ru: "Внести заявление с обвинением Запада"}
         act: law
-        costs: {influence: 2}
+        costs: {influence: 1}
         works:
-          says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
+          says: {en: "Your text is before the council. Moscow is obliged to you, and Washington colder.", ru: "Ваш текст внесён в совет. Москва вам обязана, а Вашингтон охладел."}
+          home: 2
           do:
-            - propose_amendment: {organisation: CSTO, by: BLR, set: {in_case_of: {revolt: force}}}
+            - propose: {organisation: CSTO, by: BLR, matter: statement, about: KAZ, names: USA, falls_short: 0.2}
+            - shift: {affinity: [BLR, USA], by: -0.1, lasting: true}
+            - shift: {debt: [RUS, BLR], by: 0.15}
     leave: {says: {en: "You leave the talking to Moscow.", ru: "Говорить будет Москва."}}
 
   other-peoples-tanks:

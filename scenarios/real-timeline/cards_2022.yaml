@@ -163,24 +163,24 @@ cards:
     until: 2022-09-30
     opens: true
     past: {member: true, called: true, stayed_away: [RUS, BLR]}
-    when: 'fired(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers" and not troops_allowed(CSTO, revolt)'
+    when: 'fired(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers" and not by_ballot(CSTO, use_of_force)'
     once: true
     place: capital
     speaker: {office: foreign minister}
     title: {en: "Nobody came", ru: "Никто не пришёл"}
     text:
-      en: "In January you called the alliance, and no soldier came. The charter promises troops against invaders, not against a rising. You can try to change that, or conclude that the treaty is worth little and look to Beijing and Ankara."
-      ru: "В январе вы позвали союз, и ни один солдат не пришёл. Устав обещает войска против захватчиков, а не против восстания. Можно попытаться это изменить или решить, что договор мало стоит, и обратиться к Пекину и Анкаре."
+      en: "In January you called the alliance, and no soldier came. Any one member can stop troops from being sent. You can try to end that veto, or conclude that the treaty is worth little and look to Beijing and Ankara."
+      ru: "В январе вы позвали союз, и ни один солдат не пришёл. Любой участник может запретить отправку войск. Можно попытаться отменить это вето или решить, что договор мало стоит, и обратиться к Пекину и Анкаре."
     stake: {en: "Mend the alliance, or outgrow it", ru: "Чинить союз или перерасти его"}
     answers:
       mend:
-        title: {en: "Propose troops against revolts", ru: "Предложить войска против восстаний"}
+        title: {en: "Propose majority voting on troops", ru: "Предложить решать о войсках большинством"}
         act: law
         costs: {influence: 2}
         works:
           says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
           do:
-            - propose_amendment: {organisation: CSTO, by: KAZ, set: {in_case_of: {revolt: force}}}
+            - propose_amendment: {organisation: CSTO, by: KAZ, set: {votes: {use_of_force: majority}}}
       say:
         title: {en: "Say it aloud, and find other friends", ru: "Сказать это вслух и искать других друзей"}
         act: talk
@@ -211,25 +211,25 @@ cards:
     since: 2022-02-01
     until: 2022-12-31
     past: {member: true, came: [RUS]}
-    when: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022) and not troops_allowed(CSTO, revolt)"
+    when: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022) and not by_ballot(CSTO, use_of_force)"
     once: true
     place: capital
     speaker: {office: secretary general}
     title: {en: "The January precedent", ru: "Январский прецедент"}
     text:
-      en: "Allied troops came to you in January, although the charter provides none against a revolt. Moscow would like that made the rule. Your diplomats fear the next visit, and would cut every mandate to two weeks."
-      ru: "В январе к вам пришли союзные войска, хотя против восстаний устав их не предусматривает. Москва хотела бы сделать это правилом. Ваши дипломаты боятся следующего визита и сократили бы любой мандат до двух недель."
-    stake: {en: "What the alliance may do inside a member", ru: "Что союзу можно внутри страны-участницы"}
+      en: "Allied troops came to you in January because every member agreed. Moscow would like a majority to be enough next time, which would end your veto too. Your diplomats fear the next visit, and would cut every mandate to two weeks."
+      ru: "В январе к вам пришли союзные войска, потому что согласились все. Москва хочет, чтобы впредь хватало большинства, а это отменит и ваше вето. Ваши дипломаты боятся следующего визита и сократили бы любой мандат до двух недель."
+    stake: {en: "How easily troops come, and how soon they go", ru: "Легко ли войска придут и скоро ли уйдут"}
     answers:
       rule:
-        title: {en: "Propose troops against revolts", ru: "Предложить войска против восстаний"}
+        title: {en: "Propose majority voting on troops", ru: "Предложить решать о войсках большинством"}
         act: law
         costs: {influence: 1}
         works:
           says: {en: "Your amendment is before the council. It repays part of what you owe Moscow.", ru: "Ваша поправка внесена в совет. Этим вы вернули Москве часть долга."}
           home: -4
           do:
-            - propose_amendment: {organisation: CSTO, by: KAZ, set: {in_case_of: {revolt: force}}}
+            - propose_amendment: {organisation: CSTO, by: KAZ, set: {votes: {use_of_force: majority}}}
             - shift: {debt: [KAZ, RUS], by: -0.2}
       limit:
         title: {en: "Propose mandates of fourteen days", ru: "Предложить мандаты на четырнадцать дней"}
@@ -265,8 +265,8 @@ cards:
     speaker: {office: minister}
     title: {en: "The names of the dead", ru: "Имена погибших"}
     text:
-      en: "{dead} people died in January, and their families want the list published. It would show that few were foreign terrorists. That is awkward: a foreign attack is the only ground on which the alliance may send troops."
-      ru: "В январе погибших было {dead}, и семьи требуют опубликовать список. Он покажет, что иностранных террористов среди них почти нет. Это неудобно: союз вправе посылать войска только при нападении извне."
+      en: "{dead} people died in January, and their families want the list published. It would show that hardly any were foreign terrorists. That is awkward: you blamed an attack from abroad, and Moscow has repeated it ever since."
+      ru: "В январе погибших было {dead}, и семьи требуют опубликовать список. Он покажет, что иностранных террористов среди них почти нет. Это неудобно: вы объявили о нападении извне, и Москва с тех пор это повторяет."
     stake: {en: "The truth, or the official story", ru: "Правда или официальная версия"}
     answers:
       read:
@@ -1477,15 +1477,14 @@ cards:
             - shift: {readiness: RUS, by: 0.04}
             - shift: {stability: RUS, by: 0.02}
       clause:
-        title: {en: "Propose allied troops against revolts", ru: "Предложить союзные войска против мятежей"}
-        when: "not troops_allowed(CSTO, revolt)"
+        title: {en: "Demand an end to the allies' veto on troops", ru: "Потребовать отмены вето на отправку войск"}
         act: law
         costs: {influence: 2}
         works:
           says: {en: "Your amendment is before the council. Kazakhstan does not want your quarrels.", ru: "Ваша поправка внесена в совет. Казахстану ваши распри не нужны."}
           home: 2
           do:
-            - propose_amendment: {organisation: CSTO, by: RUS, set: {in_case_of: {revolt: force}}}
+            - propose_amendment: {organisation: CSTO, by: RUS, set: {votes: {use_of_force: majority}}}
             - shift: {grievance: [KAZ, RUS], by: 0.08}
     leave: {says: {en: "Ministers will let them go to Belarus.", ru: "Министры решат отпустить их в Беларусь."}, answer: minsk}
 

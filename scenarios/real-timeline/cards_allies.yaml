@@ -141,29 +141,35 @@ cards:
     speaker: {office: foreign minister}
     title: {en: "A chair for Uzbekistan", ru: "Кресло для Узбекистана"}
     text:
-      en: "With the Taliban in Kabul, Uzbekistan is worried about its southern border. It has walked out of the alliance twice. A well-prepared invitation might bring back the region's largest army, and one more veto."
-      ru: "С приходом талибов в Кабул Узбекистан тревожится за южную границу. Из союза он уходил уже дважды. Хорошо подготовленное приглашение может вернуть крупнейшую армию региона, а с ней ещё одно вето."
+      en: "With the Taliban in Kabul, Uzbekistan is worried about its southern border. It has walked out of the alliance twice, and its law forbids military blocs. A long courtship might bring back the region's largest army."
+      ru: "С приходом талибов в Кабул Узбекистан тревожится за южную границу. Из союза он уходил дважды, а его закон запрещает военные блоки. Долгое ухаживание может вернуть крупнейшую армию региона."
     stake: {en: "One more member", ru: "Ещё один участник"}
     answers:
       court:
         title: {en: "Offer arms at members' prices, and invite it", ru: "Дать оружие по своим ценам и пригласить"}
         act: money
         costs: {treasury: 3, influence: 2}
+        chance: 0.3
         works:
-          says: {en: "Uzbekistan has better reasons to join. Whether it applies is up to Tashkent.", ru: "У Узбекистана больше причин вступить. Подавать ли заявку, решит Ташкент."}
+          says: {en: "The invitation has reached the president's desk. Whether to accept is up to Tashkent.", ru: "Приглашение легло на стол президента. Принимать ли его, решит Ташкент."}
           do:
-            - shift: {opinion: [UZB, CSTO], by: 0.15}
+            - shift: {opinion: [UZB, CSTO], by: 0.1}
             - shift: {affinity: [UZB, me], by: 0.15, lasting: true}
-            - shift: {dependence: [UZB, RUS], by: 0.12}
-            - shift: {grievance_with: [UZB, CSTO], by: -0.2}
+            - shift: {dependence: [UZB, RUS], by: 0.08}
             - invite: {organisation: CSTO, state: UZB}
-      invite:
-        title: {en: "Send an invitation, and nothing else", ru: "Послать приглашение, и только"}
-        act: talk
-        costs: {influence: 1}
-        works:
-          says: {en: "The invitation is sent. Dushanbe would have liked to be asked first.", ru: "Приглашение отправлено. Душанбе хотел бы, чтобы сперва спросили его."}
+        fails:
+          says: {en: "The talks never get as far as an invitation. Relations are a little warmer.", ru: "До приглашения переговоры не дошли. Отношения чуть потеплели."}
           do:
-            - invite: {organisation: CSTO, state: UZB}
-            - shift: {grievance: [TJK, me], by: 0.05}
+            - shift: {affinity: [UZB, me], by: 0.08, lasting: true}
+      drills:
+        title: {en: "Train with its army, outside the alliance", ru: "Учиться с его армией, но вне союза"}
+        act: arms
+        costs: {treasury: 1}
+        works:
+          says: {en: "You are closer to Uzbekistan. Others see that one can have the benefits without joining.", ru: "Вы ближе к Узбекистану. Другие видят, что выгоды можно получить и без членства."}
+          do:
+            - shift: {affinity: [UZB, me], by: 0.1, lasting: true}
+            - shift: {opinion: [UZB, CSTO], by: 0.05}
+            - shift: {readiness: me, by: 0.02}
+            - shift: {cohesion: CSTO, by: -0.02}
     leave: {says: {en: "Uzbekistan stays where it is.", ru: "Узбекистан останется там, где он есть."}}
