@@ -1,57 +1,105 @@
-"""The month's cards: always more than there is time for, and nothing read twice while there is something new."""
+"""Which cards are dealt: those whose facts hold, at most three a month, and never to fill a hand."""
 
+import re
+from collections import Counter
 from datetime import date
 
 import pytest
+from game.cards.written_cards import add, card_with, does, january
 
 from sim.game.cards import dealing
-from sim.game.cards.generic_cards import OF_A_NEIGHBOUR, generic_cards, neighbour
-from sim.game.cards.ledger import Reached
+from sim.game.cards.generic_cards import generic_cards
+from sim.game.cards.roles import Roles
+from sim.game.core.bookmarks import FIRST_DAY
+from sim.game.core.clock import next_month
 from sim.game.session import Game
+from sim.scenario.bytecode.compile_cards import compile_cards
+from sim.scenario.load import load
+from sim.scenario.models.card_claims import unsupported_claims
+from sim.vocab.cards import ASKED
+
+ARM = does({"shift": {"readiness": "me", "by": 0.1}})
+TRIFLE = {"works": {"says": "Done.", "home": 2}}
 
 
-def armenia(known: tuple[str, ...] = ()) -> Game:
-    """A game on the morning of 28 September 2020: Armenia chairs the council, and has time for three matters."""
-    return Game.start("real-timeline", 5, {"ARM": "person"}, bookmark="forty-four-days", known=known)
+def dealt(cabinet) -> list[str]:
+    return [name for name, _ in dealing.chosen(cabinet)]
 
 
-@pytest.mark.parametrize("known", [(), tuple(generic_cards())])
-def test_there_is_always_more_on_the_table_than_there_is_time_for(known):
-    cabinet = armenia(known).cabinet
-    assert len(dealing.chosen(cabinet)) > cabinet.attention
-    for name, aim in cabinet.ledger.aims.items():  # as in the last month, when every aim is decided
-        cabinet.ledger.reached.append(Reached(name, aim.day.toordinal(), 1.0))
-    cabinet.look_ahead(2).run()
-    assert len(dealing.chosen(cabinet)) > cabinet.attention
+def test_at_most_three_cards_come_and_none_without_a_reason():
+    cabinet = january("ARM").cabinet
+    cabinet.dealable.clear()
+    add(cabinet, card_with(ARM, rate=1.0, when="not member(me, alliance)"), "false")
+    assert dealt(cabinet) == []
+    for number in range(5):
+        add(cabinet, card_with(ARM, rate=1.0), f"true-{number}")
+    add(cabinet, card_with(ARM, opens=True), "opening")
+    assert len(dealt(cabinet)) == 3 and dealt(cabinet)[0] == "opening"
 
 
-def test_a_card_that_was_read_in_another_game_has_other_words_or_waits_until_there_is_nothing_new():
-    game = armenia(tuple(generic_cards())[:60])
-    cabinet, read = game.cabinet, []
-    for month in (10, 11, 12):
-        read += [
-            card.name for card in cabinet.deal() if dealing.is_known(cabinet, card.name) and not cabinet.ledger.words[card.name]
-        ]
-        cabinet.ledger.levels = cabinet.ledger.levels._replace(threat=50.0, home=50.0, trust=50.0)  # nobody is to fall
-        game.pass_time(date(2020, month, 1), answers=False)
-    assert read == []
+def test_a_role_binds_the_first_state_for_which_the_condition_holds():
+    cabinet = january("ARM").cabinet
+    add(cabinet, card_with(ARM, whom="ally", when="leads(whom, alliance)"))
+    assert dealing.binding(cabinet, "test") == "RUS"
 
 
-def test_nobody_borrows_a_general_from_the_country_that_shoots_at_him():
-    cabinet = Game.start("real-timeline", 3, {"RUS": "person"}, bookmark="bloody-january").cabinet
-    found = {neighbour(cabinet, f"{name} {again}") for name in OF_A_NEIGHBOUR for again in range(20)}
-    assert "UKR" not in found and {"KAZ", "BLR"} <= found
+def test_roles_are_read_from_the_world():
+    game = january("ARM")
+    roles = Roles(game.space.world, game.setting, game.names.state("ARM"))
+    found = {role: [game.names.states[one] for one in roles.states(role)] for role in ("ally", "rival", "neighbour", "guest")}
+    assert set(found["ally"]) == {"RUS", "BLR", "KAZ", "KGZ", "TJK"} and found["rival"][0] == "AZE"
+    assert "AZE" not in found["neighbour"] and found["guest"] == ["RUS"]
 
 
-@pytest.mark.parametrize(("state", "is_small"), [("RUS", False), ("KGZ", True)])
-def test_cards_of_small_countries_are_not_dealt_to_great_ones(state, is_small):
-    """Moscow has more than one hotel, and more than eleven people who talk aeroplanes down."""
-    game = Game.start("real-timeline", 1, {state: "person"}, bookmark="bloody-january")
-    small = ("a-summit-and-one-hotel", "on-the-twentieth-they-stop", "the-quiet-barracks")
-    assert [dealing.fits(game.cabinet, name) for name in small] == [is_small] * len(small)
+def test_no_card_speaks_for_another_player_or_for_a_state_that_does_not_exist():
+    game = january("ARM", "RUS")
+    cabinet = game.cabinets["ARM"]
+    add(cabinet, card_with(ARM, whom="leader", speaker={"office": "envoy", "of": "whom"}), "player")
+    add(cabinet, card_with(ARM, speaker={"office": "envoy", "of": "KGZ"}), "gone")
+    assert dealing.binding(cabinet, "player") is None and dealing.binding(cabinet, "gone") == "KGZ"
+    game.space.world.states["present"][game.names.state("KGZ")] = 0
+    assert dealing.binding(cabinet, "gone") is None
 
 
-def test_a_card_that_names_a_day_comes_on_it():
-    """What is announced on the first of a month for the twentieth is there on the twentieth."""
-    follows = generic_cards()["it-is-the-twentieth"].follows
-    assert follows is not None and 1 + follows.days == 20
+def test_no_peacetime_card_comes_during_a_war_at_home():
+    game = Game.start("real-timeline", 5, {"ARM": "person"}, bookmark="forty-four-days")
+    game.pass_time(date(2020, 10, 1), answers=False)
+    cabinet = game.cabinet
+    possible = [cabinet.cards[name] for name, _ in dealing.candidates(cabinet)]
+    assert cabinet.past.fight == "on" and possible and not any(card.calm or card.minor for card in possible)
+
+
+def test_a_minor_card_waits_until_enough_real_answers_were_dealt():
+    cabinet = january("ARM").cabinet
+    cabinet.dealable.clear()
+    add(cabinet, card_with(TRIFLE, minor=True, rate=1.0), "minor")
+    assert dealt(cabinet) == []
+    for name in ("one", "two"):
+        add(cabinet, card_with(ARM, once=True), name)
+        cabinet.put(name)
+    assert dealt(cabinet) == ["minor"]
+
+
+@pytest.mark.parametrize(("world", "state"), [("real-timeline", "BLR"), ("nato", "POL"), ("ecowas", "GHA")])
+def test_a_state_without_written_cards_has_decisions_and_quiet_months(world, state):
+    game = Game.start(world, 1, {state: "person"}, bookmark=FIRST_DAY)
+    hands = []
+    while len(hands) < 24 and not game.is_over:
+        hands.append(game.cabinet.deal())
+        game.pass_time(next_month(game.day), answers=False)
+    sizes = Counter(map(len, hands))
+    assert sizes[0] and max(sizes) <= dealing.HAND and sum(map(len, hands)) >= len(hands) / 4
+    for card in (card for hand in hands for card in hand):
+        assert "{" not in card.say(card.entry.title) + card.say(card.entry.text)
+
+
+def test_generic_cards_are_valid_real_and_translated():
+    cards = {name: card for name, card in generic_cards().items() if not name.startswith(ASKED) or card.answers.keys() & {"no"}}
+    loaded = load("real-timeline")
+    compile_cards(
+        loaded.scenario, loaded.names, more={name: card for name, card in cards.items() if "base" not in (card.when or "")}
+    )
+    for name, card in cards.items():
+        assert all(answer.is_real for answer in card.answers.values()) and not list(unsupported_claims(card)), name
+        assert set(card.title) == set(card.text) == {"en", "ru"}, name
+        assert not re.search(r"\b(sea|harbour|mountains?|desert|steppe|coast|navy)\b", card.text["en"]), name
