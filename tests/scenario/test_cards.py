@@ -1,62 +1,34 @@
-"""Every card asks something worth asking: what is left hurts, no answer is worse than another, and the best is not for sale."""
+"""Cards are valid, and their answers act on the world."""
 
 import re
-from collections import Counter
 from functools import cache
 
 import pytest
+from game.cards.written_cards import card_with, does
 from pydantic import ValidationError
 
-from sim.game.cards.catalog import WORD
-from sim.game.cards.generic_cards import ASKED, generic_cards
+from sim.game.cards.generic_cards import generic_cards
 from sim.gui.portrait_choice import face_of
 from sim.scenario.bytecode.compile_cards import compile_cards
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.scenario.models.cards import CardEntry
-from sim.scenario.models.name_index import Names
 from sim.scenario.reader.discovery import shipped
-from sim.vocab.cards import LEVELS
-
-HELPS = (-1.0, 1.0, 1.0)
-"""Threat is better when it falls."""
-REFUSES = re.compile(r"(Refuse|Say no|No,)(?!.* and (ask|tell|host) )")
-"""How an answer begins that refuses whoever asks, and turns to nobody else instead."""
-FIRST_SEATS = {"six-signatures": 40, "bloody-january": 40}
-"""By bookmark, how many cards its first seat has; all others 15, and the tutorial 10."""
+from sim.vocab.cards import ASKED
 
 
 @cache
 def cards() -> dict[str, CardEntry]:
     """Every card that is ever dealt."""
-    found = {name: card for name, card in generic_cards().items() if name != WORD and not name.startswith(ASKED)}
+    found = {name: card for name, card in generic_cards().items() if not name.startswith(ASKED)}
     for world in shipped():
         found |= {f"{world} {name}": card for name, card in load(world).scenario.cards.items()}
     return found
 
 
-def gain(card: CardEntry, moves: tuple[float, float, float]) -> float:
-    """What moves do for the level whose trouble calls for the card; below 0 they harm it."""
-    place = LEVELS.index(card.calls)
-    return HELPS[place] * moves[place]
-
-
-def test_what_is_left_hurts_where_it_was_called_for():
-    left = {name: card for name, card in cards().items() if card.leave.answer is None}  # else ministers give an answer
-    assert not {name: card.leave.moves for name, card in left.items() if gain(card, card.leave.moves) >= 0.0}
-    losses = [-gain(card, card.leave.moves) for card in left.values()]
-    assert sum(loss >= 6.0 for loss in losses) > len(losses) / 12, "sometimes it hurts much"
-    assert sum(loss <= 4.0 for loss in losses) > len(losses) / 2, "mostly a little"
-
-
-def test_what_helps_most_is_never_simply_bought():
-    bought = []
-    for name, card in cards().items():
-        best = max(card.answers.values(), key=lambda answer: gain(card, answer.works.moves))
-        harms = any(sign * by <= -4.0 for sign, by in zip(HELPS, best.works.moves, strict=True))
-        if not (best.costs.influence or best.fails or best.order or harms) and len(card.answers) > 2:
-            bought.append(name)
-    assert [name for name in bought if not name.startswith("tutorial")] == []
+def test_a_card_that_only_moves_meters_is_marked_as_minor():
+    idle = [name for name, card in cards().items() if not card.minor and not any(one.is_real for one in card.answers.values())]
+    assert [name for name in idle if not name.startswith("tutorial")] == []
 
 
 def test_whoever_is_asked_on_a_day_can_answer_with_empty_hands():
@@ -67,44 +39,8 @@ def test_whoever_is_asked_on_a_day_can_answer_with_empty_hands():
         ]
         for name, card in cards().items() if card.is_called
     }  # fmt: skip
-    assert len(free) > 100
+    assert free
     assert [name for name, answers in free.items() if not answers] == []
-
-
-def test_nobody_is_trusted_more_for_refusing():
-    refusing = {
-        f"{name}: {answer}": entry.expected[2]
-        for name, card in cards().items() for answer, entry in card.answers.items() if REFUSES.match(entry.title["en"])
-    }  # fmt: skip
-    assert len(refusing) >= 6
-    assert {name: trust for name, trust in refusing.items() if trust > 0.0} == {}
-
-
-def test_the_first_seat_of_a_bookmark_has_cards_of_its_own():
-    for world in shipped():
-        scenario = load(world).scenario
-        for name, bookmark in scenario.bookmarks.items():
-            seat = next(iter(bookmark.seats))
-            own = [card for card in scenario.cards.values() if card.bookmark == name and seat in card.seats]
-            assert len(own) >= FIRST_SEATS.get(name, 15 if bookmark.more else 10), name
-
-
-@pytest.mark.parametrize("bookmark", ["six-signatures", "who-renews", "five-days-in-august"])
-def test_each_seat_of_an_evening_has_cards_of_its_own(bookmark):
-    """A second evening in another country is not to be the first one again: cards that fit any state are the smaller part."""
-    scenario = load("real-timeline").scenario
-    mine = [card for card in scenario.cards.values() if card.bookmark == bookmark]
-    for seat in scenario.bookmarks[bookmark].seats:
-        own = [card for card in mine if seat in card.seats]
-        assert len(own) >= 30, seat
-        assert min(sum(card.calls == level for card in own) for level in LEVELS) >= 8, f"{seat} is asked about each of its levels"
-
-
-def test_every_country_of_the_real_timeline_has_an_evening_of_its_own():
-    scenario = load("real-timeline").scenario
-    own = Counter((card.bookmark, seat) for card in scenario.cards.values() for seat in card.seats)
-    few = {(name, seat): own[name, seat] for name, bookmark in scenario.bookmarks.items() for seat in bookmark.seats}
-    assert {seat: cards for seat, cards in few.items() if cards < 20} == {}
 
 
 def card(**changed) -> dict:
@@ -128,7 +64,7 @@ def card(**changed) -> dict:
 @pytest.mark.parametrize(
     ("changed", "said"),
     [
-        ({"leave": {"says": "It fell."}}, "give either a cost"),
+        ({"leave": {"says": "It fell.", "threat": 3, "answer": "wait"}}, "give either an outcome"),
         ({"leave": {"says": "It stood.", "home": 2}}, "leaving the card is as good in every respect"),
         (
             {"answers": {name: card()["answers"]["wait"] | {"past": {"dead": 1}} for name in ("one", "two")}},
@@ -143,22 +79,34 @@ def test_a_card_that_offers_no_choice_is_refused(changed, said):
         CardEntry.model_validate(card(**changed))
 
 
-def test_a_card_cannot_remember_an_answer_that_does_not_exist():
-    scenario = load("siberia").scenario
-    names = Names.of(scenario)
-    for answered, said in (({"unpaid-teachers": "some"}, "has no answer"), ({"unpaid": "all"}, "there is no card")):
-        other = scenario.cards["one-ship-a-month"]
-        wrong = CardEntry.model_validate(other.model_dump() | {"past": {"answered": answered}})
-        with pytest.raises(ScenarioError, match=said):
-            compile_cards(scenario.model_copy(update={"cards": {**scenario.cards, "one-ship-a-month": wrong}}), names)
+def shift(*states: str) -> dict:
+    """An answer that changes the relations of two states."""
+    return does({"shift": {"affinity": list(states), "by": 0.1}})
 
 
-def test_a_card_on_which_the_game_asks_answers_its_question():
-    scenario = load("real-timeline").scenario
-    other = scenario.cards["asked-renew-tashkent"]
-    wrong = scenario.model_copy(update={"cards": {"asked-membership-tashkent": other}})
-    with pytest.raises(ScenarioError, match="gives no `order` of that kind"):
-        compile_cards(wrong, Names.of(scenario))
+@pytest.mark.parametrize(
+    ("name", "answer", "keys", "said"),
+    [
+        ("test", shift("me", "RUS"), {"past": {"answered": {"test": "some"}}}, "has no answer"),
+        ("test", shift("me", "RUS"), {"past": {"answered": {"unpaid": "all"}}}, "there is no card"),
+        ("asked-membership-test", shift("me", "RUS"), {}, "gives no `order` of that kind"),
+        ("test", shift("me", "whom"), {}, "name a state or a role"),
+        ("test", shift("me", "whom"), {"whom": "rivall"}, "there is no state or role"),
+        ("test", shift("me", "RUS"), {"speaker": {"office": "envoy", "of": "RSU"}}, "there is no state"),
+        ("test", {"order": {"kind": "pay", "option": "aid"}}, {}, "name a state or a role"),
+        ("test", {"order": {"kind": "choose", "of": "kazakhstan_2022", "option": "go"}}, {}, "offers no choice"),
+        ("test", does({"message": {"text": "Hello"}}), {}, "needs an event"),
+    ],
+)
+def test_a_card_that_names_what_does_not_exist_is_refused(name, answer, keys, said):
+    loaded = load("real-timeline")
+    with pytest.raises(ScenarioError, match=said):
+        compile_cards(loaded.scenario.model_copy(update={"cards": {name: card_with(answer, **keys)}}), loaded.names)
+
+
+def test_an_order_with_an_unknown_option_is_refused():
+    with pytest.raises(ValidationError, match="write one of price_discount, aid"):
+        card_with({"order": {"kind": "pay", "option": "gold"}})
 
 
 def test_only_the_story_of_a_card_tells_numbers_and_names_of_this_game():

@@ -14,9 +14,7 @@ from sim.game.cards.battle_summary import (
     closed_row,
     ended_fights,
     goes_on,
-    guests_card,
     guests_of,
-    home_cards,
     last_votes,
 )
 from sim.game.session import Game

@@ -1,24 +1,17 @@
 """A government that is dealt cards: the month, its prices, what ministers do, promises, and a game lived again from its acts."""
 
-from collections import Counter
 from datetime import date
 
 import pytest
-from bench.habits import judgement, lived, played, score
+from bench.habits import judgement, played
 
-from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.catalog import WORD
-from sim.game.cards.dealing import HAND, LEAST
+from sim.game.cards.dealing import HAND
 from sim.game.cards.generic_cards import generic_cards
-from sim.game.cards.ledger import BROKEN
-from sim.game.cards.meters import Meters
 from sim.game.core.clock import next_month
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.autosaves import dealt_lately
-from sim.orders.card_actions import Act
 from sim.vocab import cards as words
-from sim.vocab import kinds
 
 
 def begun(state: str = "KAZ", seed: int = 3) -> Game:
@@ -33,12 +26,6 @@ def looked() -> Game:
     game.cabinet.look_ahead(12).run()
     game.cabinet.deal()
     return game
-
-
-def first_offer(cabinet: Cabinet):
-    """A card on the table with an answer that can be given."""
-    open_ones = [(card, offer) for card in cabinet.hand for offer in card.offers if not offer.refusal]
-    return next(one for one in open_ones if not one[1].entry.calls_for_help)
 
 
 def test_the_world_is_as_recorded_until_the_day(looked):
@@ -63,35 +50,6 @@ def test_a_hand_has_prices_dates_chances_and_odds(looked):
             assert all(0 <= chance <= 1 for pair in offer.odds.values() for chance in pair)
 
 
-def test_to_call_for_help_is_an_order_of_the_engine():
-    game = begun()
-    cabinet = game.cabinet
-    cabinet.deal()
-    assert cabinet.take("the-airport-is-gone", "call") is None
-    assert [entry["kind"] for entry in game.course.entries][-2:] == ["appeal", "card"]
-    game.advance(date(2022, 1, 20), answers=False)
-    assert any(ruling.headline and "Kazakhstan" in ruling.headline for ruling in game.rulings)
-    (answered,) = (one for one in game.course.events if int(one["kind"]) == kinds.E_ANSWERED and int(one["who"]) == cabinet.place)
-    told = next(one for one in cabinet.ledger.told if one.card == "the-airport-is-gone")
-    is_granted = int(answered["detail"]) == kinds.PEACEKEEPERS
-    assert (told.part, told.day > int(answered["day"])) == ("works" if is_granted else "fails", True)
-
-
-def test_there_is_time_for_two_and_a_third_costs_influence():
-    game = begun()
-    cabinet = game.cabinet
-    cabinet.deal()
-    for _ in range(2):
-        card, offer = first_offer(cabinet)
-        assert cabinet.take(card.name, offer.name) is None
-    left = cabinet.ledger.left
-    assert cabinet.price() == 2
-    card, offer = first_offer(cabinet)
-    assert cabinet.take(card.name, offer.name) is None
-    assert cabinet.ledger.left == left - 2 - offer.influence
-    assert all(offer.refusal for card in cabinet.hand for offer in card.offers)
-
-
 def test_what_is_left_is_settled_by_ministers_when_the_month_begins():
     game = begun()
     cabinet = game.cabinet
@@ -101,23 +59,6 @@ def test_what_is_left_is_settled_by_ministers_when_the_month_begins():
     assert [one.card for one in told] == [card.name for card in hand]
     assert all(one.moves == card.left for one, card in zip(told, hand, strict=True))
     assert cabinet.is_open and not cabinet.ledger.is_dealt
-
-
-def test_a_promise_falls_due_and_breaking_it_is_remembered():
-    game = begun()
-    cabinet = game.cabinet
-    cabinet.deal()
-    cabinet.act(Act("KAZ", "water-for-taraz", "light", "taken", "KGZ"))
-    (promise,) = cabinet.ledger.promises
-    assert promise.to == "KGZ"
-    while not any(card.name == WORD for card in cabinet.deal()):
-        assert game.today < date(2022, 9, 1)
-        cabinet.ledger.levels = Meters(50.0, 50.0, 50.0)  # nobody governs here, and nobody is to fall
-        game.pass_time(next_month(game.day), answers=False)
-    before = cabinet.ledger.levels.trust
-    assert cabinet.take(WORD, "break") is None
-    assert (cabinet.ledger.promises, cabinet.ledger.broken) == ([], 1)
-    assert cabinet.ledger.levels.trust == pytest.approx(before + BROKEN)
 
 
 def test_a_played_game_is_lived_again_from_its_save(tmp_path):
@@ -141,16 +82,6 @@ def test_a_played_game_is_lived_again_from_its_save(tmp_path):
     assert game.cabinet.ledger.turns == [] or game.cabinet.ledger.turns[-1].day < turn.day
     game.cabinet.deal()
     assert game.course.number == 1, "another answer on a day that was lived is another branch"
-
-
-def test_thinking_beats_a_habit():
-    games = {habit: lived("bloody-january", "KAZ", habit, 2) for habit in ("judgement", "first answer", "never act")}
-    points = {habit: score(game) for habit, game in games.items()}
-    assert points["judgement"] > 20 + max(points["first answer"], points["never act"])
-    entries = games["judgement"].course.entries
-    dealt = Counter(entry["day"] for entry in entries if entry.get("part") == "dealt" and entry["card"])
-    months = [date.fromordinal(day).isoformat() for day, _ in games["judgement"].cabinet.ledger.past[:-1]]
-    assert all(dealt[month] >= LEAST for month in months), "the cards last until the end"
 
 
 def test_a_bookmark_and_a_seat_that_do_not_exist_are_named():

@@ -9,6 +9,8 @@ from sim.game.cards.catalog import OVERTAKEN
 from sim.game.cards.dealing import called, next_call
 from sim.game.session import Game
 from sim.game.turns.table import Table
+from sim.scenario.load import load
+from sim.scenario.models.effects import choice_in
 from sim.vocab import kinds
 from sim.world.pools import ask_for_appeal
 
@@ -166,7 +168,9 @@ def test_a_follow_up_comes_on_its_day_and_once():
 
 
 def test_a_choice_of_the_scenario_is_a_card():
-    table = Table.start("tutorial", "VAL", ask=("decision",))
+    events = load("ukraine-intervention").scenario.events.values()
+    state = next(choice.state for event in events if event.at is not None and (choice := choice_in(event.do)))
+    table = Table.start("ukraine-intervention", state, ask=("decision",))
     while (question := table.question) is not None and not question.moves[-1].id.startswith("asked-choose-"):
         table.play("pass")
     assert question is not None

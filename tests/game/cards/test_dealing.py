@@ -16,7 +16,7 @@ from sim.game.session import Game
 from sim.scenario.bytecode.compile_cards import compile_cards
 from sim.scenario.load import load
 from sim.scenario.models.card_claims import unsupported_claims
-from sim.vocab.cards import ASKED
+from sim.vocab.cards import ASKED, ORDERS, asked_kind
 
 ARM = does({"shift": {"readiness": "me", "by": 0.1}})
 TRIFLE = {"works": {"says": "Done.", "home": 2}}
@@ -94,7 +94,11 @@ def test_a_state_without_written_cards_has_decisions_and_quiet_months(world, sta
 
 
 def test_generic_cards_are_valid_real_and_translated():
-    cards = {name: card for name, card in generic_cards().items() if not name.startswith(ASKED) or card.answers.keys() & {"no"}}
+    cards = {
+        name: card
+        for name, card in generic_cards().items()
+        if not name.startswith(ASKED) or (card.leave.answer is None and asked_kind(name) in ORDERS)
+    }
     loaded = load("real-timeline")
     compile_cards(
         loaded.scenario, loaded.names, more={name: card for name, card in cards.items() if "base" not in (card.when or "")}
