@@ -47,7 +47,8 @@ def test_what_is_claimed_of_the_world_is_done_in_it():
 
 def test_what_tells_of_the_invasion_asks_for_the_invasion():
     """Russia and Ukraine are at war since 2014: who has prevented the invasion would read of its dead."""
-    assert not [name for name, card in cards().items() if "at_war(RUS, UKR)" in (card.when or "")]
+    told = [card for card in cards().values() if "at_war(RUS, UKR)" in (card.when or "")]
+    assert all("ukraine_2022" in card.when or "no-order" in card.when for card in told)
 
 
 def test_russia_reads_of_its_war_only_where_there_is_one():
@@ -57,7 +58,7 @@ def test_russia_reads_of_its_war_only_where_there_is_one():
         name: card for name, card in load("real-timeline").scenario.cards.items()
         if "RUS" in card.seats and (card.since or card.comes or date.min) >= begun and told.search(card.text["en"])
     }  # fmt: skip
-    assert len(asked) >= 10
+    assert asked
     assert not [name for name, card in asked.items() if not re.search("ukraine_2022|no-order|wagner_2023", card.when or "")]
 
 

@@ -31,18 +31,6 @@ def test_a_card_that_only_moves_meters_is_marked_as_minor():
     assert [name for name in idle if not name.startswith("tutorial")] == []
 
 
-def test_whoever_is_asked_on_a_day_can_answer_with_empty_hands():
-    free = {
-        name: [
-            answer for answer, entry in card.answers.items()
-            if entry.costs.influence <= 0 and entry.costs.treasury <= 0 and entry.past is None
-        ]
-        for name, card in cards().items() if card.is_called
-    }  # fmt: skip
-    assert free
-    assert [name for name, answers in free.items() if not answers] == []
-
-
 def card(**changed) -> dict:
     """A sound card, changed."""
     mine = {

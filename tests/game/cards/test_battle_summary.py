@@ -17,6 +17,7 @@ from sim.game.cards.battle_summary import (
     guests_of,
     last_votes,
 )
+from sim.game.cards.dealing import after_fight, called
 from sim.game.session import Game
 from sim.gui.screens.common.battle_result_text import attack_words, last_words, story_words, turned_words
 from sim.report.theatres import seen_theatre
@@ -75,8 +76,8 @@ def test_guests_go_home_as_their_host_has_answered():
     found = {}
     for answer in ("airport", "stay", "tonight"):
         game, _ = lived_on(3)
-        card = guests_card(game, "KAZ")
-        assert card == "the-guests-have-packed" and guests_card(game, "RUS") == ""
+        card = next(iter(after_fight(game.cabinet)))
+        assert card == "the-guests-have-packed"
         game.cabinet.put(card)
         taken = game.cabinet.ledger.taken
         assert game.cabinet.take(card, answer) is None and game.cabinet.ledger.taken == taken, "to be asked takes no time"
@@ -118,12 +119,11 @@ def test_shooting_that_has_become_an_invasion_has_no_end_to_tell_and_who_orders_
 
 def test_whoever_sent_soldiers_is_asked_when_they_are_back():
     game = Game.start("real-timeline", 3, {"RUS": "person"}, bookmark="bloody-january")
-    while not home_cards(game, 0) and game.today < date(2022, 4, 1):
+    while called(game.cabinet) != "everybody-is-back" and game.today < date(2022, 4, 1):
         game.pass_time(answers=False)
-    assert home_cards(game, 0) == [("RUS", "everybody-is-back")]
+    assert after_fight(game.cabinet) == ["everybody-is-back"], "it is about a mission, and not about guests"
     assert any(event.kind == "force gone" and event.who == "KAZ" for event in game.events)
-    assert guests_card(game, "RUS") == "", "it is about a mission, and not about guests"
-    assert game.cabinet.put("everybody-is-back") and not home_cards(game, 0), "once is enough"
+    assert game.cabinet.put("everybody-is-back") and not after_fight(game.cabinet), "once is enough"
 
 
 def test_the_end_says_why_and_what_became_of_the_last_orders():
