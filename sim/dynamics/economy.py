@@ -5,9 +5,38 @@ from sim.dynamics.decay import MONTH
 from sim.vocab.arithmetic import clamp, ratio
 from sim.world.memberships import move_affinity
 from sim.world.queries import is_member
+from sim.world.row_types import SettingRows, WorldRows
 
 MILLION = 1.0e6
 """USD in a million USD."""
+
+
+@rule
+def monthly_budget(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return a state's monthly income for foreign policy in million USD, which is the unit of money on cards."""
+    return setting.parameters[0].treasury_share * world.states[state].gdp / MILLION * MONTH
+
+
+@rule
+def economic_size(world: WorldRows, state: int) -> float:
+    """Return a state's GDP as a share of that of the leading power of the organisation in focus, at most 1; 0 without one."""
+    leading = world.organisations[world.now[0].focus].leading
+    return clamp(ratio(world.states[state].gdp, world.states[leading].gdp), 0.0, 1.0) if leading >= 0 else 0.0
+
+
+@rule
+def influence_income(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return the influence that a state gains in a month. The chair of the organisation in focus gains more."""
+    p = setting.parameters[0]
+    regained = (p.influence_regain + p.influence_of_size * economic_size(world, state)) * MONTH
+    return regained + (p.influence_of_chair * MONTH if world.organisations[world.now[0].focus].chair == state else 0.0)
+
+
+@rule
+def influence_cap(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return the influence beyond which a state's income is lost."""
+    p = setting.parameters[0]
+    return p.influence_small + (p.influence_most - p.influence_small) * economic_size(world, state)
 
 
 @rule
@@ -26,23 +55,14 @@ def initialise_budgets(world, setting):
 def add_monthly_income(world, setting, state):
     """Add a month's income to treasury and influence, up to their caps. Both grow with the size of the economy.
 
-    Unspent amounts decay: funds return to the general budget and favours are forgotten. The chair of the focus organisation gains
-    extra influence.
+    Unspent amounts decay: funds return to the general budget and favours are forgotten.
     """
     p = setting.parameters[0]
     record = world.states[state]
-    group = world.organisations[world.now[0].focus]
-    leading = group.leading
-    size = 0.0
-    if leading >= 0:
-        size = clamp(ratio(record.gdp, world.states[leading].gdp), 0.0, 1.0)
     yearly = p.treasury_share * record.gdp / MILLION
     money = record.treasury * world.retention[0].treasury
     record.treasury = clamp(money + yearly * MONTH, 0.0, max(money, p.treasury_years * yearly))
-    regained = (p.influence_regain + p.influence_of_size * size) * MONTH
-    if group.chair == state:
-        regained += p.influence_of_chair * MONTH
-    most = p.influence_small + (p.influence_most - p.influence_small) * size
+    regained, most = influence_income(world, setting, state), influence_cap(world, setting, state)
     points = record.influence * world.retention[0].influence
     record.influence = clamp(points + regained, 0.0, max(points, most))
 

@@ -92,13 +92,26 @@ class Game(Bargaining, GameClock):
 
     def _start_day(self, is_asked: bool) -> int:
         """Let ministers handle the cards that are left today. Return the next day on which that is needed."""
+        for state in self.cabinets:
+            if self.is_out(state) and self.space.world.states["played"][self.names.state(state)] and not self.is_settled:
+                self.note_act(Act(state, "", "", "retired"))  # refused if the state has ended
         return min(
             (one.morning(is_asked) for one in self.cabinets.values() if self.in_office(one.state)), default=next_month(self.day)
         )
 
     def ledgers_at(self, course: GameBranch, frame: Keyframe) -> tuple[Ledger, ...]:
         """Return the ledgers of the players with cards, at the position of `frame` in a branch."""
-        return tuple(cabinet.ledger_at(course, frame.position, frame.samples) for cabinet in self.cabinets.values())
+        if not self.cabinets:
+            return ()
+        space = self._world_at(course, frame)
+        return tuple(cabinet.ledger_at(course, frame.position, frame.samples, space) for cabinet in self.cabinets.values())
+
+    def _world_at(self, course: GameBranch, frame: Keyframe) -> StateBuffer:
+        if course is self.course and frame.position == (self.day, self.given_today):
+            return self.space
+        space = self.space.fork()
+        space.take(frame.unpacked())
+        return space
 
     def _reproduces(self, course: GameBranch, start: Keyframe, end: Keyframe) -> bool:
         """Also compare the ledgers, which depend on cards and constants outside the compiled rules."""
@@ -109,6 +122,7 @@ class Game(Bargaining, GameClock):
                 cabinet.book.read_on(ledger, course.samples[: end.samples], orders)
             except KeyError:  # an order names a goal that no longer exists
                 return False
+            cabinet.book.observe(ledger, self._world_at(course, end))
             if ledger != expected:
                 return False
         return super()._reproduces(course, start, end)
@@ -177,9 +191,9 @@ class Game(Bargaining, GameClock):
         return self.can_end and bool(self.space.world.states["ended"][self.names.state(state)])
 
     def too_dear(self, order: Order) -> str:
-        """Return why a government lacks the influence for an order; "" if it has enough or the game has no cards."""
-        cabinet = self.cabinets.get(order.state)
-        return cabinet.too_dear(order) if cabinet is not None else ""
+        """Return why a state cannot pay the influence for an order; "" if it can. `try_order` reports every refusal."""
+        refusal = self.try_order(order)
+        return refusal.text if refusal is not None and "influence" in refusal.text else ""
 
     @classmethod
     def start(
@@ -418,12 +432,7 @@ class Game(Bargaining, GameClock):
         """
         if order.state in self.cabinets and self.is_out(order.state) and not self.is_over:
             return Refusal(None, "you have lost office")
-        dear, cost = self.too_dear(order), self.money_for(order)
-        refusal = Refusal(None, dear) if dear else self._put(lambda desk: give_order(desk, order))
-        cabinet = self.cabinets.get(order.state)
-        if refusal is None and cabinet is not None and cost > 0.0:
-            cabinet.act(Act(order.state, "", "", "spent", treasury=cost / cabinet.month_money))
-        return refusal
+        return self._put(lambda desk: give_order(desk, order))
 
     def money_for(self, order: Order) -> float:
         """Return an order's cost to the treasury, in million USD."""
@@ -459,9 +468,6 @@ class Game(Bargaining, GameClock):
 
     def try_order(self, order: Order) -> Refusal | None:
         """Return the refusal that an order would get today, or None, without changing anything."""
-        dear = self.too_dear(order)
-        if dear:
-            return Refusal(None, dear)
         return give_order(Desk(self.space.fork(), self.setting, self.names, Orders()), order)
 
     def advance(self, until: int | date | None = None, stop_for: Iterable[str] = (), answers: bool = True) -> AdvanceResult:

@@ -24,6 +24,8 @@ HIGHEST = (0.0, 0.2, 0.5, 0.85, 0.8, 0.7, 0.7)
 FOREIGN_HAND = (0.0, 1.0, 1.0, 1.0, 0.1, FOREIGN_HAND_IN_RISING, 0.0)
 """Its evidence of foreign involvement, likewise."""
 KINDS = (kinds.NO_CRISIS, kinds.BORDER_CLASH, kinds.BORDER_CLASH, kinds.AGGRESSION, kinds.UNREST, kinds.INSURGENCY, kinds.COUP)
+RECORDED_LEAD = 0.1
+"""The legitimacy that a leader who stayed in office in the record can lose and still win. An assumption."""
 INTENSITY, SUCCESS = 1, 2
 """RNG steps of an outbreak."""
 
@@ -159,14 +161,17 @@ def has_recorded_leader(world: WorldRows, setting: SettingRows, state: int) -> b
 def election_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> float:
     """Return the yearly chance that a government is voted out.
 
-    The record has the elections that its leaders lost. While it names them, only the excess that discontent causes is left.
+    The record has the elections that its leaders lost. While it names them, only the excess is left that comes of losing
+    more legitimacy than `RECORDED_LEAD`.
     """
     usual = usual_defeat_chance(world, setting, state)
     if usual == 0.0:
         return 0.0
-    odds = exp(discontent(world, setting, state)) * usual / (1.0 - usual)
+    is_named = has_recorded_leader(world, setting, state)
+    lead = setting.parameters[0].hold_legitimacy * RECORDED_LEAD if is_named else 0.0
+    odds = exp(discontent(world, setting, state) - lead) * usual / (1.0 - usual)
     chance = odds / (1.0 + odds)
-    return max(0.0, (chance - usual) / (1.0 - usual)) if has_recorded_leader(world, setting, state) else chance
+    return max(0.0, (chance - usual) / (1.0 - usual)) if is_named else chance
 
 
 @rule

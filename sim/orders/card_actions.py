@@ -1,8 +1,7 @@
 """Card actions: their representation in the order log and their effects on the world.
 
-An action is logged with the numbers it had on its day, so a replay needs no forecast, thread or price list. The meter changes
-shown on a card (threat, home, trust) also apply to the simulated state: its crisis intensity, its stability, and its affinity
-with the requesting state.
+An action is logged with the numbers it had on its day, so a replay needs no forecast, thread or price list. It is paid for from
+the state's own treasury and influence. Its `threat`, `home` and `trust` are small effects (`sim.orders.meter_effects`).
 """
 
 from datetime import date
@@ -12,12 +11,14 @@ import numpy as np
 
 from sim.compiler import call
 from sim.orders.edits import Refusal
+from sim.orders.meter_effects import apply_points
+from sim.orders.meter_readings import read_meters
 from sim.script.effects import apply_effects
 from sim.utils.messages import Message
 from sim.vocab import cards as words
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
-from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.chronicle import schedule_wakeup
 from sim.world.layout import Setting
 
 KIND = "card"
@@ -30,20 +31,18 @@ TEXTS = ("card", "answer", "part", "whom")
 NUMBERS = KEYS[8:]
 
 POINT = 9.0
-"""Engine influence points per point of seasonal influence. A call to a member costs one seasonal point, a visit two."""
-FELT_AT_HOME, FELT_IN_CRISES, FELT_IN_TIES = 0.002, 0.004, 0.003
-"""Change in stability, crisis intensity and affinity per point of home, threat and trust.
-
-These are assumptions: ten points are a tenth of the loss that topples a government, and a twentieth of the distance from a cool
-ally to a close one.
-"""
-
-LATELY = 62
-"""Days for which a government installed by a conflict still counts as new."""
+"""Influence points of the model per point on a card."""
+MOST_INFLUENCE = 100.0
+RESULTS = ("works", "fails", "left", "kept", "broken")
+"""The parts that have effects."""
+UNPAID = ("dealt", "closed", "followed", "retired")
+"""The parts that cost nothing. Logs of version 0.1.0 hold balances in their `influence` and `million`."""
+CHANGES = ("threat_change", "home_change", "trust_change")
+"""Keys that logs of version 0.1.0 lack."""
 
 
 class Act(NamedTuple):
-    """A card action (`sim.vocab.cards.PARTS`) with its meter changes, influence and months of money spent, and chances."""
+    """A card action (`sim.vocab.cards.PARTS`) with its points, the influence and months of money spent, and chances."""
 
     state: str
     card: str
@@ -61,11 +60,21 @@ class Act(NamedTuple):
     before: float = 0.0
     """Chance of achieving the goals before the action, in per cent."""
     after: float = 0.0
+    """The same after it. For `followed`, the day of the fall."""
+    threat_change: float = 0.0
+    """How far the action moved the reading of Threat, as measured when it was applied. Likewise the next two."""
+    home_change: float = 0.0
+    trust_change: float = 0.0
 
     @property
     def moves(self) -> tuple[float, float, float]:
-        """The changes to threat, home and trust."""
+        """The card's points of threat, home and trust."""
         return self.threat, self.home, self.trust
+
+    @property
+    def changes(self) -> tuple[float, float, float]:
+        """The changes of the three readings."""
+        return self.threat_change, self.home_change, self.trust_change
 
     def entry(self, day: str, by: str = "person") -> dict[str, Any]:
         """Return the action as a log entry."""
@@ -74,7 +83,8 @@ class Act(NamedTuple):
     @classmethod
     def of(cls, entry: dict[str, Any]) -> "Act":
         """Create an action from a log entry."""
-        return cls(**{name: entry[name] for name in cls._fields})
+        changes = {name: entry[name.removesuffix("_change")] for name in CHANGES}  # in version 0.1.0 they were the same
+        return cls(**changes | {name: entry[name] for name in cls._fields if name in entry})
 
 
 class Cards(Protocol):
@@ -87,11 +97,12 @@ class Cards(Protocol):
 
 def check_act(number: int, entry: dict[str, Any]) -> None:
     """Raise ValueError if a log entry is not a valid card action."""
-    if set(entry) != set(KEYS):
+    if set(entry) - set(CHANGES) != set(KEYS):
         raise ValueError(f"order {number} is about a card and needs {', '.join(KEYS)}, and nothing else")
-    for key in KEYS:
-        fits = isinstance(entry[key], (int, float) if key in NUMBERS else str) and not isinstance(entry[key], bool)
-        if not fits or (key in NUMBERS and not np.isfinite(entry[key])):
+    for key in entry:
+        is_number = key in NUMBERS + CHANGES
+        fits = isinstance(entry[key], (int, float) if is_number else str) and not isinstance(entry[key], bool)
+        if not fits or (is_number and not np.isfinite(entry[key])):
             raise ValueError(f"order {number}: {key} cannot be {entry[key]!r}")
     if entry["part"] not in words.PARTS:
         raise ValueError(f"order {number}: unknown card action {entry['part']!r}; expected one of: {', '.join(words.PARTS)}")
@@ -108,17 +119,18 @@ def carry(space: StateBuffer, cards: Cards, states: tuple[str, ...], act: Act) -
         return Refusal(None, "this state no longer exists")
     if not world.states["present"][state]:
         return Refusal(None, "this state does not exist yet")
-    money = world.states["treasury"]
-    money[state] = max(0.0, float(money[state]) - act.million)
-    if act.part == "closed" or (act.part == "dealt" and act.influence > 0.0):
-        world.states["influence"][state] = max(0.0, POINT * act.influence)
-    if act.part == "closed":
+    if act.part not in UNPAID:
+        money, influence = world.states["treasury"], world.states["influence"]
+        money[state] = max(0.0, float(money[state]) - act.million)
+        influence[state] = min(MOST_INFLUENCE, max(0.0, float(influence[state]) - POINT * act.influence))
+    if act.part in ("followed", "retired"):
+        world.states["played"][state] = act.part == "followed"
+    elif act.part == "closed":
         if act.answer == "drawn":  # the historical record has ended; continue with random crises
             world.now["crises_mode"][0] = kinds.BOTH
     else:
-        if act.part == "followed":
-            change_leader(space, state)
-        apply_meter_changes(space, state, states.index(act.whom) if act.whom else -1, act)
+        if act.part in RESULTS:
+            apply_points(world, state, states.index(act.whom) if act.whom else -1, act.moves)
         setting, first = cards.effects_of(act)
         if first > 0:
             call(apply_effects, world, setting, first, -1)
@@ -127,24 +139,14 @@ def carry(space: StateBuffer, cards: Cards, states: tuple[str, ...], act: Act) -
     return None
 
 
-def change_leader(space: StateBuffer, state: int) -> None:
-    """Give a state a new leader today, unless its leader changed within the last `LATELY` days."""
-    world = space.world
-    today, since = int(world.now["day"][0]), world.states["leader_since"]
-    if since[state] <= today - LATELY:
-        since[state] = today
-        call(log_event, world, kinds.E_LEADER, state, -1, -1, 0, 0, 0.0)
-
-
-def apply_meter_changes(space: StateBuffer, state: int, whom: int, act: Act) -> None:
-    """Apply an action's meter changes to the state's stability, crises and affinity."""
-    world = space.world
-    stability = world.states["stability"]
-    stability[state] = min(1.0, max(0.0, float(stability[state]) + FELT_AT_HOME * act.home))
-    if act.threat:
-        mine = (world.crises["stage"] == kinds.CRISIS_OPEN) & (world.crises["target"] == state)
-        heat = world.crises["intensity"]
-        heat[mine] = np.clip(heat[mine] + FELT_IN_CRISES * act.threat, 0.0, 1.0)
-    if act.trust and whom >= 0 and whom != state:
-        ties = world.pairs["affinity"]
-        ties[state, whom] = ties[whom, state] = min(1.0, max(-1.0, float(ties[state, whom]) + FELT_IN_TIES * act.trust))
+def carry_and_measure(space: StateBuffer, setting: Setting, cards: Cards, states: tuple[str, ...], act: Act) -> Act | Refusal:
+    """Like `carry`, but on success return the action with the changes of the meters that it caused."""
+    if act.part not in RESULTS or act.state not in states:
+        refusal = carry(space, cards, states, act)
+        return act if refusal is None else refusal
+    before = read_meters(space.world, setting, states.index(act.state))
+    refusal = carry(space, cards, states, act)
+    if refusal is not None:
+        return refusal
+    threat, home, trust = read_meters(space.world, setting, states.index(act.state)).since(before)
+    return act._replace(threat_change=round(threat, 2), home_change=round(home, 2), trust_change=round(trust, 2))

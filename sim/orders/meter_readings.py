@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from sim.living.meters import home_meter, threat_meter, trust_meter
+from sim.living.meters import FULL, MIDDLE_RISK, STEEPNESS, home_meter, threat_meter, trust_meter
 from sim.world.layout import Setting, World
 
 
@@ -16,6 +16,14 @@ class Meters(NamedTuple):
     def since(self, before: "Meters") -> "Meters":
         """Return the change from an earlier reading."""
         return Meters(self.threat - before.threat, self.home - before.home, self.trust - before.trust)
+
+
+def risk_of(points: float) -> float:
+    """Return the yearly risk that a reading of Threat stands for. For Home, pass 100 less the reading."""
+    if not 0.0 < points < FULL:
+        return float(points > 0.0)
+    odds = MIDDLE_RISK / (1.0 - MIDDLE_RISK) * (points / (FULL - points)) ** (1.0 / STEEPNESS)
+    return odds / (1.0 + odds)
 
 
 def read_meters(world: World, setting: Setting, state: int) -> Meters:

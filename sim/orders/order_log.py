@@ -192,10 +192,11 @@ class Desk:
         """Apply and log a card action. Return None on success, or a `Refusal` with the world state unchanged."""
         if self.cards is None:
             return Refusal(None, "no cards are dealt in this game")
-        refusal = card_actions.carry(self.space, self.cards, tuple(self.names.states), act)
-        if refusal is None:
-            self.log.entries.append(act.entry(self.today, by))
-        return refusal
+        done = card_actions.carry_and_measure(self.space, self.setting, self.cards, tuple(self.names.states), act)
+        if isinstance(done, Refusal):
+            return done
+        self.log.entries.append(done.entry(self.today, by))
+        return None
 
     def order(
         self,

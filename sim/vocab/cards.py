@@ -69,7 +69,7 @@ DECLINES = {"appeal": "none", "consent": "no", "contribute": "no"}
 LEFT = "left"
 """The answer recorded for a card that the player had no time for."""
 
-PARTS = ("dealt", "taken", "works", "fails", "left", "kept", "broken", "aim", "closed", "spent", "followed", "dropped")
+PARTS = ("dealt", "taken", "works", "fails", "left", "kept", "broken", "aim", "closed", "spent", "followed", "dropped", "retired")
 """The kinds of entry in a government's log of card actions.
 
 - `dealt`, `taken`: the card was dealt; an answer was chosen.
@@ -81,4 +81,5 @@ PARTS = ("dealt", "taken", "works", "fails", "left", "kept", "broken", "aim", "c
 - `closed`: the month's agenda ended.
 - `spent`: influence was spent outside the cards, such as on a third order to troops.
 - `followed`: the government lost office and the player continues as its successor.
+- `retired`: it lost office and the game went on for other players, so the computer governs the state.
 """

@@ -61,4 +61,4 @@ def must_drain(world):
     now = world.now[0]
     room = world.chronicle.shape[0] - (now.chronicle_written - now.chronicle_drained)
     rulings_room = world.rulings.shape[0] - (now.rulings_written - now.rulings_drained)
-    return room < MARGIN or rulings_room < world.proposals.shape[0] or now.chronicle_drained < now.chronicle_urgent
+    return room < MARGIN or rulings_room < world.proposals.shape[0]

@@ -11,7 +11,7 @@ import math
 
 import numpy as np
 
-from sim.compiler import rule
+from sim.compiler import entry, rule
 from sim.vocab.arithmetic import log
 from sim.world.rng_keys import GOLDEN_STEP
 from sim.world.rng_keys import hash_id as hash_id
@@ -131,6 +131,12 @@ def uniform_for_key(key, who, whom):
 def random_uniform(seed, kind, occasion, who, whom):
     """Return the uniform number in (0, 1) for an event."""
     return uniform_for_key(partial_key(seed, kind, occasion), who, whom)
+
+
+@entry
+def uniform_for_card(seed: np.uint64, occasion: int) -> float:
+    """Return the uniform number for a draw that concerns a card. Cards count as scripted events with no id of their own."""
+    return random_uniform(seed, L_SCRIPT, occasion, 0, 1)
 
 
 @rule

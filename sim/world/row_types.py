@@ -48,7 +48,6 @@ class NowRow:
     theatre_due: int
     chronicle_written: int
     chronicle_drained: int
-    chronicle_urgent: int
     rulings_written: int
     rulings_drained: int
     history_due: int

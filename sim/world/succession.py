@@ -42,14 +42,12 @@ def count_fall(world: WorldRows, state: int) -> None:
 
 @rule
 def lose_office(world: WorldRows, state: int, how: int) -> None:
-    """Record that a state's government lost office today (`history.LOSSES`). Call it before logging the change of leader.
+    """Record that a state's government lost office today (`history.LOSSES`).
 
-    Its successors inherit neither the blame nor the credit. If a person governs the state, the run pauses after today.
+    Its successors inherit neither the blame nor the credit.
     """
     now, government = world.now[0], world.governments[state]
     if government.lost_on > 0 and now.day - government.lost_on < ONE_UPHEAVAL:
         return
     government.lost_on, government.lost_by = now.day, how
     world.states[state].legitimacy = government.usual_legitimacy
-    if world.states[state].played == 1:
-        now.chronicle_urgent = now.chronicle_written + 1

@@ -163,10 +163,11 @@ def leaders_lost(outcome: int, ends: int = words.RUNNING, played: int = 0) -> fl
     return len(told(small, kinds.E_LEADER)) / len(seeds)
 
 
-def test_who_gives_up_land_may_lose_his_office_unless_the_record_or_a_game_says_who_governs():
+def test_who_gives_up_land_may_lose_his_office_unless_the_record_says_who_governs():
     assert leaders_lost(words.TERRITORY_LOST) == pytest.approx(number(make(), "mark_ousted"), abs=0.1)
     assert leaders_lost(words.TERRITORY_LOST, ends=words.TERRITORY_LOST) == 0.0
-    assert leaders_lost(words.TERRITORY_LOST, played=1) == leaders_lost(words.FROZEN_LINE) == 0.0
+    assert leaders_lost(words.TERRITORY_LOST, played=1) == leaders_lost(words.TERRITORY_LOST)
+    assert leaders_lost(words.FROZEN_LINE) == 0.0
 
 
 def test_a_new_government_is_near_to_who_backed_it_and_cool_to_who_backed_the_old():

@@ -15,10 +15,9 @@ from sim.game.core.forks import fork_with_orders
 from sim.game.core.protocols import GameView
 from sim.game.diplomacy.available_orders import refusal_of
 from sim.game.forecasting.crisis_outcomes import LIVES, Fight, FightForecast
-from sim.orders.card_actions import Act
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
-from sim.orders.troop_orders import commands_of, costs_influence, free_orders, packed, side_of, theatre_of
+from sim.orders.troop_orders import commands_of, free_orders, packed, side_of, theatre_of
 from sim.theatre.commands import obey
 from sim.theatre.order_preview import KEPT, LEFT, PLACE
 from sim.vocab import kinds
@@ -106,6 +105,8 @@ def fights_of(space: StateBuffer, state: int) -> list[int]:
     for row in space.world.theatres[space.world.theatres["crisis"] > 0]:
         serial = int(row.crisis)
         slot = theatre_of(space, serial)
+        if row.kind == kinds.COUP and row.event < 0 and side_of(space, slot, state) >= 0:
+            continue  # the side that this state holds is the junta, against its own government
         if slot >= 0 and (side_of(space, slot, state) >= 0 or commands_of(space, slot, state)):
             found.append(serial)
     return found
@@ -368,22 +369,11 @@ def steady(game: "Game", serial: int, state: str) -> None:
 
 
 def fight(game: "Game", serial: int, state: str, orders: tuple[Order, ...]) -> Refusal | None:
-    """Give a turn's orders. With none, the government still takes command, once.
-
-    In a game with cards, each order that is not free costs one point of the season's influence.
-    """
+    """Give a turn's orders. With none, the government still takes command, once."""
     if not orders and TAKEN_OVER not in given(game, serial, state):
         return game.give(Order(state, "command", TAKEN_OVER, serial))
-    place = game.names.state(state)
     for order in orders:
-        option = words.COMMANDS.index(order.option)
-        costs = costs_influence(game.space, theatre_of(game.space, serial), place, option)
-        cabinet = game.cabinets.get(state) if costs else None
-        if cabinet is not None and cabinet.ledger.left < 1:
-            return Refusal(None, "this costs influence, and none is left")
         refusal = game.give(order)
         if refusal is not None:
             return refusal
-        if cabinet is not None:
-            cabinet.act(Act(state, "", "", "spent", influence=1.0))
     return None

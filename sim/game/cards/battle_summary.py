@@ -8,7 +8,6 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
-from sim.game.cards.meter_causes import of_cards
 from sim.game.cards.protocols import CardGameView
 from sim.game.cards.vote_feedback import is_on_help
 from sim.orders.troop_orders import side_of
@@ -224,11 +223,13 @@ def last_attacks(game: CardGameView, slot: int, crisis: int, state: str, ended: 
 
 
 def home_moved(game: CardGameView, state: str, since: int) -> int:
-    """Return the change in the home meter caused by cards, answered or left, since the day `since`."""
+    """Return the change of Home since the start of the month of the day `since`."""
     cabinet = game.cabinets.get(state)
     if cabinet is None:
         return 0
-    return round(sum(cause.by for cause in of_cards(cabinet, since, game.day + 1) if cause.level == "home"))
+    ledger = cabinet.ledger
+    before = next((levels for day, levels in reversed(ledger.past) if day <= since), ledger.past[0][1])
+    return round(ledger.levels.home) - round(before.home)
 
 
 def guests_of(game: CardGameView, state: str) -> int:

@@ -6,7 +6,6 @@ Up to three cards are dealt on the first of a month. Ministers settle those that
 
 from sim.game.cards import dealing
 from sim.game.cards.card_orders import order_of
-from sim.game.cards.catalog import FOLLOWED
 from sim.game.cards.declining import implied_refusals, keep_refusals
 from sim.game.cards.evaluation import Advisers
 from sim.game.cards.hand import DealtCard
@@ -37,17 +36,9 @@ class Cabinet(Advisers):
         """Like `deal`, without evaluating the answers."""
         if self.is_open and not self.ledger.is_dealt:
             chosen = dealing.chosen(self)
-            left = float(self.ledger.left)  # influence available for lobbying before the month starts
-            self.act(Act(self.state, "", "", "dealt", influence=left, million=self.beyond_purse()))
+            self.act(Act(self.state, "", "", "dealt"))
             for name, whom in chosen:
                 self.act(Act(self.state, name, dealing.wording(self, name, whom), "dealt", whom))
-
-    def beyond_purse(self) -> float:
-        """Return the state's treasury minus the government's budget, in million USD.
-
-        The two are reconciled monthly, so that all payments come from the money shown in the top bar.
-        """
-        return float(self.game.space.world.states["treasury"][self.place]) - self.ledger.money * self.month_money
 
     def ask(self, decision: OpenDecision) -> str:
         """Add the card for an engine decision to the hand, on any day. Return its id, or "" if there is none."""
@@ -115,7 +106,7 @@ class Cabinet(Advisers):
             if name not in ledger.settled:
                 self.leave(name)
         beyond = "drawn" if self.game.today > self.game.scenario.span.last else ""
-        self.act(Act(self.state, "", beyond, "closed", influence=float(self.ledger.left)))
+        self.act(Act(self.state, "", beyond, "closed"))
 
     def leave(self, name: str) -> None:
         """Let ministers settle a card."""
@@ -133,12 +124,11 @@ class Cabinet(Advisers):
         return Refusal(None, "this goal cannot be chosen now")
 
     def follow(self) -> Refusal | None:
-        """Continue as the successor government, which gets a grace period but loses the season's influence."""
+        """Continue as the successor government."""
         ledger = self.ledger
         if ledger.fallen is None:
             return Refusal(None, "you have not lost office")
-        moves = self.cards[FOLLOWED].answers[ledger.fallen.cause].works.moves
-        return self.act(Act(self.state, FOLLOWED, ledger.fallen.cause, "followed", "", *moves, influence=float(ledger.left)))
+        return self.act(Act(self.state, "", ledger.fallen.cause, "followed", after=float(ledger.fallen.day)))
 
     def play_on(self, day: int) -> None:
         """Start a new branch at the beginning of a day, with the same cards in hand.

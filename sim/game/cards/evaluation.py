@@ -3,6 +3,7 @@
 Acting on the cards is in `sim.game.cards.cabinet`.
 """
 
+import math
 from collections.abc import Mapping
 from typing import Any
 
@@ -20,7 +21,6 @@ from sim.game.core.goals import Goal, recorded
 from sim.game.core.protocols import GameView
 from sim.orders.card_actions import POINT, Act
 from sim.orders.dispatch import OpenDecision, open_decisions
-from sim.orders.order import Order
 from sim.report.effects import Say
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry
@@ -72,9 +72,7 @@ class Advisers:
         self.script = CardScript(game, state, self.cards)
         self.place = game.names.state(state)
         self.seat_number = game.beginning.seats.people.index(state)
-        self.book = LedgerBuilder(self.start, state, self.place, game.setup.seed, self.cards, self.price_of)
-        self.month_money = max(1.0, begun.treasuries[state] / max(1.0, self.start.treasury))
-        """One month's discretionary budget, in million USD."""
+        self.book = LedgerBuilder(game, state, self.cards)
         self.edges: dict[str, Spot] = {}
         """The map location of border cards, cached by state."""
         self.language = "en"
@@ -93,6 +91,11 @@ class Advisers:
         """The static data, with the instructions of the cards compiled so far."""
         return self.script.setting
 
+    @property
+    def month_money(self) -> float:
+        """One month of the state's budget for foreign policy, in million USD."""
+        return self.book.month_money(self.game.space)
+
     def effects_of(self, act: Act) -> tuple[Setting, int]:
         """Return the static data and the first instruction of an act's effects, which is 0 if it has none."""
         return self.script.effects_of(act)
@@ -109,7 +112,8 @@ class Advisers:
         if known is None or known[0] != now:
             game = self.game
             cached = known[1] if known is not None and known[0][0] == now[0] else None
-            known = self._ledger = (now, self.ledger_at(game.course, (game.day, game.given_today), game.seen_samples, cached))
+            position = game.day, game.given_today
+            known = self._ledger = (now, self.ledger_at(game.course, position, game.seen_samples, game.space, cached))
             self._show_goals(known[1])
         return known[1]
 
@@ -132,22 +136,29 @@ class Advisers:
             return ()
         return tuple(recorded(one.aim, ledger.aims[one.aim], self.state, one.day, one.room >= 0.0) for one in ledger.reached)
 
-    def ledger_at(self, course: GameBranch, position: Position, months: int, cached: Ledger | None = None) -> Ledger:
+    def ledger_at(
+        self, course: GameBranch, position: Position, months: int, space: StateBuffer, cached: Ledger | None = None
+    ) -> Ledger:
         """Return the ledger at a position of a branch, computed from the last checkpoint before it.
 
         Args:
             course: The branch.
             position: The day, and the number of its orders that count.
             months: The number of monthly samples taken up to there.
+            space: The world at that position.
             cached: A ledger of the same branch, which is updated in place if that gives the same result.
         """
         orders, frame = course.orders_before(position[0]) + position[1], course.before(*position)
         stored: Ledger = frame.ledgers[self.seat_number] if frame.ledgers else self.book.opened()
+        if stored.is_recorded and frame.position == position:
+            return stored.copy()
+        cached = None if cached is None or cached.is_recorded else cached
         is_usable = cached is not None and cached.orders_read <= orders and cached.months_read <= months
         if cached is not None and frame.origin != "live":
             is_usable = is_usable and (cached.months_read, cached.orders_read) >= (stored.months_read, stored.orders_read)
         ledger = cached if cached is not None and is_usable else stored.copy()
         self.book.read_on(ledger, course.samples[:months], course.entries[:orders])
+        self.book.observe(ledger, space)
         return ledger
 
     def clear_caches(self) -> None:
@@ -226,7 +237,7 @@ class Advisers:
         if answer is None:
             if not self.script.holds(name, whom, ("leave", "facts")):
                 return Act(self.state, name, "", "dropped", whom)
-            return Act(self.state, name, "", LEFT, whom, *card.leave.moves)
+            return Act(self.state, name, "", LEFT, whom, *card.leave.moves, influence=-float(card.leave.season))
         entry = card.answers[answer]
         if name.startswith(ASKED):
             return Act(self.state, name, "", LEFT, whom)
@@ -236,7 +247,8 @@ class Advisers:
             return Act(self.state, name, "", "dropped", whom)
         cost = round(MINISTERS * min(float(entry.costs.treasury), max(0.0, self.ledger.money)), 2)
         threat, home, trust = (MINISTERS * points for points in entry.works.moves)
-        return Act(self.state, name, answer, LEFT, whom, threat, home, trust, treasury=cost, million=cost * self.month_money)
+        prices = -float(entry.works.season), cost, cost * self.month_money
+        return Act(self.state, name, answer, LEFT, whom, threat, home, trust, *prices)
 
     def chance(self, card: CardEntry, answer: AnswerEntry, whom: str) -> float:
         """Return an answer's probability of success. A `judged` one depends on the relation to the state that is asked."""
@@ -283,8 +295,8 @@ class Advisers:
         order = order_of(self, entry.order, whom) if entry.order is not None else CardOrder(None)
         return entry.costs.influence + order.influence / POINT, entry.costs.treasury + order.money / self.month_money
 
-    def price_of(self, order: Mapping[str, Any]) -> int:
-        """Return the seasonal influence cost of an order given outside a card: lobbying, postponing a vote or mediating."""
+    def price_of(self, order: Mapping[str, Any]) -> float:
+        """Return the cost in card points of an order given outside a card: lobbying, postponing a vote or mediating."""
         if order.get("state") != self.state:
             return 0
         parameters = self.game.setting.parameters[0]
@@ -293,11 +305,6 @@ class Advisers:
         if order["kind"] == "mediate":
             return season_price(float(parameters["mediation_cost"]))
         return season_price(float(parameters["postponement_cost"])) if order.get("option") == "postpone" else 0
-
-    def too_dear(self, order: Order) -> str:
-        """Return why the season's influence is not enough for an order, or "" if it is."""
-        price, left = self.price_of(order._asdict()), self.ledger.left
-        return Message("it costs {} influence; you have {}", price, left) if price > left else ""
 
     def refusal(self, name: str, answer: str) -> str:
         """Return why an answer is unavailable today, or "" if it is available."""
@@ -315,8 +322,8 @@ class Advisers:
             return Message("this has already been decided")
         order = order_of(self, entry.order, whom) if entry.order is not None else CardOrder(None)
         influence = entry.costs.influence + order.influence / POINT
-        if influence > 0.0 and (entry.costs.influence or order.refusal) and influence > ledger.left:
-            return Message("it costs {} influence; you have {}", round(influence, 1), ledger.left)
+        if influence > 0.0 and (entry.costs.influence or order.refusal) and influence > ledger.influence:
+            return Message("it costs {} influence; you have {}", round(influence, 1), math.floor(10 * ledger.influence) / 10)
         months = entry.costs.treasury + order.money / self.month_money
         return Message("you cannot afford that") if months > max(0.0, ledger.money) else order.refusal
 

@@ -1,47 +1,44 @@
-"""A government's ledger: its resources, cards, answers and promises.
+"""A government's ledger: its cards, answers and promises, and a view of its meters, money, influence and office.
 
-It follows from the monthly samples and the orders of a branch. Each checkpoint stores a copy, and later days are computed from
-that copy, so a change of cards or constants does not alter the past of a saved game.
+The record of the cards follows from the orders of a branch. Each checkpoint stores a copy, and later days are computed from that
+copy, so a change of cards does not alter the past of a saved game. The view is read from the world (`LedgerBuilder.observe`).
 """
 
-import math
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any, NamedTuple
 
-import numpy as np
-
-from sim.game.cards.catalog import ALONE, COUNCIL, FOUGHT, GROUND, MEASURE, ON_SEATS, OVERTAKEN, SEAT, WORD
-from sim.game.cards.collapse import FIGHT, Fall, count
-from sim.game.cards.meters import FOLLOWS, Meters, drifted, month_of, monthly_noise, reading_of, war_of
+from sim.compiler import call
+from sim.dynamics.economy import influence_cap, monthly_budget
+from sim.game.cards.catalog import OVERTAKEN, WORD
+from sim.game.cards.meters import month_of
 from sim.game.core.monthly_samples import Sample
+from sim.game.core.protocols import GameView
 from sim.orders import card_actions
 from sim.orders.card_actions import Act
-from sim.scenario.models.bookmarks import AimEntry, SeatStart
+from sim.orders.meter_readings import Meters, read_meters
+from sim.orders.prices import free_influence, free_money
+from sim.scenario.models.bookmarks import AimEntry
 from sim.scenario.models.cards import CardEntry
-from sim.vocab.cards import ASKED, LEFT, asked_kind
+from sim.vocab import history
+from sim.vocab.cards import ASKED, LEFT, LEVELS
+from sim.world.buffer import StateBuffer
 
-CAPACITY, LEAST, MOST = 6, 4, 8
-"""The usual, minimum and maximum influence points per season. Unused points expire."""
-NOTHING_OVER = 0.1
-"""The balance, in months of budget, below which a month counts as having nothing left."""
-BARE = 1
-"""The minimum influence of a season, however much was spent in advance."""
-TRUSTED = 60.0
-"""The trust from which a season has one more point."""
-WORTH = (1.0, 0.65, 0.4, 0.25)
-"""The effect of the first, second, third and any later answer of the same kind (`sort_of`) within a season."""
-LEARNT = 0.08
-"""The bonus to an answer's probability after two consecutive failures. It doubles after three."""
+LEAST_BUDGET = 0.001
+"""Million USD. It keeps the unit of money positive for a state without a GDP."""
+ROUNDING = 1e-9
+UNREAD = Meters(0.0, 0.0, 0.0)
 SEASON = 3
-KEPT, BROKEN = 4.0, -10.0
-"""The change in trust for a kept and a broken promise."""
 ONE_MORE_SEASON = 92
 """Days by which a promise is postponed."""
 
-GOVERNS = ("dealt", "closed", "followed")
-"""The act parts that show that a government is in office again."""
+
+class Fall(NamedTuple):
+    """The day on which a government lost office, and how (`history.LOSSES`)."""
+
+    day: int
+    cause: str
 
 
 class Due(NamedTuple):
@@ -49,9 +46,6 @@ class Due(NamedTuple):
 
     day: int
     act: Act
-    worth: float
-    like: str = ""
-    """The card of the earlier similar answer that reduces its effect."""
 
 
 class Promise(NamedTuple):
@@ -71,16 +65,13 @@ class CardResult(NamedTuple):
     text: Mapping[Any, str]
     whom: str
     moves: tuple[float, float, float]
+    """How far it moved the readings of Threat, Home and Trust."""
     title: Mapping[Any, str]
     """The card's title by language."""
     season: int = 0
-    """The resulting change in next season's influence."""
+    """The influence that it gained or cost."""
     answer: str = ""
     """The answer that caused it, or ""."""
-    worth: float = 1.0
-    """Its effect as a fraction of that of a first use in the season."""
-    like: str = ""
-    """The card of the earlier similar answer, if the effect was reduced."""
 
 
 class Turn(NamedTuple):
@@ -105,10 +96,16 @@ class Reached(NamedTuple):
 class Ledger:
     """The state of a government at one position of the game."""
 
-    levels: Meters
-    money: float
-    left: int
-    capacity: int = CAPACITY
+    levels: Meters = UNREAD
+    money: float = 0.0
+    """The state's treasury, in months of its budget."""
+    left: int = 0
+    """Its influence, in whole card points. `influence` has the fraction too."""
+    capacity: int = 0
+    """The most card points that it can save up."""
+    influence: float = 0.0
+    is_recorded: bool = False
+    """Whether those values are not read from the world, but as an earlier version recorded them in a save."""
     months_read: int = 0
     orders_read: int = 0
     month: int = 0
@@ -132,34 +129,14 @@ class Ledger:
     """By card, the answer that was given last, or `left`."""
     answered_on: dict[str, tuple[int, str]] = field(default_factory=dict)
     """By card, the day on which it was last answered or left, and the state that it concerned."""
-    failed: int = 0
-    """The current run of consecutive failures among uncertain answers."""
     went: dict[str, str] = field(default_factory=dict)
     """By card, its last result: works, fails or left."""
     given: dict[tuple[str, str], int] = field(default_factory=dict)
     """The month in which each (card, answer) was last given."""
-    sorts: list[tuple[int, str, str]] = field(default_factory=list)
-    """Past answers as (month, kind, card)."""
     due: list[Due] = field(default_factory=list)
     promises: list[Promise] = field(default_factory=list)
-    kept: int = 0
-    broken: int = 0
-    later: int = 0
-    """The adjustment to next season's influence, gained or spent on cards."""
-    heard: int = 0
-    """The last day whose vote feedback has been applied."""
-    fought: int = 0
-    """The day of the last fight outcome applied."""
-    ground: dict[int, int] = field(default_factory=dict)
-    """By serial of a war abroad, the bit set of locations held at the last check."""
-    war: tuple[float, ...] = (0.0, 0.0, 0.0)
-    """The effect of wars abroad on the meters last month."""
-    seated: int = 0
-    """The last day whose membership news has been applied."""
-    dry: int = 0
-    """Consecutive months with no money left."""
-    beyond: dict[str, int] = field(default_factory=dict)
-    """By meter, the consecutive month starts past its collapse threshold (`sim.game.cards.collapse`)."""
+    followed_on: int = 0
+    """The last day on which the player took over as the successor of a fallen government."""
     fallen: Fall | None = None
     """How the government lost office, until a successor takes over."""
     falls: list[Fall] = field(default_factory=list)
@@ -176,32 +153,10 @@ class Ledger:
         containers: dict[str, Any] = {name: value.copy() for name, value in vars(self).items() if isinstance(value, list | dict)}
         return replace(self, **containers)
 
-    @property
-    def learnt(self) -> float:
-        """The bonus to the next answer's probability after consecutive failures."""
-        return LEARNT * min(2, max(0, self.failed - 1))
 
-    def worth(self, sort: str) -> float:
-        """Return the effect factor of an answer kind (`sort_of`) this month."""
-        return WORTH[min(len(self.alike(sort)), len(WORTH) - 1)]
-
-    def worth_of(self, card: str, sort: str) -> float:
-        """Return the effect factor of an answer kind on a card. Membership decisions are never reduced."""
-        return 1.0 if asked_kind(card) in ON_SEATS else self.worth(sort)
-
-    def alike(self, sort: str) -> list[str]:
-        """Return the cards answered with this kind within the season, oldest first."""
-        return [card for month, one, card in self.sorts if one == sort and self.month - month < SEASON]
-
-
-def sort_of(card: CardEntry, answer: str) -> str:
-    """Return an answer's kind for detecting repetition: its means and the card's meter."""
-    return f"{card.answers[answer].act} {card.calls}"
-
-
-def season_price(points: float) -> int:
-    """Convert the engine's influence points to seasonal ones, rounding up."""
-    return math.ceil(points / card_actions.POINT)
+def season_price(points: float) -> float:
+    """Convert the model's influence points to card points, to one decimal."""
+    return round(points / card_actions.POINT, 1)
 
 
 def day_of(entry: dict[str, Any]) -> int:
@@ -210,27 +165,32 @@ def day_of(entry: dict[str, Any]) -> int:
 
 
 class LedgerBuilder:
-    """Computes the ledger of a state that is played from a bookmark."""
+    """Computes the ledger of a state that is played with cards."""
 
-    def __init__(
-        self,
-        start: SeatStart,
-        state: str,
-        place: int,
-        seed: int,
-        cards: Mapping[str, CardEntry],
-        price: Callable[[dict[str, Any]], int],
-    ) -> None:
-        """Bind the state and its cards. `price` gives the seasonal influence cost of an order outside a card."""
-        self.start, self.state, self.place, self.seed, self.cards, self.price = start, state, place, seed, cards, price
-        drawn = start.drawn_to
-        self.drawn_to = np.array([drawn.threat, drawn.home, drawn.trust])
+    def __init__(self, game: GameView, state: str, cards: Mapping[str, CardEntry]) -> None:
+        """Bind the game, the state and its cards."""
+        self.game, self.state, self.place, self.cards = game, state, game.names.state(state), cards
 
     def opened(self) -> Ledger:
-        """Return the initial ledger."""
-        begins = self.start.begins
-        levels = Meters(begins.threat, begins.home, begins.trust)
-        return Ledger(levels, self.start.treasury, CAPACITY)
+        """Return the initial ledger, before `observe`."""
+        return Ledger()
+
+    def month_money(self, space: StateBuffer) -> float:
+        """Return one month of the state's budget for foreign policy, in million USD."""
+        return max(LEAST_BUDGET, float(call(monthly_budget, space.world, self.game.setting, self.place)))
+
+    def observe(self, ledger: Ledger, space: StateBuffer) -> None:
+        """Set a ledger's meters, money, influence and office from a world state."""
+        world, setting, place = space.world, self.game.setting, self.place
+        ledger.levels, ledger.is_recorded = read_meters(world, setting, place), False
+        ledger.money = max(0.0, free_money(space, setting, place)) / self.month_money(space)
+        ledger.influence = max(0.0, free_influence(space, setting, place)) / card_actions.POINT
+        ledger.left = int(ledger.influence + ROUNDING)
+        ledger.capacity = int(float(call(influence_cap, world, setting, place)) / card_actions.POINT + ROUNDING)
+        lost_on, lost_by = int(world.governments["lost_on"][place]), int(world.governments["lost_by"][place])
+        is_out = lost_on >= self.game.first_day and lost_on > ledger.followed_on
+        ledger.fallen = Fall(lost_on, history.LOSSES[lost_by]) if is_out else None
+        ledger.falls = [one for one in ledger.falls if one.day <= ledger.followed_on] + ([ledger.fallen] if ledger.fallen else [])
 
     def read_on(self, ledger: Ledger, samples: Sequence[Sample], entries: Sequence[dict[str, Any]]) -> None:
         """Update a ledger with the samples and orders that it has not read yet."""
@@ -238,49 +198,29 @@ class LedgerBuilder:
             day = samples[place].day
             while ledger.orders_read < len(entries) and day_of(entries[ledger.orders_read]) < day:
                 self.note(ledger, entries[ledger.orders_read])
-            self.turn(ledger, samples[place], samples[place - 1] if place else None)
+            self.turn(ledger, samples[place])
         ledger.months_read = len(samples)
         while ledger.orders_read < len(entries):
             self.note(ledger, entries[ledger.orders_read])
 
-    def turn(self, ledger: Ledger, sample: Sample, before: Sample | None) -> None:
+    def turn(self, ledger: Ledger, sample: Sample) -> None:
         """Apply the start of a month."""
-        today = date.fromordinal(sample.day)
-        ledger.month = month_of(today)
-        if before is not None:
-            world = FOLLOWS * (reading_of(sample, self.place) - reading_of(before, self.place))
-            ledger.war = tuple(map(float, war_of(sample, before, self.place)))
-            moved = world + np.array(ledger.war) + monthly_noise(self.seed, ledger.month)
-            ledger.levels = Meters(*map(float, drifted(np.array(ledger.levels), self.drawn_to, moved)))
-            ledger.dry = ledger.dry + 1 if ledger.money < NOTHING_OVER else 0
-            ledger.money += self.start.income
-            if today.month % SEASON == 0:
-                more = min(1, ledger.kept) - min(2, ledger.broken) + (ledger.levels.trust >= TRUSTED)
-                ledger.capacity = ledger.left = max(BARE, max(LEAST, min(MOST, CAPACITY + more)) + ledger.later)
-                ledger.kept = ledger.broken = ledger.later = 0
-        ledger.past.append((sample.day, ledger.levels))
+        ledger.month = month_of(date.fromordinal(sample.day))
+        ledger.past.append((sample.day, Meters(*(float(sample.states[level][self.place]) for level in LEVELS))))
         ledger.hand, ledger.whom, ledger.settled, ledger.taken = (), {}, {}, 0
         ledger.is_dealt = ledger.is_closed = False
-        cause = count(ledger)
-        if cause:
-            self.fall(ledger, Fall(sample.day, cause))
-
-    def fall(self, ledger: Ledger, fall: Fall) -> None:
-        """Record that the government has lost office."""
-        ledger.fallen = fall
-        ledger.falls.append(fall)
 
     def note(self, ledger: Ledger, entry: dict[str, Any]) -> None:
-        """Apply one log entry: a card act, or the influence cost of another order."""
+        """Record one log entry, if it is an act of this government."""
         ledger.orders_read += 1
-        if entry["kind"] != card_actions.KIND:
-            ledger.left -= self.price(entry)
-            return
-        if entry["state"] != self.state:  # another player in a hot-seat game
+        if entry["kind"] != card_actions.KIND or entry["state"] != self.state:
             return
         act, day = Act.of(entry), date.fromisoformat(entry["day"])
-        if act.part in GOVERNS and ledger.fallen is not None:
-            ledger.fallen, ledger.beyond = None, {}
+        if act.part == "followed":
+            fall = Fall(int(act.after) or day.toordinal(), act.answer)
+            ledger.falls = [*(one for one in ledger.falls if one.day <= ledger.followed_on), fall]
+            ledger.followed_on = day.toordinal()
+            return
         if act.part == "dealt":
             ledger.is_dealt = True
             if act.card:
@@ -299,47 +239,21 @@ class LedgerBuilder:
         if act.part == "taken":
             self.take(ledger, act, day)
             return
-        if act.part == "spent":
-            ledger.left -= int(act.influence)
-            ledger.money -= act.treasury
+        if act.part in ("spent", "retired") or act.card not in self.cards:  # old logs have acts of cards that only moved meters
             return
-        if act.card == GROUND:
-            ledger.ground[int(act.before)] = int(act.after)
-            if not act.answer:  # the first check of a war only records the baseline
-                return
-        if act.card in (COUNCIL, ALONE, MEASURE):
-            ledger.heard = max(ledger.heard, int(act.after))
-        elif act.card == SEAT:
-            ledger.seated = max(ledger.seated, int(act.after))
-        elif act.card == FOUGHT:
-            ledger.fought = max(ledger.fought, int(act.after))
-            if act.answer == "fallen":
-                self.fall(ledger, Fall(day.toordinal(), FIGHT))
-        ledger.levels = ledger.levels.moved(act.moves)
-        ledger.money -= act.treasury
-        ledger.left -= int(act.influence)
-        due = next((one for one in ledger.due if (one.act.card, one.act.answer) == (act.card, act.answer)), Due(0, act, 1.0))
         ledger.due = [one for one in ledger.due if (one.act.card, one.act.answer) != (act.card, act.answer)]
         ledger.settled.setdefault(act.card, act)
         ledger.went[act.card] = act.part
-        if act.chance < 1.0 and act.part in ("works", "fails"):
-            ledger.failed = ledger.failed + 1 if act.part == "fails" else 0
         if act.part == LEFT:
             ledger.answers[act.card] = LEFT
             ledger.answered_on[act.card] = day.toordinal(), act.whom
-            if any(act.moves) and act.answer:
-                ledger.sorts.append((ledger.month, sort_of(self.cards[act.card], act.answer), act.card))
         if act.card == WORD:
             self.keep_word(ledger, act)
         card = self.cards[act.card].worded(ledger.words.get(act.card, ""))
-        season = self.season_of(act)
-        ledger.later += season
+        words, season = self.words(card, act), -round(act.influence)
         ledger.told.append(
-            CardResult(
-                day.toordinal(), act.card, act.part, self.words(card, act), act.whom, act.moves, card.title, season, act.answer,
-                1.0 if act.card == WORD else due.worth, due.like,
-            )
-        )  # fmt: skip
+            CardResult(day.toordinal(), act.card, act.part, words, act.whom, act.changes, card.title, season, act.answer)
+        )
 
     def keep_word(self, ledger: Ledger, act: Act) -> None:
         """Record that a promise was kept, broken or postponed by a season."""
@@ -347,38 +261,20 @@ class LedgerBuilder:
         if mine is None:
             return
         ledger.promises.remove(mine)
-        ledger.kept += act.part == "kept"
-        ledger.broken += act.part == "broken"
         if act.part == "works":
             ledger.promises.append(mine._replace(day=mine.day + ONE_MORE_SEASON))
 
     def take(self, ledger: Ledger, act: Act, day: date) -> None:
         """Record a player's answer."""
         answer = self.cards[act.card].answers[act.answer]
-        ledger.left -= int(act.influence)
-        ledger.money -= act.treasury
         ledger.taken += not (act.card.startswith(ASKED) or self.cards[act.card].is_by_itself or answer.calls_for_help)
         ledger.settled[act.card] = act
         ledger.given[act.card, act.answer] = ledger.month
         ledger.answers[act.card] = act.answer
         ledger.went.pop(act.card, None)
         ledger.answered_on[act.card] = day.toordinal(), act.whom
-        sort = sort_of(self.cards[act.card], act.answer)
-        worth = ledger.worth_of(act.card, sort)
-        like = ledger.alike(sort)[-1] if worth < 1.0 else ""
-        ledger.due.append(Due(day.toordinal() + answer.days, act, worth, like))
-        ledger.sorts.append((ledger.month, sort, act.card))
+        ledger.due.append(Due(day.toordinal() + answer.days, act))
         ledger.turns.append(Turn(day.toordinal(), act.card, act.answer, act.before, act.after))
-
-    def season_of(self, act: Act) -> int:
-        """Return the change in next season's influence caused by a card's result."""
-        card = self.cards[act.card]
-        answer = card.answers.get(act.answer)
-        if act.part == LEFT and answer is None:
-            return card.leave.season
-        if answer is None or act.part == "dropped":
-            return 0
-        return answer.fails.season if act.part == "fails" and answer.fails is not None else answer.works.season
 
     def words(self, card: CardEntry, act: Act) -> Mapping[Any, str]:
         """Return the result text of a card act, by language."""

@@ -1,41 +1,24 @@
-"""The value of alliance membership to a government, and the feedback when its membership changes.
+"""The value of alliance membership to a government: the probability of receiving troops as a member and as a non-member.
 
-The value is the probability of receiving troops, estimated from rollouts of a crisis at home as a member and as a non-member.
-Changes are reported as results of a card that is never dealt (`SEAT`), whose answers are the possible changes.
+It is estimated from rollouts of a crisis at home.
 """
 
-from collections.abc import Iterator
-from datetime import date
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.compiler import call
-from sim.game.cards.catalog import SEAT
 from sim.game.cards.generic_cards import who_comes_words
-from sim.game.cards.meters import month_of
-from sim.game.cards.protocols import AdvisersView, CabinetView
-from sim.game.cards.subjects import feared_by, leading_power
-from sim.game.cards.vote_feedback import LATELY
+from sim.game.cards.protocols import AdvisersView
+from sim.game.cards.subjects import feared_by
 from sim.game.core.objectives import localised_text
 from sim.game.core.protocols import GameView
 from sim.game.forecasting.rollouts import Rollouts
-from sim.orders.card_actions import Act
 from sim.vocab import kinds
 from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, WEEK
 from sim.world.buffer import StateBuffer
 from sim.world.pools import open_crisis
 
-TOLD = {
-    kinds.E_LEFT: "left", kinds.E_NOT_RENEWED: "left", kinds.E_EXPELLED: "left", kinds.E_NOTICE: "notice",
-    kinds.E_APPLIED: "applied", kinds.E_JOINED: "joined", kinds.E_SUSPENDED: "suspended",
-}  # fmt: skip
-"""The card's answer for each membership event in the alliance in focus."""
-ELSEWHERE = {kinds.E_APPLIED: "asked-others", kinds.E_JOINED: "joined-others"}
-"""The answers for other organisations, where only applying and joining are reported."""
-BROUGHT = {"left": ("renew", "no"), "asked-others": ("membership", "apply")}
-"""The order that causes each piece of news. A card that gave this order reports the news itself."""
-REFUSED, ADOPTED = "refused", (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
 MOST = 5
 """The maximum number of members listed by name."""
 
@@ -109,47 +92,3 @@ def what_parts(inside: Coming, outside: Coming) -> tuple[str, ...]:
         part for part, one, other in zip(Coming._fields, inside, outside, strict=True) if abs(one - other) >= PARTS
     )  # fmt: skip
     return parted or (("nobody",) if max(inside) < HARDLY else ("either",))
-
-
-def seat_news(cabinet: CabinetView) -> Iterator[Act]:
-    """Yield the acts for membership changes since the last feedback, oldest first."""
-    game, since = cabinet.game, max(cabinet.ledger.seated, cabinet.game.day - LATELY)
-    focus, asked, found = int(game.space.world.now["focus"][0]), applied_to(cabinet), list[tuple[int, str]]()
-    for row in reversed(game.course.events[: game.seen_events]):
-        if int(row["day"]) <= since:
-            break
-        if int(row["who"]) == cabinet.place:
-            organisation = int(row["organisation"])
-            told = TOLD if organisation == focus else ELSEWHERE if organisation in asked else {}
-            found.append((int(row["day"]), told.get(int(row["kind"]), "")))
-    for kept in reversed(game.course.rulings[: game.seen_rulings] if asked else ()):
-        ruling = kept.ruling
-        if int(ruling.day) <= since:
-            break
-        is_mine = int(ruling.matter) == kinds.MEMBERSHIP and int(ruling.target) == cabinet.place
-        if is_mine and int(ruling.organisation) in asked and int(ruling.verdict) not in ADOPTED:
-            found.append((int(ruling.day), REFUSED))
-    for day, answer in sorted(found):
-        if answer and not has_said_so(cabinet, answer, day):
-            moves = cabinet.cards[SEAT].answers[answer].works.moves
-            yield Act(cabinet.state, SEAT, answer, "works", leading_power(cabinet), *moves, after=float(day))
-
-
-def applied_to(cabinet: CabinetView) -> frozenset[int]:
-    """Return the organisations that the government has applied to on this branch."""
-    game, names = cabinet.game, cabinet.game.names
-    orders = game.course.entries[: game.course.orders_before(game.day) + game.given_today]
-    return frozenset(
-        names.organisations.index(entry["organisation"]) for entry in orders
-        if entry["kind"] == "membership" and entry["state"] == cabinet.state and entry["option"] == "apply"
-    )  # fmt: skip
-
-
-def has_said_so(cabinet: CabinetView, answer: str, day: int) -> bool:
-    """Return whether a card answer caused the news of a day and has already reported it."""
-    month, brought = month_of(date.fromordinal(day)), BROUGHT.get(answer)
-    for (card, given), when in cabinet.ledger.given.items():
-        order = cabinet.cards[card].answers[given].order
-        if order is not None and (order.kind, order.option) == brought and when in (month, month - 1):
-            return True
-    return False

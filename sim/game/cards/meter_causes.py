@@ -1,116 +1,61 @@
-"""Break the monthly changes of threat, home and trust down into named causes.
+"""Why a player's meters have changed: the difference between their terms on two days (`sim.game.core.meters`)."""
 
-The causes are the terms of `sim.game.cards.meters.drift` plus the card results, so they add up to the change.
-"""
+from weakref import WeakKeyDictionary
 
-from collections.abc import Mapping
-from datetime import date
-from typing import Any, NamedTuple
-
-import numpy as np
-
-from sim.game.cards.meters import FOLLOWS, drift, month_of, monthly_noise, reading_of, war_of
 from sim.game.cards.protocols import CabinetView
-from sim.vocab import kinds
-from sim.vocab.cards import LEFT, LEVELS
+from sim.game.core.meters import Cause, Explanation, causes_of_change, explain_meters
+from sim.game.core.monthly_samples import Sample
+from sim.orders.meter_readings import Meters
+from sim.vocab.cards import LEVELS
 
-WORLD, WEARS, LUCK, FEAR, EXPOSURE, WEAKNESS, CARD, WAR = (
-    "world", "wears", "luck", "fear", "exposure", "weakness", "card", "war"
-)  # fmt: skip
-"""The kinds of cause: world events, drift, chance, high threat, serving allies too well, a weak government, a card answer and a
-war abroad.
+UNEXPLAINED = "unexplained"
+"""The cause of a change from a reading that an earlier version recorded, or whose checkpoint has been dropped."""
+SAME = 1e-6
 
-`LEFT` is a card left to ministers.
-"""
-
-
-class Cause(NamedTuple):
-    """One contribution to a meter's change in a month."""
-
-    sort: str
-    level: str
-    by: float
-    card: str = ""
-    """The card responsible, if any."""
-    whom: str = ""
-    """The state that the card was about."""
-    title: Mapping[Any, str] | str = ""
-    """The card's title."""
-    trouble: str = ""
-    """The kind of domestic crisis behind it, if any."""
-    at_war: bool = False
-    """Whether the country was waging a war abroad."""
+_explained: WeakKeyDictionary[Sample, dict[str, tuple[Explanation, ...]]] = WeakKeyDictionary()
 
 
 def causes(cabinet: CabinetView, month: int) -> list[Cause]:
-    """Return the causes of the meter changes between the start of month `month` of the game and of the previous one.
+    """Return the causes of the changes between the start of month `month` of the game and of the previous one.
 
-    They add up to the change, except for clipping at 0 and 100. The first month has none.
+    For each meter they add up to its change. The first month has none.
     """
-    ledger, samples = cabinet.ledger, cabinet.game.course.samples
-    if not 0 < month < len(ledger.past):
+    past = cabinet.ledger.past
+    if not 0 < month < len(past):
         return []
-    (began, before), (ended, _) = ledger.past[month - 1], ledger.past[month]
-    found, levels = of_cards(cabinet, began, ended), np.array(before)
-    for told in ledger.told:
-        if began <= told.day < ended:
-            levels = np.clip(levels + np.array(told.moves), 0.0, 100.0)
-    world = FOLLOWS * (reading_of(samples[month], cabinet.place) - reading_of(samples[month - 1], cabinet.place))
-    luck = monthly_noise(cabinet.game.setup.seed, month_of(date.fromordinal(ended)))
-    at_war = any(war.by == cabinet.place for war in samples[month].waged.values())
-    war = war_of(samples[month], samples[month - 1], cabinet.place)
-    drifts = drift(levels, cabinet.book.drawn_to, world + war + luck)
-    trouble = domestic_crisis_kind(cabinet, began, ended)
-    for sort, parts in ((WORLD, world), (WAR, war), (WEARS, drifts.pull), (LUCK, luck)):
-        found += [Cause(sort, level, float(by), at_war=at_war) for level, by in zip(LEVELS, parts, strict=True)]
-    found = [cause._replace(trouble=trouble) if is_trouble(cause) else cause for cause in found]
-    found += [Cause(FEAR, "home", -float(drifts.fear)), Cause(EXPOSURE, "home", -float(drifts.exposure))]
-    found.append(Cause(WEAKNESS, "threat", float(drifts.weakness)))
-    return [cause for cause in found if cause.by]
-
-
-def is_trouble(cause: Cause) -> bool:
-    """Return whether a cause is an adverse world event at home."""
-    return cause.sort == WORLD and (cause.by > 0.0 if cause.level == "threat" else cause.level == "home" and cause.by < 0.0)
-
-
-def domestic_crisis_kind(cabinet: CabinetView, began: int, ended: int) -> str:
-    """Return the kind of the month's latest domestic crisis or, for the current month, of the worst open one; else ""."""
-    game = cabinet.game
-    for place in range(game.seen_events - 1, -1, -1):
-        row = game.course.events[place]
-        if int(row["day"]) < began:
-            break
-        is_new = int(row["kind"]) == kinds.E_CRISIS_OPENED and int(row["who"]) == cabinet.place
-        if is_new and int(row["day"]) < ended:
-            return kinds.CRISIS_KINDS[int(row["detail"])]
-    if ended != cabinet.ledger.past[-1][0]:
-        return ""
-    crises = game.space.world.crises
-    mine = crises[(crises["stage"] == kinds.CRISIS_OPEN) & (crises["target"] == cabinet.place)]
-    return kinds.CRISIS_KINDS[int(max(mine, key=lambda row: float(row["intensity"]))["kind"])] if len(mine) else ""
-
-
-def of_cards(cabinet: CabinetView, began: int, ended: int) -> list[Cause]:
-    """Return the card causes from day `began` up to, but not including, `ended`."""
-    return [
-        Cause(LEFT if told.part == LEFT else CARD, level, by, told.card, told.whom, told.title)
-        for told in cabinet.ledger.told if began <= told.day < ended
-        for level, by in zip(LEVELS, told.moves, strict=True) if by
-    ]  # fmt: skip
+    return _between(past[month - 1][1], at_start_of(cabinet, month - 1), past[month][1], at_start_of(cabinet, month))
 
 
 def since(cabinet: CabinetView) -> list[Cause]:
-    """Return the causes since the start of last month."""
-    past = cabinet.ledger.past
-    return causes(cabinet, len(past) - 1) + of_cards(cabinet, past[-1][0], cabinet.game.day + 1)
+    """Return the causes of the changes since the start of last month, or of the game."""
+    game, ledger = cabinet.game, cabinet.ledger
+    month = max(0, len(ledger.past) - 2)
+    today = explain_meters(game.space, game.setting, game.names, cabinet.state)
+    return _between(ledger.past[month][1], at_start_of(cabinet, month), ledger.levels, today)
 
 
 def of_level(found: list[Cause], level: str) -> list[Cause]:
-    """Return one meter's causes, merged by kind and card, largest first."""
-    together: dict[tuple[str, str, str], Cause] = {}
-    for cause in found:
-        if cause.level == level:
-            known = together.get((cause.sort, cause.card, cause.whom))
-            together[cause.sort, cause.card, cause.whom] = cause if known is None else known._replace(by=known.by + cause.by)
-    return sorted(together.values(), key=lambda cause: -abs(cause.by))
+    """Return one meter's causes."""
+    return [cause for cause in found if cause.level == level]
+
+
+def at_start_of(cabinet: CabinetView, month: int) -> tuple[Explanation, ...]:
+    """Return the explanations of the meters at the start of month `month` of the game."""
+    game = cabinet.game
+    sample = game.course.samples[month]
+    known = _explained.setdefault(sample, {})
+    if cabinet.state not in known:
+        space = game.space.fork()
+        space.take(game.course.before(sample.day).unpacked())
+        known[cabinet.state] = explain_meters(space, game.setting, game.names, cabinet.state)
+    return known[cabinet.state]
+
+
+def _between(first: Meters, before: tuple[Explanation, ...], last: Meters, after: tuple[Explanation, ...]) -> list[Cause]:
+    found = []
+    for level, began, old, ended, new in zip(LEVELS, first, before, last, after, strict=True):
+        if abs(began - old.reading) < SAME and abs(ended - new.reading) < SAME:
+            found += causes_of_change(old, new)
+        elif began != ended:
+            found.append(Cause(level, UNEXPLAINED, "", ended - began))
+    return found

@@ -23,7 +23,6 @@ class AdvisersView(Protocol):
     state: str
     place: int
     language: str
-    month_money: float
     cards: dict[str, CardEntry]
     dealable: dict[str, CardEntry]
     aftermaths: list[str]
@@ -35,6 +34,8 @@ class AdvisersView(Protocol):
     script: CardScript
     book: LedgerBuilder
 
+    @property
+    def month_money(self) -> float: ...
     @property
     def ledger(self) -> Ledger: ...
     @property

@@ -1,12 +1,8 @@
 """Resolve the card answers that are due today."""
 
-from sim.game.cards.battle_feedback import fallout
 from sim.game.cards.ledger import Due
-from sim.game.cards.membership_feedback import seat_news
 from sim.game.cards.meters import unit
 from sim.game.cards.protocols import CabinetView
-from sim.game.cards.vote_feedback import feedback_acts
-from sim.game.cards.war_feedback import ground
 from sim.vocab import kinds
 
 COUNCIL_TAKES = 45
@@ -16,8 +12,6 @@ COUNCIL_TAKES = 45
 def resolve_due_answers(cabinet: CabinetView) -> None:
     """Apply the outcomes due today. One whose facts no longer hold is dropped."""
     today = cabinet.game.day
-    for act in (*feedback_acts(cabinet), *ground(cabinet), *fallout(cabinet), *seat_news(cabinet)):
-        cabinet.act(act)
     for due in [one for one in cabinet.ledger.due if one.day <= today]:
         way = way_of(cabinet, due)
         if way is None:
@@ -27,7 +21,8 @@ def resolve_due_answers(cabinet: CabinetView) -> None:
             cabinet.act(act._replace(part="dropped"))
             continue
         outcome = getattr(cabinet.cards[act.card].answers[act.answer], way)
-        cabinet.act(act._replace(part=way, threat=outcome.threat, home=outcome.home, trust=outcome.trust))
+        act = act._replace(part=way, threat=outcome.threat, home=outcome.home, trust=outcome.trust)
+        cabinet.act(act._replace(influence=-float(outcome.season)))
 
 
 def way_of(cabinet: CabinetView, due: Due) -> str | None:

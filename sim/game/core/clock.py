@@ -15,6 +15,7 @@ from sim.game.core.end_condition import Ending, can_end, end_of_states, ending_o
 from sim.game.core.monthly_samples import Sample
 from sim.game.core.replay_check import replays
 from sim.game.core.setup import GameStart
+from sim.orders.meter_readings import read_meters
 from sim.orders.order_log import Desk, Orders
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
@@ -196,6 +197,9 @@ class GameClock:
 
     def _must_stop(self) -> bool:
         """Return whether the events of the day just simulated end the present stretch of time."""
+        governments, played = self.space.world.governments, self.space.world.states["played"]
+        if ((governments["lost_on"] == self.day - 1) & (played == 1)).any():
+            return True
         return (self.can_end and self.ending is not None) or (self.interrupts is not None and self.interrupts())
 
     def _live(self, target: int, answers: bool, today_too: bool) -> int:
@@ -246,7 +250,8 @@ class GameClock:
         if self.seen_samples and samples[self.seen_samples - 1].day >= day:
             return
         if len(samples) == self.seen_samples:
-            samples.append(Sample(self.space.world))
+            world, players = self.space.world, map(self.names.state, self.seats.people)
+            samples.append(Sample(world, {state: read_meters(world, self.setting, state) for state in players}))
         self.seen_samples += 1
         if self.course.is_kept(day, end):
             self.course.keep(self.checkpoint())

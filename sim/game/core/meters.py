@@ -41,11 +41,10 @@ class Cause(NamedTuple):
 
 
 class Explanation(NamedTuple):
-    """A meter with the probability behind it and its terms."""
+    """A meter with its terms."""
 
     level: str
     reading: float
-    chance: float
     terms: Mapping[Term, float]
     base: Cause | None = None
     """The reading if all terms were zero, unless that is 0."""
@@ -57,12 +56,10 @@ def explain_meters(space: StateBuffer, setting: Setting, names: Names, state: st
     """Return the explanations of a state's Threat, Home and Trust. They have no terms if the state does not exist."""
     world, place = space.fork().world, names.state(state)
     if not world.states["present"][place]:
-        return tuple(Explanation(level, 0.0, 0.0, {}) for level in LEVELS)
+        return tuple(Explanation(level, 0.0, {}) for level in LEVELS)
     threat, home, trust = read_meters(world, setting, place)
     return (
-        Explanation(
-            "threat", threat, float(call(meters.threat_risk, world, setting, place)), _threats(world, setting, names, place)
-        ),
+        Explanation("threat", threat, _threats(world, setting, names, place)),
         _explain_home(world, setting, place, home),
         _explain_trust(trust_ledger(space, setting, names, state), trust),
     )
@@ -125,7 +122,6 @@ def _threats(world: World, setting: Setting, names: Names, place: int) -> dict[T
 
 def _explain_home(world: World, setting: Setting, place: int, reading: float) -> Explanation:
     """Explain Home. This changes the government's row, so `world` must be a copy."""
-    risk = float(call(meters.home_risk, world, setting, place))
     terms = {
         ("legitimacy", ""): float(call(discontent, world, setting, place)),
         ("stability", ""): float(call(disorder, world, setting, place)),
@@ -145,13 +141,13 @@ def _explain_home(world: World, setting: Setting, place: int, reading: float) ->
         before, fitted = fitted, float(call(fitted_log_odds, world, place, history.FALL, 0.0))
         terms[sort, ""] = before - fitted
     terms["regime", ""] = fitted - _log_odds(meters.MIDDLE_RISK)
-    return Explanation("home", reading, risk, terms, Cause("home", "middle", "", meters.FULL / 2))
+    return Explanation("home", reading, terms, Cause("home", "middle", "", meters.FULL / 2))
 
 
 def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
     if not ledger.allies:
         base = Cause("trust", "no_troops" if ledger.organisation else "no_treaty", "", 0.0)
-        return Explanation("trust", reading, ledger.chance, {}, base._replace(sort="treaty", by=reading) if reading else base)
+        return Explanation("trust", reading, {}, base._replace(sort="treaty", by=reading) if reading else base)
 
     def doubt(chance: float) -> float:
         return -math.log(max(LEAST_CHANCE, chance))
@@ -164,4 +160,4 @@ def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
     for ally in ledger.allies if rest > TINY and reluctance > 0.0 else ():
         terms["ally", ally.state] += rest * (1.0 - ally.yes) / reluctance
     terms["border" if ledger.attacker else "domestic", ""] = doubt(ledger.chance) - doubt(ledger.plain)
-    return Explanation("trust", reading, ledger.chance, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker)
+    return Explanation("trust", reading, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker)

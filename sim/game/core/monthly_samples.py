@@ -1,6 +1,6 @@
 """Monthly time series for charts: states, organisations and the world on the first of each month."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 import numpy as np
@@ -8,6 +8,7 @@ import numpy as np
 from sim.engine.branches import note_states
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.vocab.cards import LEVELS
 from sim.world.layout import World
 
 STATE_COLUMNS = (
@@ -97,14 +98,18 @@ def waged(world: World) -> dict[int, TerritorialWar]:
 class Sample:
     """One day's values: `states` and `seats` have one per state, and `organisations` one per organisation."""
 
-    def __init__(self, world: World) -> None:
-        """Copy the charted columns from the world state."""
+    def __init__(self, world: World, meters: Mapping[int, Sequence[float]] | None = None) -> None:
+        """Copy the charted columns from the world state. `meters` has those of the players by index; the others are 0."""
         focus = int(world.now["focus"][0])
         self.day = int(world.now["day"][0])
         self.states = {name: world.states[name].copy() for name in STATE_COLUMNS}
         looked_at = np.zeros((len(JUDGED_COLUMNS), len(world.states)))
         note_states(world, looked_at.reshape(-1))
         self.states |= dict(zip(JUDGED_COLUMNS, looked_at, strict=True))
+        readings = np.zeros((len(world.states), len(LEVELS)))
+        for state, reading in (meters or {}).items():
+            readings[state] = reading
+        self.states |= dict(zip(LEVELS, readings.T, strict=True))
         self.seats = {name: world.seats[name][focus].copy() for name in SEAT_COLUMNS}
         self.organisations = {name: world.organisations[name].copy() for name in ORGANISATION_COLUMNS}
         self.world = {name: read(world) for name, read in WORLD_COLUMNS.items()}
@@ -129,7 +134,7 @@ class History:
 
     def state(self, column: str, place: int) -> np.ndarray:
         """Return the series of a field of a state (`STATE_COLUMNS`, `JUDGED_COLUMNS`) or of its membership (`SEAT_COLUMNS`)."""
-        part = "states" if column in STATE_COLUMNS + JUDGED_COLUMNS else "seats"
+        part = "states" if column in STATE_COLUMNS + JUDGED_COLUMNS + LEVELS else "seats"
         return np.array([getattr(sample, part)[column][place] for sample in self.samples], np.float64)
 
     def organisation(self, column: str, place: int) -> np.ndarray:

@@ -72,6 +72,7 @@ class GameView(Protocol):
     scenario: Scenario
     setup: Setup
     course: GameBranch
+    first_day: int
     last_day: int
     given_today: int
     seen_events: int

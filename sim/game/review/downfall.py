@@ -1,22 +1,26 @@
 """Explain a government's fall: its cause, and the decisions that contributed most."""
 
+import math
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sim.game.cards.collapse import FIGHT, LAST, Fall
-from sim.game.cards.meters import PULL
-from sim.vocab.calendar import DAYS_IN_MONTH
-from sim.vocab.cards import HOME, LEFT, LEVELS, THREAT
+from sim.game.cards.ledger import Fall
+from sim.game.cards.meter_causes import at_start_of, of_level
+from sim.game.core.meters import Cause, causes_of
+from sim.vocab.calendar import DAYS_IN_YEAR
+from sim.vocab.cards import HOME, LEFT
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet
     from sim.game.cards.ledger import CardResult
 
 STEPS = 3
+HARMFUL = 0.5
+"""The points of Home that an answer must have cost to count."""
 
 
 class Misstep(NamedTuple):
-    """An answer, or a card left to ministers (empty `answer`), with its effect on the meter that caused the fall.
+    """An answer, or a card left to ministers (empty `answer`), with its effect on Home.
 
     `day` is the day on which the card was in hand.
     """
@@ -30,20 +34,13 @@ class Misstep(NamedTuple):
     """The card's title by language."""
 
 
-def brought_down(fall: Fall) -> int:
-    """Return the index of the meter behind a fall. A lost fight at home counts as the home meter."""
-    return HOME if fall.cause == FIGHT else LEVELS.index(fall.cause)
-
-
 def missteps(cabinet: "Cabinet", fall: Fall) -> list[Misstep]:
-    """Return the most damaging decisions in date order. Older ones weigh less, because their effect has decayed."""
-    level, found = brought_down(fall), []
+    """Return the fallen government's most damaging decisions in date order. Older ones weigh less, as legitimacy recovers."""
+    recovery, found = float(cabinet.game.setting.parameters["legitimacy_pull"][0]), []
     for told in cabinet.ledger.told:
-        harm = told.moves[level] if level == THREAT else -told.moves[level]
-        step = misstep(cabinet, told, level)
-        if step is not None and told.day <= fall.day and harm > 0.0:
-            months = (fall.day - told.day) / DAYS_IN_MONTH
-            found.append((harm * (1.0 - PULL) ** months, step))
+        step = misstep(cabinet, told)
+        if step is not None and cabinet.ledger.followed_on <= told.day <= fall.day and step.by <= -HARMFUL:
+            found.append((-step.by * math.exp(-recovery * (fall.day - told.day) / DAYS_IN_YEAR), step))
     chosen: list[Misstep] = []
     for _, one in sorted(found, key=lambda weighed: -weighed[0]):
         if len(chosen) < STEPS and all(one.day != other.day for other in chosen):
@@ -51,16 +48,19 @@ def missteps(cabinet: "Cabinet", fall: Fall) -> list[Misstep]:
     return sorted(chosen, key=lambda one: one.day)
 
 
-def misstep(cabinet: "Cabinet", told: "CardResult", level: int) -> Misstep | None:
+def misstep(cabinet: "Cabinet", told: "CardResult") -> Misstep | None:
     """Convert a result to a misstep dated to when its card was in hand, or None if it came from no card."""
     if told.part == LEFT:
-        return Misstep(told.day, told.card, "", told.moves[level], told.whom, told.title)
+        return Misstep(told.day, told.card, "", told.moves[HOME], told.whom, told.title)
     turns = [turn for turn in cabinet.ledger.turns if turn.card == told.card and turn.day <= told.day]
     if not turns:
         return None
-    return Misstep(turns[-1].day, told.card, turns[-1].answer, told.moves[level], told.whom, told.title)
+    return Misstep(turns[-1].day, told.card, turns[-1].answer, told.moves[HOME], told.whom, told.title)
 
 
-def last_months(cabinet: "Cabinet", fall: Fall) -> list[float]:
-    """Return the failing meter's values at the last `LAST` month starts."""
-    return [levels[brought_down(fall)] for day, levels in cabinet.ledger.past if day <= fall.day][-LAST:]
+def last_hold(cabinet: "Cabinet", fall: Fall) -> tuple[float, list[Cause]]:
+    """Return Home at the last start of a month before a fall, and the causes that lowered it, largest first."""
+    past = cabinet.ledger.past
+    month = max((month for month, (day, _) in enumerate(past) if day <= fall.day), default=0)
+    found = [] if cabinet.ledger.is_recorded else of_level(causes_of(at_start_of(cabinet, month)), "home")
+    return past[month][1].home, [cause for cause in found if cause.by <= -HARMFUL]

@@ -8,7 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from sim.game.storage.save_file import encode_json
 
-REVISION = 2
+REVISION = 3
 """The meaning of the stored fields. Raise it, and add a migration, when copying fields by name is not enough."""
 MOST_CHECKPOINTS = 50_000
 

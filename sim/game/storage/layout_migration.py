@@ -6,6 +6,7 @@ from typing import Any
 
 import numpy as np
 
+from sim.game.cards.ledger import Ledger
 from sim.game.core.replay_check import DERIVED_TABLES
 from sim.game.storage.contents import Index, StoredTable
 from sim.game.storage.world_validation import REFERENCES
@@ -114,6 +115,9 @@ class LayoutMigration:
         if not self.same_events:
             script = self.start.setting.script
             now["next_dated"] = np.count_nonzero((script["trigger"] == BY_DATE) & (script["at"] < now["day"][0]))
+
+    def ledger(self, ledger: Ledger, space: StateBuffer, state: int) -> None:
+        """Convert a checkpoint's ledger of a state in place, together with the checkpoint's world."""
 
     def rows(self, name: str, content: bytes) -> np.ndarray:
         """Return saved rows of a log table (`chronicle`, `rulings` or `ruling_votes`) in the installed layout."""

@@ -7,7 +7,8 @@ import numpy as np
 from sim.charter.powers import owes_help
 from sim.compiler import call
 from sim.game.storage.contents import Index
-from sim.game.storage.layout_migration import LayoutMigration, Tables
+from sim.game.storage.layout_migration import Tables
+from sim.game.storage.migration_before_meters import MigrationBeforeMeters
 from sim.scenario.build import Start
 from sim.scenario.build_law import law_of
 from sim.scenario.migration import format1_law
@@ -43,7 +44,7 @@ REBUILT = ("charters", "stretches", "pair_stretches")
 """Tables whose old values are not copied. The last two cache the scenario's series, and are looked up again."""
 
 
-class MigrationAd70412(LayoutMigration):
+class MigrationAd70412(MigrationBeforeMeters):
     """Also converts the charter, and fills the fields that e06bd7f added and that depend on what has happened."""
 
     def __init__(self, index: Index, start: Start, fresh: StateBuffer, same_rules: bool) -> None:

@@ -23,6 +23,7 @@ from sim.game.storage.goal_migration import add_goals
 from sim.game.storage.layout_migration import LayoutMigration
 from sim.game.storage.ledger_codec import decode_ledger
 from sim.game.storage.migration_ad70412 import MigrationAd70412
+from sim.game.storage.migration_before_meters import MigrationBeforeMeters
 from sim.game.storage.save_header import Branch, Header, check_days
 from sim.game.storage.world_validation import WorldValidator
 from sim.scenario.build import Start, build
@@ -30,7 +31,7 @@ from sim.scenario.load import load_text
 from sim.scenario.reader.text_files import decoded
 from sim.world.buffer import StateBuffer
 
-MIGRATIONS: dict[int, type[LayoutMigration]] = {1: MigrationAd70412, REVISION: LayoutMigration}
+MIGRATIONS: dict[int, type[LayoutMigration]] = {1: MigrationAd70412, 2: MigrationBeforeMeters, REVISION: LayoutMigration}
 """For each revision of the stored fields, the conversion to the installed one. Entries are never removed."""
 
 
@@ -66,7 +67,7 @@ class _Reader:
             raise ValueError(f"it has more than {MOST_CHECKPOINTS:,} checkpoints, the limit for a save")
         text = blocks[index.scenario]
         start = _built(text, header.scenario, header.crises, header.uncertain)
-        self.same_rules = (header.rules, index.scenario_digest) == (rules_digest(), start.digest)
+        self.same_rules = (header.rules, index.scenario_digest, index.revision) == (rules_digest(), start.digest, REVISION)
         self.migration = MIGRATIONS[index.revision](index, start, Run(start, header.seed).space, self.same_rules)
         if self.migration.size > 8 * start.space.drawn.bytes + 2**20:
             raise ValueError("its tables are far larger than its scenario needs")
@@ -143,6 +144,8 @@ class _Reader:
         ledgers = tuple(decode_ledger(changes, before) for changes, before in zip(stored.ledgers, earlier, strict=True))
         if "goals" not in self.migration.stored:
             add_goals(self.game.beginning, space.world, dict(zip(self.game.cabinets, ledgers, strict=True)))
+        for cabinet, ledger in zip(self.game.cabinets.values(), ledgers, strict=True):
+            self.migration.ledger(ledger, space, cabinet.place)
         origin = "saved" if self.same_rules and not stored.other_rules else "other rules"
         counts = stored.events, stored.rulings, stored.samples
         return Keyframe(stored.day, space.content(), *counts, given=stored.given, ledgers=ledgers, origin=origin)

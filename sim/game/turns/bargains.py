@@ -78,7 +78,7 @@ def action_moves(game: Game, actions: Iterable[Action]) -> Iterator[Move]:
     """Yield the lawful and affordable ones of some initiatives."""
     for action in actions:
         order = action.order
-        if action.refusal is None and not game.too_dear(order):
+        if action.refusal is None:
             is_clause = order.kind == "amend"
             about = (order.subject, f"{order.value:g}") if is_clause else (order.whom, order.organisation, order.subject)
             id = ":".join(str(part) for part in (order.kind, order.option, *about) if part or is_clause)

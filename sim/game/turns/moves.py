@@ -55,7 +55,7 @@ def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move
         catalogue = OrderCatalogue(game.space, game.setting, game.names, seat)
         motion = game.space.world.proposals[open_motion_index(game.space, decision.subject)]
         for action in on_motion(catalogue, motion):
-            if action.refusal is None and not game.too_dear(action.order):
+            if action.refusal is None:
                 yield action_move(game, action)
         yield from vote_bargains(game, seat, decision.subject)
 

@@ -36,7 +36,7 @@ else:
 
 
 Points = Annotated[float, Field(ge=-40, le=40)]
-Season = Annotated[int, Field(ge=-3, le=2, description="extra influence points next season; negative for fewer")]
+Season = Annotated[int, Field(ge=-3, le=2, description="influence points gained; negative for lost")]
 
 
 class SpeakerEntry(Strict):
@@ -54,7 +54,7 @@ class SpeakerEntry(Strict):
 class Price(Strict):
     """The cost of an answer. `{}` means free."""
 
-    influence: Annotated[int, Field(ge=0, le=3)] = Field(0, description="influence points from the season's allowance")
+    influence: Annotated[int, Field(ge=0, le=3)] = Field(0, description="influence points")
     treasury: Annotated[int, Field(ge=-3, le=4)] = Field(0, description="months of discretionary funds; negative for income")
 
 
@@ -196,7 +196,7 @@ class AnswerEntry(Strict):
     def expected(self) -> tuple[float, ...]:
         """The expected change in each resource, signed so that more is better.
 
-        The order is: negated threat, home, trust, influence, treasury, promises and next season's influence.
+        The order is: negated threat, home, trust, influence, treasury, promises and influence gained.
         """
         chance = 0.6 if self.chance == "judged" else float(self.chance)
         ill = self.fails.moves if self.fails is not None else (0.0, 0.0, 0.0)

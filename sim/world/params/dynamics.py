@@ -445,10 +445,10 @@ ECONOMY: tuple[Parameter, ...] = (
     assumed(
         "influence_of_chair", 3.0, 0.0, 30.0, "points per year", "influence added for the chair of the organisation in focus"
     ),
-    assumed("influence_regain", 6.0, 0.0, 60.0, "points per year", "influence that any government regains"),
+    assumed("influence_regain", 216.0, 0.0, 400.0, "points per year", "influence that any government regains"),
     assumed("influence_of_size", 11.0, 0.0, 60.0, "points per year", "influence added for a state with the leading power's GDP"),
     assumed("influence_most", 100.0, 10.0, 100.0, "points", "maximum influence of a state with the leading power's GDP"),
-    assumed("influence_small", 50.0, 5.0, 100.0, "points", "maximum influence of a very small state"),
+    assumed("influence_small", 72.0, 5.0, 100.0, "points", "maximum influence of a very small state"),
     assumed(
         "pressure_damage",
         0.002,

@@ -35,7 +35,6 @@ NOW = Table(
         day("theatre_due", "next day on which a crisis that is fought over places has a turn"),
         integer("chronicle_written", "0..", "events written since the first day"),
         integer("chronicle_drained", "0..", "events that the caller has read"),
-        integer("chronicle_urgent", "0..", "events that the caller must read before another day begins"),
         integer("rulings_written", "0..", "rulings written since the first day"),
         integer("rulings_drained", "0..", "rulings that the caller has read"),
         day("history_due", "next day on which living history weighs a risk or begins a year"),

@@ -1,8 +1,8 @@
 """An ending names the answers that moved something, and praises none that failed."""
 
 from sim.game.cards.ledger import CardResult, Ledger, Turn
-from sim.game.cards.meters import Meters
 from sim.game.review.epilogue import turning_points
+from sim.orders.meter_readings import Meters
 
 
 def test_an_answer_that_failed_is_no_turn_for_the_better():

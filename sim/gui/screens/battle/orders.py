@@ -85,7 +85,7 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         "medium",
         most=box.right - at,
     )
-    more = translate("a third costs 1 influence") if free > 0 else translate("one more costs 1 influence")
+    more = translate("a third costs a little influence") if free > 0 else translate("one more costs a little influence")
     ui.text(x, y + 20, more, 13, c.third, most=wide)
 
 

@@ -4,13 +4,11 @@ from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING
 
-from sim.game.cards.collapse import CollapseThreshold, Deadline, deadlines, warnings
-from sim.game.cards.ledger import SEASON, CardResult
+from sim.game.cards.ledger import CardResult
 from sim.gui.date_format import format_day, month_name
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, explain
 from sim.gui.screens.cards.front_line import fronts
@@ -20,46 +18,28 @@ from sim.gui.screens.cards.results import asked_for, result_words, went_well
 from sim.gui.screens.common.card_text import (
     LEVEL_WORDS,
     format_meter_changes,
-    is_worn,
     scenario_text,
-    worn_words,
 )
-from sim.gui.screens.common.cause_text import ICONS, MeterChange, colour_of, last_month
+from sim.gui.screens.common.cause_text import ICONS, MeterChange, colour_of, grave_meters, last_month
 from sim.gui.screens.common.icons import signed
+from sim.gui.screens.common.meter_tooltips import risk_words
 from sim.gui.screens.common.objective_text import goal_text
 from sim.vocab.cards import LEFT
-from sim.vocab.number_format import percent
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet
 
 
-BRINK_WORDS = {
-    "threat": "If Threat is {line} or more at the start of a month, the army will demand power.",
-    "home": "If Home is {line} or less at the start of a month, you face a confidence vote.",
-    "trust": "If Trust is {line} or less at the start of a month, your allies meet without you.",
-    "money": "You spent all of last month's money. Do so again and wages go unpaid.",
-    "alone": "If Trust is {line} or less at the start of a month, other states will shun you.",
-}  # fmt: skip
-"""Warnings for a meter near its collapse threshold (`sim.game.cards.collapse`). `alone` replaces `trust` after leaving the
-alliance."""
-DEADLINE_WORDS = {
-    "threat": "Get Threat below {line} by {day}, or the army takes power.",
-    "home": "Get Home above {line} by {day}, or you are voted out.",
-    "trust": "Get Trust above {line} by {day}, or you are replaced.",
-}  # fmt: skip
-"""Deadline messages for a meter that has crossed its threshold."""
-
-
-def deadline_words(one: Deadline) -> str:
-    """Return the message on when a meter must recover to prevent the government's fall."""
-    return translate(DEADLINE_WORDS[one.brink.level], line=f"{one.brink.at:.0f}", day=format_day(one.day, False))
+WARNING_WORDS = {
+    "home": "Your risk of losing office within a year is {risk}.",
+    "threat": "Your risk of war or a rising, counting present fighting, is {risk}.",
+}
 
 
 LEVEL_MEANINGS = {
-    "threat": "the danger you face: keep it low",
-    "home": "your hold on the country: keep it high",
-    "trust": "what your allies think of you: keep it high",
+    "threat": "the risk of invasion or a rising: keep it low",
+    "home": "your hold on power: keep it high",
+    "trust": "the chance that allies defend you: keep it high",
 }  # fmt: skip
 """Explanations of the three meters for new players."""
 
@@ -75,21 +55,15 @@ def recent(cabinet: "Cabinet") -> list[CardResult]:
     return [one for one in ledger.told if one.day >= ledger.past[-1][0] - 31 and one.part != LEFT]
 
 
-def season_ends(today: date) -> str:
-    """Return the formatted day on which the season's influence expires and is renewed."""
-    month = today.year * 12 + today.month - 1 + SEASON - today.month % SEASON
-    return format_day(date(month // 12, month % 12 + 1, 1), False)
-
-
 def lines_in(ui: Ui, words: str, room: float, weight: str = "regular") -> list[str]:
     """Wrap a sentence to at most two lines."""
     return ui.lines_within(2, words, room, 13, weight)  # the caller shrinks a line that is slightly too long
 
 
-def warning_words(cabinet: "Cabinet", brink: CollapseThreshold) -> str:
-    """Return the warning for a meter near its threshold."""
-    is_alone = brink.level == "trust" and cabinet.past.left
-    return translate(BRINK_WORDS["alone" if is_alone else brink.level], line=f"{brink.at:.0f}")
+def warnings(cabinet: "Cabinet") -> list[str]:
+    """Return a warning for each meter that stands for a grave risk."""
+    grave = {} if cabinet.ledger.is_recorded else grave_meters(cabinet.ledger.levels)
+    return [translate(WARNING_WORDS[level], risk=risk_words(points)) for level, points in grave.items()]
 
 
 def month_height(table: TableControls, ui: Ui, width: float) -> float:
@@ -99,8 +73,8 @@ def month_height(table: TableControls, ui: Ui, width: float) -> float:
     lines = len(fallen_due(cabinet)) + min(2, len(ledger.promises))
     told = sum(1 + len(lines_in(ui, result_words(table.view, one), room)) for one in recent(cabinet))
     lines += len(LEVEL_MEANINGS) if is_first(cabinet) else max(1, told)
-    lines += sum(len(lines_in(ui, warning_words(cabinet, one), room, "medium")) for one in warnings(ledger))
-    lines += len(deadlines(ledger, table.view.game.today)) + sum(len(lines_in(ui, one, room)) for one in fronts(table.view))
+    lines += sum(len(lines_in(ui, one, room, "medium")) for one in warnings(cabinet))
+    lines += sum(len(lines_in(ui, one, room)) for one in fronts(table.view))
     return 188.0 + 22 * (lines + sum(moved.rows for moved in last_month(cabinet))) if table.covers else 62.0 + 22 * lines
 
 
@@ -121,23 +95,11 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
             or (translate_plural("{n} matter needs you.", "{n} matters need you.", left) if left else "")
             or translate("Everything is settled.")
         )
-        is_last = any(one.day.toordinal() - today.toordinal() <= 31 for one in deadlines(ledger, today))
-        if is_last:
-            headline = translate("It may be your last month in office.")
-            ui.text(inner.x, y, headline, ui.fitting(headline, 20, inner.w, "bold", 14), c.danger, "bold", most=inner.w)
-            ui.text(inner.x, y + 28, words, 14, c.text, "medium", most=inner.w)
-        else:
-            ui.text(inner.x, y, words, 20, c.text, "bold", most=inner.w)
-        if box.h > 150 and not is_last:
+        ui.text(inner.x, y, words, 20, c.text, "bold", most=inner.w)
+        if box.h > 150:
             rest = translate("Your ministers settle the rest as shown on the cards.") if left else ""
             ui.text(inner.x, y + 28, rest, 14, c.second, most=inner.w)
         y += 56
-    for deadline in deadlines(ledger, today):
-        words = deadline_words(deadline)
-        ui.fill((inner.x - 6, y - 1, inner.w + 12, 21), mix_colours(c.panel, c.danger, 0.35))
-        ui.icon("crown", inner.x, y + 2, 15, c.danger)
-        ui.text(inner.x + 24, y, words, ui.fitting(words, 14, inner.w - 24, "bold", 11), c.text, "bold", most=inner.w - 24)
-        y += 22
     room = int(((box.bottom - 62 if table.covers else box.bottom) - 12 - y) // 22)
     for ended in fallen_due(cabinet)[:room]:
         title, won = goal_text(table.view.game, ended, ended.title), ended.is_won
@@ -152,9 +114,9 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
             most=inner.w - 24,
         )
         y, room = y + 22, room - 1
-    for brink in warnings(ledger)[: max(0, room)]:
+    for warning in warnings(cabinet)[: max(0, room)]:
         ui.icon("triangle-alert", inner.x, y + 3, 14, c.danger)
-        for line in lines_in(ui, warning_words(cabinet, brink), inner.w - 24, "medium"):
+        for line in lines_in(ui, warning, inner.w - 24, "medium"):
             ui.text(
                 inner.x + 24, y, line, ui.fitting(line, 14, inner.w - 24, "medium", 12), c.danger, "medium", most=inner.w - 24
             )
@@ -235,7 +197,7 @@ def told_rows(table: TableControls, ui: Ui, one: CardResult, box: Box, is_titled
     hue = c.good if good else c.bad
     ui.icon("check" if good else "x", box.x, y + 3, 14, hue)
     if is_titled:
-        moves = format_meter_changes(one.moves, one.season) + (f" · {percent(one.worth)}" if is_worn(one) else "")
+        moves = format_meter_changes(one.moves, one.season)
         used = ui.text(box.right, y, moves, 13, hue, align="right") if moves else 0
         room, answer = box.w - 34 - used, asked_for(table.cabinet, one)
         ui.text(box.x + 24, y, answer, ui.fitting(answer, 14, room, "medium", 12), c.second, "medium", most=room)
@@ -250,9 +212,8 @@ def told_rows(table: TableControls, ui: Ui, one: CardResult, box: Box, is_titled
 
 
 def told_tip(cabinet: "Cabinet", one: CardResult, title: str, words: str) -> Tip:
-    """Return a tooltip with a card's result, its meter changes, and any reduction for repeating an answer."""
-    why = worn_words(cabinet, one.like, one.worth) if is_worn(one) and one.like else ""
-    note = " ".join(filter(None, (words, format_meter_changes(one.moves, one.season), why)))
+    """Return a tooltip with a card's result and its meter changes."""
+    note = " ".join(filter(None, (words, format_meter_changes(one.moves, one.season))))
     return Tip(title, format_day(date.fromordinal(one.day), False), note=note)
 
 

@@ -278,7 +278,7 @@ def what_stays(after: Aftermath) -> list[tuple[str, str, str]]:
     elif after.end == "settled":
         found.append(("handshake", "good", translate("The dispute between the two sides has partly faded.")))
     elif after.end == "held" and holds and after.home <= LOWER:
-        found.append(("house", "bad", translate("You held out. Your answers and ignored matters cost {n} Home.", n=-after.home)))
+        found.append(("house", "bad", translate("You held out, but the crisis cost {n} Home.", n=-after.home)))
     elif after.end == "held" and holds:
         found.append(("shield-check", "good", translate("Your hold on the country is a little firmer than before.")))
     elif after.end in ("territory_lost", "frozen_line") and holds:

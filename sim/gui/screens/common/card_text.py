@@ -5,7 +5,6 @@ from typing import TYPE_CHECKING
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.catalog import WORD
-from sim.game.cards.collapse import BRINKS
 from sim.game.cards.hand import DealtCard, Offer, filled
 from sim.game.cards.ledger import CardResult
 from sim.game.cards.subjects import is_ally
@@ -19,7 +18,6 @@ from sim.gui.portrait_choice import flag_beside
 from sim.gui.screens.common.icons import dollars
 from sim.gui.view_state import View
 from sim.report.phrases import with_article
-from sim.vocab.number_format import percent
 
 if TYPE_CHECKING:
     from sim.scenario.models.name_index import Names
@@ -76,8 +74,6 @@ def matter_of(ui: Ui, cabinet: Cabinet, card: DealtCard) -> tuple[str, Colour]:
     c = ui.colours
     if card.name == WORD:
         return translate("Your promise"), c.gold
-    if card.name in BRINKS:
-        return translate("Your office"), c.danger
     if card.entry.calls == "threat":
         return translate("Danger"), c.bad
     if card.entry.calls == "home":
@@ -89,57 +85,20 @@ def matter_of(ui: Ui, cabinet: Cabinet, card: DealtCard) -> tuple[str, Colour]:
 
 
 def format_meter_changes(moves: tuple[float, float, float], season: int = 0) -> str:
-    """Format meter changes, such as `Home +2, Trust +4`, and next season's influence. Changes that round to 0 are omitted."""
+    """Format meter changes, such as `Home +2, Trust +4`, and influence. Changes that round to 0 are omitted."""
     parts = []
     for level, by in zip(LEVEL_WORDS, moves, strict=True):
         if round(by):
             parts.append(f"{translate(LEVEL_WORDS[level])} {'+' if by > 0 else '−'}{abs(round(by))}")
     if season:
         n = f"{'+' if season > 0 else '−'}{abs(season)}"
-        parts.append(translate("next season's influence {n}", n=n))
+        parts.append(translate("influence {n}", n=n))
     return ", ".join(parts)
 
 
 def came_words(told: CardResult) -> str:
-    """Format a result's meter changes, noting any reduction for a repeated kind of answer."""
-    moved = format_meter_changes(told.moves, told.season)
-    return (
-        translate("{moved} ({share}: not the first of its kind)", moved=moved, share=percent(told.worth))
-        if moved and is_worn(told)
-        else moved
-    )
-
-
-def is_worn(told: CardResult) -> bool:
-    """Return whether a result was reduced because a similar answer was given within the season."""
-    threat, home, trust = told.moves
-    return told.worth < 1.0 and (threat < 0.0 or home > 0.0 or trust > 0.0)
-
-
-def again_words(worth: float) -> str:
-    """Return the note that a repeated kind of answer has less effect."""
-    return translate("like an earlier answer: {share} of the effect", share=percent(worth))
-
-
-def again_after_words(cabinet: Cabinet, card: str, worth: float) -> str:
-    """Return the note on a repeated kind of answer, naming the earlier card."""
-    return translate("like your answer to “{card}”: {share} of the effect", card=title_of(cabinet, card), share=percent(worth))
-
-
-def title_of(cabinet: Cabinet, card: str) -> str:
-    """Return the title of an answered card."""
-    return past_card_text(cabinet.game.names, cabinet.cards[card].title, cabinet.ledger.whom.get(card, "")).strip("“”«»")
-
-
-def worn_words(cabinet: Cabinet, card: str, worth: float) -> str:
-    """Explain why an answer has less effect, naming the earlier card and the remaining fraction."""
-    title = title_of(cabinet, card) if card else ""
-    return translate(
-        "You gave a similar answer in the last three months, on “{card}”. Each repeat is weaker: this one has {share} of the "
-        "effect.",
-        card=title,
-        share=percent(worth),
-    )
+    """Format a result's meter changes."""
+    return format_meter_changes(told.moves, told.season)
 
 
 def format_budget(months: float) -> str:

@@ -30,13 +30,19 @@ class MeterJump(NamedTuple):
 
 def steps(cabinet: Cabinet) -> list[MeterJump]:
     """The largest steps of the game so far, by month."""
-    found: list[MeterJump] = []
-    every = [MeterJump(month, moved) for month in range(1, len(cabinet.ledger.past)) for moved in last_month(cabinet, month)]
-    for step in sorted(every, key=lambda one: -abs(one.moved.by)):
-        near = any(one.moved.level == step.moved.level and abs(one.month - step.month) < APART for one in found)
-        if not near and len(found) < STEPS:
-            found.append(step)
-    return sorted(found, key=lambda one: one.month)
+    past, found = cabinet.ledger.past, list[tuple[int, int]]()
+    sizes = {
+        (month, place): abs(round(past[month][1][place]) - round(past[month - 1][1][place]))
+        for month in range(1, len(past)) for place in range(len(LEVELS))
+    }  # fmt: skip
+    for month, place in sorted(filter(sizes.get, sizes), key=lambda step: -sizes[step]):
+        if len(found) < STEPS and not any(level == place and abs(other - month) < APART for other, level in found):
+            found.append((month, place))
+    # Only these months are explained, because each needs two checkpoints.
+    return [
+        MeterJump(month, moved) for month, place in sorted(found) for moved in last_month(cabinet, month)
+        if moved.level == LEVELS[place]
+    ]  # fmt: skip
 
 
 def levels_over_time(ui: Ui, view: View, cabinet: Cabinet, area: Box) -> None:

@@ -4,9 +4,8 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.catalog import FOLLOWED
-from sim.game.cards.collapse import BRINKS, CollapseThreshold
-from sim.game.review.downfall import Misstep, brought_down, last_months, missteps
+from sim.game.cards.ledger import Fall
+from sim.game.review.downfall import Misstep, last_hold, missteps
 from sim.game.session import Game
 from sim.gui.date_format import format_day, format_month
 from sim.gui.i18n import translate, translate_plural
@@ -21,28 +20,35 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.card_text import LEVEL_WORDS, past_card_text, scenario_text
-from sim.gui.screens.common.cause_text import ICONS
+from sim.gui.screens.common.cause_text import ICONS, cause_words
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.common.icons import signed
-from sim.vocab.cards import LEVELS
+from sim.gui.screens.common.meter_tooltips import risk_words
+from sim.vocab.cards import HOME, LEVELS
 
 if TYPE_CHECKING:
     from sim.gui.app import App
     from sim.gui.screens.flow.epilogue import Epilogue
 
 TITLE_WORDS = {
-    "threat": "The army has seized power", "home": "You have been voted out", "trust": "Your allies have replaced you",
-    "fight": "Your government has fallen",
+    "overthrow": "Your government has fallen", "coup": "The army has seized power", "election": "You have been voted out",
+    "defeat": "The defeat has cost you your office",
 }  # fmt: skip
-WHY_WORDS = {
-    "threat": "Threat was {line} or more three months in a row: {values}. Then the army took over.",
-    "home": "Home was {line} or less three months in a row: {values}. Then parliament voted you out.",
-    "trust": "Trust was {line} or less three months in a row: {values}. Then your allies backed someone else.",
-    "fight": "You lost the fight at home, and with it your office.",
+SCENE_WORDS = {
+    "overthrow": "Your opponents hold the capital, and your ministers no longer answer the telephone.",
+    "coup": "An officer reads a statement on television. It does not mention you.",
+    "election": "The count is over by midnight. You make the call and clear your desk.",
+    "defeat": "Somebody has to answer for the lost land, and everybody agrees who.",
 }
-"""Titles and explanations, by the cause of the government's fall (`sim.game.cards.collapse`)."""
-FACES = {"threat": "commander", "home": "president", "trust": "foreign minister", "fight": "armed"}
+SUCCESSOR_WORDS = {
+    "overthrow": "The leader of the victors", "coup": "The head of the junta", "election": "The leader of the opposition",
+    "defeat": "Your loudest critic",
+}  # fmt: skip
+"""The headline, the line below it and the successor, by how the government lost office (`history.LOSSES`)."""
+FACES = {"overthrow": "armed", "coup": "commander", "election": "president", "defeat": "foreign minister"}
 """The successor's portrait, by cause."""
+CAUSES = 3
+"""The number of causes of a weak hold that are named."""
 LOW = 640.0
 """Window height below which the monthly chart is omitted."""
 
@@ -61,12 +67,8 @@ class Downfall:
             raise ValueError("this government is in office")
         self.fall = fall
         self.steps = missteps(cabinet, fall)
+        self.why = why_words(cabinet, fall)
         self.chosen = max(range(len(self.steps)), key=lambda place: abs(self.steps[place].by), default=0)
-
-    @property
-    def line(self) -> CollapseThreshold | None:
-        """The collapse threshold that was crossed, or None after a lost battle."""
-        return next((one for one in BRINKS.values() if one.level == self.fall.cause), None)
 
     def close(self) -> None:
         """Do nothing; this screen has no background work."""
@@ -110,12 +112,12 @@ class Downfall:
         y = box.h - size * 1.5 - (30 if box.h > 190 else 18)
         ui.text(box.x + 2, y + 2, headline, size, (6, 10, 16), "bold")
         ui.text(box.x, y, headline, size, (250, 250, 244), "bold")
-        said = scenario_text(self.cabinet.cards[FOLLOWED].answers[self.fall.cause].works.says)
+        said = translate(SCENE_WORDS[self.fall.cause])
         ui.text(box.x, y + size * 1.36, said, ui.fitting(said, 19, box.w, least=13), c.text, most=box.w)
 
     def turned(self, ui: Ui, box: Box, low: bool) -> None:
-        """Draw the history of the meter that caused the fall, and the costliest cards with buttons to rewind to them."""
-        c, level = ui.colours, brought_down(self.fall)
+        """Draw the history of Home, and the costliest cards with buttons to rewind to them."""
+        c, level = ui.colours, HOME
         name, hue = LEVELS[level], c.danger
         ui.text(box.x, box.y, translate("Turning points").upper(), 14, c.gold, "bold", spacing=1.4)
         ui.icon(ICONS[name], box.right - 20 - ui.text_width(translate(LEVEL_WORDS[name]), 14), box.y + 2, 14, hue)
@@ -129,18 +131,15 @@ class Downfall:
             self.step(ui, step, place, Box(box.x, y + 58 * place, box.w, 52))
         if not self.steps:
             ui.paragraph(
-                Box(box.x, y, box.w, 50), translate("No single answer caused it. It built up month by month."), 15, c.second
+                Box(box.x, y, box.w, 50), translate("None of your answers to cards weakened your hold on power."), 15, c.second
             )
 
     def course(self, ui: Ui, chart: Box, level: int) -> None:
-        """Draw a meter's monthly values and its collapse threshold."""
+        """Draw a meter's monthly values."""
         c, past = ui.colours, self.cabinet.ledger.past
         days = [float(day) for day, _ in past]
         across, up = Span(days[0], max(days[-1], days[0] + 1.0)), Span(0.0, 100.0)
         axis(ui, chart, up)
-        if self.line is not None:
-            y = chart.bottom - up.share(self.line.at) * chart.h
-            ui.line(chart.x, y, chart.right, y, c.danger)
         line_chart(ui, chart, across, up, days, [levels[level] for _, levels in past], c.text)
         for place, step in enumerate(self.steps):
             value = next((levels[level] for day, levels in reversed(past) if day <= step.day), past[0][1][level])
@@ -167,7 +166,7 @@ class Downfall:
         ui.circle(box.x + 24, box.y + 26, 12, c.gold if on else c.danger)
         ui.text(box.x + 24, box.y + 16, str(place + 1), 15, c.dark, "bold", "middle")
         back = Box(box.right - 184, box.y + 10, 174, 32)
-        level = LEVELS[brought_down(self.fall)]
+        level = LEVELS[HOME]
         lost = f"{translate(LEVEL_WORDS[level])} {signed(step.by, 0)}"
         used = ui.text(back.x - 14, box.y + 16, lost, 15, c.bad, "bold", "right")
         room = back.x - 28 - used - box.x - 48
@@ -181,7 +180,7 @@ class Downfall:
 
     def successor(self, ui: Ui, box: Box) -> None:
         """Draw the successor and the reason for the fall."""
-        c, fall, card = ui.colours, self.fall, self.cabinet.cards[FOLLOWED]
+        c, fall, why = ui.colours, self.fall, self.why
         ui.text(box.x, box.y, translate("Your successor").upper(), 14, c.gold, "bold", spacing=1.4)
         size = min(112.0, box.h * 0.34)
         state = self.cabinet.state
@@ -189,15 +188,10 @@ class Downfall:
             ui, FACES[fall.cause], c.danger, box.x, box.y + 28, size, flag_code(state, self.game.names.words("flags", state))
         )
         beside = Box(box.x + size + 14, box.y + 30, box.w - size - 14, size)
-        who = scenario_text(card.answers[fall.cause].title)
-        beside = beside._replace(y=beside.y + ui.paragraph(beside, who, 18, c.text, "bold") + 4)
-        if card.speaker.line is not None:
-            ui.paragraph(beside, f"“{scenario_text(card.speaker.line)}”", 15, c.second)
+        ui.paragraph(beside, translate(SUCCESSOR_WORDS[fall.cause]), 18, c.text, "bold")
         y = box.y + 28 + size + 16
         ui.line(box.x, y, box.right, y)
         ui.text(box.x, y + 10, translate("Why").upper(), 14, c.gold, "bold", spacing=1.4)
-        values = ", ".join(f"{value:.0f}" for value in last_months(self.cabinet, fall))
-        why = translate(WHY_WORDS[fall.cause], line=f"{self.line.at:.0f}" if self.line is not None else "", values=values)
         rest = Box(box.x, y + 36, box.w, box.bottom - y - 36)
         text = 15 if ui.paragraph_height(rest.w, why, 15) <= rest.h else 13
         used = ui.paragraph(rest, why, text, c.text)
@@ -229,7 +223,10 @@ class Downfall:
             day = date.fromordinal(self.steps[self.chosen].day)
             doors.append(("turn", translate("Play on from {month}", month=format_month(day, True)), "git-branch"))
         doors.append(("follow", translate("Continue as your successor"), "crown"))
-        doors.append(("aims", translate("Your goals"), "target"))
+        if self.game.is_over:
+            doors.append(("aims", translate("Your goals"), "target"))
+        else:
+            doors.append(("leave", translate("Let the others play on"), "users"))
         doors.append(("menu", translate("Main menu"), "home"))
         gap = 10.0
         wides = [ui.text_width(words, 16, "bold") + 62 for _, words, _ in doors]
@@ -253,6 +250,8 @@ class Downfall:
         elif id == "follow":
             self.cabinet.follow()
             self.app.pop()
+        elif id == "leave":
+            self.app.pop()
         elif id == "aims":
             self.app.push(Epilogue(self.app, self.game))
         else:
@@ -265,14 +264,31 @@ class Downfall:
 
 
 def ending_of(app: "App", game: Game) -> "Downfall | Epilogue":
-    """Return the downfall screen if a government has lost office, otherwise the epilogue."""
+    """Return the downfall screen of the last government if none is left in office, otherwise the epilogue."""
     from sim.gui.screens.flow.epilogue import Epilogue
 
-    fallen = game.out_of_office
+    fallen = max(
+        (one for one in game.cabinets.values() if one.ledger.fallen is not None and game.is_settled),
+        key=lambda one: one.ledger.falls[-1].day, default=None,
+    )  # fmt: skip
     return Downfall(app, game, fallen) if fallen is not None else Epilogue(app, game)
 
 
+def why_words(cabinet: Cabinet, fall: Fall) -> str:
+    """Return how likely a fall was, and what had weakened the government."""
+    home, causes = last_hold(cabinet, fall)
+    if cabinet.ledger.is_recorded:
+        return translate("Home stood at {home} when the month began.", home=f"{home:.0f}")
+    words = translate(
+        "Home stood at {home} when the month began: a risk of {risk} in a year.",
+        home=f"{home:.0f}",
+        risk=risk_words(100.0 - home),
+    )
+    against = ", ".join(f"{cause_words(cabinet, cause)} {signed(cause.by, 0)}" for cause in causes[:CAUSES])
+    return f"{words} {translate('Against you: {causes}.', causes=against)}" if against else words
+
+
 def follow_tip() -> Tip:
-    """Return a tooltip with the cost of continuing as the successor."""
-    words = translate("People give you time. You lose this season's influence and 3 points of next season's.")
+    """Return a tooltip about continuing as the successor."""
+    words = translate("You inherit the country as it is: its treasury, its allies and its troubles.")
     return Tip(translate("Continue as your successor"), note=words)

@@ -15,7 +15,7 @@ from sim.gui.screens.battle.result import BattleEndWatcher
 from sim.gui.screens.battle.screen import PANEL, Operations
 from sim.gui.screens.cards.card_table import CardTable
 from sim.gui.screens.flow.dialogs import SCENES, draw_dialog
-from sim.gui.screens.flow.downfall import ending_of
+from sim.gui.screens.flow.downfall import Downfall, ending_of
 from sim.gui.screens.flow.epilogue import remember
 from sim.gui.screens.flow.tutorial import Tutorial
 from sim.gui.screens.flow.tutorial_steps import TAUGHT_FIGHT
@@ -61,6 +61,7 @@ class GameScreen:
         self.tutorial = tutorial
         self.view.guided = tutorial is not None
         self.view.schedule.fights.only_event = TAUGHT_FIGHT if tutorial is not None else ""
+        self.falls_shown: set[tuple[int, str, int]] = set()
         self.was_over = game.is_over
         self.opened: tuple[Any, ...] = ()
         self.surprised_at = -STARTLED
@@ -122,6 +123,8 @@ class GameScreen:
             view.paused = True  # no days are left
         if ui.action("hide"):
             view.hidden = not view.hidden
+        if self.shows_a_fall():
+            return
         if view.seat and view.game.is_out(view.seat) and not view.game.is_over:  # the other players go on
             view.handing = next(one for one in view.game.seats.people if not view.game.is_out(one))
         if view.handing is not None:
@@ -169,6 +172,18 @@ class GameScreen:
         """Return a key for what is open and would receive key presses."""
         view = self.view
         return view.panel, view.shown, view.dialog is None, view.asked_card, view.handing
+
+    def shows_a_fall(self) -> bool:
+        """Show the downfall screen, once, for a player who has just lost office while others play on. Return True if it did."""
+        game = self.view.game
+        for state, cabinet in game.cabinets.items() if len(game.cabinets) > 1 and not (game.is_over or game.is_past) else ():
+            fall = cabinet.ledger.fallen
+            if fall is not None and (game.course.number, state, fall.day) not in self.falls_shown:
+                self.falls_shown.add((game.course.number, state, fall.day))
+                self.view.paused = True
+                self.app.push(Downfall(self.app, game, cabinet))
+                return True
+        return False
 
     def end(self) -> None:
         """Store the players' results and show the epilogue or downfall screen."""

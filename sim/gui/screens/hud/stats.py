@@ -1,25 +1,30 @@
 """The statistics in the top bar: their values, history, tooltips and drawing."""
 
+import math
 from collections.abc import Callable
+from functools import partial
 from typing import NamedTuple
 
 import numpy as np
 
+from sim.compiler import call
+from sim.dynamics.economy import influence_income
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.collapse import LINES, is_beyond
+from sim.game.cards.ledger import season_price
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import spark
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
-from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.number_format import format_number
-from sim.gui.screens.common.card_text import LEVEL_WORDS, format_budget, money_words, season_of
-from sim.gui.screens.common.cause_text import rows_of
+from sim.gui.screens.common.card_text import LEVEL_WORDS, format_budget, money_words
+from sim.gui.screens.common.cause_text import ICONS, grave_meters
 from sim.gui.screens.common.icons import signed
+from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
+from sim.vocab.number_format import percent
 
 MONTHS = 24
 
@@ -42,7 +47,7 @@ class Stat(NamedTuple):
     short: str = ""
     """A short name for narrow layouts."""
     is_grave: bool = False
-    """Whether the value is past its collapse threshold."""
+    """Whether the value is grave enough for a warning."""
 
 
 def stats(ui: Ui, view: View) -> list[Stat]:
@@ -124,7 +129,7 @@ def stats(ui: Ui, view: View) -> list[Stat]:
 
 
 def diamonds(ui: Ui, x: float, y: float, left: int, capacity: int) -> float:
-    """The season's influence, a diamond a point: those that are spent are empty. Returns the width."""
+    """Influence, a diamond a point, with empty ones up to the cap. Returns the width."""
     c, count = ui.colours, max(left, capacity)
     step = min(15.0, 90.0 / max(1, count))  # extra points must fit in the same width
     for place in range(count):
@@ -134,80 +139,46 @@ def diamonds(ui: Ui, x: float, y: float, left: int, capacity: int) -> float:
 
 
 def month_stats(ui: Ui, view: View, cabinet: Cabinet) -> list[Stat]:
-    """Return a card game's statistics: season influence, Threat, Home, Trust and money."""
+    """Return a card game's statistics: influence, Threat, Home, Trust and money."""
     c, ledger = ui.colours, cabinet.ledger
-    past = [levels for _, levels in ledger.past][-MONTHS:]
-
-    def tell(name: str, text: str) -> Callable[[], Tip]:
-        return lambda: Tip(name, note=text)
-
-    def tell_level(level: str, name: str, text: str) -> Callable[[], Tip]:
-        def made() -> Tip:
-            rows, place = rows_of(cabinet, level), [*LEVEL_WORDS].index(level)
-            if not rows or len(ledger.past) < 2:
-                return Tip(name, note=text)
-            moved = ledger.levels[place] - ledger.past[-2][1][place]
-            return Tip(name, translate("what changed it"), rows, text, total=(translate("since last month"), signed(moved, 1)))
-
-        return made
-
-    season = sentence_case(translate("{season} influence", season=season_of(view.game.today)))
-    found = [
-        Stat(
-            "influence", season, "landmark", c.gold, float(ledger.left), str(ledger.left), [], 0, True,
-            tell(season, translate("Points this season: {n} of {all}. Unspent points expire when it ends.", n=ledger.left,
-                             all=ledger.capacity)), ledger.capacity, translate("Influence"),
-        )
-    ]  # fmt: skip
-    for place, (level, icon, colour, text) in enumerate(
-        (
-            ("threat", "flame", c.bad, translate("The danger you face. At 60 or more it wears down Home.")),
-            ("home", "house", c.blue, translate("Your hold on the country. Below 40 it raises Threat.")),
-            (
-                "trust",
-                "handshake",
-                c.good,
-                translate("What your allies think of you. It affects the odds of your requests.")
-                if cabinet.past.member
-                else translate("What your neighbours think of you. It affects the odds of your requests."),
-            ),
-        )
-    ):
-        name, value = translate(LEVEL_WORDS[level]), ledger.levels[place]
-        series, line = [levels[place] for levels in past], LINES[place]
-        text += "\n" + translate(END_WORDS[level], line=f"{line.at:.0f}")
+    past, name = [levels for _, levels in ledger.past][-MONTHS:], translate("Influence")
+    shown = format_number(math.floor(10 * ledger.influence + 1e-6) / 10, 1)
+    tell = partial(influence_tip, cabinet)
+    found = [Stat("influence", name, "landmark", c.gold, float(ledger.left), shown, [], 0, True, tell, ledger.capacity)]
+    for place, (level, colour) in enumerate(zip(LEVEL_WORDS, (c.bad, c.blue, c.good), strict=True)):
+        value, series = ledger.levels[place], [levels[place] for levels in past]
         found.append(
             Stat(
-                level,
-                name,
-                icon,
-                colour,
-                value,
-                f"{value:.0f}",
-                series,
-                0,
-                level != "threat",
-                tell_level(level, name, text),
-                is_grave=is_beyond(ledger, line, line.at),
+                level, translate(LEVEL_WORDS[level]), ICONS[level], colour, value, f"{value:.0f}", series, 0, level != "threat",
+                partial(meter_tip, cabinet, level), is_grave=level in grave_meters(ledger.levels),
             )
-        )
+        )  # fmt: skip
+    shown, tell = format_budget(ledger.money), partial(money_tip, cabinet)
+    return [*found, Stat("treasury", translate("Money"), "coins", c.violet, ledger.money, shown, [], 0, True, tell)]
+
+
+def influence_tip(cabinet: Cabinet) -> Tip:
+    """Explain influence in card points: its income, its cap and the usual prices."""
+    game = cabinet.game
+    p, income = game.setting.parameters[0], float(call(influence_income, game.space.world, game.setting, cabinet.place))
+    rows = [
+        TipRow(translate("monthly recovery"), signed(season_price(income), 1)),
+        TipRow(translate("cap, set by the size of the economy"), str(cabinet.ledger.capacity)),
+        TipRow(translate("lobbying one vote"), signed(-season_price(float(p.lobby_cost)), 1)),
+        TipRow(translate("one mediation"), signed(-season_price(float(p.mediation_cost)), 1)),
+    ]
+    note = translate("Cards, lobbying and deals all draw on it. Every government gains it by the same rule.")
+    return Tip(translate("Influence"), translate("points"), rows, note)
+
+
+def money_tip(cabinet: Cabinet) -> Tip:
+    """Explain money in months of budget."""
+    kept = float(cabinet.game.space.world.retention["treasury"][0])
     note = translate(
-        "1 point is a month's spare budget: {money}. You gain {income} a month, and an answer costs 1 to 3.",
-        money=money_words(cabinet, 1.0), income=format_budget(cabinet.start.income),
+        "Your treasury for foreign policy. 1 point is a month's income: {money}. Each month, {share} of what is unspent returns "
+        "to the general budget.", money=money_words(cabinet, 1.0), share=percent(1.0 - kept),
     )  # fmt: skip
-    shown = format_budget(ledger.money)
-    found.append(
-        Stat("treasury", translate("Money"), "coins", c.violet, ledger.money, shown, [], 0, True, tell(translate("Money"), note))
-    )
-    return found
-
-
-END_WORDS = {
-    "threat": "At {line} or more three months in a row, the army takes power.",
-    "home": "At {line} or less three months in a row, you are voted out.",
-    "trust": "At {line} or less three months in a row, you are replaced.",
-}
-"""Descriptions of each meter's collapse threshold (`sim.game.cards.collapse`)."""
+    return Tip(translate("Money"), note=note)
 
 
 def stat(id: str, name: str, icon: str, colour: Colour, share: float, past: list[float], rising: bool) -> Stat:

@@ -11,6 +11,7 @@ from sim.gui.kit.lists import virtual_list
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.textfield import text_field
 from sim.gui.kit.widgets import button, drop_down, slider, toggle
+from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.common.icons import dollars, money
 from sim.gui.screens.common.measure_text import effect_preview
@@ -73,7 +74,9 @@ def shown(value: float, unit: str) -> str:
     if unit == "money":
         return money(value)
     if unit in ("points", "season"):
-        return translate_plural("{n} point", "{n} points", season_price(value) if unit == "season" else round(value))
+        if unit == "season":
+            return translate("{n} influence", n=format_number(season_price(value), 1))
+        return translate_plural("{n} point", "{n} points", round(value))
     return percent(value)
 
 
@@ -85,7 +88,7 @@ def price(view: View, action: Action, value: float) -> str:
         million = price_of_reward(game.space, game.setting, whom, value) if whom >= 0 else value
         return money(million) if cabinet is None else money_price(cabinet, million)
     if action.order.kind == "lobby" and cabinet is not None:
-        return translate("{n} of this season's influence", n=season_price(value))
+        return translate("{n} influence", n=format_number(season_price(value), 1))
     if action.order.kind == "lobby":
         return translate_plural(
             "{n} point of influence, and a favour owed", "{n} points of influence, and a favour owed", round(value)
@@ -103,7 +106,7 @@ def price_words(view: View, action: Action) -> str:
         return translate_term(action.price.text)
     points = cabinet.price_of(action.order._asdict())
     if points:
-        return translate("{n} of this season's influence", n=points)
+        return translate("{n} influence", n=format_number(points, 1))
     return money_price(cabinet, action.price.money) if action.price.money else translate_term(action.price.text)
 
 

@@ -10,6 +10,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
+from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.common.icons import dollars, influence, men, points
 from sim.gui.view_state import View
@@ -121,7 +122,7 @@ def draw_lever(ui: Ui, view: View, motion: MotionReading, lever: Lever, box: Box
     """Draw a lever with its gain and cost, and give its order when clicked."""
     c = ui.colours
     cabinet = view.game.cabinet
-    reason = translate_term(lever.refusal.text if lever.refusal else cabinet.too_dear(lever.order) if cabinet is not None else "")
+    reason = translate_term(lever.refusal.text if lever.refusal else "")
     gain = "" if lever.gain is None else points(lever.gain)
     is_idle = lever.gain is not None and abs(lever.gain) < 0.005
     if is_idle and lever.order.option == "postpone":
@@ -162,7 +163,7 @@ def draw_lever(ui: Ui, view: View, motion: MotionReading, lever: Lever, box: Box
     ui.focus_ring(id, box, 5)
     price = translate_term(lever.price)
     if cabinet is not None and lever.toll.unit == "influence":
-        price = translate("{n} of this season's influence", n=season_price(lever.toll.amount))
+        price = translate("{n} influence", n=format_number(season_price(lever.toll.amount), 1))
     rows = [TipRow(translate("change in the chance"), gain or "–"), TipRow(translate("price"), price)]
     explain(
         ui,

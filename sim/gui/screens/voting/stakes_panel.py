@@ -2,7 +2,7 @@
 
 from sim.batch.intervals import Estimate
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.catalog import ALONE, COUNCIL
+from sim.game.cards.previews import changes, outcome_act
 from sim.game.cards.vote_feedback import aid_for, bill, is_on_help
 from sim.game.diplomacy.levers import MOTIVES, Mover
 from sim.game.diplomacy.motion_view import MotionReading
@@ -188,33 +188,23 @@ def summary(view: View, motion: MotionReading, told: Stakes) -> str:
 
 
 def vote_consequence_text(view: View, motion: MotionReading) -> str:
-    """In a card game, describe the meter changes and cost of the player's vote, or the gain from help to the player."""
+    """In a card game, describe the consequences and cost of the player's vote, or the gain from help to the player."""
     cabinet = view.game.cabinet
     if cabinet is not None and motion.target == view.seat and motion.instrument == "material_aid":
         return translate(
-            "If it passes: Money +{money}.",
-            money=format_budget(aid_for(cabinet, motion.burden, motion.crisis)),
+            "If it passes and all pay: Money +{money}.",
+            money=format_budget(aid_for(cabinet, motion.serial)),
         )
     if cabinet is not None and motion.target == view.seat:
-        return awaited(cabinet, motion.instrument)
+        return str(view.read(("awaited", motion.serial), lambda: awaited(cabinet, motion.instrument)))
     if cabinet is None or motion.target is None or not is_on_help(motion.instrument):
         return ""
     if not has_vote(view, motion):
         return ""
-    others = [one for one in motion.voters if one.barred is None and one.state not in (view.seat, motion.target)]
-    likely = {one.chosen or one.intends for one in others}
-    blocks = motion.rule.rule in ("consensus", "unanimity")
-    cards = COUNCIL if "yes" in likely else ALONE, ALONE if blocks and "no" not in likely else COUNCIL
-    aye, nay = (
-        format_meter_changes(cabinet.cards[card].answers[vote].works.moves)
-        for card, vote in zip(cards, ("yes", "no"), strict=True)
-    )
-    paid = bill(cabinet, motion.organisation, str(motion.target)) if motion.instrument == "material_aid" else 0.0
-    if paid >= 0.05:  # smaller amounts do not show in the top bar
-        aye = f"{aye}, {translate('Money −{n}', n=format_budget(paid))}"
-    return translate(
-        "{state} remembers your vote. Aye: {aye}. Nay: {nay}.", state=view.state_name(motion.target), aye=aye, nay=nay
-    )
+    words = translate("{state} remembers your vote: aye earns a favour, nay a grudge.", state=view.state_name(motion.target))
+    paid = bill(cabinet, motion.serial) if motion.instrument == "material_aid" else 0.0
+    # Smaller amounts do not show in the top bar.
+    return f"{words} {translate('Your share: Money −{n}.', n=format_budget(paid))}" if paid >= 0.05 else words
 
 
 def has_vote(view: View, motion: MotionReading) -> bool:
@@ -227,7 +217,8 @@ def awaited(cabinet: Cabinet, instrument: str) -> str:
     for due in cabinet.ledger.due:
         entry = cabinet.cards[due.act.card].answers[due.act.answer]
         if entry.order is not None and entry.order.asks_council and entry.order.option == instrument and entry.fails is not None:
-            good, ill = format_meter_changes(entry.works.moves), format_meter_changes(entry.fails.moves)
+            acts = (outcome_act(cabinet, due.act.card, due.act.answer, way, due.act.whom) for way in ("works", "fails"))
+            good, ill = (format_meter_changes(changes(cabinet, act)) for act in acts)
             return translate(
                 "At home: {passed} if it passes, {blocked} if it is blocked.", passed=good or "0", blocked=ill or "0"
             )

@@ -1,0 +1,103 @@
+"""A player's meters, money, influence and office are those of the world."""
+
+from datetime import date
+
+import pytest
+
+from sim.compiler import call
+from sim.game.session import Game
+from sim.game.storage import saves
+from sim.orders.card_actions import POINT, Act
+from sim.orders.order import Order
+from sim.vocab import history
+from sim.world.succession import lose_office
+
+
+def started(*seats: str) -> Game:
+    return Game.start("real-timeline", 1, dict.fromkeys(seats, "person"), bookmark="bloody-january")
+
+
+def with_event(tmp_path, effect: str, *seats: str) -> Game:
+    path = tmp_path / "fall.yaml"
+    event = f"events:\n  change: {{at: 2022-02-10, do: [{{{effect}}}]}}\n"
+    path.write_text(f"format: 3\nid: fall\ntitle: Fall\nextends: real-timeline\n{event}", encoding="utf-8")
+    return Game.start(str(path), 1, dict.fromkeys(seats, "person"), bookmark="bloody-january")
+
+
+def test_a_person_starts_with_what_the_computer_would_have():
+    mine, other = started("ARM"), started("RUS")
+    for column in ("treasury", "influence", "legitimacy"):
+        assert (mine.space.world.states[column] == other.space.world.states[column]).all()
+    assert mine.meters("ARM") == other.meters("ARM") == mine.cabinet.ledger.levels
+
+
+def test_cards_and_orders_are_paid_from_the_same_stocks():
+    game = started("ARM")
+    cabinet, states = game.cabinet, game.space.world.states
+    money, influence = cabinet.ledger.money, cabinet.ledger.influence
+    assert cabinet.act(Act("ARM", "", "", "spent", influence=2.0, million=cabinet.month_money)) is None
+    assert (cabinet.ledger.money, cabinet.ledger.influence) == pytest.approx((money - 1.0, influence - 2.0))
+    assert states["influence"][cabinet.place] == pytest.approx(POINT * (influence - 2.0))
+    assert game.give(Order("ARM", "budget", "do", -1, cabinet.month_money)) is None
+    assert cabinet.ledger.money == pytest.approx(money - 2.0)
+
+
+def test_every_state_regains_about_six_points_a_season():
+    game = started("ARM")
+    game.pass_time(date(2022, 6, 2), answers=False)
+    influence = game.space.world.states["influence"]
+    influence[:] = 0.0
+    game.pass_time(date(2022, 9, 2), answers=False)
+    for state in ("ARM", "BLR"):
+        assert influence[game.names.state(state)] / POINT == pytest.approx(6.0, abs=1.0)
+
+
+def test_a_result_records_the_true_change_of_the_meters():
+    game = started("ARM")
+    name = next(name for name, card in game.cabinet.cards.items() if card.leave.answer is None and not card.leave.do)
+    before = game.meters("ARM")
+    assert game.cabinet.act(Act("ARM", name, "", "left", home=-10.0)) is None
+    moves = game.cabinet.ledger.told[-1].moves
+    assert moves == pytest.approx(game.meters("ARM").since(before), abs=0.01) and -10.0 < moves[1] < -2.0
+
+
+@pytest.mark.parametrize(("how", "cause"), [("ousted", "overthrow"), ("deposed", "coup"), ("voted_out", "election")])
+def test_the_game_stops_on_the_day_after_a_fall_and_goes_on_with_the_successor(tmp_path, how, cause):
+    game = with_event(tmp_path, f"leader_exit: {{state: ARM, how: {how}}}", "ARM")
+    game.pass_time(date(2022, 4, 1), answers=False)
+    fall = (date(2022, 2, 10).toordinal(), cause)
+    assert (game.today, game.is_over, game.cabinet.ledger.fallen) == (date(2022, 2, 11), True, fall)
+    game.rewind(date(2022, 2, 9))
+    assert game.cabinet.ledger.fallen is None and not game.cabinet.ledger.falls
+    game.switch(0)
+    assert game.cabinet.follow() is None
+    game.pass_time(date(2022, 4, 1), answers=False)
+    assert (game.today, game.cabinet.ledger.fallen, game.cabinet.ledger.falls) == (date(2022, 4, 1), None, [fall])
+
+
+def test_a_regular_succession_keeps_the_player_in_office(tmp_path):
+    game = with_event(tmp_path, "leader_exit: {state: ARM, how: died}", "ARM")
+    game.pass_time(date(2022, 4, 1), answers=False)
+    assert game.today == date(2022, 4, 1) and game.in_office("ARM")
+
+
+def test_a_fall_ends_only_its_own_seat_and_survives_saving(tmp_path):
+    game = with_event(tmp_path, "leader_exit: {state: ARM, how: ousted}", "ARM", "RUS")
+    game.pass_time(date(2022, 4, 1), answers=False)
+    played = game.space.world.states["played"]
+    assert (game.today, game.in_office("ARM"), game.in_office("RUS")) == (date(2022, 4, 1), False, True)
+    assert not played[game.names.state("ARM")], "the computer governs meanwhile"
+    saves.save(game, tmp_path / "game.article4")
+    again = saves.load(tmp_path / "game.article4")
+    assert again.digest() == game.digest() and again.cabinets["ARM"].ledger == game.cabinets["ARM"].ledger
+    assert game.cabinets["ARM"].follow() is None
+    assert game.in_office("ARM") and played[game.names.state("ARM")]
+
+
+def test_two_changes_of_government_in_one_upheaval_are_one_loss_of_office():
+    game = started("ARM")
+    world, place = game.space.fork().world, game.cabinet.place
+    call(lose_office, world, place, history.BY_OVERTHROW)
+    world.now["day"] += 20
+    call(lose_office, world, place, history.BY_COUP)
+    assert (world.governments["lost_on"][place], world.governments["lost_by"][place]) == (game.day, history.BY_OVERTHROW)
