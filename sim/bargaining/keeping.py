@@ -62,7 +62,7 @@ def keeps_base(world: WorldRows, setting: SettingRows, deal: int, side: int) -> 
         world, setting, world.deals[deal].organisation, promise.debtor, promise.term, subject=promise.subject, value=0.0
     )
     cause = derive_key(world.bases[promise.subject].number, promise.term, KEEPING)
-    u = random_uniform(world.now[0].seed, L_DEAL, cause, world.states[promise.debtor].number, 0)
+    u = float(random_uniform(world.now[0].seed, L_DEAL, cause, world.states[promise.debtor].number, 0))
     return u < logistic(bond(world, setting, promise) - cost)
 
 

@@ -122,7 +122,8 @@ def accepts(world: WorldRows, deal: int) -> bool:
     if motion >= 0:
         cause = world.proposals[motion].occasion
     giver, taker = world.states[record.giver].number, world.states[record.taker].number
-    return random_uniform(world.now[0].seed, L_DEAL, derive_key(cause, get.term, ANSWER), giver, taker) < record.probability
+    u = float(random_uniform(world.now[0].seed, L_DEAL, derive_key(cause, get.term, ANSWER), giver, taker))
+    return u < record.probability
 
 
 @rule

@@ -10,7 +10,7 @@ from pathlib import Path
 from sim.utils.cache_dirs import read_checksummed, usable_folder, write_checksummed
 
 PACKAGE = Path(__file__).resolve().parent.parent
-RULE_FLOORS = ("compiler", "vocab", "world", "charter", "dynamics", "judgement", "script", "theatre", "living")
+RULE_FLOORS = ("compiler", "vocab", "world", "charter", "dynamics", "judgement", "script", "theatre", "living", "bargaining")
 """The packages that determine the behaviour of compiled code: the functions, their tables and the compiler."""
 RULE_FILES = (
     "engine/day.py", "engine/batch_loop.py", "engine/branches.py", "engine/crisis_rollouts.py", "engine/motions.py",

@@ -277,7 +277,7 @@ def simulate_runs(
     for place in range(first, seeds.shape[0]):
         np.copyto(space.buffer, start)
         world.now["seed"] = seeds[place]
-        into.runs[place] = (seeds[place], *(0,) * (len(RUN_ROW) - 1))
+        into.runs[place] = (seeds[place], 0, 0, 0, 0, 0, 0, 0, 0, 0)
         rows = simulate_run(world, setting, into, readings[place], place, filled)
         if rows < 0:
             return place, filled
