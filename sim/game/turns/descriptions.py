@@ -76,8 +76,26 @@ def decision(game: Game, decision: OpenDecision) -> Description:
         terms = {"giver": deal.giver, "taker": deal.taker, "give": deal.give, "get": deal.get, "million": deal.money}
         question = "Do you accept?" if decision.kind == "deal" else "Do you keep your promise?"
         return f"{deal.text.rstrip('.')}. {question}", {**facts, "deal": terms}
+    if decision.kind == "contribute":
+        force = [
+            {"state": one.state, "troops": round(one.troops), "caveat": one.caveat, "arrives": one.arrives.isoformat()}
+            for one in game.contingents(decision.subject)
+        ]
+        lines = ["{state}: {troops} troops, caveat {caveat}, arriving {arrives}.".format(**one) for one in force]
+        return "\n".join([f"You are asked for {decision.value:.0f} troops.", *lines]), {**facts, "contingents": force}
     where = f" ({decision.organisation})" if decision.organisation else ""
     return f"Decide: {display_name(decision.kind)}{where}.", facts
+
+
+def decision_on_card(game: Game, asked: OpenDecision, card: str) -> Description:
+    """Describe a decision and the card that presents it."""
+    (text, facts), (terms, more) = cards(game.cabinets[str(asked.state)], card), decision(game, asked)
+    return f"{text}\n{terms}" if "contingents" in more else text, {**facts, **more}
+
+
+def arrangement(label: str) -> Description:
+    """Describe a change to a contingent."""
+    return str(label), {}
 
 
 def offer(offer: Offer) -> Description:

@@ -1,6 +1,6 @@
 """The legal moves of each kind of turn. Listing is cheap; wording and chances wait until someone reads them."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 
 from sim.game.battles.battle import Battle, fight
@@ -48,6 +48,13 @@ def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
         )
 
 
+def lawful(game: Game, decision: OpenDecision, moves: Iterable[Move]) -> Iterator[Move]:
+    """Drop the answers to a deal that events since the offer have made impossible."""
+    for move in moves:
+        if decision.kind not in ("deal", "keep") or not move.option or not game.try_order(answer_order(decision, move.option)):
+            yield move
+
+
 def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move]:
     """Yield what a seat can do before it answers a decision: influence a motion, or arrange a contingent."""
     if decision is not None and decision.kind == VOTE:
@@ -58,6 +65,12 @@ def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move
             if action.refusal is None:
                 yield action_move(game, action)
         yield from vote_bargains(game, seat, decision.subject)
+    elif decision is not None and decision.kind == "contribute":
+        for order, label, refusal in game.contingent_moves(decision.subject, str(decision.state)):
+            if not refusal:
+                about = [order.whom] if order.whom else [f"{order.value:g}"] if order.value else []
+                id, describe = ":".join((order.kind, order.option, *about)), partial(descriptions.arrangement, label)
+                yield Move(id, "contingent", partial(game.give, order), describe, order)
 
 
 def action_move(game: Game, action: Action) -> Move:

@@ -142,6 +142,10 @@ class Table:
     def _listing(self, turn: Turn, card: str) -> Listing:
         """Return a turn's moves, and the function that describes its matter."""
         game = self.game
+        if card and turn.kind == DECISION and (decision := self.schedule.decision_of(turn)) is not None:
+            cabinet = game.cabinets[turn.seat]
+            found = moves.lawful(game, decision, moves.card_moves(cabinet, card))
+            return found, partial(descriptions.decision_on_card, game, decision, card)
         if card or turn.kind == HAND:
             cabinet = game.cabinets[turn.seat]
             if turn.kind == HAND and not cabinet.ledger.is_dealt:
@@ -157,7 +161,7 @@ class Table:
         assert decision is not None  # the schedule has just found it open
         if turn.kind == VOTE:
             return moves.decision_moves(game, decision), partial(descriptions.motion, game, turn.seat, serial)
-        return moves.decision_moves(game, decision), partial(descriptions.decision, game, decision)
+        return moves.lawful(game, decision, moves.decision_moves(game, decision)), partial(descriptions.decision, game, decision)
 
     def _leave(self, turn: Turn, card: str) -> None:
         """Leave the rest of a turn to ministers."""

@@ -34,7 +34,7 @@ def test_looking_ahead_leaves_the_game_alone_and_pairs_its_futures():
 def test_the_search_follows_a_clear_difference_in_its_direction(sign, monkeypatch):
     table, search = january(), Search(sign=sign, bargains=False)
     default = search.default(table, table.question)
-    better, worse = [move for move in table.question.answers if move is not default][:2]
+    better, worse = [move for move in search.candidates(table, table.question, default) if move is not default][:2]
     noise = np.array([-20.0, 20.0] * 4)
     monkeypatch.setattr(search, "scores", lambda _, move, days: 50.0 + noise + {better: 10.0, worse: -10.0}.get(move, 0.0))
     assert search(table) is (better if sign > 0 else worse)

@@ -159,7 +159,7 @@ def test_an_offer_to_another_player_is_answered_before_the_ballots():
     seller = next(seat for seat in table.seats if seat != buyer)
     table.play(next(move for move in table.question.moves if move.id.startswith(f"offer:{seller}:") and "for_yes" in move.id))
     assert table.question.seat == seller and table.question.facts["deal"]["giver"] == buyer
-    table.play("deal:yes")
+    table.play(next(move for move in table.question.answers if move.option == "yes"))
     assert table.question.turn == vote
     table.play("vote:yes")
     assert table.question.seat == seller and table.question.facts["promised"] == [{"to": buyer, "vote": "yes"}]
@@ -170,3 +170,14 @@ def test_an_initiative_leaves_the_question_open():
     turn = table.question.turn
     table.play(next(move.id for move in table.question.initiatives if move.category == "clause"))
     assert table.question.turn == turn and table.game.course.entries[-1]["option"] == "table_amendment"
+
+
+def test_a_contingent_is_arranged_before_it_is_sent():
+    table = january(("KAZ", "BLR"))
+    until_vote(table)
+    while "contingents" not in (question := table.question).facts or question.seat != "BLR":
+        table.play(question.move("vote:yes") or "pass")
+    arrangement = next(move for move in question.moves if move not in question.answers)
+    table.play(arrangement)
+    assert arrangement.category == "contingent" and table.question.turn == question.turn
+    assert table.game.course.entries[-1]["option"] == arrangement.order.option
