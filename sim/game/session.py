@@ -1,58 +1,40 @@
 """A game in progress: the state that screens read, and the single entry point for orders.
 
 Screens read `snapshot` (today's tables), `events`, `rulings`, `history` and `waiting()`. The world state changes only through
-`give` and `advance`, so a game is determined by its setup and its orders. The clock and branches are in `sim.game.core.clock`.
+`give` and `advance`, so a game is determined by its setup and its orders. The clock and branches are in `sim.game.core.clock`,
+and the read-only queries in `sim.game.readings`.
 """
 
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
-from functools import cached_property
 from time import monotonic
 from typing import Any, NamedTuple
-
-import numpy as np
 
 from sim.game.ai.planner import Computer
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.card_script import SeatScripts
 from sim.game.cards.ledger import Ledger
-from sim.game.core import event_details
 from sim.game.core.bookmarks import HOUR
 from sim.game.core.branch import GameBranch, Keyframe, Position
-from sim.game.core.clock import A_FAULT, AN_ANSWER, AN_EVENT, AT_THE_DAY, THE_END, GameClock, next_month
+from sim.game.core.clock import A_FAULT, AN_ANSWER, AN_EVENT, AT_THE_DAY, THE_END, next_month
 from sim.game.core.forks import give_order
 from sim.game.core.goals import Goal, score_of
-from sim.game.core.meters import Cause, causes_of, explain_meters
-from sim.game.core.monthly_samples import History
 from sim.game.core.players import LOOK_AHEAD, OBJECTIVES
 from sim.game.core.setup import GameStart, Setup
-from sim.game.core.snapshot import Snapshot
-from sim.game.core.trust_ledger import TrustLedger, trust_ledger
-from sim.game.diplomacy import motion_view
-from sim.game.diplomacy.actions import AmendableClause, actions, clauses
-from sim.game.diplomacy.agenda import Matter, agenda
-from sim.game.diplomacy.available_orders import Action
-from sim.game.diplomacy.bargains import Bargaining
 from sim.game.diplomacy.contingents import Arrangement, Contingent, contingent_moves, contingents
-from sim.game.diplomacy.levers import Lever, Mover, levers, movers
-from sim.game.diplomacy.motion_view import Aims, MotionReading
+from sim.game.diplomacy.motion_view import Aims
 from sim.game.forecasting.crisis_outcomes import FightForecast
 from sim.game.forecasting.service import Foresight
+from sim.game.readings import GameReadings
 from sim.orders.card_actions import Act
-from sim.orders.dispatch import OpenDecision, open_decisions
 from sim.orders.edits import Refusal
-from sim.orders.meter_readings import Meters, read_meters
 from sim.orders.order import Order
 from sim.orders.order_log import Desk, Orders
 from sim.orders.prices import price_of_reward
-from sim.orders.troop_orders import theatre_of
 from sim.report.events import ChronicleEvent
-from sim.report.ruling_view import RulingView, decided
-from sim.report.theatres import TheatreView, place_names, seen_theatre
-from sim.scenario.models.name_index import Names
+from sim.report.ruling_view import RulingView
 from sim.scenario.models.readings import readings_of
-from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
 
 
@@ -64,15 +46,12 @@ class AdvanceResult(NamedTuple):
     rulings: list[RulingView]
 
 
-class Game(Bargaining, GameClock):
+class Game(GameReadings):
     """One game. Make one with `Game.start` or `sim.game.storage.saves.load`."""
 
     def __init__(self, beginning: GameStart, is_blank: bool = False) -> None:
         """Create a game at the start of its first day. See `GameClock` for `is_blank`."""
-        self._snapshot: Snapshot | None = None
         self._foresight: Foresight | None = None
-        self._told: dict[int, list[ChronicleEvent]] = {}
-        self._ruled: dict[int, list[RulingView]] = {}
         self._aims: tuple[tuple[int, int, int], dict[int, Aims]] = ((0, 0, 0), {})
         self.cabinets: dict[str, Cabinet] = {}
         """The governments that are dealt cards, by state id. Empty unless the game began at a bookmark."""
@@ -251,76 +230,6 @@ class Game(Bargaining, GameClock):
                 return place
         raise ValueError(f"{state} has no objective {objective!r}")
 
-    @property
-    def snapshot(self) -> Snapshot:
-        """A read-only copy of today's tables, cached until the world state changes."""
-        if self._snapshot is None:
-            self._snapshot = Snapshot(self.space, self.names)
-        return self._snapshot
-
-    @property
-    def events(self) -> list[ChronicleEvent]:
-        """The events so far on this branch, oldest first."""
-        told = self._told.setdefault(self.course.number, [])
-        del told[self.seen_events :]
-        if len(told) == self.seen_events:
-            return told
-        ruled = {one.serial: one.motion for one in self.rulings}
-        for one in event_details.events_with_context(
-            self.course.events[len(told) : self.seen_events], self.names, ruled, self.rulings, told
-        ):
-            told.append(one)
-        return told
-
-    @property
-    def rulings(self) -> list[RulingView]:
-        """The council rulings so far on this branch, oldest first."""
-        ruled = self._ruled.setdefault(self.course.number, [])
-        del ruled[self.seen_rulings :]
-        ruled.extend(decided(row, self.names) for row in self.course.rulings[len(ruled) : self.seen_rulings])
-        return ruled
-
-    @property
-    def history(self) -> History:
-        """The monthly samples so far on this branch."""
-        return History(self.course.samples[: self.seen_samples])
-
-    def waiting(self, state: str | None = None) -> list[OpenDecision]:
-        """Return the open decisions of one state, or of all human-controlled states, by deadline."""
-        states = self.seats.people if state is None else (state,)
-        found = [one for who in states for one in open_decisions(self.space, self.names, self.names.state(who))]
-        return sorted(found, key=lambda decision: (decision.deadline, decision.serial))
-
-    def speak(self, names: Names) -> None:
-        """Switch the display language, given the same scenario's names in that language."""
-        if names.language == self.names.language:
-            return
-        self._use_names(names)
-        self._told.clear()
-        self._ruled.clear()
-        self._moved()
-
-    def digest(self) -> str:
-        """Return the SHA-256 of the current world state."""
-        return self.space.digest()
-
-    def meters(self, state: str) -> Meters:
-        """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.living.meters`)."""
-        return read_meters(self.space.world, self.setting, self.names.state(state))
-
-    def meter_causes(self, state: str) -> list[Cause]:
-        """Return what makes up a state's meters today. The causes of each meter add up to its reading."""
-        return causes_of(explain_meters(self.space, self.setting, self.names, state))
-
-    def trust_ledger(self, state: str) -> TrustLedger:
-        """Return how each ally would vote on troops if the state were attacked, and why."""
-        return trust_ledger(self.space, self.setting, self.names, state)
-
-    def motions(self) -> list[int]:
-        """Return the serials of the open motions."""
-        rows = self.space.world.proposals
-        return [int(rows["serial"][place]) for place in self.snapshot.open_rows("proposals")]
-
     def aims(self, serial: int) -> Aims:
         """Return how the AI states' goals determine their votes on an open motion (`sim.game.ai.vote_prediction`)."""
         stamp = (self.course.number, self.day, self.given_today)
@@ -335,43 +244,6 @@ class Game(Bargaining, GameClock):
     def undecided(self) -> dict[str, str]:
         """The AI states whose goals may still determine a vote. Empty once they have decided today."""
         return {} if self.thought_on == self.day else self.levels
-
-    def seen_by(self, state: str | None) -> StateBuffer:
-        """Return the world state as a player may see it: with the other players' ballots not yet cast. Do not modify it."""
-        others = [self.names.state(one) for one in self.seats.people if one != state]
-        if state is None or not others:
-            return self.space
-        rows = self.space.world.decisions
-        sealed = (rows["serial"] > 0) & (rows["kind"] == kinds.VOTE) & (rows["option"] >= 0) & np.isin(rows["state"], others)
-        if not sealed.any():
-            return self.space
-        fork = self.space.fork()
-        fork.world.decisions["option"][sealed] = -1
-        return fork
-
-    def motion(self, serial: int, seat: str | None = None) -> MotionReading:
-        """Return an open motion's decision rule, voters, motives and probability. Raises ValueError for an unknown serial.
-
-        With `seat`, the ballots of the other players are sealed.
-        """
-        return motion_view.read(self.seen_by(seat), self.setting, self.names, serial, self.aims(serial))
-
-    def levers(self, serial: int, state: str) -> list[Lever]:
-        """Return a state's ways to influence an open motion, with cost and gain. Raises ValueError for an unknown serial."""
-        return levers(self.seen_by(state), self.setting, self.names, serial, state, self.aims(serial))
-
-    def movers(self, serial: int) -> list[Mover]:
-        """Return the factors in an open motion's probability, largest first. Raises ValueError for an unknown serial."""
-        return movers(self.space, self.setting, self.names, serial, self.aims(serial))
-
-    def actions(self, state: str) -> list[Action]:
-        """Return every initiative of a state today, with its cost and, if it is unavailable, the reason."""
-        return actions(self.space, self.setting, self.names, state)
-
-    def theatre(self, crisis: int) -> TheatreView | None:
-        """Return the current theatre of the crisis with this serial, or None if it has none."""
-        slot = theatre_of(self.space, crisis)
-        return None if slot < 0 else seen_theatre(self.space.world, slot, self.names, self.place_names, self.names.language)
 
     def fight_forecast(self, crisis: int, state: str | None = None) -> FightForecast | None:
         """Return how a crisis's fight is expected to end as things stand, or None if it has no theatre (`Foresight.fight`)."""
@@ -393,20 +265,6 @@ class Game(Bargaining, GameClock):
     def contingent_moves(self, force: int, state: str) -> list[Arrangement]:
         """Return the changes of unit, caveat and lift that a state could make to a force that is being raised."""
         return contingent_moves(self, force, state)
-
-    @cached_property
-    def place_names(self) -> Mapping[int, Mapping[Any, str]]:
-        """The names of the theatre locations, by index."""
-        return place_names(self.scenario)
-
-    def agenda(self, state: str) -> list[Matter]:
-        """Return a state's matters for this month with their choices, most important first."""
-        return agenda(self.space, self.setting, self.names, self.snapshot, state)
-
-    def clauses(self, state: str, organisation: str | None = None) -> list[AmendableClause]:
-        """Return the charter clauses that a state could amend. `organisation` defaults to the one in focus."""
-        whose = organisation or self.names.organisations[self.snapshot.focus]
-        return clauses(self.space, self.setting, self.names, state, whose)
 
     @property
     def foresight(self) -> Foresight:

@@ -1,0 +1,163 @@
+"""The read-only queries of a game: today's tables, its record so far, meters, motions and fights."""
+
+from collections.abc import Mapping
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+
+from sim.game.core import event_details
+from sim.game.core.clock import GameClock
+from sim.game.core.meters import Cause, causes_of, explain_meters
+from sim.game.core.monthly_samples import History
+from sim.game.core.setup import GameStart
+from sim.game.core.snapshot import Snapshot
+from sim.game.core.trust_ledger import TrustLedger, trust_ledger
+from sim.game.diplomacy import motion_view
+from sim.game.diplomacy.actions import AmendableClause, actions, clauses
+from sim.game.diplomacy.agenda import Matter, agenda
+from sim.game.diplomacy.available_orders import Action
+from sim.game.diplomacy.bargains import Bargaining
+from sim.game.diplomacy.levers import Lever, Mover, levers, movers
+from sim.game.diplomacy.motion_view import MotionReading
+from sim.orders.dispatch import OpenDecision, open_decisions
+from sim.orders.meter_readings import Meters, read_meters
+from sim.orders.troop_orders import theatre_of
+from sim.report.events import ChronicleEvent
+from sim.report.ruling_view import RulingView, decided
+from sim.report.theatres import TheatreView, place_names, seen_theatre
+from sim.scenario.models.name_index import Names
+from sim.vocab import kinds
+from sim.world.buffer import StateBuffer
+
+
+class GameReadings(Bargaining, GameClock):
+    """The part of `sim.game.session.Game` that only reads the world state and the branch."""
+
+    def __init__(self, beginning: GameStart, is_blank: bool = False) -> None:
+        """Start with empty caches. The arguments are those of `GameClock`."""
+        self._snapshot: Snapshot | None = None
+        self._told: dict[int, list[ChronicleEvent]] = {}
+        self._ruled: dict[int, list[RulingView]] = {}
+        super().__init__(beginning, is_blank)
+
+    @property
+    def snapshot(self) -> Snapshot:
+        """A read-only copy of today's tables, cached until the world state changes."""
+        if self._snapshot is None:
+            self._snapshot = Snapshot(self.space, self.names)
+        return self._snapshot
+
+    @property
+    def events(self) -> list[ChronicleEvent]:
+        """The events so far on this branch, oldest first."""
+        told = self._told.setdefault(self.course.number, [])
+        del told[self.seen_events :]
+        if len(told) == self.seen_events:
+            return told
+        ruled = {one.serial: one.motion for one in self.rulings}
+        for one in event_details.events_with_context(
+            self.course.events[len(told) : self.seen_events], self.names, ruled, self.rulings, told
+        ):
+            told.append(one)
+        return told
+
+    @property
+    def rulings(self) -> list[RulingView]:
+        """The council rulings so far on this branch, oldest first."""
+        ruled = self._ruled.setdefault(self.course.number, [])
+        del ruled[self.seen_rulings :]
+        ruled.extend(decided(row, self.names) for row in self.course.rulings[len(ruled) : self.seen_rulings])
+        return ruled
+
+    @property
+    def history(self) -> History:
+        """The monthly samples so far on this branch."""
+        return History(self.course.samples[: self.seen_samples])
+
+    def waiting(self, state: str | None = None) -> list[OpenDecision]:
+        """Return the open decisions of one state, or of all human-controlled states, by deadline."""
+        states = self.seats.people if state is None else (state,)
+        found = [one for who in states for one in open_decisions(self.space, self.names, self.names.state(who))]
+        return sorted(found, key=lambda decision: (decision.deadline, decision.serial))
+
+    def speak(self, names: Names) -> None:
+        """Switch the display language, given the same scenario's names in that language."""
+        if names.language == self.names.language:
+            return
+        self._use_names(names)
+        self._told.clear()
+        self._ruled.clear()
+        self._moved()
+
+    def digest(self) -> str:
+        """Return the SHA-256 of the current world state."""
+        return self.space.digest()
+
+    def meters(self, state: str) -> Meters:
+        """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.living.meters`)."""
+        return read_meters(self.space.world, self.setting, self.names.state(state))
+
+    def meter_causes(self, state: str) -> list[Cause]:
+        """Return what makes up a state's meters today. The causes of each meter add up to its reading."""
+        return causes_of(explain_meters(self.space, self.setting, self.names, state))
+
+    def trust_ledger(self, state: str) -> TrustLedger:
+        """Return how each ally would vote on troops if the state were attacked, and why."""
+        return trust_ledger(self.space, self.setting, self.names, state)
+
+    def motions(self) -> list[int]:
+        """Return the serials of the open motions."""
+        rows = self.space.world.proposals
+        return [int(rows["serial"][place]) for place in self.snapshot.open_rows("proposals")]
+
+    def seen_by(self, state: str | None) -> StateBuffer:
+        """Return the world state as a player may see it: with the other players' ballots not yet cast. Do not modify it."""
+        others = [self.names.state(one) for one in self.seats.people if one != state]
+        if state is None or not others:
+            return self.space
+        rows = self.space.world.decisions
+        sealed = (rows["serial"] > 0) & (rows["kind"] == kinds.VOTE) & (rows["option"] >= 0) & np.isin(rows["state"], others)
+        if not sealed.any():
+            return self.space
+        fork = self.space.fork()
+        fork.world.decisions["option"][sealed] = -1
+        return fork
+
+    def motion(self, serial: int, seat: str | None = None) -> MotionReading:
+        """Return an open motion's decision rule, voters, motives and probability. Raises ValueError for an unknown serial.
+
+        With `seat`, the ballots of the other players are sealed.
+        """
+        return motion_view.read(self.seen_by(seat), self.setting, self.names, serial, self.aims(serial))
+
+    def levers(self, serial: int, state: str) -> list[Lever]:
+        """Return a state's ways to influence an open motion, with cost and gain. Raises ValueError for an unknown serial."""
+        return levers(self.seen_by(state), self.setting, self.names, serial, state, self.aims(serial))
+
+    def movers(self, serial: int) -> list[Mover]:
+        """Return the factors in an open motion's probability, largest first. Raises ValueError for an unknown serial."""
+        return movers(self.space, self.setting, self.names, serial, self.aims(serial))
+
+    def actions(self, state: str) -> list[Action]:
+        """Return every initiative of a state today, with its cost and, if it is unavailable, the reason."""
+        return actions(self.space, self.setting, self.names, state)
+
+    def theatre(self, crisis: int) -> TheatreView | None:
+        """Return the current theatre of the crisis with this serial, or None if it has none."""
+        slot = theatre_of(self.space, crisis)
+        return None if slot < 0 else seen_theatre(self.space.world, slot, self.names, self.place_names, self.names.language)
+
+    @cached_property
+    def place_names(self) -> Mapping[int, Mapping[Any, str]]:
+        """The names of the theatre locations, by index."""
+        return place_names(self.scenario)
+
+    def agenda(self, state: str) -> list[Matter]:
+        """Return a state's matters for this month with their choices, most important first."""
+        return agenda(self.space, self.setting, self.names, self.snapshot, state)
+
+    def clauses(self, state: str, organisation: str | None = None) -> list[AmendableClause]:
+        """Return the charter clauses that a state could amend. `organisation` defaults to the one in focus."""
+        whose = organisation or self.names.organisations[self.snapshot.focus]
+        return clauses(self.space, self.setting, self.names, state, whose)
