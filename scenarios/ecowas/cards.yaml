@@ -92,7 +92,7 @@ cards:
           says: {en: "1,500 hunters have joined the fight against the junta.", ru: "1500 охотников вступили в бой с хунтой."}
           do:
             - enlist: {of: freetown-1997, side: challenger, men: 1500}
-    leave: {answer: force, says: {en: "Ministers will ask the Community for troops.", ru: "Решение министров: просить у Сообщества войска."}}
+    leave: {answer: force, says: {en: "Ask the Community for troops.", ru: "Просить у Сообщества войска."}}
 
   radio-in-a-tent:
     bookmark: telephone-in-conakry
@@ -127,7 +127,7 @@ cards:
           home: -4
           do:
             - enlist: {of: freetown-1997, side: challenger, men: 500}
-    leave: {answer: amnesty, says: {en: "Ministers will promise an amnesty.", ru: "Решение министров: пообещать амнистию."}}
+    leave: {answer: amnesty, says: {en: "Promise an amnesty.", ru: "Пообещать амнистию."}}
 
   a-ship-from-freetown:
     bookmark: telephone-in-conakry
@@ -165,7 +165,7 @@ cards:
           do:
             - shift: {affinity: [SLE, GHA], by: 0.12, lasting: true}
             - shift: {grievance: [NGA, SLE], by: 0.12}
-    leave: {answer: rice, says: {en: "Ministers will insist that food gets through.", ru: "Решение министров: настоять на пропуске еды."}}
+    leave: {answer: rice, says: {en: "Insist that food gets through.", ru: "Настоять на пропуске еды."}}
 
   colonel-from-london:
     bookmark: telephone-in-conakry
@@ -203,7 +203,7 @@ cards:
           do:
             - shift: {affinity: [SLE, GBR], by: 0.1, lasting: true}
             - shift: {debt: [GBR, SLE], by: 0.15}
-    leave: {answer: refuse, says: {en: "Ministers will respect the embargo.", ru: "Решение министров: соблюдать эмбарго."}}
+    leave: {answer: refuse, says: {en: "Respect the embargo.", ru: "Соблюдать эмбарго."}}
 
   bill-from-abuja:
     bookmark: telephone-in-conakry
@@ -240,7 +240,7 @@ cards:
           do:
             - shift: {affinity: [SLE, GBR], by: 0.08, lasting: true}
             - shift: {grievance: [NGA, SLE], by: 0.15}
-    leave: {answer: silent, says: {en: "Ministers will be ill on the day.", ru: "Решение министров: заболеть в этот день."}}
+    leave: {answer: silent, says: {en: "Be ill on the day.", ru: "Заболеть в этот день."}}
 
   four-hundred-thousand:
     bookmark: telephone-in-conakry
@@ -286,7 +286,7 @@ cards:
           says: {en: "Guinea would have preferred firewood, and resents it.", ru: "Гвинея предпочла бы дрова и обижена."}
           do:
             - shift: {grievance: [GIN, SLE], by: 0.08}
-    leave: {answer: thank, says: {en: "Ministers will thank Guinea warmly.", ru: "Решение министров: горячо поблагодарить Гвинею."}}
+    leave: {answer: thank, says: {en: "Thank Guinea warmly.", ru: "Горячо поблагодарить Гвинею."}}
 
   man-from-antwerp:
     bookmark: telephone-in-conakry
@@ -334,7 +334,7 @@ cards:
           do:
             - shift: {debt: [LBR, SLE], by: 0.15}
             - enlist: {of: sierra-leone-1991, side: challenger, men: 500}
-    leave: {answer: quiet, says: {en: "Ministers will complain in private.", ru: "Решение министров: пожаловаться без огласки."}}
+    leave: {answer: quiet, says: {en: "Complain in private.", ru: "Пожаловаться без огласки."}}
 
   paymaster:
     bookmark: telephone-in-conakry
@@ -383,7 +383,7 @@ cards:
           home: -4
           do:
             - shift: {stability: SLE, by: -0.05}
-    leave: {answer: keep, says: {en: "Ministers will pay it and hope.", ru: "Решение министров: платить и надеяться."}}
+    leave: {answer: keep, says: {en: "Pay it and hope.", ru: "Платить и надеяться."}}
 
   corporal-in-a-cell:
     bookmark: telephone-in-conakry
@@ -432,7 +432,7 @@ cards:
           do:
             - intensify: {of: sierra-leone-1991, by: 0.05}
             - shift: {grievance: [NGA, SLE], by: 0.08}
-    leave: {answer: hold, says: {en: "Ministers will keep him as a hostage.", ru: "Решение министров: держать его заложником."}}
+    leave: {answer: hold, says: {en: "Keep him as a hostage.", ru: "Держать его заложником."}}
 
   three-hundred-dollars:
     bookmark: telephone-in-conakry
@@ -469,7 +469,7 @@ cards:
           do:
             - enlist: {of: sierra-leone-1991, men: 2000}
             - shift: {stability: SLE, by: -0.04}
-    leave: {answer: hunters, says: {en: "Ministers will arm the hunters instead.", ru: "Решение министров: лучше вооружить охотников."}}
+    leave: {answer: hunters, says: {en: "Arm the hunters instead.", ru: "Лучше вооружить охотников."}}
 
   a-rule-for-the-next-coup:
     bookmark: telephone-in-conakry
@@ -508,7 +508,7 @@ cards:
             - shift: {debt: [CIV, SLE], by: 0.15}
             - shift: {debt: [SEN, SLE], by: 0.15}
             - shift: {grievance: [NGA, SLE], by: 0.1}
-    leave: {answer: wait, says: {en: "Ministers will side with the cautious.", ru: "Решение министров: поддержать осторожных."}}
+    leave: {answer: wait, says: {en: "Side with the cautious.", ru: "Поддержать осторожных."}}
 
   lights-in-the-hills:
     bookmark: telephone-in-conakry
@@ -546,4 +546,4 @@ cards:
           do:
             - enlist: {of: sierra-leone-1991, men: 1000}
             - shift: {stability: SLE, by: -0.04}
-    leave: {answer: town, says: {en: "Ministers will arm the townspeople.", ru: "Решение министров: вооружить горожан."}}
+    leave: {answer: town, says: {en: "Arm the townspeople.", ru: "Вооружить горожан."}}

@@ -93,7 +93,7 @@ cards:
             - intensify: {of: tallinn-2007, by: -0.08}
             - shift: {affinity: [EST, FIN], by: 0.08, lasting: true}
             - shift: {affinity: [EST, SWE], by: 0.08, lasting: true}
-    leave: {answer: unplug, says: {en: "Ministers will cut the country off for a few days.", ru: "Решение министров: отключить страну на несколько дней."}}
+    leave: {answer: unplug, says: {en: "Cut the country off for a few days.", ru: "Отключить страну на несколько дней."}}
 
   flowers-at-the-cemetery:
     bookmark: bronze-soldier
@@ -131,7 +131,7 @@ cards:
           do:
             - shift: {stability: EST, by: -0.04}
             - shift: {grievance: [RUS, EST], by: 0.12}
-    leave: {answer: trials, says: {en: "Ministers will prosecute the rioters.", ru: "Решение министров: судить погромщиков."}}
+    leave: {answer: trials, says: {en: "Prosecute the rioters.", ru: "Судить погромщиков."}}
 
   trains-stand-still:
     bookmark: bronze-soldier
@@ -178,7 +178,7 @@ cards:
           says: {en: "Russia's embargo is hurting your economy.", ru: "Российское эмбарго бьёт по вашей экономике."}
           do:
             - pressure: {kind: trade_ban, from: RUS, on: EST, strength: 0.4}
-    leave: {answer: bear, says: {en: "Ministers will bear the loss.", ru: "Решение министров: терпеть убытки."}}
+    leave: {answer: bear, says: {en: "Bear the loss.", ru: "Терпеть убытки."}}
 
   a-platoon-in-the-sand:
     bookmark: bronze-soldier
@@ -215,7 +215,7 @@ cards:
           do:
             - shift: {readiness: EST, by: 0.03}
             - shift: {grievance: [GBR, EST], by: 0.1}
-    leave: {answer: refuse, says: {en: "Ministers will keep it at home.", ru: "Решение министров: оставить её дома."}}
+    leave: {answer: refuse, says: {en: "Keep it at home.", ru: "Оставить её дома."}}
 
   pipe-in-the-sea:
     bookmark: bronze-soldier
@@ -254,7 +254,7 @@ cards:
             - shift: {affinity: [EST, POL], by: 0.12, lasting: true}
             - shift: {grievance: [DEU, EST], by: 0.15}
             - shift: {grievance: [RUS, EST], by: 0.08}
-    leave: {answer: refuse, says: {en: "Ministers will refuse.", ru: "Решение министров: отказать."}}
+    leave: {answer: refuse, says: {en: "Refuse.", ru: "Отказать."}}
 
   a-border-without-a-line:
     bookmark: bronze-soldier
@@ -292,7 +292,7 @@ cards:
           do:
             - shift: {grievance: [RUS, EST], by: 0.1}
             - shift: {grievance: [FRA, EST], by: 0.06}
-    leave: {answer: keep, says: {en: "Ministers will keep it.", ru: "Решение министров: оставить её."}}
+    leave: {answer: keep, says: {en: "Keep it.", ru: "Оставить её."}}
 
   house-of-cardigans:
     bookmark: bronze-soldier
@@ -337,7 +337,7 @@ cards:
           says: {en: "The budget is healthier. Your army is a little less ready.", ru: "Бюджет здоровее. Армия готова чуть хуже."}
           do:
             - shift: {readiness: EST, by: -0.03}
-    leave: {answer: save, says: {en: "Ministers will save the money.", ru: "Решение министров: сэкономить."}}
+    leave: {answer: save, says: {en: "Save the money.", ru: "Сэкономить."}}
 
   a-door-for-georgia:
     bookmark: bronze-soldier
@@ -375,7 +375,7 @@ cards:
             - shift: {debt: [DEU, EST], by: 0.12}
             - shift: {debt: [FRA, EST], by: 0.12}
             - shift: {grievance: [GEO, EST], by: 0.15}
-    leave: {answer: someday, says: {en: "Ministers will settle for a promise without a date.", ru: "Решение министров: согласиться на обещание без даты."}}
+    leave: {answer: someday, says: {en: "Settle for a promise without a date.", ru: "Согласиться на обещание без даты."}}
 
   four-borrowed-aeroplanes:
     bookmark: bronze-soldier
@@ -413,7 +413,7 @@ cards:
           home: -2
           do:
             - shift: {debt: [LTU, EST], by: 0.2}
-    leave: {answer: share, says: {en: "Ministers will support the Lithuanian base.", ru: "Решение министров: поддержать базу в Литве."}}
+    leave: {answer: share, says: {en: "Support the Lithuanian base.", ru: "Поддержать базу в Литве."}}
 
   five-days-further-south:
     bookmark: bronze-soldier
@@ -469,7 +469,7 @@ cards:
           do:
             - shift: {debt: [DEU, EST], by: 0.15}
             - shift: {opinion: [EST, NATO], by: -0.06}
-    leave: {answer: calm, says: {en: "Ministers will follow Berlin's advice.", ru: "Решение министров: последовать совету Берлина."}}
+    leave: {answer: calm, says: {en: "Follow Berlin's advice.", ru: "Последовать совету Берлина."}}
 
   clerk-with-a-second-wage:
     bookmark: bronze-soldier
@@ -505,7 +505,7 @@ cards:
           do:
             - shift: {readiness: EST, by: -0.07}
             - shift: {grievance: [USA, EST], by: 0.12}
-    leave: {answer: hide, says: {en: "Ministers will retire him quietly.", ru: "Решение министров: тихо отправить на пенсию."}}
+    leave: {answer: hide, says: {en: "Retire him quietly.", ru: "Тихо отправить на пенсию."}}
 
   price-of-a-flat:
     bookmark: bronze-soldier
@@ -541,4 +541,51 @@ cards:
           do:
             - shift: {readiness: EST, by: -0.1}
             - shift: {grievance: [USA, EST], by: 0.1}
-    leave: {answer: army, says: {en: "Ministers will cut defence.", ru: "Решение министров: урезать оборону."}}
+    leave: {answer: army, says: {en: "Cut defence.", ru: "Урезать оборону."}}
+
+  one-ally-can-say-no:
+    bookmark: bronze-soldier
+    seats: [EST]
+    calls: trust
+    since: 2008-09-01
+    until: 2009-02-28
+    when: 'member(EST, NATO)'
+    once: true
+    place: Tallinn
+    speaker: {office: foreign minister}
+    title: {en: "One ally can say no", ru: "Один союзник может сказать «нет»"}
+    text: {en: "Your generals think that Tallinn could hold for three days. Any one ally could delay NATO's decision for longer than that. You can propose majority voting on troops. The large allies do not want to be outvoted into a war.", ru: "Ваши генералы считают, что Таллин продержится три дня. Любой союзник способен задержать решение НАТО на больший срок. Можно предложить решать вопрос о войсках большинством. Крупные союзники не хотят, чтобы их втянули в войну чужими голосами."}
+    stake: {en: "Whether your defence can be vetoed", ru: "Можно ли наложить вето на вашу оборону"}
+    answers:
+      majority:
+        title: {en: "Propose majority voting", ru: "Предложить решать большинством"}
+        act: law
+        costs: {influence: 2}
+        days: 0
+        works:
+          says: {en: "Your amendment is before the council. Paris and Berlin resent it.", ru: "Ваша поправка внесена в совет. Париж и Берлин недовольны."}
+          do:
+            - propose_amendment: {organisation: NATO, by: EST, set: {votes: {use_of_force: majority}}}
+            - shift: {grievance: [FRA, EST], by: 0.12}
+            - shift: {grievance: [DEU, EST], by: 0.12}
+      reserve:
+        title: {en: "Train more reservists instead", ru: "Лучше обучить больше резервистов"}
+        act: arms
+        costs: {treasury: 2}
+        days: 0
+        works:
+          says: {en: "Your army is readier. The call-ups are unpopular.", ru: "Армия готова лучше. Сборы непопулярны."}
+          home: -3
+          do:
+            - shift: {readiness: EST, by: 0.1}
+      trust:
+        title: {en: "Say that you trust the allies", ru: "Заявить, что вы верите союзникам"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Paris owes you a favour. Your public has less faith in the alliance.", ru: "Париж вам обязан. Ваши граждане меньше верят в союз."}
+          do:
+            - shift: {debt: [FRA, EST], by: 0.1}
+            - shift: {opinion: [EST, NATO], by: -0.04}
+    leave: {answer: trust, says: {en: "Say that you trust the allies.", ru: "Заявить, что вы верите союзникам."}}

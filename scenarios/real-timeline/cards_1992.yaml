@@ -49,7 +49,7 @@ cards:
           do:
             - shift: {readiness: ARM, by: -0.03}
             - shift: {boldness: AZE, by: 0.05}
-    leave: {answer: hold, says: {en: "Ministers will hold with what is there.", ru: "Решение министров: держаться тем, что есть."}}
+    leave: {answer: hold, says: {en: "Hold with what is there.", ru: "Держаться тем, что есть."}}
 
   a-winter-without-gas:
     bookmark: six-signatures
@@ -98,7 +98,7 @@ cards:
           home: -5
           do:
             - shift: {stability: ARM, by: -0.04}
-    leave: {answer: ration, says: {en: "Ministers will ration light to two hours a day.", ru: "Решение министров: давать свет два часа в сутки."}}
+    leave: {answer: ration, says: {en: "Ration light to two hours a day.", ru: "Давать свет два часа в сутки."}}
 
   a-garrison-for-gyumri:
     bookmark: six-signatures
@@ -150,7 +150,7 @@ cards:
           says: {en: "The division stays without a treaty. Moscow resents the delay.", ru: "Дивизия остаётся без договора. Москва недовольна задержкой."}
           do:
             - shift: {grievance: [RUS, ARM], by: 0.08}
-    leave: {answer: wait, says: {en: "Ministers will put off the answer.", ru: "Решение министров: отложить ответ."}}
+    leave: {answer: wait, says: {en: "Put off the answer.", ru: "Отложить ответ."}}
 
   who-signed-for-you:
     bookmark: six-signatures
@@ -199,7 +199,7 @@ cards:
           says: {en: "Your signature stands. Moscow resents your lack of haste.", ru: "Подпись остаётся в силе. Москва недовольна вашей медлительностью."}
           do:
             - shift: {grievance: [RUS, me], by: 0.05}
-    leave: {answer: wait, says: {en: "Ministers will let parliament take its time.", ru: "Решение министров: не торопить парламент."}}
+    leave: {answer: wait, says: {en: "Let parliament take its time.", ru: "Не торопить парламент."}}
 
   tashkent-asks-who-pays:
     bookmark: six-signatures
@@ -246,7 +246,7 @@ cards:
           do:
             - shift: {grievance: [RUS, me], by: 0.05}
             - shift: {grievance: [UZB, me], by: 0.08}
-    leave: {answer: refuse, says: {en: "Ministers will plead poverty.", ru: "Решение министров: сослаться на бедность."}}
+    leave: {answer: refuse, says: {en: "Plead poverty.", ru: "Сослаться на бедность."}}
 
   dushanbe-asks-for-a-company:
     bookmark: six-signatures
@@ -285,7 +285,7 @@ cards:
           home: 2
           do:
             - shift: {grievance: [TJK, ARM], by: 0.12}
-    leave: {answer: refuse, says: {en: "Ministers will say that you have a war of your own.", ru: "Решение министров: ответить, что у вас своя война."}}
+    leave: {answer: refuse, says: {en: "Say that you have a war of your own.", ru: "Ответить, что у вас своя война."}}
 
   volunteers-want-rifles:
     bookmark: six-signatures
@@ -321,7 +321,7 @@ cards:
           do:
             - enlist: {of: karabakh_1992_94, men: 800}
             - shift: {readiness: ARM, by: 0.06}
-    leave: {answer: arm, says: {en: "Ministers will arm them as they are.", ru: "Решение министров: вооружить как есть."}}
+    leave: {answer: arm, says: {en: "Arm them as they are.", ru: "Вооружить как есть."}}
 
   wheat-from-ankara:
     bookmark: six-signatures
@@ -358,7 +358,7 @@ cards:
           do:
             - shift: {grievance: [TUR, ARM], by: 0.1}
             - shift: {stability: ARM, by: -0.03}
-    leave: {answer: refuse, says: {en: "Ministers will refuse the condition.", ru: "Решение министров: отвергнуть условие."}}
+    leave: {answer: refuse, says: {en: "Refuse the condition.", ru: "Отвергнуть условие."}}
 
   kelbajar:
     bookmark: six-signatures
@@ -396,7 +396,7 @@ cards:
           do:
             - shift: {affinity: [ARM, AZE], by: 0.12, lasting: true}
             - shift: {affinity: [ARM, TUR], by: 0.12, lasting: true}
-    leave: {answer: forbid, says: {en: "Ministers will forbid the attack.", ru: "Решение министров: запретить наступление."}}
+    leave: {answer: forbid, says: {en: "Forbid the attack.", ru: "Запретить наступление."}}
 
   stepanakert-says-no:
     bookmark: six-signatures
@@ -438,7 +438,7 @@ cards:
             - intensify: {of: karabakh_1992_94, by: 0.08}
             - shift: {grievance: [RUS, ARM], by: 0.08}
             - shift: {affinity: [ARM, USA], by: -0.08, lasting: true}
-    leave: {answer: back, says: {en: "Ministers will stand by Stepanakert.", ru: "Решение министров: поддержать Степанакерт."}}
+    leave: {answer: back, says: {en: "Stand by Stepanakert.", ru: "Поддержать Степанакерт."}}
 
   the-reactor:
     bookmark: six-signatures
@@ -476,7 +476,7 @@ cards:
           home: -5
           do:
             - shift: {affinity: [ARM, USA], by: 0.12, lasting: true}
-    leave: {answer: shut, says: {en: "Ministers will keep it shut and take the aid.", ru: "Решение министров: оставить закрытой и взять помощь."}}
+    leave: {answer: shut, says: {en: "Keep it shut and take the aid.", ru: "Оставить закрытой и взять помощь."}}
 
   a-bridge-at-meghri:
     bookmark: six-signatures
@@ -514,7 +514,7 @@ cards:
           do:
             - shift: {affinity: [ARM, USA], by: 0.08, lasting: true}
             - shift: {affinity: [ARM, IRN], by: -0.1, lasting: true}
-    leave: {answer: decline, says: {en: "Ministers will keep Washington happy.", ru: "Решение министров: не сердить Вашингтон."}}
+    leave: {answer: decline, says: {en: "Keep Washington happy.", ru: "Не сердить Вашингтон."}}
 
   the-enemy-has-joined:
     bookmark: six-signatures
@@ -567,7 +567,7 @@ cards:
             - shift: {affinity: [ARM, RUS], by: -0.25, lasting: true}
             - shift: {affinity: [ARM, USA], by: 0.12, lasting: true}
             - shift: {boldness: AZE, by: 0.15}
-    leave: {answer: arms, says: {en: "Ministers will keep quiet and take the arms.", ru: "Решение министров: промолчать и взять оружие."}}
+    leave: {answer: arms, says: {en: "Keep quiet and take the arms.", ru: "Промолчать и взять оружие."}}
 
   men-in-between:
     bookmark: six-signatures
@@ -604,7 +604,7 @@ cards:
           do:
             - shift: {affinity: [ARM, USA], by: 0.1, lasting: true}
             - shift: {grievance: [RUS, ARM], by: 0.12}
-    leave: {answer: west, says: {en: "Ministers will wait for an international force.", ru: "Решение министров: ждать международных сил."}}
+    leave: {answer: west, says: {en: "Wait for an international force.", ru: "Ждать международных сил."}}
 
   four-signatures-by-fax:
     bookmark: six-signatures
@@ -642,7 +642,7 @@ cards:
             - open_end: {of: karabakh_1992_94}
             - enlist: {of: karabakh_1992_94, men: 4000}
             - shift: {grievance: [RUS, ARM], by: 0.2}
-    leave: {answer: sign, says: {en: "Ministers will sign.", ru: "Решение министров: подписать."}}
+    leave: {answer: sign, says: {en: "Sign.", ru: "Подписать."}}
 
   land-for-peace:
     bookmark: six-signatures
@@ -699,7 +699,7 @@ cards:
           do:
             - shift: {readiness: ARM, by: 0.06}
             - shift: {grievance: [AZE, ARM], by: 0.12}
-    leave: {answer: dig, says: {en: "Ministers will dig in.", ru: "Решение министров: окапываться."}}
+    leave: {answer: dig, says: {en: "Dig in.", ru: "Окапываться."}}
 
   two-hundred-and-fifty-grams:
     bookmark: six-signatures
@@ -732,7 +732,7 @@ cards:
         works:
           says: {en: "The ration is half a kilo, and your government is more popular.", ru: "Норма теперь полкило, правительство стало популярнее."}
           home: 7
-    leave: {answer: cellars, says: {en: "Ministers will search the bakers' cellars.", ru: "Решение министров: обыскать подвалы пекарей."}}
+    leave: {answer: cellars, says: {en: "Search the bakers' cellars.", ru: "Обыскать подвалы пекарей."}}
 
   two-armies-one-square:
     bookmark: six-signatures
@@ -769,7 +769,7 @@ cards:
           do:
             - intensify: {of: tajik_civil_war, by: -0.15}
             - shift: {affinity: [TJK, UZB], by: -0.1, lasting: true}
-    leave: {answer: militia, says: {en: "Ministers will arm the Kulob militia.", ru: "Решение министров: вооружить кулябское ополчение."}}
+    leave: {answer: militia, says: {en: "Arm the Kulob militia.", ru: "Вооружить кулябское ополчение."}}
 
   a-palace-on-a-cotton-farm:
     bookmark: six-signatures
@@ -814,7 +814,7 @@ cards:
           home: 2
           do:
             - shift: {stability: TJK, by: 0.05}
-    leave: {answer: kulob, says: {en: "Ministers will give the posts to Kulob.", ru: "Решение министров: отдать посты Кулябу."}}
+    leave: {answer: kulob, says: {en: "Give the posts to Kulob.", ru: "Отдать посты Кулябу."}}
 
   your-sons-his-boots:
     bookmark: six-signatures
@@ -864,7 +864,7 @@ cards:
           says: {en: "The division stays in its barracks. Moscow resents your silence.", ru: "Дивизия остаётся в казармах. Москва недовольна вашим молчанием."}
           do:
             - shift: {grievance: [RUS, TJK], by: 0.08}
-    leave: {answer: wait, says: {en: "Ministers will sign nothing.", ru: "Решение министров: ничего не подписывать."}}
+    leave: {answer: wait, says: {en: "Sign nothing.", ru: "Ничего не подписывать."}}
 
   helicopters-of-no-country:
     bookmark: six-signatures
@@ -903,7 +903,7 @@ cards:
           home: 3
           do:
             - shift: {grievance: [UZB, TJK], by: 0.15}
-    leave: {answer: refuse, says: {en: "Ministers will decline politely.", ru: "Решение министров: вежливо отказаться."}}
+    leave: {answer: refuse, says: {en: "Decline politely.", ru: "Вежливо отказаться."}}
 
   he-has-won-your-war:
     bookmark: six-signatures
@@ -940,7 +940,7 @@ cards:
           do:
             - shift: {readiness: TJK, by: 0.08}
             - shift: {stability: TJK, by: 0.04}
-    leave: {answer: ministry, says: {en: "Ministers will give him the ministry.", ru: "Решение министров: отдать ему министерство."}}
+    leave: {answer: ministry, says: {en: "Give him the ministry.", ru: "Отдать ему министерство."}}
 
   over-the-panj:
     bookmark: six-signatures
@@ -977,7 +977,7 @@ cards:
           home: 4
           do:
             - enlist: {of: tajik_civil_war, side: challenger, men: 1500}
-    leave: {answer: seal, says: {en: "Ministers will seal the river.", ru: "Решение министров: закрыть реку."}}
+    leave: {answer: seal, says: {en: "Seal the river.", ru: "Закрыть реку."}}
 
   a-child-on-a-fish-scale:
     bookmark: six-signatures
@@ -1015,7 +1015,7 @@ cards:
           do:
             - enlist: {of: tajik_civil_war, side: challenger, men: 800}
             - shift: {grievance: [KGZ, TJK], by: 0.12}
-    leave: {answer: closed, says: {en: "Ministers will keep the blockade.", ru: "Решение министров: сохранить блокаду."}}
+    leave: {answer: closed, says: {en: "Keep the blockade.", ru: "Сохранить блокаду."}}
 
   four-flags-for-the-river:
     bookmark: six-signatures
@@ -1061,7 +1061,7 @@ cards:
           home: 2
           do:
             - shift: {grievance: [UZB, TJK], by: 0.08}
-    leave: {answer: wait, says: {en: "Ministers will leave it to them.", ru: "Решение министров: оставить решение им."}}
+    leave: {answer: wait, says: {en: "Leave it to them.", ru: "Оставить решение им."}}
 
   paid-in-cartridges:
     bookmark: six-signatures
@@ -1099,7 +1099,7 @@ cards:
           do:
             - shift: {dependence: [TJK, RUS], by: -0.1, lasting: true}
             - shift: {stability: TJK, by: -0.03}
-    leave: {answer: rouble, says: {en: "Ministers will take the Russian rouble.", ru: "Решение министров: перейти на российский рубль."}}
+    leave: {answer: rouble, says: {en: "Take the Russian rouble.", ru: "Перейти на российский рубль."}}
 
   a-battalion-would-like-to-know:
     bookmark: six-signatures
@@ -1135,7 +1135,7 @@ cards:
           do:
             - shift: {grievance: [KGZ, TJK], by: 0.1}
             - shift: {opinion: [KGZ, CSTO], by: -0.05}
-    leave: {answer: no, says: {en: "Ministers will say that allies pay their own way.", ru: "Решение министров: ответить, что союзники платят сами."}}
+    leave: {answer: no, says: {en: "Say that allies pay their own way.", ru: "Ответить, что союзники платят сами."}}
 
   a-train-at-termez:
     bookmark: six-signatures
@@ -1173,7 +1173,7 @@ cards:
             - shift: {debt: [RUS, TJK], by: -0.1}
             - shift: {grievance: [UZB, TJK], by: 0.1}
             - shift: {grievance: [UZB, RUS], by: 0.08}
-    leave: {answer: pay, says: {en: "Ministers will pay, and drop the subject.", ru: "Решение министров: заплатить и закрыть тему."}}
+    leave: {answer: pay, says: {en: "Pay, and drop the subject.", ru: "Заплатить и закрыть тему."}}
 
   you-know-the-man-opposite:
     bookmark: six-signatures
@@ -1222,7 +1222,7 @@ cards:
             - intensify: {of: tajik_civil_war, by: 0.1}
             - shift: {grievance: [RUS, TJK], by: 0.12}
             - shift: {affinity: [TJK, UZB], by: 0.08, lasting: true}
-    leave: {answer: walk, says: {en: "Ministers will walk out.", ru: "Решение министров: уйти с переговоров."}}
+    leave: {answer: walk, says: {en: "Walk out.", ru: "Уйти с переговоров."}}
 
   the-lion-of-dushanbe:
     bookmark: six-signatures
@@ -1254,7 +1254,7 @@ cards:
         works:
           says: {en: "Nobody shoots at noon, and you get the credit.", ru: "В полдень никто не стреляет, и это ставят в заслугу вам."}
           home: 3
-    leave: {answer: hour, says: {en: "Ministers will arrange a daily truce for feeding.", ru: "Решение министров: договориться о перемирии на кормёжку."}}
+    leave: {answer: hour, says: {en: "Arrange a daily truce for feeding.", ru: "Договориться о перемирии на кормёжку."}}
 
   an-army-without-a-country:
     bookmark: six-signatures
@@ -1302,7 +1302,7 @@ cards:
           do:
             - shift: {readiness: RUS, by: -0.06}
             - shift: {boldness: AZE, by: 0.08}
-    leave: {answer: drift, says: {en: "Ministers will let them fend for themselves.", ru: "Решение министров: пусть выживают сами."}}
+    leave: {answer: drift, says: {en: "Let them fend for themselves.", ru: "Пусть выживают сами."}}
 
   four-lines:
     bookmark: six-signatures
@@ -1353,7 +1353,7 @@ cards:
             - intensify: {of: karabakh_1992_94, by: 0.1}
             - shift: {grievance: [ARM, RUS], by: 0.12}
             - shift: {grievance: [AZE, RUS], by: 0.12}
-    leave: {answer: neutral, says: {en: "Ministers will say that Karabakh is not covered.", ru: "Решение министров: заявить, что Карабаха это не касается."}}
+    leave: {answer: neutral, says: {en: "Say that Karabakh is not covered.", ru: "Заявить, что Карабаха это не касается."}}
 
   one-rouble-fifteen-hands:
     bookmark: six-signatures
@@ -1392,7 +1392,7 @@ cards:
             - shift: {affinity: [RUS, KAZ], by: 0.12, lasting: true}
             - shift: {affinity: [RUS, UZB], by: 0.15, lasting: true}
             - shift: {dependence: [UZB, RUS], by: 0.08, lasting: true}
-    leave: {answer: expel, says: {en: "Ministers will end the rouble zone.", ru: "Решение министров: покончить с рублёвой зоной."}}
+    leave: {answer: expel, says: {en: "End the rouble zone.", ru: "Покончить с рублёвой зоной."}}
 
   peacekeepers-with-an-interest:
     bookmark: six-signatures
@@ -1432,7 +1432,7 @@ cards:
             - shift: {stability: GEO, by: -0.06}
             - shift: {dependence: [GEO, RUS], by: 0.1, lasting: true}
             - shift: {grievance: [GEO, RUS], by: 0.15}
-    leave: {answer: allow, says: {en: "Ministers will look the other way.", ru: "Решение министров: закрыть глаза."}}
+    leave: {answer: allow, says: {en: "Look the other way.", ru: "Закрыть глаза."}}
 
   three-hundred-ships:
     bookmark: six-signatures
@@ -1471,7 +1471,7 @@ cards:
             - shift: {affinity: [RUS, UKR], by: -0.2, lasting: true}
             - shift: {grievance: [UKR, RUS], by: 0.15}
             - shift: {grievance: [KAZ, RUS], by: 0.1}
-    leave: {answer: yours, says: {en: "Ministers will let parliament claim the city.", ru: "Решение министров: позволить парламенту заявить права."}}
+    leave: {answer: yours, says: {en: "Let parliament claim the city.", ru: "Позволить парламенту заявить права."}}
 
   a-general-on-the-radio:
     bookmark: six-signatures
@@ -1509,7 +1509,7 @@ cards:
           do:
             - shift: {grievance: [MDA, RUS], by: 0.15}
             - shift: {grievance: [UKR, RUS], by: 0.06}
-    leave: {answer: keep, says: {en: "Ministers will promote him and keep the army there.", ru: "Решение министров: повысить его и оставить армию."}}
+    leave: {answer: keep, says: {en: "Promote him and keep the army there.", ru: "Повысить его и оставить армию."}}
 
   twenty-five-on-the-panj:
     bookmark: six-signatures
@@ -1560,7 +1560,7 @@ cards:
             - shift: {grievance_with: [TJK, CSTO], by: 0.35}
             - shift: {grievance_with: [UZB, CSTO], by: 0.2}
             - shift: {credibility: CSTO, by: -0.1}
-    leave: {answer: share, says: {en: "Ministers will ask the Commonwealth to share the load.", ru: "Решение министров: предложить Содружеству разделить ношу."}}
+    leave: {answer: share, says: {en: "Ask the Commonwealth to share the load.", ru: "Предложить Содружеству разделить ношу."}}
 
   a-price-for-baku:
     bookmark: six-signatures
@@ -1610,7 +1610,7 @@ cards:
           do:
             - shift: {grievance: [AZE, RUS], by: 0.06}
             - shift: {grievance: [ARM, RUS], by: 0.06}
-    leave: {answer: plain, says: {en: "Ministers will invite him, and promise nothing.", ru: "Решение министров: пригласить, ничего не обещая."}}
+    leave: {answer: plain, says: {en: "Invite him, and promise nothing.", ru: "Пригласить, ничего не обещая."}}
 
   a-signature-from-tbilisi:
     bookmark: six-signatures
@@ -1661,7 +1661,7 @@ cards:
           do:
             - shift: {stability: GEO, by: -0.06}
             - cancel: {event: geo_invited_1993}
-    leave: {answer: refuse, says: {en: "Ministers will stay out of it.", ru: "Решение министров: не вмешиваться."}}
+    leave: {answer: refuse, says: {en: "Stay out of it.", ru: "Не вмешиваться."}}
 
   minsk-waits-for-an-answer:
     bookmark: six-signatures
@@ -1698,7 +1698,7 @@ cards:
           do:
             - pressure: {kind: gas_cut, from: RUS, on: BLR, strength: 0.4}
             - shift: {grievance: [BLR, RUS], by: 0.15}
-    leave: {answer: bill, says: {en: "Ministers will collect the gas debt.", ru: "Решение министров: взыскать долг за газ."}}
+    leave: {answer: bill, says: {en: "Collect the gas debt.", ru: "Взыскать долг за газ."}}
 
   the-parliament-has-a-kitchen:
     bookmark: six-signatures
@@ -1735,7 +1735,7 @@ cards:
             - shift: {stability: RUS, by: -0.04}
             - shift: {boldness: RUS, by: -0.1}
             - shift: {affinity: [RUS, USA], by: 0.1, lasting: true}
-    leave: {answer: tanks, says: {en: "Ministers will give the army its written order.", ru: "Решение министров: дать армии письменный приказ."}}
+    leave: {answer: tanks, says: {en: "Give the army its written order.", ru: "Дать армии письменный приказ."}}
 
   rent-for-the-sky:
     bookmark: six-signatures
@@ -1771,7 +1771,7 @@ cards:
           do:
             - shift: {grievance: [KAZ, RUS], by: 0.15}
             - shift: {affinity: [KAZ, USA], by: 0.08, lasting: true}
-    leave: {answer: offset, says: {en: "Ministers will set it against their debts.", ru: "Решение министров: зачесть в счёт долгов."}}
+    leave: {answer: offset, says: {en: "Set it against their debts.", ru: "Зачесть в счёт долгов."}}
 
   a-marshal-without-an-army:
     bookmark: six-signatures
@@ -1809,7 +1809,7 @@ cards:
             - shift: {readiness: RUS, by: 0.04}
             - shift: {interoperability: CSTO, by: -0.08}
             - shift: {cohesion: CSTO, by: -0.04}
-    leave: {answer: abolish, says: {en: "Ministers will abolish the command.", ru: "Решение министров: упразднить командование."}}
+    leave: {answer: abolish, says: {en: "Abolish the command.", ru: "Упразднить командование."}}
 
   who-may-say-no:
     bookmark: six-signatures
@@ -1845,4 +1845,4 @@ cards:
           do:
             - shift: {debt: [UZB, me], by: 0.12}
             - shift: {credibility: CSTO, by: -0.03}
-    leave: {answer: veto, says: {en: "Ministers will speak up for the veto.", ru: "Решение министров: выступить за право вето."}}
+    leave: {answer: veto, says: {en: "Speak up for the veto.", ru: "Выступить за право вето."}}

@@ -67,7 +67,7 @@ cards:
           do:
             - shift: {affinity: [KGZ, UZB], by: 0.25, lasting: true}
             - shift: {affinity: [KGZ, RUS], by: -0.15, lasting: true}
-    leave: {answer: sign, says: {en: "Ministers will sign.", ru: "Решение министров: подписать."}}
+    leave: {answer: sign, says: {en: "Sign.", ru: "Подписать."}}
 
   asked-renew-tashkent:
     bookmark: who-renews
@@ -133,7 +133,7 @@ cards:
           do:
             - shift: {affinity: [UZB, USA], by: 0.2, lasting: true}
             - shift: {affinity: [UZB, RUS], by: -0.2, lasting: true}
-    leave: {answer: silence, says: {en: "Ministers will let the treaty lapse quietly.", ru: "Решение министров: тихо не продлевать договор."}}
+    leave: {answer: silence, says: {en: "Let the treaty lapse quietly.", ru: "Тихо не продлевать договор."}}
 
   asked-renew-tbilisi:
     bookmark: who-renews
@@ -199,7 +199,7 @@ cards:
             - shift: {affinity: [GEO, USA], by: 0.15, lasting: true}
             - shift: {affinity: [GEO, RUS], by: -0.2, lasting: true}
             - shift: {readiness: GEO, by: 0.04}
-    leave: {answer: silence, says: {en: "Ministers will let the treaty lapse quietly.", ru: "Решение министров: тихо не продлевать договор."}}
+    leave: {answer: silence, says: {en: "Let the treaty lapse quietly.", ru: "Тихо не продлевать договор."}}
 
   asked-membership-guam:
     bookmark: who-renews
@@ -250,7 +250,7 @@ cards:
             - shift: {debt: [RUS, UZB], by: 0.15}
             - shift: {affinity: [UZB, UKR], by: -0.08, lasting: true}
             - shift: {affinity: [UZB, USA], by: -0.05, lasting: true}
-    leave: {answer: smile, says: {en: "Ministers will apply to join.", ru: "Решение министров: подать заявку."}}
+    leave: {answer: smile, says: {en: "Apply to join.", ru: "Подать заявку."}}
 
   eleven-paths:
     bookmark: who-renews
@@ -298,7 +298,7 @@ cards:
           do:
             - shift: {readiness: KGZ, by: -0.04}
             - shift: {grievance: [UZB, KGZ], by: 0.08}
-    leave: {answer: wait, says: {en: "Ministers will spend the money on pensions.", ru: "Решение министров: потратить деньги на пенсии."}}
+    leave: {answer: wait, says: {en: "Spend the money on pensions.", ru: "Потратить деньги на пенсии."}}
 
   four-geologists:
     bookmark: who-renews
@@ -347,7 +347,7 @@ cards:
             - shift: {affinity: [KGZ, UZB], by: -0.35, lasting: true}
             - shift: {grievance: [UZB, KGZ], by: 0.35}
             - shift: {grievance: [RUS, KGZ], by: 0.1}
-    leave: {answer: fight, says: {en: "Ministers will call up the hunters and reservists.", ru: "Решение министров: призвать охотников и резервистов."}}
+    leave: {answer: fight, says: {en: "Call up the hunters and reservists.", ru: "Призвать охотников и резервистов."}}
 
   the-wrong-village:
     bookmark: who-renews
@@ -385,7 +385,7 @@ cards:
           home: 5
           do:
             - shift: {grievance: [UZB, KGZ], by: 0.15}
-    leave: {answer: protest, says: {en: "Ministers will close your airspace.", ru: "Решение министров: закрыть воздушное пространство."}}
+    leave: {answer: protest, says: {en: "Close your airspace.", ru: "Закрыть воздушное пространство."}}
 
   they-were-given-a-lift:
     bookmark: who-renews
@@ -424,7 +424,7 @@ cards:
             - shift: {stability: TJK, by: 0.04}
             - shift: {affinity: [KGZ, TJK], by: 0.15, lasting: true}
             - shift: {grievance: [UZB, KGZ], by: 0.08}
-    leave: {answer: accuse, says: {en: "Ministers will accuse Dushanbe.", ru: "Решение министров: обвинить Душанбе."}}
+    leave: {answer: accuse, says: {en: "Accuse Dushanbe.", ru: "Обвинить Душанбе."}}
 
   southern-shield:
     bookmark: who-renews
@@ -462,7 +462,7 @@ cards:
             - shift: {readiness: me, by: 0.05}
             - shift: {affinity: [me, USA], by: 0.08, lasting: true}
             - shift: {grievance: [RUS, me], by: 0.1}
-    leave: {answer: west, says: {en: "Ministers will train with the Americans.", ru: "Решение министров: учиться с американцами."}}
+    leave: {answer: west, says: {en: "Train with the Americans.", ru: "Учиться с американцами."}}
 
   the-second-page:
     bookmark: who-renews
@@ -508,7 +508,7 @@ cards:
           home: 2
           do:
             - shift: {credibility: CSTO, by: -0.03}
-    leave: {answer: veto, says: {en: "Ministers will defend the veto.", ru: "Решение министров: защищать право вето."}}
+    leave: {answer: veto, says: {en: "Defend the veto.", ru: "Защищать право вето."}}
 
   a-runway-at-kant:
     bookmark: who-renews
@@ -558,7 +558,7 @@ cards:
           says: {en: "The airfield stays empty for now. Moscow is a little impatient.", ru: "Аэродром пока пустует. Москва слегка раздражена."}
           do:
             - shift: {grievance: [RUS, KGZ], by: 0.05}
-    leave: {answer: later, says: {en: "Ministers will ask for time.", ru: "Решение министров: попросить время."}}
+    leave: {answer: later, says: {en: "Ask for time.", ru: "Попросить время."}}
 
   gas-for-water:
     bookmark: who-renews
@@ -595,7 +595,7 @@ cards:
           do:
             - shift: {affinity: [KGZ, UZB], by: 0.12, lasting: true}
             - shift: {debt: [KAZ, KGZ], by: 0.12}
-    leave: {answer: dam, says: {en: "Ministers will open the dam.", ru: "Решение министров: открыть плотину."}}
+    leave: {answer: dam, says: {en: "Open the dam.", ru: "Открыть плотину."}}
 
   mines-without-a-map:
     bookmark: who-renews
@@ -643,7 +643,7 @@ cards:
           home: -4
           do:
             - shift: {debt: [UZB, KGZ], by: 0.1}
-    leave: {answer: signs, says: {en: "Ministers will put up warning signs.", ru: "Решение министров: поставить таблички."}}
+    leave: {answer: signs, says: {en: "Put up warning signs.", ru: "Поставить таблички."}}
 
   half-a-glacier:
     bookmark: who-renews
@@ -682,7 +682,7 @@ cards:
           home: 4
           do:
             - shift: {affinity: [KGZ, CHN], by: -0.15, lasting: true}
-    leave: {answer: refuse, says: {en: "Ministers will give up nothing.", ru: "Решение министров: не уступать ничего."}}
+    leave: {answer: refuse, says: {en: "Give up nothing.", ru: "Не уступать ничего."}}
 
   biscuits-at-kordai:
     bookmark: who-renews
@@ -720,7 +720,7 @@ cards:
           do:
             - pressure: {kind: trade_ban, from: KAZ, on: KGZ, strength: 0.3}
             - shift: {grievance: [KAZ, KGZ], by: 0.1}
-    leave: {answer: refuse, says: {en: "Ministers will keep the beaches.", ru: "Решение министров: оставить пляжи себе."}}
+    leave: {answer: refuse, says: {en: "Keep the beaches.", ru: "Оставить пляжи себе."}}
 
   seven-hundred-in-a-cupboard:
     bookmark: who-renews
@@ -757,7 +757,7 @@ cards:
             - shift: {debt: [RUS, KGZ], by: -0.1}
             - shift: {affinity: [KGZ, USA], by: -0.1, lasting: true}
             - shift: {stability: KGZ, by: 0.03}
-    leave: {answer: governor, says: {en: "Ministers will transfer the headmistress.", ru: "Решение министров: перевести директора в другую школу."}}
+    leave: {answer: governor, says: {en: "Transfer the headmistress.", ru: "Перевести директора в другую школу."}}
 
   the-country-knits:
     bookmark: who-renews
@@ -791,7 +791,7 @@ cards:
         works:
           says: {en: "They are of different lengths. People like you for it.", ru: "Носки вышли разной длины. Людям это понравилось."}
           home: 3
-    leave: {answer: knit, says: {en: "Ministers will knit a pair on television.", ru: "Решение министров: связать пару в прямом эфире."}}
+    leave: {answer: knit, says: {en: "Knit a pair on television.", ru: "Связать пару в прямом эфире."}}
 
   he-still-rings-at-nine:
     bookmark: who-renews
@@ -840,7 +840,7 @@ cards:
           says: {en: "Your army is short of spare parts and less ready.", ru: "Армии не хватает запчастей, и она готова хуже."}
           do:
             - shift: {readiness: me, by: -0.05}
-    leave: {answer: out, says: {en: "Ministers will stay out and make do.", ru: "Решение министров: остаться вне союза и обходиться."}}
+    leave: {answer: out, says: {en: "Stay out and make do.", ru: "Остаться вне союза и обходиться."}}
 
   six-bombs-in-february:
     bookmark: who-renews
@@ -878,7 +878,7 @@ cards:
           do:
             - shift: {stability: UZB, by: -0.03}
             - shift: {affinity: [UZB, USA], by: 0.08, lasting: true}
-    leave: {answer: sweep, says: {en: "Ministers will order mass arrests.", ru: "Решение министров: начать массовые аресты."}}
+    leave: {answer: sweep, says: {en: "Order mass arrests.", ru: "Начать массовые аресты."}}
 
   the-general-next-door:
     bookmark: who-renews
@@ -917,7 +917,7 @@ cards:
             - shift: {affinity: [UZB, AFG], by: 0.25, lasting: true}
             - shift: {grievance: [RUS, UZB], by: 0.12}
             - shift: {grievance: [TJK, UZB], by: 0.12}
-    leave: {answer: deal, says: {en: "Ministers will talk to the Taliban.", ru: "Решение министров: договориться с талибами."}}
+    leave: {answer: deal, says: {en: "Talk to the Taliban.", ru: "Договориться с талибами."}}
 
   he-has-your-number:
     bookmark: who-renews
@@ -966,7 +966,7 @@ cards:
           do:
             - pressure: {kind: trade_ban, from: UZB, on: KGZ, strength: 0.3}
             - shift: {grievance: [KGZ, UZB], by: 0.15}
-    leave: {answer: seal, says: {en: "Ministers will seal your own border.", ru: "Решение министров: закрыть свою границу."}}
+    leave: {answer: seal, says: {en: "Seal your own border.", ru: "Закрыть свою границу."}}
 
   a-border-drawn-with-a-plough:
     bookmark: who-renews
@@ -1004,7 +1004,7 @@ cards:
             - shift: {affinity: [UZB, KGZ], by: 0.12, lasting: true}
             - shift: {affinity: [UZB, TJK], by: 0.1, lasting: true}
             - shift: {engaged: UZB, by: 0.04}
-    leave: {answer: mines, says: {en: "Ministers will lay the mines.", ru: "Решение министров: поставить мины."}}
+    leave: {answer: mines, says: {en: "Lay the mines.", ru: "Поставить мины."}}
 
   an-island-in-their-mountains:
     bookmark: who-renews
@@ -1054,7 +1054,7 @@ cards:
           home: -3
           do:
             - shift: {debt: [KGZ, UZB], by: 0.1}
-    leave: {answer: drop, says: {en: "Ministers will drop the demand.", ru: "Решение министров: снять требование."}}
+    leave: {answer: drop, says: {en: "Drop the demand.", ru: "Снять требование."}}
 
   a-colonel-takes-the-waters:
     bookmark: who-renews
@@ -1093,7 +1093,7 @@ cards:
             - shift: {stability: TJK, by: -0.03}
             - shift: {grievance: [TJK, UZB], by: 0.15}
             - shift: {affinity: [TJK, RUS], by: 0.06, lasting: true}
-    leave: {answer: keep, says: {en: "Ministers will keep him in reserve.", ru: "Решение министров: придержать его."}}
+    leave: {answer: keep, says: {en: "Keep him in reserve.", ru: "Придержать его."}}
 
   almaty-is-cold:
     bookmark: who-renews
@@ -1129,7 +1129,7 @@ cards:
           do:
             - shift: {affinity: [UZB, KAZ], by: 0.1, lasting: true}
             - shift: {debt: [KAZ, UZB], by: 0.25}
-    leave: {answer: shut, says: {en: "Ministers will shut the valve until they pay.", ru: "Решение министров: закрыть вентиль до оплаты."}}
+    leave: {answer: shut, says: {en: "Shut the valve until they pay.", ru: "Закрыть вентиль до оплаты."}}
 
   a-guest-with-spare-parts:
     bookmark: who-renews
@@ -1175,7 +1175,7 @@ cards:
           do:
             - shift: {grievance: [RUS, UZB], by: 0.12}
             - shift: {affinity: [UZB, USA], by: 0.06, lasting: true}
-    leave: {answer: decline, says: {en: "Ministers will give him dinner and nothing else.", ru: "Решение министров: угостить ужином, и только."}}
+    leave: {answer: decline, says: {en: "Give him dinner and nothing else.", ru: "Угостить ужином, и только."}}
 
   a-man-with-a-tape-measure:
     bookmark: who-renews
@@ -1214,7 +1214,7 @@ cards:
           do:
             - shift: {debt: [RUS, UZB], by: 0.2}
             - shift: {affinity: [UZB, USA], by: -0.08, lasting: true}
-    leave: {answer: refuse, says: {en: "Ministers will refuse, and tell Moscow.", ru: "Решение министров: отказать и сообщить Москве."}}
+    leave: {answer: refuse, says: {en: "Refuse, and tell Moscow.", ru: "Отказать и сообщить Москве."}}
 
   the-best-school-in-samarkand:
     bookmark: who-renews
@@ -1252,7 +1252,7 @@ cards:
             - shift: {affinity: [UZB, TUR], by: 0.12, lasting: true}
             - shift: {readiness: UZB, by: 0.04}
             - shift: {grievance: [RUS, UZB], by: 0.06}
-    leave: {answer: close, says: {en: "Ministers will close the schools.", ru: "Решение министров: закрыть школы."}}
+    leave: {answer: close, says: {en: "Close the schools.", ru: "Закрыть школы."}}
 
   the-cabinet-plays-tennis:
     bookmark: who-renews
@@ -1285,7 +1285,7 @@ cards:
         works:
           says: {en: "Parents are pleased. Governors now lose to twelve-year-olds.", ru: "Родители довольны. Хокимы теперь проигрывают двенадцатилетним."}
           home: 3
-    leave: {answer: children, says: {en: "Ministers will open the courts to schoolchildren.", ru: "Решение министров: открыть корты для школьников."}}
+    leave: {answer: children, says: {en: "Open the courts to schoolchildren.", ru: "Открыть корты для школьников."}}
 
   a-mistake-over-omalo:
     bookmark: who-renews
@@ -1320,7 +1320,7 @@ cards:
           do:
             - shift: {affinity: [GEO, USA], by: 0.08, lasting: true}
             - shift: {grievance: [RUS, GEO], by: 0.12}
-    leave: {answer: quiet, says: {en: "Ministers will accept the apology.", ru: "Решение министров: принять извинения."}}
+    leave: {answer: quiet, says: {en: "Accept the apology.", ru: "Принять извинения."}}
 
   seven-thousand-guests:
     bookmark: who-renews
@@ -1368,7 +1368,7 @@ cards:
           do:
             - shift: {grievance: [RUS, GEO], by: 0.2}
             - shift: {stability: GEO, by: -0.03}
-    leave: {answer: deny, says: {en: "Ministers will deny that there are any fighters.", ru: "Решение министров: отрицать, что там есть боевики."}}
+    leave: {answer: deny, says: {en: "Deny that there are any fighters.", ru: "Отрицать, что там есть боевики."}}
 
   one-road-please:
     bookmark: who-renews
@@ -1406,7 +1406,7 @@ cards:
           do:
             - shift: {grievance: [RUS, GEO], by: 0.2}
             - shift: {affinity: [GEO, USA], by: 0.06, lasting: true}
-    leave: {answer: refuse, says: {en: "Ministers will refuse.", ru: "Решение министров: отказать."}}
+    leave: {answer: refuse, says: {en: "Refuse.", ru: "Отказать."}}
 
   walnuts-at-vaziani:
     bookmark: who-renews
@@ -1458,7 +1458,7 @@ cards:
           home: -2
           do:
             - shift: {affinity: [GEO, USA], by: -0.05, lasting: true}
-    leave: {answer: talks, says: {en: "Ministers will let the talks take years.", ru: "Решение министров: пусть переговоры идут годами."}}
+    leave: {answer: talks, says: {en: "Let the talks take years.", ru: "Пусть переговоры идут годами."}}
 
   pipe-past-the-spring:
     bookmark: who-renews
@@ -1496,7 +1496,7 @@ cards:
             - shift: {affinity: [GEO, RUS], by: 0.15, lasting: true}
             - shift: {affinity: [GEO, ARM], by: 0.1, lasting: true}
             - shift: {affinity: [GEO, USA], by: -0.15, lasting: true}
-    leave: {answer: sign, says: {en: "Ministers will sign for the pipeline.", ru: "Решение министров: подписать соглашение о трубе."}}
+    leave: {answer: sign, says: {en: "Sign for the pipeline.", ru: "Подписать соглашение о трубе."}}
 
   a-knock-in-five-years:
     bookmark: who-renews
@@ -1545,7 +1545,7 @@ cards:
           do:
             - shift: {affinity: [GEO, RUS], by: 0.12, lasting: true}
             - shift: {affinity: [GEO, USA], by: -0.08, lasting: true}
-    leave: {answer: neutral, says: {en: "Ministers will speak of neutrality instead.", ru: "Решение министров: заговорить о нейтралитете."}}
+    leave: {answer: neutral, says: {en: "Speak of neutrality instead.", ru: "Заговорить о нейтралитете."}}
 
   half-a-million-stamps:
     bookmark: who-renews
@@ -1583,7 +1583,7 @@ cards:
           do:
             - pressure: {kind: trade_ban, from: RUS, on: GEO, strength: 0.4}
             - shift: {affinity: [GEO, USA], by: 0.05, lasting: true}
-    leave: {answer: visas, says: {en: "Ministers will refuse, and bear the visas.", ru: "Решение министров: отказать и терпеть визы."}}
+    leave: {answer: visas, says: {en: "Refuse, and bear the visas.", ru: "Отказать и терпеть визы."}}
 
   light-from-seven-to-nine:
     bookmark: who-renews
@@ -1622,7 +1622,7 @@ cards:
           do:
             - shift: {dependence: [GEO, RUS], by: -0.06, lasting: true}
             - shift: {affinity: [GEO, USA], by: 0.06, lasting: true}
-    leave: {answer: bills, says: {en: "Ministers will make everybody pay.", ru: "Решение министров: заставить всех платить."}}
+    leave: {answer: bills, says: {en: "Make everybody pay.", ru: "Заставить всех платить."}}
 
   the-lord-of-the-harbour:
     bookmark: who-renews
@@ -1659,7 +1659,7 @@ cards:
           home: -4
           do:
             - shift: {stability: GEO, by: 0.04}
-    leave: {answer: deal, says: {en: "Ministers will leave him alone.", ru: "Решение министров: оставить его в покое."}}
+    leave: {answer: deal, says: {en: "Leave him alone.", ru: "Оставить его в покое."}}
 
   a-legion-that-is-not-there:
     bookmark: who-renews
@@ -1697,7 +1697,7 @@ cards:
           do:
             - shift: {grievance: [RUS, GEO], by: 0.15}
             - shift: {boldness: GEO, by: 0.1}
-    leave: {answer: pay, says: {en: "Ministers will go on not knowing them.", ru: "Решение министров: и дальше их не знать."}}
+    leave: {answer: pay, says: {en: "Go on not knowing them.", ru: "И дальше их не знать."}}
 
   eight-sentences:
     bookmark: who-renews
@@ -1753,7 +1753,7 @@ cards:
           says: {en: "The dispute stays frozen. Washington is disappointed.", ru: "Спор остаётся замороженным. Вашингтон разочарован."}
           do:
             - shift: {affinity: [GEO, USA], by: -0.05, lasting: true}
-    leave: {answer: wait, says: {en: "Ministers will send the plan to a commission.", ru: "Решение министров: передать план в комиссию."}}
+    leave: {answer: wait, says: {en: "Send the plan to a commission.", ru: "Передать план в комиссию."}}
 
   ankara-mends-your-runway:
     bookmark: who-renews
@@ -1792,7 +1792,7 @@ cards:
             - shift: {affinity: [GEO, ARM], by: 0.1, lasting: true}
             - shift: {debt: [ARM, GEO], by: 0.2}
             - shift: {affinity: [GEO, TUR], by: -0.08, lasting: true}
-    leave: {answer: accept, says: {en: "Ministers will accept the offer.", ru: "Решение министров: принять предложение."}}
+    leave: {answer: accept, says: {en: "Accept the offer.", ru: "Принять предложение."}}
 
   seven-dollars:
     bookmark: who-renews
@@ -1825,4 +1825,4 @@ cards:
         works:
           says: {en: "They scolded you for two hours and think a little better of you.", ru: "Вас отчитывали два часа и теперь думают о вас чуть лучше."}
           home: 3
-    leave: {answer: sit, says: {en: "Ministers will go and sit with them.", ru: "Решение министров: прийти и сесть рядом."}}
+    leave: {answer: sit, says: {en: "Go and sit with them.", ru: "Прийти и сесть рядом."}}

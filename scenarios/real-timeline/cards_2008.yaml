@@ -55,7 +55,7 @@ cards:
             - shift: {grievance: [KAZ, RUS], by: 0.15}
             - shift: {grievance: [BLR, RUS], by: 0.15}
             - shift: {grievance: [UZB, RUS], by: 0.15}
-    leave: {answer: days, says: {en: "Ministers will fight for a few more days.", ru: "Решение министров: повоевать ещё несколько дней."}}
+    leave: {answer: days, says: {en: "Fight for a few more days.", ru: "Повоевать ещё несколько дней."}}
 
   two-new-countries:
     bookmark: five-days-in-august
@@ -94,7 +94,7 @@ cards:
             - shift: {debt: [KAZ, RUS], by: 0.2}
             - shift: {debt: [BLR, RUS], by: 0.2}
             - shift: {affinity: [RUS, GEO], by: 0.15, lasting: true}
-    leave: {answer: sign, says: {en: "Ministers will recognise both.", ru: "Решение министров: признать обе."}}
+    leave: {answer: sign, says: {en: "Recognise both.", ru: "Признать обе."}}
 
   a-word-of-support:
     bookmark: five-days-in-august
@@ -144,7 +144,7 @@ cards:
             - shift: {debt: [ARM, RUS], by: 0.1}
             - shift: {debt: [KAZ, RUS], by: 0.1}
             - shift: {credibility: CSTO, by: -0.04}
-    leave: {answer: spare, says: {en: "Ministers will ask for nothing.", ru: "Решение министров: ни о чём не просить."}}
+    leave: {answer: spare, says: {en: "Ask for nothing.", ru: "Ни о чём не просить."}}
 
   radios-from-the-shop:
     bookmark: five-days-in-august
@@ -189,7 +189,7 @@ cards:
           home: 3
           do:
             - shift: {readiness: RUS, by: -0.04}
-    leave: {answer: parade, says: {en: "Ministers will hold a victory parade.", ru: "Решение министров: провести парад."}}
+    leave: {answer: parade, says: {en: "Hold a victory parade.", ru: "Провести парад."}}
 
   forty-dollars:
     bookmark: five-days-in-august
@@ -234,7 +234,7 @@ cards:
           do:
             - shift: {affinity: [me, CHN], by: 0.12, lasting: true}
             - shift: {dependence: [me, CHN], by: 0.08, lasting: true}
-    leave: {answer: cut, says: {en: "Ministers will cut the army's budget.", ru: "Решение министров: урезать военный бюджет."}}
+    leave: {answer: cut, says: {en: "Cut the army's budget.", ru: "Урезать военный бюджет."}}
 
   three-presidents-in-a-castle:
     bookmark: five-days-in-august
@@ -274,7 +274,7 @@ cards:
             - shift: {boldness: AZE, by: -0.08}
             - shift: {debt: [ARM, RUS], by: 0.2}
             - shift: {grievance: [AZE, RUS], by: 0.1}
-    leave: {answer: sell, says: {en: "Ministers will sell to Baku.", ru: "Решение министров: продать Баку."}}
+    leave: {answer: sell, says: {en: "Sell to Baku.", ru: "Продать Баку."}}
 
   gas-in-january:
     bookmark: five-days-in-august
@@ -312,7 +312,7 @@ cards:
             - cancel: {event: ukraine_gas_2009}
             - shift: {affinity: [RUS, UKR], by: 0.12, lasting: true}
             - shift: {debt: [UKR, RUS], by: 0.2}
-    leave: {answer: shut, says: {en: "Ministers will close the valve in January.", ru: "Решение министров: закрыть вентиль в январе."}}
+    leave: {answer: shut, says: {en: "Close the valve in January.", ru: "Закрыть вентиль в январе."}}
 
   two-billion-for-a-gate:
     bookmark: five-days-in-august
@@ -366,7 +366,7 @@ cards:
           do:
             - shift: {affinity: [RUS, USA], by: 0.08, lasting: true}
             - shift: {affinity: [KGZ, USA], by: 0.08, lasting: true}
-    leave: {answer: leave, says: {en: "Ministers will tolerate the base.", ru: "Решение министров: терпеть базу."}}
+    leave: {answer: leave, says: {en: "Tolerate the base.", ru: "Терпеть базу."}}
 
   a-force-with-teeth:
     bookmark: five-days-in-august
@@ -415,7 +415,7 @@ cards:
           do:
             - shift: {interoperability: CSTO, by: 0.04}
             - shift: {grievance: [UZB, RUS], by: 0.12}
-    leave: {answer: ahead, says: {en: "Ministers will go ahead without Tashkent.", ru: "Решение министров: действовать без Ташкента."}}
+    leave: {answer: ahead, says: {en: "Go ahead without Tashkent.", ru: "Действовать без Ташкента."}}
 
   two-names-for-half-a-billion:
     bookmark: five-days-in-august
@@ -453,7 +453,7 @@ cards:
           do:
             - cancel: {event: milk_war_2009}
             - shift: {debt: [BLR, RUS], by: 0.3}
-    leave: {answer: milk, says: {en: "Ministers will withhold the loan and ban the milk.", ru: "Решение министров: придержать кредит и запретить молоко."}}
+    leave: {answer: milk, says: {en: "Withhold the loan and ban the milk.", ru: "Придержать кредит и запретить молоко."}}
 
   dushanbe-asks-for-rent:
     bookmark: five-days-in-august
@@ -491,7 +491,7 @@ cards:
           do:
             - shift: {affinity: [RUS, UZB], by: 0.12, lasting: true}
             - shift: {grievance: [TJK, RUS], by: 0.2}
-    leave: {answer: uzbek, says: {en: "Ministers will say that all neighbours must agree.", ru: "Решение министров: заявить, что нужно согласие всех соседей."}}
+    leave: {answer: uzbek, says: {en: "Say that all neighbours must agree.", ru: "Заявить, что нужно согласие всех соседей."}}
 
   a-reset-button:
     bookmark: five-days-in-august
@@ -530,7 +530,7 @@ cards:
           do:
             - shift: {affinity: [RUS, USA], by: -0.1, lasting: true}
             - shift: {grievance: [UZB, RUS], by: 0.08}
-    leave: {answer: refuse, says: {en: "Ministers will refuse.", ru: "Решение министров: отказать."}}
+    leave: {answer: refuse, says: {en: "Refuse.", ru: "Отказать."}}
 
   ten-billion-for-friends:
     bookmark: five-days-in-august
@@ -581,7 +581,7 @@ cards:
             - shift: {stability: KGZ, by: -0.04}
             - shift: {grievance: [KGZ, RUS], by: 0.08}
             - shift: {grievance: [ARM, RUS], by: 0.08}
-    leave: {answer: home, says: {en: "Ministers will keep the money at home.", ru: "Решение министров: оставить деньги дома."}}
+    leave: {answer: home, says: {en: "Keep the money at home.", ru: "Оставить деньги дома."}}
 
   harbour-for-a-discount:
     bookmark: five-days-in-august
@@ -619,7 +619,7 @@ cards:
           do:
             - shift: {affinity: [RUS, UKR], by: -0.12, lasting: true}
             - shift: {affinity: [UKR, USA], by: 0.08, lasting: true}
-    leave: {answer: refuse, says: {en: "Ministers will refuse the price.", ru: "Решение министров: отвергнуть цену."}}
+    leave: {answer: refuse, says: {en: "Refuse the price.", ru: "Отвергнуть цену."}}
 
   a-word-for-revolts:
     bookmark: five-days-in-august
@@ -657,7 +657,7 @@ cards:
           do:
             - shift: {debt: [UZB, me], by: 0.15}
             - shift: {credibility: CSTO, by: -0.04}
-    leave: {answer: oppose, says: {en: "Ministers will defend non-interference.", ru: "Решение министров: защищать невмешательство."}}
+    leave: {answer: oppose, says: {en: "Defend non-interference.", ru: "Защищать невмешательство."}}
 
   eleven-thousand-lines:
     bookmark: five-days-in-august
@@ -697,7 +697,7 @@ cards:
             - shift: {dependence: [me, RUS], by: -0.08, lasting: true}
             - shift: {affinity: [me, CHN], by: 0.08, lasting: true}
             - shift: {grievance: [RUS, me], by: 0.2}
-    leave: {answer: join, says: {en: "Ministers will join.", ru: "Решение министров: вступить."}}
+    leave: {answer: join, says: {en: "Join.", ru: "Вступить."}}
 
   say-it-for-them:
     bookmark: five-days-in-august
@@ -747,7 +747,7 @@ cards:
             - shift: {affinity: [me, GEO], by: 0.15, lasting: true}
             - shift: {affinity: [me, RUS], by: -0.12, lasting: true}
             - shift: {grievance: [RUS, me], by: 0.2}
-    leave: {answer: silent, says: {en: "Ministers will express concern for all sides.", ru: "Решение министров: выразить тревогу за всех."}}
+    leave: {answer: silent, says: {en: "Express concern for all sides.", ru: "Выразить тревогу за всех."}}
 
   a-letter-from-brussels:
     bookmark: five-days-in-august
@@ -786,7 +786,7 @@ cards:
           do:
             - shift: {debt: [RUS, BLR], by: 0.15}
             - shift: {affinity: [BLR, USA], by: -0.08, lasting: true}
-    leave: {answer: decline, says: {en: "Ministers will show the letter to Moscow.", ru: "Решение министров: показать письмо Москве."}}
+    leave: {answer: decline, says: {en: "Show the letter to Moscow.", ru: "Показать письмо Москве."}}
 
   a-hundred-and-ten-to-nil:
     bookmark: five-days-in-august
@@ -821,7 +821,7 @@ cards:
           do:
             - shift: {affinity: [BLR, USA], by: -0.08, lasting: true}
             - shift: {stability: BLR, by: 0.03}
-    leave: {answer: nil, says: {en: "Ministers will keep the prepared result.", ru: "Решение министров: оставить готовый результат."}}
+    leave: {answer: nil, says: {en: "Keep the prepared result.", ru: "Оставить готовый результат."}}
 
   on-the-second-of-january:
     bookmark: five-days-in-august
@@ -856,7 +856,7 @@ cards:
           do:
             - shift: {dependence: [BLR, RUS], by: 0.1, lasting: true}
             - shift: {debt: [BLR, RUS], by: 0.25}
-    leave: {answer: fund, says: {en: "Ministers will devalue for the Fund's loan.", ru: "Решение министров: девальвировать ради кредита фонда."}}
+    leave: {answer: fund, says: {en: "Devalue for the Fund's loan.", ru: "Девальвировать ради кредита фонда."}}
 
   a-sky-with-two-keys:
     bookmark: five-days-in-august
@@ -896,7 +896,7 @@ cards:
           do:
             - shift: {readiness: BLR, by: -0.03}
             - shift: {grievance: [RUS, BLR], by: 0.1}
-    leave: {answer: stall, says: {en: "Ministers will keep your own sky.", ru: "Решение министров: оставить небо себе."}}
+    leave: {answer: stall, says: {en: "Keep your own sky.", ru: "Оставить небо себе."}}
 
   nothing-is-connected:
     bookmark: five-days-in-august
@@ -935,7 +935,7 @@ cards:
           do:
             - shift: {affinity: [BLR, USA], by: 0.08, lasting: true}
             - shift: {grievance: [RUS, BLR], by: 0.12}
-    leave: {answer: wait, says: {en: "Ministers will postpone until after the haymaking.", ru: "Решение министров: отложить до конца сенокоса."}}
+    leave: {answer: wait, says: {en: "Postpone until after the haymaking.", ru: "Отложить до конца сенокоса."}}
 
   milk-at-the-border:
     bookmark: five-days-in-august
@@ -984,7 +984,7 @@ cards:
           do:
             - shift: {debt: [RUS, BLR], by: 0.15}
             - shift: {opinion: [BLR, CSTO], by: -0.06}
-    leave: {answer: attend, says: {en: "Ministers will attend and say nothing.", ru: "Решение министров: приехать и промолчать."}}
+    leave: {answer: attend, says: {en: "Attend and say nothing.", ru: "Приехать и промолчать."}}
 
   it-was-your-turn:
     bookmark: five-days-in-august
@@ -1038,7 +1038,7 @@ cards:
             - cancel: {event: blr_signs_ksor_2009}
             - shift: {grievance: [RUS, BLR], by: 0.2}
             - shift: {credibility: CSTO, by: -0.04}
-    leave: {answer: case, says: {en: "Ministers will join, but decide each case yourself.", ru: "Решение министров: войти, но каждый раз решать самому."}}
+    leave: {answer: case, says: {en: "Join, but decide each case yourself.", ru: "Войти, но каждый раз решать самому."}}
 
   the-west-is-two-kilometres-away:
     bookmark: five-days-in-august
@@ -1074,7 +1074,7 @@ cards:
           do:
             - shift: {affinity: [BLR, USA], by: 0.06, lasting: true}
             - shift: {grievance: [RUS, BLR], by: 0.08}
-    leave: {answer: small, says: {en: "Ministers will halve it and invite observers.", ru: "Решение министров: сократить вдвое и позвать наблюдателей."}}
+    leave: {answer: small, says: {en: "Halve it and invite observers.", ru: "Сократить вдвое и позвать наблюдателей."}}
 
   a-third-of-the-budget:
     bookmark: five-days-in-august
@@ -1124,7 +1124,7 @@ cards:
           do:
             - shift: {stability: BLR, by: -0.04}
             - shift: {opinion: [BLR, CSTO], by: -0.06}
-    leave: {answer: pay, says: {en: "Ministers will pay the duty and freeze wages.", ru: "Решение министров: платить пошлину и заморозить зарплаты."}}
+    leave: {answer: pay, says: {en: "Pay the duty and freeze wages.", ru: "Платить пошлину и заморозить зарплаты."}}
 
   a-president-needs-a-room:
     bookmark: five-days-in-august
@@ -1162,7 +1162,7 @@ cards:
           do:
             - shift: {debt: [KGZ, BLR], by: 0.2}
             - shift: {grievance: [KAZ, BLR], by: 0.1}
-    leave: {answer: refuse, says: {en: "Ministers will turn him away.", ru: "Решение министров: отказать ему."}}
+    leave: {answer: refuse, says: {en: "Turn him away.", ru: "Отказать ему."}}
 
   moscow-does-not-take-pies:
     bookmark: five-days-in-august
@@ -1214,7 +1214,7 @@ cards:
             - shift: {affinity: [BLR, RUS], by: -0.25, lasting: true}
             - shift: {affinity: [BLR, USA], by: 0.15, lasting: true}
             - shift: {stability: BLR, by: -0.05}
-    leave: {answer: baku, says: {en: "Ministers will borrow from Baku and pay.", ru: "Решение министров: занять у Баку и заплатить."}}
+    leave: {answer: baku, says: {en: "Borrow from Baku and pay.", ru: "Занять у Баку и заплатить."}}
 
   the-ice-and-the-plaster:
     bookmark: five-days-in-august
@@ -1247,7 +1247,7 @@ cards:
         works:
           says: {en: "Viewers enjoyed it. The governor is plastering the ceiling himself.", ru: "Зрителям понравилось. Губернатор штукатурит потолок лично."}
           home: 3
-    leave: {answer: scold, says: {en: "Ministers will scold the governor on television.", ru: "Решение министров: отчитать губернатора по телевизору."}}
+    leave: {answer: scold, says: {en: "Scold the governor on television.", ru: "Отчитать губернатора по телевизору."}}
 
   a-queue-in-the-north:
     bookmark: five-days-in-august
@@ -1285,7 +1285,7 @@ cards:
           do:
             - shift: {stability: KAZ, by: 0.05}
             - shift: {affinity: [KAZ, RUS], by: 0.08, lasting: true}
-    leave: {answer: ban, says: {en: "Ministers will punish dual citizenship.", ru: "Решение министров: наказывать за второе гражданство."}}
+    leave: {answer: ban, says: {en: "Punish dual citizenship.", ru: "Наказывать за второе гражданство."}}
 
   a-harbour-in-the-way:
     bookmark: five-days-in-august
@@ -1324,7 +1324,7 @@ cards:
             - shift: {debt: [RUS, KAZ], by: 0.2}
             - shift: {dependence: [KAZ, RUS], by: 0.05, lasting: true}
             - shift: {affinity: [KAZ, GEO], by: -0.1, lasting: true}
-    leave: {answer: drop, says: {en: "Ministers will drop the plans.", ru: "Решение министров: свернуть планы."}}
+    leave: {answer: drop, says: {en: "Drop the plans.", ru: "Свернуть планы."}}
 
   take-it-out-pass-it-on:
     bookmark: five-days-in-august
@@ -1358,7 +1358,7 @@ cards:
           do:
             - shift: {affinity: [KAZ, USA], by: -0.12, lasting: true}
             - shift: {stability: KAZ, by: -0.04}
-    leave: {answer: default, says: {en: "Ministers will make foreign creditors pay.", ru: "Решение министров: заставить платить иностранцев."}}
+    leave: {answer: default, says: {en: "Make foreign creditors pay.", ru: "Заставить платить иностранцев."}}
 
   a-brigade-in-new-uniforms:
     bookmark: five-days-in-august
@@ -1408,7 +1408,7 @@ cards:
           do:
             - shift: {interoperability: CSTO, by: -0.04}
             - shift: {grievance: [RUS, KAZ], by: 0.05}
-    leave: {answer: paper, says: {en: "Ministers will leave the brigade on paper.", ru: "Решение министров: оставить бригаду на бумаге."}}
+    leave: {answer: paper, says: {en: "Leave the brigade on paper.", ru: "Оставить бригаду на бумаге."}}
 
   five-presidents-one-river:
     bookmark: five-days-in-august
@@ -1445,7 +1445,7 @@ cards:
             - shift: {debt: [UZB, KAZ], by: 0.25}
             - shift: {grievance: [KGZ, KAZ], by: 0.12}
             - shift: {grievance: [TJK, KAZ], by: 0.12}
-    leave: {answer: down, says: {en: "Ministers will side with Uzbekistan.", ru: "Решение министров: поддержать Узбекистан."}}
+    leave: {answer: down, says: {en: "Side with Uzbekistan.", ru: "Поддержать Узбекистан."}}
 
   a-judge-before-vienna:
     bookmark: five-days-in-august
@@ -1483,7 +1483,7 @@ cards:
           do:
             - shift: {affinity: [KAZ, USA], by: -0.1, lasting: true}
             - shift: {stability: KAZ, by: 0.03}
-    leave: {answer: jail, says: {en: "Ministers will let the sentence stand.", ru: "Решение министров: оставить приговор в силе."}}
+    leave: {answer: jail, says: {en: "Let the sentence stand.", ru: "Оставить приговор в силе."}}
 
   a-million-hectares-of-beans:
     bookmark: five-days-in-august
@@ -1521,7 +1521,7 @@ cards:
           home: 4
           do:
             - shift: {affinity: [KAZ, CHN], by: -0.1, lasting: true}
-    leave: {answer: refuse, says: {en: "Ministers will refuse.", ru: "Решение министров: отказать."}}
+    leave: {answer: refuse, says: {en: "Refuse.", ru: "Отказать."}}
 
   day-nineteen:
     bookmark: five-days-in-august
@@ -1557,7 +1557,7 @@ cards:
           do:
             - shift: {stability: KAZ, by: -0.04}
             - shift: {affinity: [KAZ, USA], by: -0.05, lasting: true}
-    leave: {answer: clear, says: {en: "Ministers will clear the square.", ru: "Решение министров: очистить площадь."}}
+    leave: {answer: clear, says: {en: "Clear the square.", ru: "Очистить площадь."}}
 
   cabbages-at-kordai:
     bookmark: five-days-in-august
@@ -1597,7 +1597,7 @@ cards:
             - shift: {stability: KAZ, by: 0.02}
             - shift: {stability: KGZ, by: -0.05}
             - shift: {grievance: [KGZ, KAZ], by: 0.2}
-    leave: {answer: shut, says: {en: "Ministers will keep it shut.", ru: "Решение министров: держать закрытой."}}
+    leave: {answer: shut, says: {en: "Keep it shut.", ru: "Держать закрытой."}}
 
   policemen-for-osh:
     bookmark: five-days-in-august
@@ -1643,7 +1643,7 @@ cards:
           says: {en: "Your envoy has expressed concern. Bishkek resents how little you did.", ru: "Ваш представитель выразил озабоченность. Бишкек обижен, что вы сделали так мало."}
           do:
             - shift: {grievance: [KGZ, KAZ], by: 0.12}
-    leave: {answer: envoy, says: {en: "Ministers will send an envoy.", ru: "Решение министров: послать представителя."}}
+    leave: {answer: envoy, says: {en: "Send an envoy.", ru: "Послать представителя."}}
 
   the-grandfather-of-apples:
     bookmark: five-days-in-august
@@ -1676,4 +1676,4 @@ cards:
         works:
           says: {en: "Almaty came out to watch, and thinks better of you.", ru: "Алматы вышел посмотреть и думает о вас лучше."}
           home: 3
-    leave: {answer: villa, says: {en: "Ministers will pull down one minister's villa.", ru: "Решение министров: снести виллу одного министра."}}
+    leave: {answer: villa, says: {en: "Pull down one minister's villa.", ru: "Снести виллу одного министра."}}

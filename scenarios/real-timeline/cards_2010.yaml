@@ -49,7 +49,7 @@ cards:
           do:
             - enlist: {of: kyrgyz_june_2010, men: 2000}
             - shift: {grievance: [UZB, KGZ], by: 0.12}
-    leave: {answer: call, says: {en: "Ministers will ask the council for peacekeepers.", ru: "Решение министров: просить у совета миротворцев."}}
+    leave: {answer: call, says: {en: "Ask the council for peacekeepers.", ru: "Просить у совета миротворцев."}}
 
   a-vote-in-the-ashes:
     bookmark: four-nights-in-june
@@ -86,7 +86,7 @@ cards:
           do:
             - shift: {affinity: [KGZ, RUS], by: 0.08, lasting: true}
             - shift: {affinity: [KGZ, KAZ], by: 0.08, lasting: true}
-    leave: {answer: hold, says: {en: "Ministers will hold the referendum.", ru: "Решение министров: провести референдум."}}
+    leave: {answer: hold, says: {en: "Hold the referendum.", ru: "Провести референдум."}}
 
   the-mayor-of-osh:
     bookmark: four-nights-in-june
@@ -124,7 +124,7 @@ cards:
           do:
             - shift: {stability: KGZ, by: 0.03}
             - shift: {grievance: [UZB, KGZ], by: 0.15}
-    leave: {answer: keep, says: {en: "Ministers will leave him in office.", ru: "Решение министров: оставить его на посту."}}
+    leave: {answer: keep, says: {en: "Leave him in office.", ru: "Оставить его на посту."}}
 
   roofs-before-october:
     bookmark: four-nights-in-june
@@ -181,7 +181,7 @@ cards:
           do:
             - shift: {grievance: [UZB, KGZ], by: 0.25}
             - shift: {stability: KGZ, by: -0.04}
-    leave: {answer: tents, says: {en: "Ministers will hand out tents.", ru: "Решение министров: раздать палатки."}}
+    leave: {answer: tents, says: {en: "Hand out tents.", ru: "Раздать палатки."}}
 
   foreign-police-for-the-south:
     bookmark: four-nights-in-june
@@ -220,7 +220,7 @@ cards:
             - enlist: {of: kyrgyz_police_2010, men: 500}
             - shift: {debt: [KGZ, RUS], by: 0.12}
             - shift: {debt: [RUS, KGZ], by: -0.12}
-    leave: {answer: russia, says: {en: "Ministers will take Russia's equipment.", ru: "Решение министров: взять российское снаряжение."}}
+    leave: {answer: russia, says: {en: "Take Russia's equipment.", ru: "Взять российское снаряжение."}}
 
   june-arrives-in-october:
     bookmark: four-nights-in-june
@@ -271,7 +271,7 @@ cards:
             - shift: {affinity: [KGZ, RUS], by: -0.25, lasting: true}
             - shift: {affinity: [KGZ, USA], by: 0.2, lasting: true}
             - shift: {stability: KGZ, by: -0.04}
-    leave: {answer: cars, says: {en: "Ministers will take the armoured cars.", ru: "Решение министров: взять бронемашины."}}
+    leave: {answer: cars, says: {en: "Take the armoured cars.", ru: "Взять бронемашины."}}
 
   the-small-print:
     bookmark: four-nights-in-june
@@ -319,7 +319,7 @@ cards:
           do:
             - shift: {affinity: [me, UZB], by: 0.05, lasting: true}
             - shift: {credibility: CSTO, by: -0.03}
-    leave: {answer: wait, says: {en: "Ministers will wait for December.", ru: "Решение министров: ждать декабря."}}
+    leave: {answer: wait, says: {en: "Wait for December.", ru: "Ждать декабря."}}
 
   a-president-in-minsk:
     bookmark: four-nights-in-june
@@ -358,7 +358,7 @@ cards:
           home: -4
           do:
             - shift: {debt: [BLR, KGZ], by: 0.2}
-    leave: {answer: drop, says: {en: "Ministers will try him in his absence.", ru: "Решение министров: судить его заочно."}}
+    leave: {answer: drop, says: {en: "Try him in his absence.", ru: "Судить его заочно."}}
 
   a-finn-counts-the-dead:
     bookmark: four-nights-in-june
@@ -397,7 +397,7 @@ cards:
           do:
             - shift: {grievance: [UZB, KGZ], by: 0.15}
             - shift: {affinity: [KGZ, USA], by: -0.08, lasting: true}
-    leave: {answer: ban, says: {en: "Ministers will ban the chairman.", ru: "Решение министров: запретить въезд председателю."}}
+    leave: {answer: ban, says: {en: "Ban the chairman.", ru: "Запретить въезд председателю."}}
 
   fuel-for-the-other-base:
     bookmark: four-nights-in-june
@@ -447,7 +447,7 @@ cards:
             - shift: {dependence: [KGZ, RUS], by: 0.06, lasting: true}
             - shift: {debt: [RUS, KGZ], by: 0.08}
             - shift: {affinity: [KGZ, USA], by: -0.05, lasting: true}
-    leave: {answer: fuel, says: {en: "Ministers will give Russia the fuel contract.", ru: "Решение министров: отдать России контракт на топливо."}}
+    leave: {answer: fuel, says: {en: "Give Russia the fuel contract.", ru: "Отдать России контракт на топливо."}}
 
   gas-is-turned-off:
     bookmark: four-nights-in-june
@@ -495,7 +495,7 @@ cards:
           home: -5
           do:
             - pressure: {kind: gas_cut, from: UZB, on: KGZ, strength: 0.4}
-    leave: {answer: coal, says: {en: "Ministers will tell people to burn coal.", ru: "Решение министров: посоветовать топить углём."}}
+    leave: {answer: coal, says: {en: "Tell people to burn coal.", ru: "Посоветовать топить углём."}}
 
   forty-seconds:
     bookmark: four-nights-in-june
@@ -533,7 +533,7 @@ cards:
           do:
             - shift: {stability: KGZ, by: 0.03}
             - shift: {grievance: [RUS, KGZ], by: 0.05}
-    leave: {answer: storm, says: {en: "Ministers will storm it, and take the advisers.", ru: "Решение министров: штурмовать и принять советников."}}
+    leave: {answer: storm, says: {en: "Storm it, and take the advisers.", ru: "Штурмовать и принять советников."}}
 
   trousers-by-weight:
     bookmark: four-nights-in-june
@@ -572,7 +572,7 @@ cards:
           do:
             - shift: {affinity: [KGZ, CHN], by: 0.1, lasting: true}
             - pressure: {kind: trade_ban, from: RUS, on: KGZ, strength: 0.25}
-    leave: {answer: out, says: {en: "Ministers will protect the bazaar.", ru: "Решение министров: защитить базар."}}
+    leave: {answer: out, says: {en: "Protect the bazaar.", ru: "Защитить базар."}}
 
   a-line-through-vorukh:
     bookmark: four-nights-in-june
@@ -625,7 +625,7 @@ cards:
           says: {en: "The commission meets for the fortieth time. Relations with Dushanbe are a little worse.", ru: "Комиссия собирается в сороковой раз. Отношения с Душанбе чуть хуже."}
           do:
             - shift: {affinity: [KGZ, TJK], by: -0.05, lasting: true}
-    leave: {answer: commission, says: {en: "Ministers will leave it to the commission.", ru: "Решение министров: оставить это комиссии."}}
+    leave: {answer: commission, says: {en: "Leave it to the commission.", ru: "Оставить это комиссии."}}
 
   a-rent-in-arrears:
     bookmark: four-nights-in-june
@@ -674,7 +674,7 @@ cards:
             - shift: {affinity: [KGZ, RUS], by: -0.3, lasting: true}
             - shift: {affinity: [KGZ, UZB], by: 0.1, lasting: true}
             - shift: {affinity: [KGZ, USA], by: 0.15, lasting: true}
-    leave: {answer: extend, says: {en: "Ministers will extend the lease.", ru: "Решение министров: продлить аренду."}}
+    leave: {answer: extend, says: {en: "Extend the lease.", ru: "Продлить аренду."}}
 
   seven-rams:
     bookmark: four-nights-in-june
@@ -707,7 +707,7 @@ cards:
         works:
           says: {en: "The fines are popular.", ru: "Штрафы всем по душе."}
           home: 3
-    leave: {answer: fine, says: {en: "Ministers will fine the deputies for each fight.", ru: "Решение министров: штрафовать депутатов за каждую драку."}}
+    leave: {answer: fine, says: {en: "Fine the deputies for each fight.", ru: "Штрафовать депутатов за каждую драку."}}
 
   a-hundred-thousand-at-the-wire:
     bookmark: four-nights-in-june
@@ -759,7 +759,7 @@ cards:
             - shift: {affinity: [UZB, KGZ], by: -0.5, lasting: true}
             - shift: {affinity: [UZB, RUS], by: -0.25, lasting: true}
             - shift: {affinity: [UZB, KAZ], by: -0.2, lasting: true}
-    leave: {answer: open, says: {en: "Ministers will take in the refugees, and stay out.", ru: "Решение министров: принять беженцев и не вмешиваться."}}
+    leave: {answer: open, says: {en: "Take in the refugees, and stay out.", ru: "Принять беженцев и не вмешиваться."}}
 
   back-by-sunday:
     bookmark: four-nights-in-june
@@ -797,7 +797,7 @@ cards:
           do:
             - shift: {stability: KGZ, by: 0.04}
             - shift: {affinity: [UZB, USA], by: 0.1, lasting: true}
-    leave: {answer: send, says: {en: "Ministers will put them on the buses.", ru: "Решение министров: посадить их в автобусы."}}
+    leave: {answer: send, says: {en: "Put them on the buses.", ru: "Посадить их в автобусы."}}
 
   a-dam-that-would-drown-you:
     bookmark: four-nights-in-june
@@ -835,7 +835,7 @@ cards:
           do:
             - cancel: {event: rogun_2011}
             - shift: {affinity: [UZB, TJK], by: 0.15, lasting: true}
-    leave: {answer: trains, says: {en: "Ministers will stop the trains.", ru: "Решение министров: остановить поезда."}}
+    leave: {answer: trains, says: {en: "Stop the trains.", ru: "Остановить поезда."}}
 
   a-smelter-goes-cold:
     bookmark: four-nights-in-june
@@ -885,7 +885,7 @@ cards:
             - pressure: {kind: gas_cut, from: UZB, on: TJK, strength: 0.6}
             - shift: {grievance: [TJK, UZB], by: 0.2}
             - shift: {affinity: [UZB, CHN], by: 0.08, lasting: true}
-    leave: {answer: china, says: {en: "Ministers will sell the gas to China.", ru: "Решение министров: продать газ Китаю."}}
+    leave: {answer: china, says: {en: "Sell the gas to China.", ru: "Продать газ Китаю."}}
 
   troops-for-internal-crises:
     bookmark: four-nights-in-june
@@ -938,7 +938,7 @@ cards:
           do:
             - shift: {grievance: [RUS, UZB], by: 0.06}
             - shift: {opinion: [UZB, CSTO], by: -0.05}
-    leave: {answer: absent, says: {en: "Ministers will neither sign nor block it.", ru: "Решение министров: не подписывать и не мешать."}}
+    leave: {answer: absent, says: {en: "Neither sign nor block it.", ru: "Не подписывать и не мешать."}}
 
   twenty-five-men-in-uniform:
     bookmark: four-nights-in-june
@@ -975,7 +975,7 @@ cards:
           do:
             - shift: {stability: UZB, by: 0.02}
             - shift: {grievance: [TJK, UZB], by: 0.12}
-    leave: {answer: seal, says: {en: "Ministers will close the border and watch.", ru: "Решение министров: закрыть границу и наблюдать."}}
+    leave: {answer: seal, says: {en: "Close the border and watch.", ru: "Закрыть границу и наблюдать."}}
 
   a-bride-in-a-washtub:
     bookmark: four-nights-in-june
@@ -1016,7 +1016,7 @@ cards:
             - shift: {stability: UZB, by: 0.03}
             - pressure: {kind: trade_ban, from: UZB, on: KGZ, strength: 0.3}
             - shift: {grievance: [KGZ, UZB], by: 0.12}
-    leave: {answer: shut, says: {en: "Ministers will dig a ditch as well.", ru: "Решение министров: выкопать ещё и ров."}}
+    leave: {answer: shut, says: {en: "Dig a ditch as well.", ru: "Выкопать ещё и ров."}}
 
   an-island-without-a-sea:
     bookmark: four-nights-in-june
@@ -1065,7 +1065,7 @@ cards:
           home: -2
           do:
             - shift: {affinity: [UZB, KGZ], by: -0.05, lasting: true}
-    leave: {answer: wait, says: {en: "Ministers will send a note of protest.", ru: "Решение министров: послать ноту протеста."}}
+    leave: {answer: wait, says: {en: "Send a note of protest.", ru: "Послать ноту протеста."}}
 
   turkeys-for-a-war:
     bookmark: four-nights-in-june
@@ -1101,7 +1101,7 @@ cards:
           do:
             - shift: {debt: [RUS, UZB], by: 0.2}
             - shift: {cohesion: CSTO, by: 0.04}
-    leave: {answer: alone, says: {en: "Ministers will deal with Washington directly.", ru: "Решение министров: договориться с Вашингтоном напрямую."}}
+    leave: {answer: alone, says: {en: "Deal with Washington directly.", ru: "Договориться с Вашингтоном напрямую."}}
 
   the-second-pipe:
     bookmark: four-nights-in-june
@@ -1151,7 +1151,7 @@ cards:
             - shift: {stability: UZB, by: 0.04}
             - shift: {affinity: [UZB, RUS], by: -0.05, lasting: true}
             - shift: {affinity: [UZB, CHN], by: -0.05, lasting: true}
-    leave: {answer: russia, says: {en: "Ministers will put Russia first.", ru: "Решение министров: сначала России."}}
+    leave: {answer: russia, says: {en: "Put Russia first.", ru: "Сначала России."}}
 
   a-host-needs-six-signatures:
     bookmark: four-nights-in-june
@@ -1192,7 +1192,7 @@ cards:
           do:
             - shift: {debt: [RUS, me], by: 0.2}
             - shift: {affinity: [me, USA], by: -0.08, lasting: true}
-    leave: {answer: accept, says: {en: "Ministers will accept the rule.", ru: "Решение министров: принять правило."}}
+    leave: {answer: accept, says: {en: "Accept the rule.", ru: "Принять правило."}}
 
   something-with-a-battery:
     bookmark: four-nights-in-june
@@ -1239,7 +1239,7 @@ cards:
           do:
             - shift: {debt: [RUS, UZB], by: 0.15}
             - shift: {affinity: [UZB, USA], by: -0.1, lasting: true}
-    leave: {answer: refuse, says: {en: "Ministers will refuse, and tell Moscow.", ru: "Решение министров: отказать и сообщить Москве."}}
+    leave: {answer: refuse, says: {en: "Refuse, and tell Moscow.", ru: "Отказать и сообщить Москве."}}
 
   a-coat-on-your-chair:
     bookmark: four-nights-in-june
@@ -1289,7 +1289,7 @@ cards:
           do:
             - shift: {grievance: [RUS, UZB], by: 0.08}
             - shift: {grievance: [BLR, UZB], by: 0.12}
-    leave: {answer: one, says: {en: "Ministers will sign the paper on floods.", ru: "Решение министров: подписать бумагу о паводках."}}
+    leave: {answer: one, says: {en: "Sign the paper on floods.", ru: "Подписать бумагу о паводках."}}
 
   they-leave-in-2014:
     bookmark: four-nights-in-june
@@ -1336,7 +1336,7 @@ cards:
           says: {en: "The conference has expressed concern. Tajikistan is disappointed in the alliance.", ru: "Конференция выразила озабоченность. Таджикистан разочарован в союзе."}
           do:
             - shift: {grievance_with: [TJK, CSTO], by: 0.1}
-    leave: {answer: wait, says: {en: "Ministers will call a conference.", ru: "Решение министров: созвать конференцию."}}
+    leave: {answer: wait, says: {en: "Call a conference.", ru: "Созвать конференцию."}}
 
   nine-hundred-guests:
     bookmark: four-nights-in-june
@@ -1369,7 +1369,7 @@ cards:
         works:
           says: {en: "The halls are booked for two years, and your government is more popular.", ru: "Залы расписаны на два года вперёд, правительство стало популярнее."}
           home: 5
-    leave: {answer: limit, says: {en: "Ministers will limit weddings to 200 guests.", ru: "Решение министров: ограничить свадьбы 200 гостями."}}
+    leave: {answer: limit, says: {en: "Limit weddings to 200 guests.", ru: "Ограничить свадьбы 200 гостями."}}
 
   a-call-from-osh:
     bookmark: four-nights-in-june
@@ -1419,7 +1419,7 @@ cards:
             - shift: {debt: [UZB, RUS], by: 0.12}
             - shift: {grievance_with: [KGZ, CSTO], by: 0.15}
             - shift: {credibility: CSTO, by: -0.05}
-    leave: {answer: lawyers, says: {en: "Ministers will call it an internal matter.", ru: "Решение министров: назвать это внутренним делом."}}
+    leave: {answer: lawyers, says: {en: "Call it an internal matter.", ru: "Назвать это внутренним делом."}}
 
   the-fence-at-kant:
     bookmark: four-nights-in-june
@@ -1458,7 +1458,7 @@ cards:
             - shift: {affinity: [RUS, UZB], by: 0.1, lasting: true}
             - shift: {grievance_with: [UZB, CSTO], by: -0.1}
             - shift: {affinity: [KGZ, USA], by: 0.1, lasting: true}
-    leave: {answer: decline, says: {en: "Ministers will decline, and tell Tashkent.", ru: "Решение министров: отказаться и сообщить Ташкенту."}}
+    leave: {answer: decline, says: {en: "Decline, and tell Tashkent.", ru: "Отказаться и сообщить Ташкенту."}}
 
   one-customs-for-three:
     bookmark: four-nights-in-june
@@ -1498,7 +1498,7 @@ cards:
             - shift: {stability: BLR, by: -0.04}
             - shift: {grievance: [BLR, RUS], by: 0.2}
             - shift: {affinity: [BLR, USA], by: 0.08, lasting: true}
-    leave: {answer: film, says: {en: "Ministers will show the film.", ru: "Решение министров: показать фильм."}}
+    leave: {answer: film, says: {en: "Show the film.", ru: "Показать фильм."}}
 
   grain-with-your-stamp:
     bookmark: four-nights-in-june
@@ -1537,7 +1537,7 @@ cards:
             - shift: {debt: [ARM, RUS], by: 0.15}
             - shift: {debt: [KGZ, RUS], by: 0.15}
             - shift: {debt: [TJK, RUS], by: 0.15}
-    leave: {answer: ban, says: {en: "Ministers will ban all exports.", ru: "Решение министров: запретить весь вывоз."}}
+    leave: {answer: ban, says: {en: "Ban all exports.", ru: "Запретить весь вывоз."}}
 
   gyumri-until-2044:
     bookmark: four-nights-in-june
@@ -1577,7 +1577,7 @@ cards:
             - shift: {readiness: AZE, by: 0.08}
             - shift: {boldness: AZE, by: 0.1}
             - shift: {grievance_with: [ARM, CSTO], by: 0.15}
-    leave: {answer: both, says: {en: "Ministers will sign vaguely, and sell the missiles.", ru: "Решение министров: подписать расплывчато и продать ракеты."}}
+    leave: {answer: both, says: {en: "Sign vaguely, and sell the missiles.", ru: "Подписать расплывчато и продать ракеты."}}
 
   a-summit-in-kazan:
     bookmark: four-nights-in-june
@@ -1629,7 +1629,7 @@ cards:
           says: {en: "Baku concludes that talks are useless, and grows bolder.", ru: "Баку решает, что переговоры бесполезны, и смелеет."}
           do:
             - shift: {boldness: AZE, by: 0.1}
-    leave: {answer: photo, says: {en: "Ministers will settle for a photograph.", ru: "Решение министров: ограничиться фотографией."}}
+    leave: {answer: photo, says: {en: "Settle for a photograph.", ru: "Ограничиться фотографией."}}
 
   boots-for-the-panj:
     bookmark: four-nights-in-june
@@ -1680,7 +1680,7 @@ cards:
           home: -2
           do:
             - shift: {channel: CSTO, by: -0.05}
-    leave: {answer: drop, says: {en: "Ministers will let the matter drop.", ru: "Решение министров: закрыть вопрос."}}
+    leave: {answer: drop, says: {en: "Let the matter drop.", ru: "Закрыть вопрос."}}
 
   would-you-abstain:
     bookmark: four-nights-in-june
@@ -1721,7 +1721,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: 0.08, lasting: true}
             - shift: {grievance_with: [BLR, CSTO], by: 0.12}
             - shift: {grievance_with: [KAZ, CSTO], by: 0.1}
-    leave: {answer: reform, says: {en: "Ministers will advise them to reform.", ru: "Решение министров: посоветовать им реформы."}}
+    leave: {answer: reform, says: {en: "Advise them to reform.", ru: "Посоветовать им реформы."}}
 
   a-pipe-from-minsk:
     bookmark: four-nights-in-june
@@ -1769,7 +1769,7 @@ cards:
             - shift: {stability: BLR, by: -0.06}
             - shift: {affinity: [BLR, CHN], by: 0.12, lasting: true}
             - shift: {grievance: [BLR, RUS], by: 0.1}
-    leave: {answer: wait, says: {en: "Ministers will let it wait.", ru: "Решение министров: пусть подождёт."}}
+    leave: {answer: wait, says: {en: "Let it wait.", ru: "Пусть подождёт."}}
 
   an-ally-who-signs-nothing:
     bookmark: four-nights-in-june
@@ -1819,7 +1819,7 @@ cards:
           do:
             - shift: {affinity: [UZB, USA], by: 0.08, lasting: true}
             - shift: {cohesion: CSTO, by: -0.03}
-    leave: {answer: wait, says: {en: "Ministers will leave its chair empty.", ru: "Решение министров: оставить его кресло пустым."}}
+    leave: {answer: wait, says: {en: "Leave its chair empty.", ru: "Оставить его кресло пустым."}}
 
   they-practise-june:
     bookmark: four-nights-in-june
@@ -1856,7 +1856,7 @@ cards:
           do:
             - shift: {affinity: [me, UZB], by: 0.05, lasting: true}
             - shift: {interoperability: CSTO, by: -0.03}
-    leave: {answer: maps, says: {en: "Ministers will rehearse on maps only.", ru: "Решение министров: отработать только на картах."}}
+    leave: {answer: maps, says: {en: "Rehearse on maps only.", ru: "Отработать только на картах."}}
 
   a-hundred-and-forty-six-per-cent:
     bookmark: four-nights-in-june
@@ -1893,7 +1893,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: -0.2, lasting: true}
             - shift: {stability: RUS, by: 0.04}
             - shift: {boldness: RUS, by: 0.1}
-    leave: {answer: blame, says: {en: "Ministers will blame Washington.", ru: "Решение министров: обвинить Вашингтон."}}
+    leave: {answer: blame, says: {en: "Blame Washington.", ru: "Обвинить Вашингтон."}}
 
   a-uniform-by-a-couturier:
     bookmark: four-nights-in-june
@@ -1926,4 +1926,59 @@ cards:
         works:
           says: {en: "The order is popular. A warmer design was ready within a week.", ru: "Приказ всем понравился. Тёплый вариант разработали за неделю."}
           home: 3
-    leave: {answer: generals, says: {en: "Ministers will make the generals wear it.", ru: "Решение министров: одеть в неё генералов."}}
+    leave: {answer: generals, says: {en: "Make the generals wear it.", ru: "Одеть в неё генералов."}}
+
+  a-duty-on-kyrgyz-fuel:
+    bookmark: four-nights-in-june
+    seats: [RUS]
+    calls: trust
+    since: 2010-11-01
+    until: 2012-03-31
+    when: 'base_open(manas) and member(KGZ, CSTO)'
+    once: true
+    place: Bishkek
+    speaker: {office: ambassador, of: KGZ}
+    title: {en: "The Americans at Manas", ru: "Американцы в Манасе"}
+    text: {en: "Kyrgyzstan's new leaders have kept the American air base, whose aircraft fly on Russian fuel. You can offer to write off their debts if they close it. Whether they agree depends on your relations. A duty on fuel would hurt them and the base alike.", ru: "Новые власти Киргизии сохранили американскую авиабазу, самолёты которой летают на российском топливе. Можно предложить списать долги в обмен на её закрытие. Согласятся ли они, зависит от ваших отношений. Пошлина на топливо ударит и по ним, и по базе."}
+    stake: {en: "An American base inside your alliance", ru: "Американская база внутри вашего союза"}
+    answers:
+      offer:
+        title: {en: "Offer debt relief for its closure", ru: "Предложить списание долга за закрытие"}
+        act: money
+        costs: {influence: 2, treasury: 3}
+        days: 14
+        chance: judged
+        works:
+          says: {en: "The base at Manas is closed. Relations with Washington are worse.", ru: "База в Манасе закрыта. Отношения с Вашингтоном хуже."}
+          do:
+            - base: {base: manas, state: close}
+            - shift: {affinity: [RUS, USA], by: -0.12, lasting: true}
+            - shift: {affinity: [KGZ, USA], by: -0.15, lasting: true}
+        fails:
+          says: {en: "The base stays open, and Bishkek is a little friendlier for your money.", ru: "База остаётся, а Бишкек за ваши деньги стал чуть дружелюбнее."}
+          home: -3
+          do:
+            - shift: {affinity: [RUS, KGZ], by: 0.05, lasting: true}
+      duty:
+        title: {en: "Put a duty on fuel", ru: "Ввести пошлину на топливо"}
+        act: money
+        costs: {treasury: -1}
+        days: 0
+        works:
+          says: {en: "Kyrgyzstan is less stable and resents you. The base stays.", ru: "Киргизия менее устойчива и обижена на вас. База остаётся."}
+          home: 2
+          do:
+            - pressure: {kind: trade_ban, from: RUS, on: KGZ, strength: 0.3}
+            - shift: {stability: KGZ, by: -0.05}
+            - shift: {grievance: [KGZ, RUS], by: 0.15}
+      leave:
+        title: {en: "Tolerate the base", ru: "Терпеть базу"}
+        act: talk
+        costs: {}
+        days: 0
+        works:
+          says: {en: "Washington is friendlier, and Bishkek moves closer to it.", ru: "Вашингтон дружелюбнее, и Бишкек сближается с ним."}
+          do:
+            - shift: {affinity: [RUS, USA], by: 0.08, lasting: true}
+            - shift: {affinity: [KGZ, USA], by: 0.08, lasting: true}
+    leave: {answer: leave, says: {en: "Tolerate the base.", ru: "Терпеть базу."}}
