@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 from sim.game.auto_speed import is_quiet
 from sim.game.session import AN_ANSWER, AN_EVENT, AT_THE_DAY, Game
 from sim.game.storage.autosaves import Moment
-from sim.game.turns.questions import FIGHT, HAND, VOTE, Turn
+from sim.game.turns.questions import DECISION, FIGHT, HAND, VOTE, Turn
 from sim.game.turns.schedule import Schedule, turn_of
 from sim.gui.i18n import translate, translate_term
 from sim.gui.notifications import NotificationState
@@ -151,12 +151,21 @@ class View(NotificationState):
     def present(self, turn: Turn) -> None:
         """Open the card, council or dialog of one of the current player's turns. It is not put again today."""
         self.schedule.close(turn)
-        if card := self.schedule.card_of(turn):
+        if self.is_about_contingent(turn):
+            self.dialog = ("decision", turn.subject)
+        elif card := self.schedule.card_of(turn):
             self.asked_card = card
         elif turn.kind == VOTE:
             self.open("council", turn.subject)
         else:
             self.dialog = ("decision", turn.subject)
+
+    def is_about_contingent(self, turn: Turn) -> bool:
+        """Return whether a turn is a request for troops without a card of the scenario's own, and so gets the full dialog."""
+        decision, cabinet = self.schedule.decision_of(turn) if turn.kind == DECISION else None, self.game.cabinets.get(turn.seat)
+        if decision is None or decision.kind != "contribute":
+            return False
+        return cabinet is None or cabinet.card_about(decision) in ("", "asked-contribute")
 
     # -- acting -------------------------------------------------------------------------------------------------------
     def give(self, order: Order) -> bool:

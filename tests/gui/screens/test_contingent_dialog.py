@@ -4,6 +4,7 @@ import pytest
 from game.forecasting.test_fight_forecast import after_the_vote, request_of
 from gui.stage import Stage
 
+from sim.game.turns.questions import DECISION, Turn
 from sim.gui.screens.flow.game_screen import GameScreen
 
 
@@ -11,7 +12,8 @@ def opened(**settings) -> Stage:
     game, _ = after_the_vote("yes", ("RUS",))
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), **settings)
     stage.past_the_scenes()
-    stage.app.top.view.dialog = ("decision", request_of(game).serial)
+    view = stage.app.top.view
+    view.present(Turn("RUS", DECISION, request_of(game).serial))
     stage.step(count=30)
     return stage
 
