@@ -72,6 +72,16 @@ cards:
             - propose: {organisation: NATO, by: EST, matter: statement, about: EST, names: RUS}
             - shift: {grievance: [DEU, EST], by: 0.08}
             - shift: {grievance: [RUS, EST], by: 0.15}
+      mission:
+        title: {en: "Ask NATO to send a mission", ru: "Просить НАТО прислать миссию"}
+        act: appeal
+        costs: {influence: 2}
+        days: 0
+        works:
+          says: {en: "Your request for a mission is before the council. Moscow resents it.", ru: "Ваша просьба о миссии внесена в совет. Москва недовольна."}
+          do:
+            - propose: {organisation: NATO, by: EST, measure: mission, crisis: tallinn-2007}
+            - shift: {grievance: [RUS, EST], by: 0.08}
       unplug:
         title: {en: "Cut the country off for a few days", ru: "Отключить страну на несколько дней"}
         act: arms

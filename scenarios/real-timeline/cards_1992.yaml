@@ -1021,9 +1021,10 @@ cards:
     bookmark: six-signatures
     seats: [TJK]
     calls: trust
-    since: 1993-01-01
+    since: 1992-10-01
     until: 1993-07-31
     when: 'crisis_open(tajik_civil_war) and member(TJK, CIS) and granted(tajik_civil_war) < "peacekeepers"'
+    opens: true
     once: true
     place: Tashkent
     speaker: {office: secretary general, line: {en: "Four states will send a battalion. Two have found it.", ru: "Четыре страны пошлют по батальону. Нашли две."}}

@@ -476,7 +476,7 @@ cards:
     place: Moscow
     speaker: {office: foreign minister}
     title: {en: "One veto stops all help", ru: "Одно вето останавливает помощь"}
-    text: {en: "Since the raid on Batken, members are asking how help could come faster. Any one of them can block the sending of troops. You can propose majority voting, which also ends your own veto, or only a shorter deadline for decisions.", ru: "После набега на Баткен участники спрашивают, как помогать быстрее. Любой из них может заблокировать отправку войск. Можно предложить голосование большинством, потеряв и своё вето, или только сократить срок решений."}
+    text: {en: "Since the raid on Batken, members are asking how help could come faster. Any one of them can block the sending of troops. You can propose majority voting, which also ends your own veto, or that troops may be sent against a revolt at home.", ru: "После набега на Баткен участники спрашивают, как помогать быстрее. Любой из них может заблокировать отправку войск. Можно предложить голосование большинством, потеряв и своё вето, или разрешить ввод войск при внутреннем мятеже."}
     stake: {en: "How the alliance decides on troops", ru: "Как союз решает вопрос о войсках"}
     answers:
       majority:
@@ -489,15 +489,16 @@ cards:
           home: -4
           do:
             - propose_amendment: {organisation: CSTO, by: me, set: {votes: {use_of_force: majority}}}
-      days:
-        title: {en: "Propose decisions within three days", ru: "Предложить решать за три дня"}
+      revolts:
+        title: {en: "Propose troops against revolts", ru: "Предложить войска против мятежей"}
         act: law
-        costs: {influence: 1}
+        costs: {influence: 2}
         days: 0
         works:
-          says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
+          says: {en: "Your amendment is before the council. The opposition says that it is aimed at them.", ru: "Ваша поправка внесена в совет. Оппозиция считает, что она направлена против неё."}
+          home: -3
           do:
-            - propose_amendment: {organisation: CSTO, by: me, set: {days: 3}}
+            - propose_amendment: {organisation: CSTO, by: me, set: {in_case_of: {revolt: force}}}
       veto:
         title: {en: "Defend the veto", ru: "Защищать право вето"}
         act: talk
@@ -1502,14 +1503,14 @@ cards:
     bookmark: who-renews
     seats: [GEO]
     calls: trust
-    since: 2000-03-01
+    since: 2001-01-01
     until: 2001-03-31
     when: 'not member(GEO, CSTO) and not member(GEO, NATO) and status(GEO, NATO) != "applicant"'
     once: true
     place: Tbilisi
     speaker: {office: envoy, flag: be, called: {en: "Envoy from Brussels", ru: "Посланник из Брюсселя"}}
     title: {en: "Knocking on NATO's door", ru: "Стук в дверь НАТО"}
-    text: {en: "You told a newspaper that Georgia would knock on NATO's door in 2005. Parliament asks why not now. Every NATO member would have to agree, and Moscow would take the application itself as a threat.", ru: "Вы сказали газете, что в 2005 году Грузия постучится в дверь НАТО. Парламент спрашивает, почему не сейчас. Нужно согласие всех членов НАТО, а Москва сочтёт угрозой уже саму заявку."}
+    text: {en: "You told a newspaper that Georgia would knock on NATO's door in 2005. Parliament asks why not now. NATO will not consider a country with Russian bases or an open dispute over its land. Moscow would take even an application as a threat.", ru: "Вы сказали газете, что в 2005 году Грузия постучится в дверь НАТО. Парламент спрашивает, почему не сейчас. НАТО не станет рассматривать страну с российскими базами или нерешённым спором о земле. Москва сочтёт угрозой уже саму заявку."}
     stake: {en: "A guarantee, or a quarrel without one", ru: "Гарантия или ссора без гарантии"}
     answers:
       apply:
@@ -1517,6 +1518,7 @@ cards:
         act: pledge
         costs: {influence: 2}
         days: 0
+        when: 'not base_open(georgian-bases) and not disputed(RUS, GEO)'
         order: {kind: membership, option: "apply", organisation: NATO}
         works:
           says: {en: "You have applied to NATO. Relations with Moscow are much worse.", ru: "Вы подали заявку в НАТО. Отношения с Москвой намного хуже."}
