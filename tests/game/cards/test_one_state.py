@@ -1,6 +1,7 @@
 """A player's meters, money, influence and office are those of the world."""
 
 from datetime import date
+from pathlib import Path
 
 import pytest
 
@@ -101,3 +102,18 @@ def test_two_changes_of_government_in_one_upheaval_are_one_loss_of_office():
     world.now["day"] += 20
     call(lose_office, world, place, history.BY_COUP)
     assert (world.governments["lost_on"][place], world.governments["lost_by"][place]) == (game.day, history.BY_OVERTHROW)
+
+
+def test_an_old_save_shows_what_it_recorded_and_is_then_converted_once(tmp_path):
+    game = saves.load(Path(__file__).parents[2] / "released" / "e06bd7f" / "saves" / "cards-1992.article4")
+    cabinet, recorded = game.cabinet, game.cabinet.ledger.copy()
+    assert recorded.is_recorded and recorded.levels != game.meters(cabinet.state)
+    game.pass_time(game.day + 1, answers=False)
+    again = saves.load(saves.save(game, tmp_path / "again.article4"))
+    for one in (game, again):
+        ledger = one.cabinet.ledger
+        assert not ledger.is_recorded and ledger.levels == one.meters(cabinet.state)
+        assert ledger.past[: len(recorded.past)] == recorded.past
+    assert again.digest() == game.digest()
+    again.rewind(recorded.past[1][0])
+    assert again.cabinet.ledger.levels == recorded.past[1][1]

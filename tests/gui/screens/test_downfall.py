@@ -1,5 +1,6 @@
 """A government that has lost office has an ending of its own, from which one plays on, or goes on as whoever followed."""
 
+from datetime import date
 from itertools import combinations
 
 from gui.stage import Stage
@@ -11,16 +12,42 @@ from sim.gui.screens.flow.epilogue import Epilogue
 from sim.gui.screens.flow.game_screen import GameScreen
 
 
-def test_who_has_lost_office_is_told_why_and_plays_on_from_where_it_turned_or_as_his_successor():
-    game = Game.start("real-timeline", 1, {"ARM": "person"}, bookmark="forty-four-days")
+def doomed(tmp_path, *seats: str) -> Game:
+    """A game in which Armenia's government is voted out on 10 February 2022."""
+    path = tmp_path / "fall.yaml"
+    event = "events:\n  vote: {at: 2022-02-10, do: [{leader_exit: {state: ARM, how: voted_out}}]}\n"
+    card = (
+        "cards:\n  tax: {bookmark: bloody-january, seats: [ARM], opens: true, place: capital, speaker: {office: minister},\n"
+        "    title: A new tax, text: The budget is short., stake: Who pays,\n"
+        "    leave: {says: People are angry., home: -9},\n"
+        "    answers: {scrap: {title: Scrap it, works: {says: Good., home: 2}},\n"
+        "      keep: {title: Keep it, works: {says: Fine., trust: 2}}}}\n"
+    )
+    path.write_text(f"format: 3\nid: fall\ntitle: Fall\nextends: real-timeline\n{event}{card}", encoding="utf-8")
+    return Game.start(str(path), 1, dict.fromkeys(seats, "person"), bookmark="bloody-january")
+
+
+def test_one_of_several_players_sees_the_fall_once_and_the_others_play_on(tmp_path):
+    game = doomed(tmp_path, "ARM", "RUS")
+    stage = Stage(lambda app: GameScreen(app, game))
+    game.pass_time(date(2022, 2, 11), answers=False)
+    stage.step(count=3)
+    assert isinstance(stage.app.top, Downfall) and stage.app.top.cabinet.state == "ARM"
+    stage.click("downfall.leave")
+    stage.step(count=3)
+    assert isinstance(stage.app.top, GameScreen) and not game.is_over
+    stage.app.close()
+
+
+def test_who_has_lost_office_is_told_why_and_plays_on_from_where_it_turned_or_as_his_successor(tmp_path):
+    game = doomed(tmp_path, "ARM")
     cabinet, stage = game.cabinet, Stage(lambda app: GameScreen(app, game), size=(900, 520))
-    while not game.is_over:
-        game.pass_time(answers=False)
+    game.pass_time(game.last_day, answers=False)
     stage.step(count=3)
     ending = stage.app.top
     assert isinstance(ending, Downfall), "it comes up by itself"
     lost, fall = game.day, cabinet.ledger.fallen
-    assert stage.has("You have been voted out") and stage.has("The speaker") and stage.has("Home was 14 or less")
+    assert stage.has("You have been voted out") and stage.has("A new tax") and stage.has("Home stood at")
     notes = [note for note in stage.ui.notes if note.kind == "text" and not note.text.isdecimal()]  # numbers stand on the chart
     pairs = [
         (one.text, other.text) for one, other in combinations(notes, 2) if overlap(one.box.inset(2, 3), other.box.inset(2, 3))
