@@ -7,16 +7,16 @@ from sim.game.session import Game
 from sim.gui.i18n import chosen, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.painter import overlap
 from sim.gui.kit.widgets import button, tips_of
 from sim.gui.place_names import translated
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.battle.result import BattleEndWatcher
 from sim.gui.screens.battle.screen import PANEL, Operations
 from sim.gui.screens.cards.card_table import CardTable
-from sim.gui.screens.flow.dialogs import SCENES, draw_dialog
+from sim.gui.screens.flow.dialogs import draw_dialog
 from sim.gui.screens.flow.downfall import Downfall, ending_of
 from sim.gui.screens.flow.epilogue import remember
+from sim.gui.screens.flow.messages import draw_messages
 from sim.gui.screens.flow.tutorial import Tutorial
 from sim.gui.screens.flow.tutorial_steps import TAUGHT_FIGHT
 from sim.gui.screens.hud.council_layout import council_layout
@@ -31,7 +31,7 @@ from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.voting.council import council_panel
 from sim.gui.screens.voting.stakes_panel import stakes_panel
 from sim.gui.screens.voting.vote_count import draw_count
-from sim.gui.view_state import NOTE_SECONDS, View
+from sim.gui.view_state import View
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -39,9 +39,6 @@ if TYPE_CHECKING:
 SPEEDS = 5
 STARTLED = 0.5
 """Seconds for which input is ignored after something opens automatically, because it was meant for the previous view."""
-READ_FIRST = ("operations.back.to", "tutorial", "operations.news", "event", "event.before", "panel", "waits.decisions",
-              "waits.motions")  # fmt: skip
-"""Ids of the widgets that notifications must not cover."""
 
 
 class GameScreen:
@@ -165,7 +162,7 @@ class GameScreen:
         if self.tutorial is not None and not view.hidden:
             self.tutorial.draw(ui, self, places["free"])
         self.hearing.listen(ui, self.table)
-        self.messages(ui)
+        draw_messages(ui, view)
         self.wishes()
 
     def sight(self) -> tuple[Any, ...]:
@@ -364,42 +361,6 @@ class GameScreen:
             self.show(wish)
         if view.dialog is None and view.count is None and view.handing is None:
             self.escape(self.app.ui)
-
-    # -- messages -----------------------------------------------------------------------------------------------------
-    def messages(self, ui: Ui) -> None:
-        """Draw the notifications below the top bar."""
-        view = self.view
-        if view.dialog is not None and view.dialog[0] in SCENES:
-            view.messages.clear()  # no notifications over a scene
-        view.messages = [message for message in view.messages if self.app.now - message.since < NOTE_SECONDS]
-        y = HEIGHT + 14.0
-        c = ui.colours
-        others = [other for name in READ_FIRST if (other := ui.place_of(name)) is not None]
-        coming, orders = ui.place_of("operations.coming"), ui.place_of("operations.orders")
-        beside = coming if coming is not None and orders is not None and orders.y - coming.bottom > 90 else None
-        for message in view.messages:
-            most = beside.w if beside is not None else min(620.0, ui.screen.w * 0.6)
-            wide = min(most, ui.text_width(message.text, 14, "medium") + 52)
-            high = ui.paragraph_height(wide - 46, message.text, 14, "medium")
-            box = Box((ui.screen.w - wide) / 2, y, wide, high + 14)
-            if beside is not None:  # keep the battle map clear
-                box = box._replace(x=beside.right - wide, y=max(y, beside.bottom + 8))
-            is_at_foot = False
-            for other in sorted(others, key=lambda one: -one.h):  # next to a card, and below anything smaller
-                if overlap(box, other):
-                    is_card = other.h > 0.6 * ui.screen.h
-                    if is_card and other.x < wide + 22:  # no space next to the card: cover its bottom, where no text starts
-                        box = box._replace(x=(other.x + other.right - wide) / 2, y=other.bottom - box.h - 12 - (y - HEIGHT - 14))
-                        is_at_foot = True
-                    elif is_card:
-                        box = box._replace(x=other.x - wide - 14)
-                    else:
-                        box = box._replace(y=other.bottom + 8)
-            colour = c.danger if message.kind == "refusal" else c.gold
-            ui.panel(box, 6, 255, colour)
-            ui.icon("ban" if message.kind == "refusal" else "info", box.x + 12, box.y + 9, 16, colour)
-            ui.paragraph(Box(box.x + 36, box.y + 7, wide - 46, high), message.text, 14, c.text, "medium")
-            y = y + box.h + 6 if is_at_foot else box.bottom + 6
 
 
 OPENINGS = (
