@@ -23,8 +23,8 @@ bookmarks:
         aims:
           state-house:
             title: {en: "You sleep in State House", ru: "Вы ночуете в президентском дворце"}
-            text: {en: "The junta loses State House, or agrees to a settlement.", ru: "Хунта теряет дворец или идёт на соглашение."}
-            condition: 'not place_held(state-house) or outcome(freetown-1997) == "settled"'
+            text: {en: "The junta is defeated, or agrees to a settlement.", ru: "Хунта разбита или идёт на соглашение."}
+            condition: 'outcome(freetown-1997) == "government_fallen" or outcome(freetown-1997) == "settled"'
             by: 1999-04-30
             won: {en: "The junta no longer has the house to itself. The furniture has gone.", ru: "Дворец больше не принадлежит одной хунте. Мебели в нём уже нет."}
             lost: {en: "The junta was not driven out. You know Conakry quite well by now.", ru: "Хунту не выгнали. Конакри вы уже неплохо знаете."}

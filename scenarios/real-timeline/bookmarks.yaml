@@ -105,7 +105,7 @@ bookmarks:
             lost: {en: "At the roll call a neighbour was missing.", ru: "На перекличке недосчитались соседа."}
           capital:
             title: {en: "Dushanbe, Kurgan-Tyube and Gharm", ru: "Душанбе, Курган-Тюбе и Гарм"}
-            text: {en: "The rebels hold none of the three towns.", ru: "Ни один из трёх городов не занят мятежниками."}
+            text: {en: "You hold all three towns, uncontested.", ru: "Все три города ваши, и за них не идут бои."}
             condition: 'place_held(dushanbe) and place_held(kurgan-tyube) and place_held(gharm)'
             day: 1993-12-31
             won: {en: "Your decrees reach all three towns. Some are read.", ru: "Ваши указы доходят до всех трёх городов. Некоторые читают."}

@@ -21,12 +21,12 @@ bookmarks:
         aims:
           rivas:
             title: {en: "No rebel flag over Rivas", ru: "Над Ривасом нет флага мятежников"}
-            text: {en: "The rebels never hold Rivas, and the government is not overthrown.", ru: "Мятежники не занимают Ривас, правительство не свергнуто."}
+            text: {en: "Rivas is never lost or contested, and the government is not overthrown.", ru: "Ривас не потерян и за него не идут бои, правительство не свергнуто."}
             condition: 'place_held(rivas) and not overthrown(NIC)'
             day: 2011-11-30
             always: true
             won: {en: "The flag over Rivas has faded, but it is the same one.", ru: "Флаг над Ривасом выцвел, но это всё тот же флаг."}
-            lost: {en: "Another flag went up, and everybody saw it.", ru: "Подняли другой флаг, и это видели все."}
+            lost: {en: "Another flag was seen where only yours should fly.", ru: "Там, где должен быть только ваш флаг, видели чужой."}
           ocean:
             title: {en: "Somebody crosses the ocean", ru: "Кто-то пересекает океан"}
             text: {en: "Siberian troops arrive as part of a collective force.", ru: "Сибирские войска прибывают в составе коллективных сил."}

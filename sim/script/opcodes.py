@@ -182,7 +182,7 @@ TRUST_METER = question(
     "trust_meter", (STATE,), A_NUMBER, "the Trust meter, 0 to 100: the chance that allies send troops against an attack",
     example="trust_meter(KGZ) > 50", high=100.0,
 )  # fmt: skip
-PLACE_HELD = question("place_held", (PLACE,), A_TRUTH, "false while a challenger holds a town, or a place that a crisis names")
+PLACE_HELD = question("place_held", (PLACE,), A_TRUTH, "whether a town, or a place of a crisis, is neither lost nor contested")
 OVERTHROWN = question(
     "overthrown", (STATE,), A_TRUTH, "whether a government of the state has been overthrown since the run or game began",
     follows=(SETBACKS, "overthrown"),

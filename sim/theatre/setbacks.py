@@ -15,7 +15,7 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
     for index in range(words.PLACES):
         for place in range(world.places.shape[0]):
             if is_same_place(world, place, theatre, index):
-                world.places[place].lost = 1 if final_status(world, theatre, index) == words.LOST else 0
+                world.places[place].lost = 1 if final_status(world, theatre, index) != words.HELD else 0
     if holder < 0:
         return
     has_gained = contest.outcome == words.FROZEN_LINE and ratio(contest.taken, contest.wanted) > contest.begun

@@ -93,11 +93,11 @@ def is_same_place(world: WorldRows, place: int, theatre: int, index: int) -> boo
 
 @rule
 def place_held(world: WorldRows, place: int) -> bool:
-    """Return False if a challenger holds a named place today, during a fight or since its end."""
+    """Return False if a challenger holds or contests a named place today, during a fight or since its end."""
     is_lost = world.places[place].lost == 1
     for theatre in range(world.theatres.shape[0]):
         if world.theatres[theatre].crisis > 0:
             for index in range(words.PLACES):
                 if is_same_place(world, place, theatre, index):
-                    is_lost = world.theatre_places[theatre, index].status == words.LOST
+                    is_lost = world.theatre_places[theatre, index].status != words.HELD
     return not is_lost

@@ -31,7 +31,7 @@ states:
   BOR: {name: {en: Borland}, capital: {name: B, latitude: 54, longitude: 27}, population: 10000000, gdp: 20000000000,
         active_military: 70000, democracy: 0.3, stability: 0.6, opinion: 0.55}
   CEL: {name: {en: Celia}, capital: {name: C, latitude: 43, longitude: 74}, population: 5000000, gdp: 2000000000,
-        active_military: 9000, democracy: 0.5, stability: 0.35, opinion: 0.4}
+        active_military: 9000, democracy: 0.5, stability: 0.35, opinion: 0.4, towns: {ford: {name: Ford, at: [74, 43]}}}
   FEN: {name: {en: Fenland}, capital: {name: F, latitude: 52, longitude: 21}, population: 38000000, gdp: 200000000000,
         active_military: 150000, democracy: 0.85, stability: 0.8}
   GAR: {name: {en: Garland}, capital: {name: G, latitude: 50, longitude: 20}, population: 3800000, gdp: 20000000000,

@@ -15,11 +15,13 @@ from sim.gui.screens.common.objective_text import fact_words, goal_text, truth_w
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
 
-ROOMY, LEAST = 84.0, 42.0
+ROOMY, LEAST = 80.0, 42.0
 """Heights of a goal's row: with its fact in two lines, and without it."""
 HEAD = 50.0
 SHOWN = 3
 """Decided goals are shown until there are this many goals in the box."""
+RAREST = 0.01
+"""No open goal is shown as certain or impossible: the rollouts are too few, and leave the player out."""
 ENOUGH = 0.3
 """The share of a forecast's rollouts from which its chances are shown."""
 
@@ -89,7 +91,7 @@ def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, box: Box) -> None:
     shown = [*lines[: fits - 1], " ".join(lines[fits - 1 :])] if len(lines) > fits > 0 else lines[:fits]
     for place, line in enumerate(shown):
         ui.text(box.x, box.y + 20 + 15 * place, line, 12, c.second, most=box.w)
-    y, chance = box.y + 20 + 15 * len(shown), watch.known.get(goal.name)
+    y, chance = box.y + 22 + 15 * len(shown), watch.known.get(goal.name)
     if goal.is_open:
         hue, icon = (c.good, "check") if goal.holds else (c.bad, "x")
         words = translate("true today") if goal.holds else translate("not true today")
@@ -103,7 +105,7 @@ def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, box: Box) -> None:
         if chance is not None:
             ui.box(track._replace(w=max(6.0, track.w * chance)), odds_colour(ui, chance), 3)
         colour = c.third if chance is None else odds_colour(ui, chance)
-        ui.text(box.right, y, "…" if chance is None else percent(chance), 13, colour, "medium", "right")
+        ui.text(box.right, y, "…" if chance is None else percent(min(max(chance, RAREST), 1.0 - RAREST)), 13, colour, "medium", "right")
     tip = box._replace(h=box.h - 6)
     ui.hit(f"table.need.{goal.name}", tip, focusable=False)
     explain(ui, f"table.need.{goal.name}", tip, partial(goal_tip, watch.view, goal))
