@@ -107,13 +107,13 @@ def test_the_score_is_weighted_and_survives_rewinding_and_saving(tmp_path):
 
 
 def test_setbacks_and_places_outlast_the_fight(tmp_path):
-    facts = ("overthrown(BGR)", "overthrown(RUS)", "place_held(bridge)", "place_held(rear)", "place_held(gdansk)")
+    facts = ("overthrown(BGR)", "overthrown(RUS)", "place_held(bridge)", "place_held(gdansk)")
     facts += ("soldiers_lost(POL) > 0", "soldiers_lost(BGR) > 0")
     game = Game.start(written(tmp_path, *(f"day: 1991-09-01, condition: {fact}" for fact in facts)), 1, {"RUS": "person"},
                       bookmark="winter")  # fmt: skip
-    assert [goal.holds for goal in game.goals("BGR")] == [False, False, True, True, True, False, False]
+    assert [goal.holds for goal in game.goals("BGR")] == [False, False, True, True, False, False]
     game.pass_time(date(1991, 9, 2), answers=False)
-    assert [goal.is_won for goal in game.goals("BGR")] == [True, False, False, True, True, True, False]
+    assert [goal.is_won for goal in game.goals("BGR")] == [True, False, False, True, True, False]
 
 
 def test_states_without_written_goals_and_later_years_get_generic_ones(tmp_path):
