@@ -105,7 +105,15 @@ def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, box: Box) -> None:
         if chance is not None:
             ui.box(track._replace(w=max(6.0, track.w * chance)), odds_colour(ui, chance), 3)
         colour = c.third if chance is None else odds_colour(ui, chance)
-        ui.text(box.right, y, "…" if chance is None else percent(min(max(chance, RAREST), 1.0 - RAREST)), 13, colour, "medium", "right")
+        ui.text(
+            box.right,
+            y,
+            "…" if chance is None else percent(min(max(chance, RAREST), 1.0 - RAREST)),
+            13,
+            colour,
+            "medium",
+            "right",
+        )
     tip = box._replace(h=box.h - 6)
     ui.hit(f"table.need.{goal.name}", tip, focusable=False)
     explain(ui, f"table.need.{goal.name}", tip, partial(goal_tip, watch.view, goal))
