@@ -15,6 +15,7 @@ RULE_FLOORS = ("compiler", "vocab", "world", "charter", "dynamics", "judgement",
 RULE_FILES = (
     "engine/day.py", "engine/batch_loop.py", "engine/branches.py", "engine/crisis_rollouts.py", "engine/motions.py",
     "orders/edits.py",
+    "engine/quotes.py", "orders/deal_orders.py",
     "orders/prices.py", "orders/initiatives.py", "engine/risks.py", "engine/council_days.py",
 )  # fmt: skip
 """Files in higher layers that also contain compiled functions."""
