@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Protocol, TypeVar
 
 import numpy as np
 
-from sim.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE_ANSWERED, begin, simulate_until
+from sim.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE_ANSWERED, begin_if_new, simulate_until
 from sim.engine.run import drain
 from sim.history.record_reader import report
 from sim.history.record_references import unknown_state_diagnostics, with_state_ids
@@ -83,11 +83,13 @@ class HistoryReplay:
     """A replay of recorded history. `live_to` advances it, and `space` is the world state at the start of the current day."""
 
     def __init__(self, start: BuiltScenario, occasions: Iterable[Occasion]) -> None:
-        """Start on the first day of a scenario, with the rows of its record."""
+        """Start on the first day of a scenario, or on the later day that `start` has reached, with the rows of its record."""
         every = with_state_ids(occasions, start.scenario)
         names = start.names
         self.space = start.world(PAST)
-        begin(self.space.world, start.setting)
+        begin_if_new(self.space.world, start.setting)
+        self.events: list[np.record] = []
+        """The chronicle of the days replayed so far."""
         self._states: tuple[str, ...] = names.states
         self._crises = {names.event(one.event): one for one in crises_of(every) if names.knows("events", one.event)}
         self._seats = sorted(seat_changes(every, names))
@@ -128,7 +130,7 @@ class HistoryReplay:
                 self._decide()
                 why = int(simulate_until(world, self._setting, self.day + 1, OF_NOBODY))
                 why = TO_BE_ANSWERED if why == AT_THE_DAY else why
-            drain(self.space)
+            self.events.extend(drain(self.space)[0])
             if why == AT_AN_ERROR:
                 fault = kinds.FAULTS[int(world.now["fault"][0])]
                 raise RecordError(f"history cannot be replayed as recorded: {fault} on {date.fromordinal(self.day)}")

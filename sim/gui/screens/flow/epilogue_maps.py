@@ -1,6 +1,4 @@
-"""Two small maps of the alliance, at the start and at the end of the game. They are rendered in a background thread."""
-
-from datetime import date
+"""Small maps of the alliance at the end of each history. They are rendered in a background thread."""
 
 import numpy as np
 import pygame
@@ -25,12 +23,11 @@ ALLIED = {kinds.MEMBER: "member", kinds.LEAVING: "member", kinds.FROZEN: "suspen
 
 
 class AllianceMaps:
-    """The two maps, cached for each requested size."""
+    """A map for each history, cached for each requested size."""
 
-    def __init__(self, game: Game, home: str) -> None:
-        """Create the maps; `home` is the state to keep near the centre."""
-        self.game, self.home = game, home
-        self.start = Snapshot(game.beginning.start.space, game.names)
+    def __init__(self, game: Game, home: str, snapshots: list[Snapshot]) -> None:
+        """Create the maps of `snapshots`; `home` is the state to keep in view, or ""."""
+        self.game, self.home, self.snapshots = game, home, snapshots
         self.worker = Worker("epilogue")
         self.kept: dict[tuple[int, int], list[pygame.Surface]] = {}
         self.asked: tuple[int, int] | None = None
@@ -48,38 +45,25 @@ class AllianceMaps:
         """End the thread."""
         self.worker.close()
 
-    def draw(self, ui: Ui, box: Box) -> None:
-        """Draw both maps with their years, or a placeholder until they are ready."""
+    def draw(self, ui: Ui, boxes: list[Box]) -> None:
+        """Draw each map in its box, or a placeholder until they are ready."""
         c = ui.colours
-        ui.text(box.x, box.y, translate("The alliance").upper(), 14, c.second, "bold", spacing=1.4)
         self.take(self.worker.take())
-        size: tuple[int, int] | None = None
-        parts = Box(box.x, box.y + 28, box.w, box.h - 28).columns(2, 14)
-        for place, (snapshot, part) in enumerate(zip((self.start, self.game.snapshot), parts, strict=True)):
-            picture = part._replace(h=part.h - 54)
-            size = size or ui.device(picture).size  # use one size for both, regardless of rounding
-            if size not in self.kept and self.asked != size and size[0] > 8 and size[1] > 8:
-                self.asked = size
-                self.paint(size, ui.theme.palette_name, ui.theme.scale)
+        size = ui.device(boxes[0]).size  # use one size for all, regardless of rounding
+        if size not in self.kept and self.asked != size and size[0] > 8 and size[1] > 8:
+            self.asked = size
+            self.paint(size, ui.theme.palette_name, ui.theme.scale)
+        for place, picture in enumerate(boxes):
             if size in self.kept:
                 ui.blit(self.kept[size][place], ui.device(picture), 0)
             else:
                 ui.fill(picture, c.bar)
                 ui.middle_text(picture, translate("The map is being drawn …"), 13, c.third)
-            ui.box(picture, (255, 255, 255, 0), 2, c.gold if place else c.edge)
-            signed = snapshot.world.seats["status"][snapshot.focus] == kinds.SIGNATORY
-            count = len(snapshot.members())
-            year = date.fromordinal(snapshot.day - place).year  # the last simulated day
-            words = translate("{year}: {n} members", year=year, n=count)
-            if count < int(signed.sum()):  # the treaty is not in force yet
-                words = translate("{year}: {n} signatures", year=year, n=int(signed.sum()))
-            ui.text(part.x, picture.bottom + 8, words, 16, c.text, "medium", most=part.w)
-            cohesion = translate("cohesion {n}", n=f"{100 * snapshot.organisation('cohesion'):.0f}")
-            ui.text(part.x, picture.bottom + 31, cohesion, 14, c.second, most=part.w)
+            ui.box(picture, (255, 255, 255, 0), 2, c.edge if place else c.gold)
 
     def paint(self, size: tuple[int, int], palette: str, density: float) -> None:
-        """Ask the worker to render both maps at a size."""
-        lands = (self.land(self.start), self.land(self.game.snapshot))
+        """Ask the worker to render the maps at a size."""
+        lands = [self.land(snapshot) for snapshot in self.snapshots]
         self.worker.want(lambda: (size, [render_preview(land, size, palette, density) for land in lands]))
 
     def land(self, snapshot: Snapshot) -> PreviewData:
@@ -95,11 +79,13 @@ class AllianceMaps:
         return PreviewData(projection_of(scenario.map), centre, across, owners, holders, tuple(sorted(keys.items())), allied)
 
     def view(self) -> tuple[tuple[float, float], float]:
-        """Return the centre and width that show the capitals of past and present members around the player's country."""
+        """Return the centre and width that show the capitals of the members in any history around the player's country."""
         scenario = self.game.scenario
-        codes = {*self.start.members(), *self.game.snapshot.members(), self.home}
+        members = [code for snapshot in self.snapshots for code in snapshot.members()]
+        home = self.home or next(iter(members), self.game.names.states[0])
+        codes = {*members, home}
         places = np.array([(scenario.states[code].capital.longitude, scenario.states[code].capital.latitude) for code in codes])
-        own = scenario.states[self.home].capital
+        own = scenario.states[home].capital
         near = np.abs(places[:, 0] - own.longitude) < 60.0  # an overseas ally would force a world map
         low, high = places[near].min(axis=0), places[near].max(axis=0)
         longitude, latitude = map(float, (low + high) / 2)

@@ -1,0 +1,166 @@
+"""The history that the players made, beside the record and beside the same game left to their ministers.
+
+A difference is traced to a decision by bisection: had ministers taken over just before that decision, the result would have been
+another; had they taken over just before the next one, it would have been the same. All alternatives share the game's seed.
+"""
+
+from datetime import date
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from sim.game.core.bookmarks import past_of
+from sim.game.core.snapshot import Snapshot
+from sim.game.session import Game
+from sim.game.turns.copies import copy_of
+from sim.history.replay_record import HistoryReplay
+from sim.orders import card_actions
+from sim.report.facts import CATEGORIES, FIGHT, FORCE, Fact, Key, facts
+
+GOAL = "goal"
+"""The category of a goal's result. Its key continues with the state and the goal's id."""
+
+
+class Outcome(NamedTuple):
+    """The end of one history."""
+
+    snapshot: Snapshot
+    facts: dict[Key, Fact]
+    scores: dict[str, float]
+    """The score of each player. Empty for the record."""
+
+    def value(self, key: Key) -> str | None:
+        """Return the value of a fact, or None if this history lacks it."""
+        return self.facts[key].value if key in self.facts else None
+
+
+class DecisionPoint(NamedTuple):
+    """A player's decision: its day, how many of that day's orders precede it, and its entry in the order log."""
+
+    day: int
+    given: int
+    entry: dict[str, Any]
+
+
+class Difference(NamedTuple):
+    """A fact of at least one history. `is_yours` if it differs from the game left to ministers."""
+
+    key: Key
+    is_yours: bool
+    leaves_record: bool
+
+
+def outcome_of(game: Game) -> Outcome:
+    """Return the results of a game up to its present day."""
+    found = facts(game.space.world, game.course.events[: game.seen_events], game.names)
+    for state in game.seats.people:
+        found |= {(GOAL, state, goal.name): Fact(goal.result) for goal in game.goals(state)}
+    return Outcome(game.snapshot, found, {state: game.score(state) for state in game.seats.people})
+
+
+def decision_points(game: Game) -> list[DecisionPoint]:
+    """Return the players' decisions so far, oldest first. A card answer and the order that it gives are one decision."""
+    course, found = game.course, []
+    entries = course.entries[: course.orders_before(game.day) + game.given_today]
+    for index, entry in enumerate(entries):
+        is_card, day = entry["kind"] == card_actions.KIND, course.order_days[index]
+        if entry["by"] != "person" or entry.get("state") not in game.seats.people or (is_card and entry["part"] != "taken"):
+            continue
+        point = DecisionPoint(day, index - course.orders_before(day), entry)
+        if is_card and found and (found[-1].day, found[-1].given + 1) == point[:2] and _gives_order(game, entry):
+            point = point._replace(given=found.pop().given)
+        found.append(point)
+    return found
+
+
+def _gives_order(game: Game, entry: dict[str, Any]) -> bool:
+    card = game.cabinets[entry["state"]].cards.get(entry["card"])
+    answer = card.answers.get(entry["answer"]) if card is not None else None
+    return answer is not None and answer.order is not None
+
+
+def play_on_from(game: Game, point: DecisionPoint) -> None:
+    """Start a new branch just before a decision. In a month that was played under other rules, it starts on the first."""
+    game.rewind(point.day)
+    if game.day == point.day:
+        game.give_again(point.given)
+    game.branch_here()
+
+
+class Alternatives:
+    """Compares a game with its alternatives. It works on a copy, so all but the constructor may run in another thread."""
+
+    def __init__(self, game: Game) -> None:
+        self._game = copy_of(game)
+        self._game.speak(game.names)
+        self.yours = outcome_of(self._game)
+        self.decisions = decision_points(game)
+        self._outcomes = {len(self.decisions): self.yours}
+        self.is_traceable = all(frame.origin != "other rules" for frame in game.course.keyframes)
+        """False if part of the game was played under an earlier version's rules, which would explain differences too."""
+
+    @property
+    def ministers(self) -> Outcome:
+        """The same game without any decision of the players."""
+        return self._before(0)
+
+    @cached_property
+    def record(self) -> Outcome | None:
+        """Recorded history up to the same day, or None if the scenario has no record that reaches it."""
+        game = self._game
+        occasions = past_of(game.setup.scenario)
+        if not occasions or game.day - 1 > int(game.setting.history["record_until"][0]):
+            return None
+        replay = HistoryReplay(game.beginning.start, occasions)
+        replay.live_to(game.day)
+        names = game.names.without_renames().with_renames(replay.events)
+        # The replay fixes decisions and outcomes. Its death tolls and troop numbers are the model's, not the record's.
+        found = {key: fact._replace(size=0.0) for key, fact in facts(replay.space.world, replay.events, names).items()}
+        return Outcome(Snapshot(replay.space, names), found, {})
+
+    def differences(self) -> list[Difference]:
+        """Return what the players changed, then other departures from the record, then the fights and forces common to all."""
+        yours, ministers, record = self.yours, self.ministers, self.record
+        every = {**(record.facts if record else {}), **ministers.facts, **yours.facts}
+        found = [
+            Difference(key, yours.value(key) != ministers.value(key), record is not None and yours.value(key) != record.value(key))
+            for key in every
+            if key[0] != GOAL
+        ]
+        shown = (one for one in found if one.is_yours or one.leaves_record or one.key[0] in (FIGHT, FORCE))
+        return sorted(
+            shown, key=lambda one: (not one.is_yours, not one.leaves_record, CATEGORIES.index(one.key[0]), every[one.key].day)
+        )
+
+    def cause(self, key: Key) -> DecisionPoint | None:
+        """Return the decision that settled a fact, or None if the ministers reach the same or the game is not traceable."""
+        wanted = self.yours.value(key)
+        if not self.is_traceable or self.ministers.value(key) == wanted:
+            return None
+        differs, agrees = 0, len(self.decisions)
+        while agrees - differs > 1:
+            middle = (differs + agrees) // 2
+            if self._before(middle).value(key) == wanted:
+                agrees = middle
+            else:
+                differs = middle
+        return self.decisions[differs]
+
+    def _before(self, decision: int) -> Outcome:
+        """Return the outcome if ministers take over just before the decision with this index."""
+        if decision not in self._outcomes:
+            game = copy_of(self._game)
+            game.speak(self._game.names)
+            play_on_from(game, self.decisions[decision])
+            leave_to_ministers(game, self._game.day)
+            self._outcomes[decision] = outcome_of(game)
+        return self._outcomes[decision]
+
+
+def leave_to_ministers(game: Game, until: int | date) -> None:
+    """Advance a game without any answer of its players. A fallen government's successor carries on."""
+    end = until.toordinal() if isinstance(until, date) else until
+    while True:
+        game.pass_time(end, answers=False)
+        fallen = [cabinet for cabinet in game.cabinets.values() if cabinet.ledger.fallen is not None]
+        if game.day >= end or not [cabinet for cabinet in fallen if cabinet.follow() is None]:
+            return
