@@ -104,12 +104,13 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     if name == "tutorial":
         return tutorial_step(app, about or "answer")
     game = game_of(wanted)
+    if name == "verdict":
+        return with_ending(app, game)
     screen = GameScreen(app, game)
     app.push(screen)
     open_place(screen, "actions" if name == "agenda" else name, about)
     app.settle(4)
     settle_forecasts(app, screen.view)
-    settle_verdict(app, screen.view)
     screen.ground.wait()
     app.settle(4)
     return app
@@ -167,8 +168,6 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     Raises:
         ValueError: If there is no such bookmark or card, or the card does not apply to the state or day.
     """
-    from sim.gui.screens.flow.epilogue import Epilogue
-
     scenario = start_of(wanted.scenario, (), "scripted", False).scenario
     is_general = about in generic_cards()  # generic cards apply to any state and day
     chosen, card = bookmark_in(scenario, "" if is_general else about), scenario.cards.get(about)
@@ -189,12 +188,7 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
         return app
     if name == "ending":
         advance_to(game, date.fromordinal(game.last_day + 1))
-        ending = Epilogue(app, game)
-        app.push(ending)
-        app.settle(3)
-        ending.wait()
-        app.settle(3)
-        return app
+        return with_ending(app, game)
     if wanted.day is not None:
         advance_to(game, date_in(game, wanted.day))
     elif card is not None and not wanted.save:
@@ -357,12 +351,16 @@ def settle_forecasts(app: App, view: View) -> None:
         ticket.result(PATIENCE)
 
 
-def settle_verdict(app: App, view: View) -> None:
-    """Wait until a verdict that the screen asked for has been reached."""
-    if view.judging is not None:
-        view.judging.thread.join(PATIENCE)
-        app.now += 1.0
-        app.settle(2)
+def with_ending(app: App, game: Game) -> App:
+    """Show a game's ending once its alternative histories and their maps are ready."""
+    from sim.gui.screens.flow.epilogue import Epilogue
+
+    ending = Epilogue(app, game)
+    app.push(ending)
+    for _ in range(2):  # the maps are requested only once the histories are known
+        ending.wait()
+        app.settle(3)
+    return app
 
 
 def open_place(screen: GameScreen, name: str, about: str) -> None:

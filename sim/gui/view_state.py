@@ -33,7 +33,7 @@ class View(NotificationState):
     """Extends `NotificationState` with the open panels and dialogs and with control of the clock."""
 
     SHOWS = frozenset(
-        ("seat", "panel", "shown", "count", "dialog", "hidden", "handing", "judging", "changed_at", "game", "beside")
+        ("seat", "panel", "shown", "count", "dialog", "hidden", "handing", "changed_at", "game", "beside")
     )  # fmt: skip
     """Attributes whose changes require a redraw. Only the clock widget shows whether time is running."""
 
@@ -66,7 +66,6 @@ class View(NotificationState):
         self.saving: Autosave | None = None
         """The autosave being written in the background."""
         self.settled: set[Any] = set()
-        self.judging: Any = None
         self.wish_centre: str | None = None
         self.asked_card = ""
         """The card that presents a pending decision, until it is answered or dismissed."""

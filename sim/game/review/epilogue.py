@@ -11,6 +11,7 @@ from sim.vocab.cards import LEFT
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet
     from sim.game.cards.ledger import Ledger
+    from sim.game.core.protocols import GameView
     from sim.game.session import Game
 
 BARELY = 4.0
@@ -63,10 +64,15 @@ def goal_results(cabinet: "Cabinet") -> list[GoalResult]:
 
 
 def greatest_war(cabinet: "Cabinet") -> TerritorialWar | None:
-    """Return the state's deadliest interstate war, counting deaths during the game only; None if below `GREAT`."""
-    samples, place = cabinet.game.course.samples, cabinet.place
+    """Return `deadliest_war` for a government's state."""
+    return deadliest_war(cabinet.game, cabinet.place)
+
+
+def deadliest_war(game: "GameView", place: int) -> TerritorialWar | None:
+    """Return a state's deadliest interstate war, counting deaths during the game only; None if below `GREAT`."""
+    samples = game.course.samples
     first, last = samples[0].waged, dict[int, TerritorialWar]()
-    for known in (*(sample.waged for sample in samples if sample.day <= cabinet.game.day), waged(cabinet.game.space.world)):
+    for known in (*(sample.waged for sample in samples if sample.day <= game.day), waged(game.space.world)):
         last |= {serial: war for serial, war in known.items() if place in (war.by, war.on)}
     since = [war._replace(dead=war.dead - (first[serial].dead if serial in first else 0.0)) for serial, war in last.items()]
     worst = max(since, key=lambda war: war.dead, default=None)

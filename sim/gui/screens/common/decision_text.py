@@ -5,6 +5,7 @@ A scripted choice uses its author's text and a list of its effects. The text of 
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from sim.gui.game_reader import GameQueries
 from sim.gui.i18n import translate, translate_term
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.icons import CHOICE_WORDS, men
@@ -110,10 +111,10 @@ def option_words(kind: str, option: str) -> str:
     return translate(words) if words else sentence_case(translate_term(option))
 
 
-def order_words(view: View, entry: dict[str, Any]) -> str:
+def order_words(view: GameQueries, entry: dict[str, Any]) -> str:
     """Format an entry of the order log, such as "Admission of Eskaria: aye" or "Lobby: Costerra"."""
-    if "card" in entry and view.game.cabinet is not None:
-        card = view.game.cabinet.cards[entry["card"]]
+    if "card" in entry:
+        card = view.game.cabinets[entry["state"]].cards[entry["card"]]
         title = localised_name(card.title).format(whom=view.state_name(entry["whom"] or None), what="")
         return f"{title}: {localised_name(card.answers[entry['answer']].title)}"
     kind, option = str(entry["kind"]), str(entry["option"])
@@ -130,7 +131,7 @@ def order_words(view: View, entry: dict[str, Any]) -> str:
     return translate("{kind}: {option}", kind=name, option=what) if what else name
 
 
-def voted_on(view: View, serial: int) -> str:
+def voted_on(view: GameQueries, serial: int) -> str:
     """Return the title of a decided motion on this branch, or an empty string if it is undecided."""
     found = next((row for row in reversed(view.game.course.rulings) if int(row.ruling.serial) == serial), None)
     return sentence_case(describe_motion(found.ruling, view.game.names)) if found is not None else ""

@@ -2,31 +2,41 @@
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.core.monthly_samples import TerritorialWar
-from sim.game.review.epilogue import GoalResult, greatest_war
+from sim.game.review.epilogue import deadliest_war, greatest_war
+from sim.game.session import Game
 from sim.gui.i18n import chosen, translate
 from sim.gui.number_format import format_number
-from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.common.objective_text import goal_text
 from sim.report.phrases import with_article
+from sim.scenario.models.name_index import Names
 
 
-def headline_words(cabinet: Cabinet, named: GoalResult | None) -> tuple[str, str]:
-    """Return the epilogue's headline and text. A war between states takes priority over any goal."""
-    words = scenario_text(named.entry.won if named.is_won else named.entry.lost) if named is not None else ""
-    war = greatest_war(cabinet)
-    if war is not None:
-        is_mine = war.by == cabinet.place
-        state = other_side(cabinet, war)
-        headline = translate("Your war in {state}", state=state) if is_mine else translate("War with {state}", state=state)
+def headline_words(game: Game, state: str) -> tuple[str, str]:
+    """Return the ending's headline and text for the player of a state, or for a spectator if `state` is empty.
+
+    The end of the state comes first, then a war with another state, then the goal that has a headline.
+    """
+    place = game.names.state(state) if state else -1
+    if (ending := game.ending) is not None and place >= 0 and game.snapshot.state("ended", state):
+        return translate("The end of the state"), f"{ending.words}."
+    decided = [goal for goal in (game.goals(state) if state else ()) if not goal.is_open]
+    named = max(decided, key=lambda goal: (goal.headline is not None, goal.is_won, goal.weight), default=None)
+    closing = None if named is None else named.won if named.is_won else named.lost
+    words = goal_text(game, named, closing) if named is not None and closing is not None else ""
+    if place >= 0 and (war := deadliest_war(game, place)) is not None:
+        other = other_side(game.names, place, war)
+        headline = translate("Your war in {state}", state=other) if war.by == place else translate("War with {state}", state=other)
         return headline, f"{dead_words(war.dead)} {words}".strip()
-    if named is None:
-        return translate("Time is up"), ""
-    entry = named.entry
-    return scenario_text((entry.headline if named.is_won else entry.missed) or entry.title), words
+    if named is not None and (title := named.headline if named.is_won else named.missed) is not None:
+        return goal_text(game, named, title), words
+    if ending is not None and ending.words:
+        return ending.words, words
+    return translate("The history you made") if game.is_over and state else translate("The history so far"), words
 
 
-def other_side(cabinet: Cabinet, war: TerritorialWar) -> str:
-    """Return the name of the opposing state, for use in a sentence."""
-    state = cabinet.game.names.text("states", war.on if war.by == cabinet.place else war.by)
+def other_side(names: Names, place: int, war: TerritorialWar) -> str:
+    """Return the name of the state that fought the one with the index `place`, for use in a sentence."""
+    state = names.text("states", war.on if war.by == place else war.by)
     return with_article(state) if chosen["language"] == "en" else state
 
 
@@ -40,7 +50,7 @@ def meanwhile_words(cabinet: Cabinet) -> str:
     war = greatest_war(cabinet)
     if war is None:
         return ""
-    state = other_side(cabinet, war)
+    state = other_side(cabinet.game.names, cabinet.place, war)
     if war.by == cabinet.place:
         return translate("Your war in {state} has killed {n} so far.", state=state, n=format_number(war.dead))
     return translate("The war with {state} has killed {n} so far.", state=state, n=format_number(war.dead))

@@ -237,7 +237,10 @@ class Epilogue:
             entry = game.scenario.bookmarks[following]
             words = translate("Next: {title} · {year}", title=scenario_text(entry.title, ""), year=entry.day.year)
             doors.append(("next", words, "arrow-right"))
-        return [*doors, ("decisions", translate("All decisions"), "list"), ("picture", translate("Save a picture"), "download")]
+        doors += [("tree", translate("All decisions"), "list"), ("picture", translate("Save a picture"), "download")]
+        if self.histories and self.alternatives.record is not None:
+            doors.append(("comparison", translate("Documented history"), "history"))
+        return doors
 
     def next_player(self) -> str:
         """Return the next player at this screen, or "" in a game for one."""
@@ -279,11 +282,11 @@ class Epilogue:
             self.app.replace(Epilogue(self.app, self.game, self.next_player()))
         elif id == "real":
             self.home("", "")
-        elif id == "decisions":
+        elif id in ("tree", "comparison"):
             self.app.pop()
             view = getattr(self.app.top, "view", None)
             if view is not None:
-                view.open("tree")
+                view.open(id)
         else:
             self.save_screenshot()
 

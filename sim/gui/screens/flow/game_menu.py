@@ -16,7 +16,7 @@ def menu_dialog(ui: Ui, view: View, _about: object) -> None:
     entries = (
         ("go", translate("Continue"), "play"), ("save", translate("Save"), "save"), ("load", translate("Load"), "folder-open"),
         ("settings", translate("Settings"), "settings"), ("handbook", translate("Handbook"), "book-open"),
-        ("verdict", translate("Verdict so far"), "trophy"), ("leave", translate("Back to the start screen"), "home"),
+        ("verdict", translate("The history so far"), "trophy"), ("leave", translate("Back to the start screen"), "home"),
         ("quit", translate("Quit the game"), "log-out"),
     )  # fmt: skip
     with dialog(ui, "menu", translate("Menu"), 380, 84 + 50 * len(entries), "shield") as opened:
@@ -34,9 +34,9 @@ def choose(view: View, id: str) -> None:
     view.dialog = None
     if id in ("save", "load", "settings"):
         view.dialog = (id, "menu")
-    elif id == "verdict" and view.game.cabinet is not None:
+    elif id == "verdict":
         view.app.push(ending_of(view.app, view.game))
-    elif id in ("handbook", "verdict"):
+    elif id == "handbook":
         view.open(id)
     elif id == "leave":
         view.autosave()

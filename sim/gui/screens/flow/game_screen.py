@@ -111,10 +111,7 @@ class GameScreen:
         else:
             self.clock = (view.paused, view.speed, view.fight_waits)
         if view.game.is_over and not self.was_over:
-            if self.table is not None:
-                self.end()
-            else:
-                view.open("verdict" if view.seat else "votes")
+            self.end()
         self.was_over = view.game.is_over
         if view.game.is_over:
             view.paused = True  # no days are left

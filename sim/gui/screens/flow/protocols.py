@@ -1,15 +1,10 @@
-"""What the parts of the main menu, the epilogue and the tutorial use of the screens that draw them."""
+"""What the parts of the main menu and the tutorial use of the screens that draw them."""
 
 from collections.abc import Sequence
 from typing import Protocol
 
-from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.ledger import Turn
-from sim.game.session import Game
 from sim.game.storage.saves import SaveInfo
 from sim.gui.app import App
-from sim.gui.kit.core import Ui
-from sim.gui.kit.theme import Colour
 from sim.gui.screens.battle.screen import Operations
 from sim.gui.screens.cards.card_table import CardTable
 from sim.gui.view_state import View
@@ -43,17 +38,6 @@ class MenuState(Protocol):
     def choose_world(self, world: str) -> None: ...
     def begin(self) -> None: ...
     def leave(self) -> None: ...
-
-
-class EpilogueState(Protocol):
-    """What the chart of `sim.gui.screens.flow.epilogue.Epilogue` shows. The members are documented there."""
-
-    game: Game
-    other: Game | None
-    cabinet: Cabinet
-    turns: list[Turn]
-
-    def colour_of(self, ui: Ui, place: int) -> Colour: ...
 
 
 class TutorialProgress(Protocol):

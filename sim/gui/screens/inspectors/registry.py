@@ -13,7 +13,6 @@ from sim.gui.screens.inspectors.handbook import handbook_panel
 from sim.gui.screens.inspectors.history_comparison import comparison_panel
 from sim.gui.screens.inspectors.ledger import ledger_panel
 from sim.gui.screens.inspectors.organisation import organisation_panel
-from sim.gui.screens.inspectors.score import verdict_panel
 from sim.gui.screens.inspectors.state import state_panel
 from sim.gui.screens.voting.votes_panel import vote_panel, votes_panel
 from sim.gui.view_state import View
@@ -29,7 +28,6 @@ PANELS: dict[str, Callable[[Ui, View, Box], None]] = {
     "handbook": handbook_panel,
     "ledger": ledger_panel,
     "charts": charts_panel,
-    "verdict": verdict_panel,
     "comparison": comparison_panel,
     "tree": tree_panel,
 }
