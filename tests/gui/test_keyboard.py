@@ -91,13 +91,11 @@ def play_to_the_end(stage) -> int:
 
 def test_a_game_without_cards_is_played_to_the_verdict():
     stage = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1280, 720))
-    assert play_to_the_end(stage) >= 4
     view = stage.app.top.view
+    assert play_to_the_end(stage) >= 4
     stage.step(count=3)
-    assert view.game.is_over and view.panel == "verdict"
-    stage.until(lambda: view.judging is not None and (view.judging.result is not None or view.judging.fault))
-    stage.step(count=70)
-    assert stage.has("Objectives") and stage.has("What your orders changed")
+    assert view.game.is_over
+    stage.until(lambda: stage.has("WITHOUT YOU"))
     stage.key("escape")
     stage.key("escape")
     assert view.dialog is not None and view.dialog[0] == "menu"

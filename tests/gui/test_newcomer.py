@@ -120,18 +120,6 @@ def test_a_consultation_alone_is_told_as_nothing_beside_the_record():
     assert outcome_here(game.rulings) == "none"
 
 
-def test_the_difference_in_a_verdict_is_that_of_the_figures_beside_it():
-    stage = stage_on("2022-01-06", size=(1600, 1000), reduced_motion=True)
-    view = stage.app.top.view
-    view.open("verdict")
-    stage.until(lambda: view.judging is not None and view.judging.result is not None)
-    view.judging.result = view.judging.result._replace(score=0.64049, autopilot=0.63951)
-    view.version += 1
-    stage.step(count=3)
-    assert stage.has("yours 64.0, autopilot 64.0, difference +0.0")
-    stage.app.close()
-
-
 def test_who_takes_over_the_screen_finds_the_decision_that_waits():
     game = Game.start("siberia", 283401729, {"SIB": "person", "CUB": "person"})
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
@@ -202,12 +190,11 @@ def test_at_the_end_time_stands_still_and_each_player_has_a_verdict():
     assert game.is_over
     stage.step(count=3)
     stage.past_the_scenes()
-    stage.until(lambda: stage.has("The verdict on Costerra"))
-    stage.key("space")
-    assert view.paused and view.panel == "verdict"
-    stage.click("verdict.other")
-    stage.until(lambda: stage.has("The verdict on Valden"))
-    assert view.seat == "COS"
+    stage.until(lambda: stage.has("How it went for Costerra"))
+    assert view.paused
+    stage.click("epilogue.other")
+    stage.until(lambda: stage.has("How it went for Valden"))
+    assert stage.app.top.state == "COS"
     stage.app.close()
 
 

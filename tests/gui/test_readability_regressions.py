@@ -1,6 +1,5 @@
 """What a player met and could not read: each of these was wrong or missing once."""
 
-import threading
 
 import pytest
 from gui.games import game_on, stage_on
@@ -110,23 +109,7 @@ def test_a_world_without_rates_says_what_its_forecasts_leave_out():
     made.app.close()
 
 
-def test_a_verdict_that_comes_late_is_drawn(monkeypatch):
-    from sim.gui.screens.inspectors import score
-
-    gate, right = threading.Event(), score.verdict
-    monkeypatch.setattr(score, "verdict", lambda *given: gate.wait(600) and right(*given))
-    made = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1600, 900))
-    made.app.top.view.open("verdict")
-    made.step(count=30)
-    assert made.has("Replaying it with your ministers in charge …")
-    gate.set()
-    made.app.top.view.judging.thread.join(60)
-    made.step(count=20)
-    assert made.has("Objectives")
-    made.app.close()
-
-
-def test_a_saved_game_is_shown_with_what_its_orders_changed(tmp_path):
+def test_a_saved_game_is_shown_beside_its_alternatives(tmp_path):
     game = game_on("2010-06-12", "KGZ", 11)
     waiting = next(one for one in game.waiting("KGZ") if one.kind == "appeal")
     assert game.give(Order("KGZ", "appeal", "material_aid", waiting.subject, 0.0, None, str(waiting.organisation))) is None
@@ -135,8 +118,7 @@ def test_a_saved_game_is_shown_with_what_its_orders_changed(tmp_path):
     app = screenshot.render_screen(screenshot.ScreenshotRequest("real-timeline", seat="KGZ", panel="verdict", save=file))
     said = app.ui.texts()
     app.close()
-    assert "What your orders changed" in said and "Nothing yet: the game matches the autopilot's so far." not in said
-    assert any("Kyrgyzstan asks the CSTO for material aid" in text for text in said)
+    assert {"YOUR HISTORY", "WITHOUT YOU", "AS RECORDED", "The history so far"} <= set(said)
     with pytest.raises(ValueError, match="not of siberia"):
         screenshot.render_screen(screenshot.ScreenshotRequest("siberia", panel="verdict", save=file))
 

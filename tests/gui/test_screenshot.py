@@ -17,7 +17,7 @@ from sim.gui.view_state import View
 WORDS = {
     "start": "Choose your country", "briefing": "Begin as Valden", "tutorial": "answer has a price", "handover": "Hand over to",
     "settings": "UI scale", "load": "There are no saved games yet.", "save": "Name of the save", "menu": "Continue",
-    "council": "COMPACT COUNCIL", "verdict": "VERDICT", "count": "aye", "decision": "Do we", "ledger": "LEDGER",
+    "council": "COMPACT COUNCIL", "verdict": "YOUR HISTORY", "count": "aye", "decision": "Do we", "ledger": "LEDGER",
     "charts": "CHARTS",
 }  # fmt: skip
 """What some of them say; every one of them says something."""

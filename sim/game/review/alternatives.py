@@ -122,8 +122,8 @@ class Alternatives:
         yours, ministers, record = self.yours, self.ministers, self.record
         every = {**(record.facts if record else {}), **ministers.facts, **yours.facts}
         found = [
-            Difference(key, yours.value(key) != ministers.value(key), record is not None and yours.value(key) != record.value(key))
-            for key in every
+            Difference(key, value != ministers.value(key), record is not None and value != record.value(key))
+            for key, value in zip(every, map(yours.value, every), strict=True)
             if key[0] != GOAL
         ]
         shown = (one for one in found if one.is_yours or one.leaves_record or one.key[0] in (FIGHT, FORCE))

@@ -4,7 +4,6 @@ from datetime import date
 
 import pygame
 import pytest
-from bench.habits import lived
 from gui.games import leave_fights
 from gui.stage import Stage, presses
 from gui.test_layout import inside, lying_on_another
@@ -12,7 +11,6 @@ from gui.test_layout import inside, lying_on_another
 from sim.game.session import AN_ANSWER, Game
 from sim.gui import screenshot
 from sim.gui.notifications import BLOCKED
-from sim.gui.screens.flow.epilogue import Epilogue, remember
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.orders.order import Order
@@ -90,26 +88,6 @@ def test_what_a_card_says_is_all_there_is_to_know(monkeypatch):
     screen.table.event.open(next(card for card in screen.table.hand() if card.name == "cool-ally"))
     stage.step(count=3)
     assert "went home." in " ".join(stage.ui.texts()), "what came before is told to its last word"
-
-
-def test_the_ending_leads_back_to_where_it_turned():
-    game = lived("bloody-january", "KAZ", "judgement", 4)
-    stage = Stage(lambda app: GameScreen(app, game))
-    stage.app.push(Epilogue(stage.app, game))
-    ending = stage.app.top
-    stage.until(lambda: ending.other is not None)
-    won = sum(one.is_won for one in ending.aims)
-    assert stage.has(f"{won} of 3 goals")
-    assert stage.has("Your ministers alone:")
-    remember(stage.app, game.cabinet)
-    assert stage.app.settings.won == {"real-timeline/bloody-january/KAZ": won}, "the first screen shows it as stars"
-    turn, digest = ending.turns[ending.chosen], game.digest()
-    stage.click(f"epilogue.back.{ending.chosen}")
-    assert isinstance(stage.app.top, GameScreen)
-    assert (game.day, game.course.number) == (turn.day, 1)
-    assert turn.card in [card.name for card in game.cabinet.hand]
-    game.switch(0)
-    assert game.digest() == digest, "the game that was played is still there"
 
 
 def test_other_worlds_are_one_step_away_and_so_is_the_way_back():

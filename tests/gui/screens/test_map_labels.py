@@ -9,9 +9,7 @@ from gui.stage import Stage
 
 from sim.engine.compiling import ABOUT_SECONDS
 from sim.game.session import Game
-from sim.gui.kit.boxes import Box
 from sim.gui.map.marker_layout import shared
-from sim.gui.screens.flow.epilogue_chart import clear_box
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.loading import compile_progress
 
@@ -51,17 +49,6 @@ def test_the_places_of_a_fight_stand_where_they_lie(size):
     news = stage.ui.place_of("operations.news")
     assert news is not None and all(not news.contains(centre) for centre in centres.values()), "the headline covers no place"
     stage.app.close()
-
-
-def test_a_remark_on_a_chart_lies_on_no_line():
-    plot, fall = Box(100, 100, 800, 160), (300.0, 200.0)
-    lines = [((100.0, 110.0), fall), (fall, (500.0, 120.0)), ((500.0, 120.0), (900.0, 240.0))]
-    found = clear_box((300.0, 20.0), fall, plot, lines, [Box(300, 215, 60, 20)])
-    assert found is not None and shared(found, Box(300, 215, 60, 20)) == 0.0 and shared(found, plot) == pytest.approx(6000.0)
-    for (x1, y1), (x2, y2) in lines:
-        points = [(x1 + (x2 - x1) * part / 200, y1 + (y2 - y1) * part / 200) for part in range(201)]
-        assert not any(found.contains(point) for point in points)
-    assert clear_box((790.0, 150.0), fall, plot, lines, []) is None
 
 
 def test_the_bar_of_a_first_start_grows_and_is_never_full():

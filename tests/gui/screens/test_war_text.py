@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from gui.stage import Stage
 
-from sim.game.review.epilogue import goal_results, greatest_war, hardest
+from sim.game.review.epilogue import greatest_war
 from sim.game.session import Game
 from sim.gui.screens.common.war_text import headline_words, meanwhile_words
 from sim.gui.screens.flow.epilogue import Epilogue
@@ -26,7 +26,7 @@ def test_the_end_of_a_game_is_called_after_its_war(russia):
     cabinet = russia.cabinet
     war = greatest_war(cabinet)
     assert russia.names.states[war.on] == "UKR" and war.dead > 20_000
-    headline, words = headline_words(cabinet, hardest(goal_results(cabinet)))
+    headline, words = headline_words(russia, "RUS")
     assert headline == "Your war in Ukraine" and f"{round(war.dead):,} people have died" in words
     stage = Stage()
     stage.app.push(Epilogue(stage.app, russia))
@@ -39,7 +39,7 @@ def test_an_aim_is_not_praised_as_if_there_were_no_war(russia):
 
 
 def test_where_there_was_no_war_an_aim_gives_the_end_its_name():
-    cabinet = lived_until("KAZ", date(2022, 5, 1)).cabinet
-    named = hardest(goal_results(cabinet))
-    assert greatest_war(cabinet) is None and meanwhile_words(cabinet) == ""
-    assert headline_words(cabinet, named)[0] in {str(named.entry.headline["en"]), str(named.entry.missed["en"])}
+    game = lived_until("KAZ", date(2024, 1, 1))
+    named = next(goal for goal in game.goals("KAZ") if goal.headline is not None)
+    assert greatest_war(game.cabinet) is None and meanwhile_words(game.cabinet) == ""
+    assert headline_words(game, "KAZ")[0] == (named.headline if named.is_won else named.missed)["en"]

@@ -25,7 +25,8 @@ def headline_words(game: Game, state: str) -> tuple[str, str]:
     words = goal_text(game, named, closing) if named is not None and closing is not None else ""
     if place >= 0 and (war := deadliest_war(game, place)) is not None:
         other = other_side(game.names, place, war)
-        headline = translate("Your war in {state}", state=other) if war.by == place else translate("War with {state}", state=other)
+        is_mine = war.by == place
+        headline = translate("Your war in {state}", state=other) if is_mine else translate("War with {state}", state=other)
         return headline, f"{dead_words(war.dead)} {words}".strip()
     if named is not None and (title := named.headline if named.is_won else named.missed) is not None:
         return goal_text(game, named, title), words

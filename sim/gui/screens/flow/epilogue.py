@@ -213,8 +213,8 @@ class Epilogue:
             parts.append(translate("Your ministers would have made the same history."))
         if self.alternatives.record is not None:
             off = sum(row.difference.leaves_record for row in self.rows)
-            differs = translate_plural("It differs from the record in {n} point.", "It differs from the record in {n} points.", off)
-            parts.append(differs if off else translate("It agrees with the record."))
+            differs = translate_plural("{n} result differs from the record.", "{n} results differ from the record.", off)
+            parts.append(differs if off else translate("Nothing differs from the record."))
         return " ".join(parts)
 
     def play_on(self, point: DecisionPoint) -> None:
@@ -264,7 +264,8 @@ class Epilogue:
             wide = ui.text_width(words, 17, "bold") + 66
             if x + wide > box.right - 190:
                 break
-            if button(ui, f"epilogue.{id}", Box(x, box.y, wide, box.h), words, icon, primary=not place, default=not place, size=17):
+            spot, is_first = Box(x, box.y, wide, box.h), place == 0
+            if button(ui, f"epilogue.{id}", spot, words, icon, primary=is_first, default=is_first, size=17):
                 self.go(id)
             x += wide + 12
         if button(ui, "epilogue.menu", Box(box.right - 180, box.y, 180, box.h), translate("Main menu"), "home", size=17):

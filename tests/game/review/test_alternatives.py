@@ -1,0 +1,74 @@
+"""A game is compared with the record and with its ministers' game, and each difference is traced to a decision."""
+
+from datetime import date
+
+import pytest
+
+from sim.game.review.alternatives import Alternatives, leave_to_ministers, outcome_of, play_on_from
+from sim.game.session import Game
+from sim.game.turns.copies import copy_of
+from sim.orders.order import Order
+from sim.report import facts
+
+ARMENIA = (facts.SEAT, "CSTO", "ARM")
+END = date(2023, 12, 1)
+
+
+def armenia():
+    return Game.start("real-timeline", 3, {"ARM": "person"}, bookmark="bloody-january")
+
+
+@pytest.fixture(scope="module")
+def walkout():
+    """Armenia spends a little on its army, gives notice, and spends a little more."""
+    game = armenia()
+    orders = (
+        (date(2022, 3, 10), Order("ARM", "budget", "do", value=0.01)),
+        (date(2022, 4, 10), Order("ARM", "membership", "give_notice", organisation="CSTO")),
+        (date(2022, 5, 10), Order("ARM", "budget", "do", value=0.01)),
+    )
+    for day, order in orders:
+        leave_to_ministers(game, day)
+        assert game.give(order) is None
+    leave_to_ministers(game, END)
+    return game
+
+
+def test_a_game_without_decisions_is_its_ministers_game():
+    game, other = armenia(), armenia()
+    leave_to_ministers(game, END)
+    other.pass_time(date(2022, 7, 9), answers=False)
+    leave_to_ministers(other, END)
+    compared = Alternatives(game)
+    assert not compared.decisions and not any(one.is_yours for one in compared.differences())
+    assert outcome_of(other).facts == compared.ministers.facts
+
+
+def test_a_difference_is_traced_to_the_decision_that_made_it(walkout):
+    digest, compared = walkout.digest(), Alternatives(walkout)
+    assert len(compared.decisions) == 3
+    assert (compared.yours.value(ARMENIA), compared.record.value(ARMENIA)) == (None, "member")
+    assert (ARMENIA, True, True) in compared.differences()
+    assert compared.cause(ARMENIA).entry["option"] == "give_notice"
+    assert compared.cause((facts.SEAT, "CSTO", "RUS")) is None
+    assert walkout.digest() == digest and len(walkout.courses) == 1
+
+
+def test_playing_on_starts_just_before_the_decision(walkout):
+    game = copy_of(walkout)
+    play_on_from(game, Alternatives(game).cause(ARMENIA))
+    assert game.today == date(2022, 4, 10) and game.course.number == 1
+    assert game.give(Order("ARM", "membership", "give_notice", organisation="CSTO")) is None
+
+
+def test_the_record_has_the_deployment_of_2022_and_no_invented_numbers(walkout):
+    record = Alternatives(walkout).record.facts
+    assert [key for key in record if key[0] == facts.FORCE] == [(facts.FORCE, "CSTO", "KAZ", "2022", "1")]
+    assert not [key for key in record if key[0] == facts.CLAUSE]
+    assert all(fact.size == 0.0 for fact in record.values())
+
+
+def test_an_invented_world_has_no_record():
+    game = Game.start("tutorial", 1, {"VAL": "person"})
+    game.pass_time(game.day + 30, answers=False)
+    assert Alternatives(game).record is None
