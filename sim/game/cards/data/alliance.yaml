@@ -114,7 +114,7 @@ an-open-door:
       costs: {influence: 1}
       works:
         says: {en: "You are closer to {whom}, and depend on it more.", ru: "{whom}: отношения теснее, зависимость больше."}
-        do: [shift: {affinity: [me, whom], by: 0.1}, shift: {dependence: [me, whom], by: 0.05}]
+        do: [shift: {affinity: [me, whom], by: 0.1}, shift: {dependence: [me, whom], by: 0.05, lasting: true}]
     neutral:
       title: {en: "Declare that you join no bloc", ru: "Объявить о внеблоковом статусе"}
       act: home
@@ -497,7 +497,7 @@ the-leaders-war:
       costs: {treasury: 1}
       works:
         says: {en: "You depend less on {whom}. It resents the timing.", ru: "Вы меньше зависите от этой страны. {whom} запомнит, когда это было."}
-        do: [shift: {dependence: [me, whom], by: -0.08}, shift: {grievance: [whom, me], by: 0.08}, shift: {legitimacy: me, by: 0.02}]
+        do: [shift: {dependence: [me, whom], by: -0.08, lasting: true}, shift: {grievance: [whom, me], by: 0.08}, shift: {legitimacy: me, by: 0.02}]
   leave: {says: {en: "You call for peace in general.", ru: "Вы призываете к миру вообще."}}
 
 the-guests:

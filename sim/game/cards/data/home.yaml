@@ -40,7 +40,7 @@ loan:
       costs: {treasury: -3}
       works:
         says: {en: "You have the money. You depend more on {whom}, and owe it a favour.", ru: "Деньги получены. {whom}: вы зависимы и в долгу."}
-        do: [shift: {dependence: [me, whom], by: 0.1}, shift: {debt: [me, whom], by: 0.3}]
+        do: [shift: {dependence: [me, whom], by: 0.1, lasting: true}, shift: {debt: [me, whom], by: 0.3}]
     tax:
       title: {en: "Raise the price of fuel", ru: "Поднять цену на топливо"}
       act: home
@@ -122,7 +122,7 @@ the-colonels-dine:
       when: member(me, alliance) and not leads(me, alliance) and affinity(me, leader) > 0.4
       works:
         says: {en: "Your control is firmer. You depend more on the leading power.", ru: "Вы держите страну крепче и больше зависите от ведущей державы."}
-        do: [shift: {stability: me, by: 0.06}, shift: {dependence: [me, leader], by: 0.08}, shift: {debt: [me, leader], by: 0.2}]
+        do: [shift: {stability: me, by: 0.06}, shift: {dependence: [me, leader], by: 0.08, lasting: true}, shift: {debt: [me, leader], by: 0.2}]
   leave: *nothing
 
 who-comes-after:

@@ -212,7 +212,7 @@ pressure:
       days: 45
       works:
         says: &less {en: "You depend less on {whom}.", ru: "{whom}: ваша зависимость меньше."}
-        do: [shift: {dependence: [me, whom], by: -0.12}]
+        do: [shift: {dependence: [me, whom], by: -0.12, lasting: true}]
     yield:
       title: {en: "Ring up and say sorry", ru: "Позвонить и извиниться"}
       works:
@@ -243,7 +243,7 @@ one-pipe:
       costs: {treasury: -3}
       works:
         says: {en: "You have the money. You depend more on {whom}, and your people mind.", ru: "Деньги получены. {whom}: зависимость больше, и народ недоволен."}
-        do: [shift: {dependence: [me, whom], by: 0.1}, shift: {affinity: [me, whom], by: 0.04}, shift: {legitimacy: me, by: -0.04}]
+        do: [shift: {dependence: [me, whom], by: 0.1, lasting: true}, shift: {affinity: [me, whom], by: 0.04}, shift: {legitimacy: me, by: -0.04}]
     second:
       title: {en: "Pay for a second supplier", ru: "Заплатить за второго поставщика"}
       act: money
@@ -251,7 +251,7 @@ one-pipe:
       days: 90
       works:
         says: *less
-        do: [shift: {dependence: [me, whom], by: -0.12}, shift: {affinity: [me, whom], by: -0.03}]
+        do: [shift: {dependence: [me, whom], by: -0.12, lasting: true}, shift: {affinity: [me, whom], by: -0.03}]
   leave: *nothing
 
 another-suitor:
@@ -269,7 +269,7 @@ another-suitor:
       costs: {treasury: -2}
       works:
         says: {en: "You are closer to {whom}. The leading power is cooler.", ru: "{whom}: отношения теснее. Ведущая держава охладела."}
-        do: [shift: {affinity: [me, whom], by: 0.1, lasting: true}, shift: {dependence: [me, whom], by: 0.05}, shift: {affinity: [me, leader], by: -0.08}]
+        do: [shift: {affinity: [me, whom], by: 0.1, lasting: true}, shift: {dependence: [me, whom], by: 0.05, lasting: true}, shift: {affinity: [me, leader], by: -0.08}]
     officers:
       title: {en: "Take the training", ru: "Принять обучение"}
       act: arms
@@ -300,7 +300,7 @@ alone-in-the-world:
       days: 20
       works:
         says: {en: "Your army is readier. You depend on {whom}, and owe it a favour.", ru: "Армия подготовлена лучше. {whom}: вы зависимы и в долгу."}
-        do: [shift: {readiness: me, by: 0.1}, shift: {dependence: [me, whom], by: 0.1}, shift: {debt: [me, whom], by: 0.25}]
+        do: [shift: {readiness: me, by: 0.1}, shift: {dependence: [me, whom], by: 0.1, lasting: true}, shift: {debt: [me, whom], by: 0.25}]
     seen:
       title: {en: "Sign a partnership", ru: "Подписать соглашение о партнёрстве"}
       costs: {influence: 2}
@@ -364,7 +364,7 @@ trouble-at-the-gate:
       costs: {treasury: -1}
       works:
         says: {en: "The base is closed. {whom} depends on you less.", ru: "База закрыта. {whom} меньше от вас зависит."}
-        do: [base: {base: base, state: close}, shift: {dependence: [whom, me], by: -0.08}]
+        do: [base: {base: base, state: close}, shift: {dependence: [whom, me], by: -0.08, lasting: true}]
   leave: {says: {en: "The gate is washed on Mondays.", ru: "Ворота моют по понедельникам."}}
 
 a-new-face:

@@ -5,6 +5,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from sim.game.cards.ledger import CardResult
+from sim.game.diplomacy.deal_view import Deal
 from sim.gui.date_format import format_day, month_name
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -18,7 +19,6 @@ from sim.gui.screens.cards.results import asked_for, result_words, went_well
 from sim.gui.screens.common.card_text import (
     LEVEL_WORDS,
     format_meter_changes,
-    scenario_text,
 )
 from sim.gui.screens.common.cause_text import ICONS, MeterChange, colour_of, grave_meters, last_month
 from sim.gui.screens.common.icons import signed
@@ -66,11 +66,19 @@ def warnings(cabinet: "Cabinet") -> list[str]:
     return [translate(WARNING_WORDS[level], risk=risk_words(points)) for level, points in grave.items()]
 
 
+def promises_of(table: TableControls) -> list[Deal]:
+    """Return the deals in which the government still owes something, the first to end first."""
+    state, deals = table.cabinet.state, table.view.game.deals(table.cabinet.state)
+    owed = [
+        one for one in deals if one.stage == "agreed" and (one.give_status if one.giver == state else one.get_status) == "owed"
+    ]
+    return sorted(owed, key=lambda one: one.due)
+
+
 def month_height(table: TableControls, ui: Ui, width: float) -> float:
     """Return the height that the month box needs."""
     cabinet, room = table.cabinet, width - 60.0
-    ledger = cabinet.ledger
-    lines = len(fallen_due(cabinet)) + min(2, len(ledger.promises))
+    lines = len(fallen_due(cabinet)) + min(2, len(promises_of(table)))
     told = sum(1 + len(lines_in(ui, result_words(table.view, one), room)) for one in recent(cabinet))
     lines += len(LEVEL_MEANINGS) if is_first(cabinet) else max(1, told)
     lines += sum(len(lines_in(ui, one, room, "medium")) for one in warnings(cabinet))
@@ -121,11 +129,11 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
                 inner.x + 24, y, line, ui.fitting(line, 14, inner.w - 24, "medium", 12), c.danger, "medium", most=inner.w - 24
             )
             y, room = y + 22, room - 1
-    for owed in sorted(ledger.promises, key=lambda one: one.day)[: min(2, max(0, room - 1))]:
+    for owed in promises_of(table)[: min(2, max(0, room - 1))]:
         ui.icon("signature", inner.x, y + 3, 14, c.gold)
-        until = ui.text(inner.right, y, format_day(date.fromordinal(owed.day), False), 13, c.third, align="right")
-        words = translate("{state}: {what}", state=table.view.state_name(owed.to), what=scenario_text(owed.what))
-        ui.text(inner.x + 24, y, words, 14, c.second, most=inner.w - 34 - until)
+        until = ui.text(inner.right, y, format_day(owed.due, False), 13, c.third, align="right")
+        wide = inner.w - 34 - until
+        ui.text(inner.x + 24, y, owed.text, ui.fitting(owed.text, 14, wide, least=11), c.second, most=wide)
         y, room = y + 22, room - 1
     for front in fronts(table.view) if room > 1 else ():
         ui.icon("swords", inner.x, y + 3, 14, c.danger)

@@ -4,7 +4,6 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.catalog import WORD
 from sim.game.cards.hand import DealtCard, Offer, filled
 from sim.game.cards.ledger import CardResult
 from sim.game.cards.subjects import is_ally
@@ -18,6 +17,7 @@ from sim.gui.portrait_choice import flag_beside
 from sim.gui.screens.common.icons import dollars
 from sim.gui.view_state import View
 from sim.report.phrases import with_article
+from sim.vocab.cards import asked_kind
 
 if TYPE_CHECKING:
     from sim.scenario.models.name_index import Names
@@ -72,7 +72,7 @@ def flag_of(view: View, card: DealtCard) -> str:
 def matter_of(ui: Ui, cabinet: Cabinet, card: DealtCard) -> tuple[str, Colour]:
     """What a card is about in a word or two, and the colour of that."""
     c = ui.colours
-    if card.name == WORD:
+    if asked_kind(card.name) == "keep":
         return translate("Your promise"), c.gold
     if card.entry.calls == "threat":
         return translate("Danger"), c.bad
