@@ -173,7 +173,7 @@ def test_an_initiative_leaves_the_question_open():
 
 
 def test_a_contingent_is_arranged_before_it_is_sent():
-    table = january(("KAZ", "BLR"))
+    table = january(("KAZ", "BLR", "RUS", "ARM", "KGZ", "TJK"))  # so that nobody blocks the motion
     until_vote(table)
     while "contingents" not in (question := table.question).facts or question.seat != "BLR":
         table.play(question.move("vote:yes") or "pass")

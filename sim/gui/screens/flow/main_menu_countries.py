@@ -53,12 +53,9 @@ def details(ui: Ui, opening: MenuState, written: Scenario, world: ScenarioSummar
     y = story(ui, scenario_text(mark.story, ""), Box(inner.x, inner.y + 68, inner.w, inner.h - 82 - below)) + 14
     if credit:
         y += ui.paragraph(Box(inner.x, y - 6, inner.w, 80), credit, 13, c.third) + 6
-    ui.text(inner.x, y, translate("Choose your country").upper(), 13, c.second, "bold", spacing=1.2)
     wide = 46.0 + ui.text_width(translate("Hot seat"), 14)
-    if inner.w > wide + 130:
-        opening.shared = toggle(
-            ui, "opening.shared", Box(inner.right - wide, y - 5, wide, 26), translate("Hot seat"), opening.shared
-        )
+    ui.text(inner.x, y, translate("Choose your country").upper(), 13, c.second, "bold", spacing=1.2, most=inner.w - wide - 6)
+    opening.shared = toggle(ui, "opening.shared", Box(inner.right - wide, y - 5, wide, 26), translate("Hot seat"), opening.shared)
     y += 24
     aims = {} if opening.watching else mark.seats[opening.seat].aims
     foot = 82.0 + 24 + 28 * len(aims) + 20 + HIGH + 6 + 44
