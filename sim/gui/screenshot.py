@@ -14,6 +14,7 @@ from sim.game.core.bookmarks import FIRST_DAY, bookmarks_of
 from sim.game.core.setup import start_of
 from sim.game.session import THE_END, Game
 from sim.game.storage.saves import load
+from sim.game.turns.questions import CARD, DECISION, VOTE
 from sim.gui.app import App
 from sim.gui.i18n import languages
 from sim.gui.screens.battle.result import NAME as AFTERMATH
@@ -250,7 +251,8 @@ def with_a_fight(app: App, screen: GameScreen) -> App:
     if game.cabinet is not None and game.cabinet.is_open:
         game.cabinet.deal()
         game.cabinet.close()
-    operations.heard.update(screen.view.motions())  # keep the council from opening over the screenshot
+    screen.view.schedule.ask -= {CARD, DECISION, VOTE}  # nothing else may open over the screenshot
+    screen.view.kept.clear()
     screen.view.open("operations", mine[0])
     app.settle(2)
     if operations.front is not None:

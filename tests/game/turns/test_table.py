@@ -10,6 +10,7 @@ from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.questions import KINDS, IllegalMove
 from sim.game.turns.table import Table
+from sim.game.turns.votes import is_worth_asking
 from sim.orders.order import Order
 
 NO_FIGHTS = tuple(kind for kind in KINDS if kind != "fight")
@@ -181,3 +182,19 @@ def test_a_contingent_is_arranged_before_it_is_sent():
     table.play(arrangement)
     assert arrangement.category == "contingent" and table.question.turn == question.turn
     assert table.game.course.entries[-1]["option"] == arrangement.order.option
+
+
+def test_a_vote_on_help_that_could_pass_is_put_and_a_hopeless_one_is_not():
+    game, seen = january("BLR", 3).game, set()
+    while game.advance(date(2023, 6, 1)).why == "answer":
+        for one in game.waiting("BLR"):
+            if one.kind != "vote" or game.promises_on(one.subject, "BLR"):
+                continue
+            motion, is_put = game.motion(one.subject), is_worth_asking(game, "BLR", one.subject)
+            if motion.instrument == "peacekeepers" and motion.chance > 0.2:
+                assert is_put
+                seen.add("put")
+            elif motion.chance == 0.0 and "BLR" not in (motion.proposer, motion.target):
+                assert not is_put
+                seen.add("left")
+    assert seen == {"put", "left"}

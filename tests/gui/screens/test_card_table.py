@@ -8,12 +8,10 @@ from gui.games import leave_fights
 from gui.stage import Stage, presses
 from gui.test_layout import inside, lying_on_another
 
-from sim.game.session import AN_ANSWER, Game
+from sim.game.session import Game
 from sim.gui import screenshot
-from sim.gui.notifications import BLOCKED
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
-from sim.orders.order import Order
 from sim.report.events import ChronicleEvent
 
 
@@ -188,25 +186,11 @@ def test_the_day_of_an_aim_is_a_scene_and_then_the_months_cards():
     stage.app.close()
 
 
-def test_the_first_vote_on_an_ally_in_need_is_asked_for_and_none_after_it_of_which_everybody_knows_that_it_fails():
+def test_what_happens_without_a_question_is_notified():
     game = Game.start("real-timeline", 3, {"KAZ": "person"}, bookmark="bloody-january")
-    stage, asked, refused = Stage(lambda app: GameScreen(app, game), size=(1280, 800)), 0, set()
+    game.pass_time(date(2022, 10, 1), answers=False)
+    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 800))
     view = stage.app.top.view
-    while game.today < date(2022, 10, 1):
-        if game.advance(date(2022, 10, 1)).why != AN_ANSWER:
-            break
-        motions = [game.motion(one.subject) for one in game.waiting("KAZ") if one.kind == "vote"]
-        again = [one for one in motions if one.crisis in view.voted_on]
-        assert not any(one.target != "KAZ" and one.chance < BLOCKED and view.is_grave(one.serial) for one in again)
-        for vote in [one for one in game.waiting("KAZ") if one.kind == "vote" and view.is_grave(one.subject)]:
-            assert view.asks("KAZ")
-            view.voted_on.add(game.motion(vote.subject).crisis)
-            assert not view.is_grave(vote.subject), "once for each crisis"
-            asked += 1
-            assert game.give(Order("KAZ", "vote", "abstain", vote.subject, organisation=vote.organisation)) is None
-            refused.add(game.motion(vote.subject).crisis)
-    assert asked >= 1
-    assert any(map(view.has_refused, refused)), "who has refused something is asked about what is proposed instead"
     view.messages.clear()
     view.note([event for event in game.events if event.date == date(2022, 2, 24)], False)
     told = " ".join(message.text for message in view.messages)

@@ -230,7 +230,7 @@ def test_save_load_and_the_same_digest(stage, tmp_path):
     stage.until(lambda: isinstance(stage.app.top, GameScreen) and stage.app.top.view is not view)
     assert stage.app.top.view.game.digest() == digest
     operations = stage.app.top.operations
-    stage.until(lambda: operations.settled)  # the General Staff has looked at the fight again
+    stage.until(lambda: not operations.view.has_fight())  # the General Staff has looked at the fight again
     assert stage.app.top.view.game.digest() == digest
 
 
