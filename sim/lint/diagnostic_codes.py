@@ -22,6 +22,10 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "a referenced file does not exist",
         "check the name; files under `include` must be in the scenario's folder",
     ),
+    CodeInfo("bad-attachment", "syntax", "a file of borders or a picture has the wrong place or type", "copy it into the folder"),
+    CodeInfo("bad-picture", "syntax", "a picture is damaged, or exceeds 4 MB or 25 megapixels", "save it again, smaller"),
+    CodeInfo("bad-border", "syntax", "a border is not a valid GeoJSON polygon on land", "correct the feature that is named"),
+    CodeInfo("overlapping-borders", "meaning", "two regions of `map.borders` take the same land", "redraw one of them"),
     CodeInfo("not-a-file", "syntax", "the path is a folder or device, not a file", "name a file"),
     CodeInfo("unreadable-file", "syntax", "the file cannot be opened", "check its permissions"),
     CodeInfo(

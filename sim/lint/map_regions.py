@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from sim.scenario.models.maps import Regions
 from sim.scenario.reader.discovery import scenario_folder
 
 MAP = ("assets", "map", "world.npz")
@@ -29,6 +30,15 @@ class Lands(NamedTuple):
     def known(self) -> set[str]:
         """Return every id that a scenario may use: a piece, or a country meaning all its pieces."""
         return {*self.pieces, *self.owners}
+
+    def with_regions(self, regions: Regions) -> "Lands":
+        """Return these pieces followed by the new ones that a scenario draws."""
+        added = [region for region in regions if region.id not in self.pieces]
+        return Lands(
+            (*self.pieces, *(region.id for region in added)),
+            (*self.names, *(region.name for region in added)),
+            (*self.owners, *(region.owner for region in added)),
+        )
 
     def name_of(self, piece: str) -> str | None:
         """Return the English name of a piece, or None if the id is unknown."""

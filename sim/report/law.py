@@ -36,11 +36,14 @@ MATTER = {
 
 
 def how(vote: Vote, charter: Charter, organ: str | None = None) -> str:
-    """Describe a vote's decision rule and the organ that takes it."""
+    """Describe a vote's decision rule, the organ that takes it and who has a veto."""
     body = charter.organs.get(organ or vote.by or "")
     words = HOW.get(vote.rule, f"by {vote.rule}")
     if body is not None:
         words += f" of the {(body.name or display_name(organ or vote.by or '')).removeprefix('The ')}"
+    if vote.veto:
+        holders = ["each great power"] if isinstance(vote.veto, str) else vote.veto
+        words += f", with a veto for {' and '.join(holders)}"
     return words + (", binding only those who vote yes" if vote.binds == "willing" else "")
 
 
@@ -62,6 +65,9 @@ def sentences(charter: Charter, names: Names, organisation: str, day: int) -> It
         after = f", after {' and '.join(needs)}" if needs else ""
         decided = how(charter.vote_on(MATTER[top]), charter, power.by if power else None) if top in MATTER else "on request"
         yield f"{meaning}: {up_to}, {decided}{after} {cited(case)}"
+    for matter, vote in charter.votes.items():
+        if vote.veto:  # also where no case above leads to such a vote
+            yield f"{'any other matter' if matter == 'default' else display_name(matter)}: {how(vote, charter)}"
     yield f"other alliances: {display_name(charter.other_alliances)} {cited('other_alliances')}"
     if charter.peace:
         yield f"no force among members {cited('peace')}"

@@ -36,7 +36,7 @@ from sim.scenario.models.start_dates import with_beginnings
 from sim.scenario.reader.cache import made_once, read
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.formats import FORMAT
-from sim.scenario.reader.merged_source import MergedSource, merge_documents
+from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
 from sim.scenario.validation.checks import consistency_errors
 from sim.scenario.validation.context import ValidationContext
 from sim.scenario.validation.error_grouping import group_diagnostics
@@ -146,7 +146,7 @@ def load_extension(name_or_path: str, file: Path, title: str, overrides: Iterabl
             raise ScenarioError([document.fault("nested-include", (key,), message, "remove the key", at_key=True)])
     name = file.stem if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,63}", file.stem) else "extension"
     defaults = {"format": FORMAT, "id": name, "title": {"en": title}}
-    own = merge_documents([document])
+    own = with_files(merge_documents([document]), file.parent)
     own.data.update(defaults | own.data | {"extends": parent.name})
     return _sound(_examined(*read_extension(own, parent), None, tuple(overrides)))
 

@@ -39,7 +39,7 @@ def test_bands_and_pictures_are_drawn_as_written():
         ("{bands: ['0050a0']}", "'#0050a0', in quotes"),
         ("{upright: true}", "either `bands` or a `picture`"),
         ("{bands: [red], picture: '<svg/>'}", "either `bands` or a `picture`"),
-        ("{picture: 'flag.png'}", "invalid SVG"),
+        ("{picture: 'red and blue'}", "invalid SVG"),
         ("""{picture: "<svg><image href='/etc/passwd'/></svg>"}""", "a picture cannot contain <image>"),
         ("""{picture: "<svg><script>1</script></svg>"}""", "a picture cannot contain <script>"),
         ("""{picture: "<svg><rect fill='url(file:///etc/passwd)'/></svg>"}""", "<rect> does not accept fill="),

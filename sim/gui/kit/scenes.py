@@ -1,5 +1,6 @@
 """Scene illustrations, cropped to a box and faded into the background."""
 
+import io
 import math
 from functools import lru_cache
 
@@ -10,6 +11,7 @@ from sim.gui.kit.asset_paths import asset
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
+from sim.scenario.reader.pictures import EMBEDDED, content_of
 
 NIGHT = (9, 16, 25)
 
@@ -86,13 +88,15 @@ def crop_and_fade(name: str, size: tuple[int, int], fade: float, ground: Colour,
 
 
 def picture(name: str) -> pygame.Surface:
-    """Load a scene's image file."""
+    """Load a scene: a shipped one by name, or a scenario's own from its data URI."""
+    if name.startswith(EMBEDDED):
+        return pygame.image.load(io.BytesIO(content_of(name)))
     return pygame.image.load(str(asset("scenes", f"{name}.png")))
 
 
 def strip(name: str, art: tuple[int, int], size: tuple[int, int]) -> pygame.Rect:
     """Return the crop of a picture for a box: its full height, or its full width starting at the picture's subject."""
     factor = max(size[0] / art[0], size[1] / art[1])
-    wide, high = min(art[0], round(size[0] / factor)), min(art[1], round(size[1] / factor))
-    top = min(max(0, round(TELLING.get(name, art[1] // 2) - ABOVE * high)), art[1] - high)
+    wide, high = min(art[0], max(1, round(size[0] / factor))), min(art[1], max(1, round(size[1] / factor)))
+    top = min(max(0, round(TELLING[name] - ABOVE * high)), art[1] - high) if name in TELLING else (art[1] - high) // 2
     return pygame.Rect((art[0] - wide) // 2, top, wide, high)

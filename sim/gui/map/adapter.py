@@ -1,7 +1,9 @@
 """Convert a game snapshot to map data: the base layer for a map mode, and the day's markers."""
 
+from collections.abc import Mapping
 from datetime import date
 from functools import lru_cache
+from types import MappingProxyType
 
 import numpy as np
 
@@ -21,6 +23,7 @@ from sim.gui.number_format import format_number
 from sim.report.names import sentence_case
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import bodies
+from sim.scenario.models.maps import Regions
 from sim.scenario.models.schema import Scenario
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
@@ -39,7 +42,9 @@ def base_layer_of(snapshot: Snapshot, territory: Territory, reading: ModeResult,
     fronts = {frozenset((names.states[row["target"]], names.states[row["aggressor"]])) for row in war if row["aggressor"] >= 0}
     plain = membership(palette)["neutral"]
     looks = tuple(sorted(reading.looks.items()))
-    return BaseLayer(owners, holders, looks, plain, allied, frozenset(pair for pair in fronts if len(pair) == 2))
+    return BaseLayer(
+        owners, holders, looks, plain, allied, frozenset(pair for pair in fronts if len(pair) == 2), regions=territory.regions
+    )
 
 
 FIGHTS = (kinds.AGGRESSION, kinds.BORDER_CLASH)
@@ -65,15 +70,19 @@ def marks(
     capitals: dict[str, tuple[str, Place]],
     chosen: str = "",
     placed: frozenset[str] = frozenset(),
+    sites: Mapping[str, Place] = MappingProxyType({}),
 ) -> Marks:
-    """Return the map markers. `capitals` maps a state to (name, location); `placed` is the result of `with_places`."""
+    """Return the map markers. `capitals` maps a state to (name, location); `placed` is the result of `with_places`.
+
+    `sites` has the coordinates of the bases for which the scenario gives any.
+    """
     names, world = snapshot.names, snapshot.world
     present = [state for place, state in enumerate(names.states) if world.states["present"][place]]
     crises = tuple(_crises(snapshot, territory, capitals, placed))
     scenes = {one.id: one.at for one in crises}
     return Marks(
         capitals=tuple(Capital(state, *capitals[state]) for state in present if state in capitals),
-        bases=tuple(_bases(snapshot, territory, capitals)),
+        bases=tuple(_bases(snapshot, territory, capitals, sites)),
         forces=tuple(_forces(snapshot, capitals)),
         deployments=tuple(_deployments(snapshot, capitals, scenes)),
         missions=tuple(_missions(snapshot, territory, capitals, scenes)),
@@ -84,8 +93,8 @@ def marks(
     )
 
 
-def _bases(snapshot: Snapshot, territory: Territory, capitals: dict):
-    """Yield the open bases, located by name if possible and otherwise in a ring around the host's capital."""
+def _bases(snapshot: Snapshot, territory: Territory, capitals: dict, sites: Mapping[str, Place]):
+    """Yield the open bases, located by coordinates or by name if possible and otherwise in a ring around the host's capital."""
     names = snapshot.names
     taken: set[Place] = set()
     owners = territory.for_markers(snapshot)
@@ -96,9 +105,9 @@ def _bases(snapshot: Snapshot, territory: Territory, capitals: dict):
             continue
         code = names.states[host]
         name = names.text("bases", place)
-        at = base_place(owners, code, capitals[code][1], name)
+        at = sites.get(names.bases[place]) or base_place(owners, code, capitals[code][1], name, territory.regions)
         if at is None or at in taken:
-            slots = base_slots(owners, code, capitals[code][1])
+            slots = base_slots(owners, code, capitals[code][1], territory.regions)
             at = next((slot for slot in slots if slot not in taken), slots[-1])
         taken.add(at)
         owner = names.states[holder] if holder >= 0 else ""
@@ -160,7 +169,9 @@ def _missions(snapshot: Snapshot, territory: Territory, capitals: dict, crises: 
         host = names.states[int(row["host"])]
         if host in capitals:
             title = f"{names.organisations[int(row['organisation'])]} · {float(row['troops']):,.0f}"
-            at = crises.get(str(int(row["crisis"]))) or spot_in(owners, host, capitals[host][1], (capitals[host][1],))
+            at = crises.get(str(int(row["crisis"]))) or spot_in(
+                owners, host, capitals[host][1], (capitals[host][1],), territory.regions
+            )
             yield Mission(int(row["serial"]), title, at)
 
 
@@ -188,8 +199,10 @@ def _crises(snapshot: Snapshot, territory: Territory, capitals: dict, placed: fr
         other = names.states[int(row["aggressor"])] if row["aggressor"] >= 0 and row["kind"] in FIGHTS else ""
         has_places = row["theatre"] >= 0 and (names.events[event] in placed if event >= 0 else not other)
         fought = scene_of_the_fight(snapshot.world.theatre_places[int(row["theatre"])]) if has_places else None
-        land, near = crisis_location(owners, title, target, other, capitals[target][1], bool(row["treaty_territory"]), fought)
-        at = spot_in(owners, land, near, (*taken, capitals[target][1]))
+        land, near = crisis_location(
+            owners, title, target, other, capitals[target][1], bool(row["treaty_territory"]), fought, territory.regions
+        )
+        at = spot_in(owners, land, near, (*taken, capitals[target][1]), territory.regions)
         taken.append(at)
         yield CrisisMarker(str(int(row["serial"])), words, at, float(row["intensity"]), kind)
 
@@ -202,7 +215,14 @@ def scene_of_the_fight(places: np.ndarray) -> Place | None:
 
 
 def crisis_location(
-    owners: tuple[str, ...], title: str, target: str, other: str, capital: Place, at_home: bool, fought: Place | None = None
+    owners: tuple[str, ...],
+    title: str,
+    target: str,
+    other: str,
+    capital: Place,
+    at_home: bool,
+    fought: Place | None = None,
+    regions: Regions = (),
 ) -> tuple[str, Place]:
     """Return the state in whose territory a crisis is, and a location near it.
 
@@ -210,19 +230,19 @@ def crisis_location(
     a town named in the title, `fought`, the border shared with `other`, or the capital.
     """
     for told in towns_in(title):
-        land = land_at(owners, told)
+        land = land_at(owners, told, regions)
         if land == target or (land and not at_home):
             return land, told
     if fought is not None:
-        return target if at_home else land_at(owners, fought) or target, fought
-    border = border_between(owners, target, other) if other else None
+        return target if at_home else land_at(owners, fought, regions) or target, fought
+    border = border_between(owners, target, other, regions) if other else None
     return (other if border and not at_home else target), border or capital
 
 
 @lru_cache(maxsize=256)
-def border_between(owners: tuple[str, ...], first: str, second: str) -> Place | None:
+def border_between(owners: tuple[str, ...], first: str, second: str, regions: Regions = ()) -> Place | None:
     """The middle of the longest stretch of border between two states, None when they share none."""
-    held = atlas()
+    held = atlas(regions)
     codes = np.array([*owners, ""])
     left, right = codes[held.sides[:, 0]], codes[held.sides[:, 1]]
     shared = (held.sides != SEA).all(axis=1) & (((left == first) & (right == second)) | ((left == second) & (right == first)))

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 
 from sim.gui.map.atlas import SEA, Atlas
 from sim.gui.map.territory_styles import Look, membership
+from sim.scenario.models.maps import Regions
 
 COAST, INNER, ALLIED, INTERNATIONAL, FRONT = range(5)
 """Classes of lines, in the order in which they are drawn."""
@@ -31,6 +32,8 @@ class BaseLayer:
     """Pairs of states at war. Their shared border is drawn as a front."""
     chosen: str = ""
     """The state whose outline is drawn in gold."""
+    regions: Regions = ()
+    """The pieces that the scenario draws itself."""
 
     def look(self, state: str) -> Look:
         """Return the style of a state's territory."""

@@ -1,4 +1,4 @@
-"""Position bases on the map: at a town in the base's name, or else in a ring around the host's capital.
+"""Position bases that have no coordinates: at a town in the base's name, or else in a ring around the host's capital.
 
 The simulation records only a base's host state, because no rule needs more. A marker at the wrong end of a country would mislead,
 so `assets/map/towns.json` lists town coordinates in degrees. A marker that would cover the capital is moved outwards, within the
@@ -15,6 +15,7 @@ import numpy as np
 from sim.gui.kit.asset_paths import asset
 from sim.gui.map.atlas import atlas
 from sim.gui.map.marker_data import Place
+from sim.scenario.models.maps import Regions
 
 SLOTS = ((1.4, -1.0), (-1.5, -0.9), (1.7, 0.9), (-1.7, 1.0), (0.2, -1.6), (2.6, -0.2), (-2.7, 0.1), (0.9, -0.5), (-0.9, -0.5))
 """Offsets from a capital for base markers, in degrees."""
@@ -39,9 +40,9 @@ def towns_in(name: str) -> list[Place]:
     return [place for _, place in sorted(found)]
 
 
-def rings_of(owners: tuple[str, ...], state: str) -> list[np.ndarray]:
+def rings_of(owners: tuple[str, ...], state: str, regions: Regions = ()) -> list[np.ndarray]:
     """The rings of all pieces of a state, in degrees."""
-    held = atlas()
+    held = atlas(regions)
     return [held.lines.points[held.rings.line(ring)] for ring in range(len(held.rings)) if owners[held.ring_piece[ring]] == state]
 
 
@@ -58,17 +59,17 @@ def inside(rings: list[np.ndarray], x: float, y: float) -> bool:
 
 
 @lru_cache(maxsize=256)
-def base_slots(owners: tuple[str, ...], state: str, capital: Place) -> tuple[Place, ...]:
+def base_slots(owners: tuple[str, ...], state: str, capital: Place, regions: Regions = ()) -> tuple[Place, ...]:
     """Return candidate base locations around a capital, those inside the country first."""
-    rings = rings_of(owners, state)
+    rings = rings_of(owners, state, regions)
     places = tuple((capital[0] + dx, capital[1] + dy) for dx, dy in SLOTS)
     return tuple(sorted(places, key=lambda place: not inside(rings, *place)))
 
 
 @lru_cache(maxsize=256)
-def base_place(owners: tuple[str, ...], state: str, capital: Place, name: str) -> Place | None:
+def base_place(owners: tuple[str, ...], state: str, capital: Place, name: str, regions: Regions = ()) -> Place | None:
     """Return a base's location from its name, or None if it names no town in the host country clear of the capital."""
-    rings = rings_of(owners, state)
+    rings = rings_of(owners, state, regions)
     there = [place for place in towns_in(name) if belongs(rings, place) and math.dist(place, capital) > 0.1]
     if not there:
         return None

@@ -5,12 +5,13 @@ Coordinates are degrees east and north.
 """
 
 import math
-from functools import cache, lru_cache
+from functools import lru_cache
 
 import numpy as np
 
 from sim.gui.map.atlas import atlas
 from sim.gui.map.marker_data import Place
+from sim.scenario.models.maps import Regions
 
 REACHES = (0.5, 1.6, 5.0, 15.0, 60.0)
 """Successive search radii, in degrees of latitude."""
@@ -25,11 +26,11 @@ LEVELS = ((CLEAR, APART), (CLEAR / 3, APART), (CLEAR / 3, APART / 3), (0.0, APAR
 
 
 @lru_cache(maxsize=512)
-def spot_in(owners: tuple[str, ...], land: str, near: Place, taken: tuple[Place, ...] = ()) -> Place:
+def spot_in(owners: tuple[str, ...], land: str, near: Place, taken: tuple[Place, ...] = (), regions: Regions = ()) -> Place:
     """Return the point in `land` closest to `near` that is clear of the border and of `taken`, or `near` if there is none."""
     for clear, apart in LEVELS:
         for reach in REACHES:
-            found = candidate_points(owners, land, near, reach)
+            found = candidate_points(owners, land, near, reach, regions)
             fits = found[:, 2] >= clear
             for other in taken:
                 fits &= far(found, other) >= apart
@@ -45,14 +46,14 @@ def far(places: np.ndarray, other: Place) -> np.ndarray:
 
 
 @lru_cache(maxsize=512)
-def candidate_points(owners: tuple[str, ...], land: str, near: Place, reach: float) -> np.ndarray:
+def candidate_points(owners: tuple[str, ...], land: str, near: Place, reach: float, regions: Regions = ()) -> np.ndarray:
     """Return the grid points around `near` that are in `land`, each with its distance from the border, capped at `reach`."""
     x, y = near
     wide = reach / max(0.2, math.cos(math.radians(y)))
     across, along = np.meshgrid(np.linspace(x - wide, x + wide, GRID), np.linspace(y - reach, y + reach, GRID))
     places = np.concatenate([[near], np.column_stack([across.ravel(), along.ravel()])])
-    places = places[owned(owners, land, places)]
-    edge = border_of(owners, land)
+    places = places[owned(owners, land, places, regions)]
+    edge = border_of(owners, land, regions)
     edge = edge[far(edge, near) <= 2.0 * reach]
     clear = np.full(len(places), reach)
     for part in range(0, len(edge), 512):
@@ -65,28 +66,28 @@ def candidate_points(owners: tuple[str, ...], land: str, near: Place, reach: flo
 
 
 @lru_cache(maxsize=128)
-def border_of(owners: tuple[str, ...], land: str) -> np.ndarray:
+def border_of(owners: tuple[str, ...], land: str, regions: Regions = ()) -> np.ndarray:
     """The points of all borders and coasts of a land."""
-    held = atlas()
+    held = atlas(regions)
     mine = np.array([*(owner == land for owner in owners), False])  # the last one is the sea (`atlas.SEA`)
     left, right = mine[held.sides[:, 0]], mine[held.sides[:, 1]]
     lines = [held.lines.line(int(line)) for line in np.flatnonzero(left != right)]
     return np.concatenate(lines) if lines else np.zeros((0, 2))
 
 
-@cache
-def boxes() -> np.ndarray:
+@lru_cache(maxsize=2)
+def boxes(regions: Regions = ()) -> np.ndarray:
     """The box around each ring of the atlas: west, south, east, north."""
-    held = atlas()
+    held = atlas(regions)
     points, start = held.lines.points[held.rings.points], held.rings.start[:-1]
     return np.column_stack([np.minimum.reduceat(points, start), np.maximum.reduceat(points, start)])
 
 
-def owned(owners: tuple[str, ...], land: str, places: np.ndarray) -> np.ndarray:
+def owned(owners: tuple[str, ...], land: str, places: np.ndarray, regions: Regions = ()) -> np.ndarray:
     """Return a mask of the points that are inside a country, by ray casting."""
-    held, odd = atlas(), np.zeros(len(places), bool)
+    held, odd = atlas(regions), np.zeros(len(places), bool)
     (west, south), (east, north) = places.min(axis=0), places.max(axis=0)
-    box = boxes()
+    box = boxes(regions)
     near = (box[:, 0] <= east) & (box[:, 2] >= west) & (box[:, 1] <= north) & (box[:, 3] >= south)
     for ring in np.flatnonzero(near):
         if owners[held.ring_piece[ring]] == land:
@@ -110,6 +111,6 @@ def enclosed(ring: np.ndarray, places: np.ndarray) -> np.ndarray:
 
 
 @lru_cache(maxsize=256)
-def land_at(owners: tuple[str, ...], place: Place) -> str:
+def land_at(owners: tuple[str, ...], place: Place, regions: Regions = ()) -> str:
     """Return the owner of the land at a location, or an empty string for the sea."""
-    return next((land for land in dict.fromkeys(owners) if owned(owners, land, np.array([place]))[0]), "")
+    return next((land for land in dict.fromkeys(owners) if owned(owners, land, np.array([place]), regions)[0]), "")

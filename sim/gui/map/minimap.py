@@ -1,6 +1,6 @@
 """The minimap: the whole world with an outline of the main view, which is curved because the projections differ."""
 
-from functools import cache
+from functools import lru_cache
 
 import numpy as np
 import pygame
@@ -16,6 +16,7 @@ from sim.gui.map.projected_atlas import Figures, rings_of
 from sim.gui.map.projections import NaturalEarth, Projection, unwrapped
 from sim.gui.map.render import land_colours
 from sim.gui.map.worker import Worker
+from sim.scenario.models.maps import Regions
 
 WORLD = NaturalEarth()
 WIDE, HIGH = 5.36, 2.36
@@ -28,10 +29,10 @@ EDGE = 24
 """Points on each side of the outline."""
 
 
-@cache
-def world_rings() -> Figures:
-    """Return the projected land outlines, which are the same in every game."""
-    return rings_of(atlas(), WORLD)
+@lru_cache(maxsize=2)
+def world_rings(regions: Regions = ()) -> Figures:
+    """Return the projected land outlines."""
+    return rings_of(atlas(regions), WORLD)
 
 
 class Minimap:
@@ -96,7 +97,7 @@ class Minimap:
         surface = pygame.Surface((size[0] * FINER, size[1] * FINER), 0, 32)
         surface.fill(SEA)
         colours = np.clip(land_colours(ground) * 0.92 + 14, 0, 255).astype(int).tolist()
-        for piece, points in visible_shapes(world_rings(), camera, FINER, filled=True):
+        for piece, points in visible_shapes(world_rings(ground.regions), camera, FINER, filled=True):
             if len(points) > 2:
                 pygame.draw.polygon(surface, colours[piece], points)
         return pygame.transform.smoothscale(surface, size)

@@ -21,6 +21,7 @@ from sim.gui.map.projections import Projection
 from sim.gui.map.relief import Relief, relief_of
 from sim.gui.map.territory_styles import Colour
 from sim.gui.map.worker import raise_if_cancelled
+from sim.scenario.models.maps import Regions
 
 SEA: Colour = (16, 29, 44)
 INSIDE = 0.71
@@ -59,9 +60,9 @@ class Scene(NamedTuple):
 
 
 @lru_cache(maxsize=2)
-def scene_of(kind: Projection) -> Scene:
+def scene_of(kind: Projection, regions: Regions = ()) -> Scene:
     """Return the atlas, plane and relief for a projection. Cached, and shared by the main map and the small maps."""
-    held = atlas()
+    held = atlas(regions)
     return Scene(held, plane_of(held, kind), relief_of(kind.name, kind))
 
 

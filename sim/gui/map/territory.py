@@ -28,8 +28,8 @@ class Territory:
         Raises:
             ValueError: If `shown_as` or `background` names a piece that is not in the atlas.
         """
-        self.atlas = held or atlas()
-        self.states = states
+        self.atlas = held or atlas(entry.regions)
+        self.regions, self.states = entry.regions, states
         known = set(self.atlas.pieces) | set(self.atlas.owners)
         behind = [code for told in entry.background.values() for codes in told.accessions.values() for code in codes]
         for name in [*(piece for pieces in entry.shown_as.values() for piece in pieces), *behind]:

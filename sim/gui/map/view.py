@@ -208,7 +208,7 @@ class MapView(Steering):
     ) -> RenderResult:  # fmt: skip
         """Render the image, its labels and its backdrop, offering a draft first if `draft` is set. Runs in the worker."""
         if self.scene is None:
-            self.scene = render.scene_of(self.kind)
+            self.scene = render.scene_of(self.kind, look[0].regions)
         ground, density, factor = look
         margin = MARGIN if camera.wide * camera.high <= LARGE else TIGHT
         larger = camera.grown(margin)
@@ -310,7 +310,7 @@ class MapView(Steering):
 
 def coarse_picture(kind: Projection, ground: BaseLayer, camera: Camera) -> Picture:
     """Render a coarse image for areas that no full-quality image covers yet."""
-    return render.picture(render.scene_of(kind), ground, camera, 1.0, finest=1)
+    return render.picture(render.scene_of(kind, ground.regions), ground, camera, 1.0, finest=1)
 
 
 def covers(larger: Camera, camera: Camera) -> bool:

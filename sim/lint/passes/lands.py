@@ -28,6 +28,7 @@ def lands_of_the_map(view: LintContext) -> None:
         message = "the map of this installation cannot be read, so territory is not checked"
         view.tell("no-map", ("map",), message, "reinstall Article 4", confidence=CERTAIN)
         return
+    held = held.with_regions(view.scenario.map.regions)
     known = held.known()
     for path, name in _drawn(view):
         if name not in known:
@@ -192,7 +193,7 @@ def states_without_land(view: LintContext) -> None:
     held, states = lands(), view.scenario.states
     if held is None or not any(state.playable for state in states.values()):
         return
-    entry, known = view.scenario.map, held.known()
+    entry, known = view.scenario.map, held.with_regions(view.scenario.map.regions).known()
     owners = {owner for name, piece in entry.pieces.items() if name in known for owner in (piece.owner or {}).values()}
     seen = known | set(entry.shown_as) | owners | {state for state, piece in _split_off(view) if piece in known}
     without = [name for name in states if name not in seen]

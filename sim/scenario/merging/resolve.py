@@ -170,6 +170,7 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     written, layers = read_with_parents(find(name_or_path))
     given = tuple(overrides)
     faults = expand_shorthand(written)
+    faults += [fault for layer in layers for fault in layer.written.warnings if fault.severity == "error"]
     if given:
         from sim.scenario.merging.override import (
             overridden,  # deferred: importing the schema takes longer than reading a scenario

@@ -7,15 +7,14 @@ from pydantic import Field, model_validator
 from sim.scenario.models.common import Day, Identifier, Strict
 from sim.scenario.models.crises import At
 from sim.scenario.models.objectives import END, GoalEntry, Level100
+from sim.scenario.models.pictures import Scene
 from sim.scenario.models.short_text import Line, Said, Story, Title
 from sim.vocab import cards as words
 
 if TYPE_CHECKING:
     Office = str
-    Scene = str
 else:
     Office = Literal[words.OFFICES]
-    Scene = Literal[words.SCENES]
 
 
 class Levels(Strict):
@@ -68,7 +67,10 @@ class BookmarkEntry(Strict):
     title: Title
     line: Line = Field(description="summary shown below the picture")
     story: Story = Field(description="briefing shown to the player before the first day")
-    scene: Scene = Field("square", description="its picture")
+    scene: Scene = Field(
+        "square",
+        description=f"its picture: a PNG, JPEG or WebP file in the scenario's folder, or one of {', '.join(words.SCENES)}",
+    )
     heat: Annotated[int, Field(ge=1, le=3)] = Field(2, description="difficulty, shown as flames")
     places: dict[str, At] = Field(default_factory=dict, description="card locations other than capitals and towns")
     more: bool = Field(True, description="whether the game adds generic cards that suit any state")

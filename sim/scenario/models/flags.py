@@ -1,4 +1,4 @@
-"""Schema of a state's flag: bands of colour, or an SVG picture of simple shapes.
+"""Schema of a state's flag: bands of colour, an SVG picture of simple shapes, or a raster picture.
 
 The picture is embedded in the scenario, so that saved games and shared scenarios include it. Because it is untrusted, only
 shapes, numbers and colours are allowed: no scripts, links, text or styles.
@@ -12,6 +12,8 @@ from pydantic import AfterValidator, Field, model_validator
 
 from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Strict
+from sim.scenario.models.pictures import LongText
+from sim.scenario.reader import pictures
 
 COLOURS = {
     "white": "ffffff", "black": "000000", "grey": "9aa0a6", "brown": "6b4423", "violet": "5f259f",
@@ -22,7 +24,7 @@ COLOURS = {
 LONGEST_PICTURE = 20_000
 """Maximum characters of a picture, about a hundred times what three bands need."""
 SHAPES = {
-    "svg": {"viewbox", "width", "height", "xmlns"},
+    "svg": {"viewbox", "width", "height", "xmlns", "version"},
     "g": set(),
     "rect": {"x", "y", "width", "height", "rx", "ry"},
     "circle": {"cx", "cy", "r"},
@@ -46,7 +48,9 @@ def _colour(written: str) -> str:
 
 
 def _picture(written: str) -> str:
-    """Validate an SVG that contains only simple shapes."""
+    """Validate an SVG that contains only simple shapes, or an embedded picture."""
+    if written.startswith(pictures.EMBEDDED):
+        return pictures.verified(written, pictures.FLAG)
     if len(written) > LONGEST_PICTURE:
         raise ValueError(f"a picture has at most {LONGEST_PICTURE} characters, and this has {len(written)}: simplify it")
     if "<!" in written or "<?" in written or "&" in written:
@@ -78,8 +82,8 @@ class FlagEntry(Strict):
         description="colours from the top: a name such as `light-blue`, or `'#0050a0'`; a colour listed twice is twice as wide",
     )
     upright: bool = Field(False, description="whether the bands are vertical, starting at the pole")
-    picture: Annotated[str, AfterValidator(_picture)] | None = Field(
-        None, description="an SVG of plain shapes, four wide and three high"
+    picture: Annotated[LongText, AfterValidator(_picture)] | None = Field(
+        None, description="an SVG of plain shapes, or a PNG, JPEG, WebP or such an SVG file in the scenario's folder; 4 by 3"
     )
     source: str | None = None
 
@@ -90,7 +94,7 @@ class FlagEntry(Strict):
         return self
 
     def as_svg(self) -> str:
-        """Return the flag as SVG."""
+        """Return the flag as SVG, or as a data URI if it is a raster picture."""
         if self.picture is not None:
             return self.picture
         bands = self.bands or []

@@ -1,10 +1,11 @@
 """Schema of a scenario's map: its projection, and the dated ownership of its pieces."""
 
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, NamedTuple
 
 from pydantic import BeforeValidator, Field, WithJsonSchema, model_validator
 
 from sim.scenario.models.common import Identifier, Moment, Strict, Text
+from sim.scenario.models.pictures import LongText
 
 Projection = Literal["albers", "natural_earth", "equirectangular"]
 CONIC = ("albers",)
@@ -58,6 +59,35 @@ class BackgroundEntry(Strict):
     source: str | None = None
 
 
+class BorderEntry(Strict):
+    """A piece of the map that the scenario draws itself, usually as a feature of a GeoJSON file."""
+
+    name: Text | None = Field(None, description="the label of land that belongs to no state of the scenario")
+    owner: Identifier | None = Field(None, description="the state or country to which it belongs; defaults to its own id")
+    within: list[str] = Field(
+        default_factory=list, description="the countries or pieces from which it takes land; by default from any"
+    )
+    outline: LongText = Field(description="its polygons as well-known text, in degrees")
+
+
+class Region(NamedTuple):
+    """A `BorderEntry` with its id and defaults, as a hashable value."""
+
+    id: str
+    owner: str
+    name: str
+    within: tuple[str, ...]
+    outline: str
+
+
+Regions = tuple[Region, ...]
+
+
+def _with_file_name(schema: dict[str, Any]) -> None:
+    """Let editors accept a file name, which the reader replaces by the file's entries."""
+    schema["type"] = ["string", "object"]
+
+
 class MapEntry(Strict):
     """The map of a scenario."""
 
@@ -76,10 +106,23 @@ class MapEntry(Strict):
         default_factory=dict,
         description="the map pieces that form each state's territory, where its id differs from the map's code",
     )
+    borders: dict[Identifier, BorderEntry] = Field(
+        default_factory=dict,
+        description="the name of a GeoJSON file in the scenario's folder, whose polygons become pieces of the map",
+        json_schema_extra=_with_file_name,
+    )
     pieces: dict[Identifier, PieceEntry] = Field(default_factory=dict)
     background: dict[Identifier, BackgroundEntry] = Field(
         default_factory=dict, description="each organisation's members that are not states of the scenario; used only on the map"
     )
+
+    @property
+    def regions(self) -> Regions:
+        """The pieces that the scenario draws itself."""
+        return tuple(
+            Region(piece, one.owner or piece, (one.name or {}).get("en", piece), tuple(one.within), one.outline)
+            for piece, one in self.borders.items()
+        )
 
     @model_validator(mode="after")
     def _parallels(self) -> "MapEntry":

@@ -29,7 +29,7 @@ from sim.scenario.models.common import (
 )
 from sim.scenario.models.common import Coded as Coded
 from sim.scenario.models.common import first_day_of as first_day_of
-from sim.scenario.models.crises import ActorEntry, CrisisEffect, TownEntry
+from sim.scenario.models.crises import ActorEntry, At, CrisisEffect, TownEntry
 from sim.scenario.models.effects import Effect
 from sim.scenario.models.flags import FlagEntry
 from sim.scenario.models.history_entries import ExplainsEntry, GovernmentEntry, Pair, ReferenceEntry, RiskEntry
@@ -170,6 +170,7 @@ class BaseEntry(Strict):
     name: Text
     host: Identifier
     holder: Identifier
+    at: At | None = Field(None, description="longitude and latitude; defaults to a town in its name, or near the capital")
     piece: Identifier | None = Field(
         None, description="the map piece where it is located; a third party that takes the piece closes the base"
     )

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any, Literal
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
+from sim.scenario.reader.attachments import Problem, embed_files
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.strict_yaml import read_text
@@ -68,7 +69,7 @@ class MergedSource:
     never: set[str] = field(default_factory=set)
     """Placeholders for removed events that inherited entries still reference. They never fire."""
     warnings: tuple[Diagnostic, ...] = ()
-    """Warnings about keys that were dropped when the files were upgraded from an earlier format."""
+    """Diagnostics about dropped keys: those of an earlier format, and those that name a file which cannot be used."""
 
     def value(self, path: KeyPath) -> Any:
         """Return the value at a path, or None."""
@@ -200,6 +201,13 @@ def _gathered(main: Document, folder: Path | None, is_wanted: Wanted | None = No
         _merge(written, document, faults)
     if faults:
         raise ScenarioError(faults)
+    return with_files(written, folder)
+
+
+def with_files(written: MergedSource, folder: Path | None) -> MergedSource:
+    """Embed the borders and pictures that a scenario names, and add their errors to its `warnings`."""
+    for one in embed_files(written.data, written.origins, folder):
+        written.warnings += (written.fault(one.key, one.path, one.message, one.remedy) if isinstance(one, Problem) else one,)
     return written
 
 

@@ -1,6 +1,6 @@
-"""Packed scenarios: ZIP archives of a scenario's text files, as written by `article4 pack-world`.
+"""Packed scenarios: ZIP archives of a scenario's files, as written by `article4 pack-world`.
 
-Archives are untrusted. Only scenario text files are extracted, into their own folder in the user's cache, and within size
+Archives are untrusted. Only scenario files are extracted, into their own folder in the user's cache, and within size
 limits. Their content is then read as strictly as any other scenario.
 """
 
@@ -21,7 +21,7 @@ MAIN_FILE = "scenario.yaml"
 """The main file of a scenario folder, which lists the others."""
 SCHEMA_FILE = "scenario.schema.json"
 """The JSON Schema for editors, in the shipped scenario folder and next to each new scenario. It is skipped in an archive."""
-TEXTS = (".yaml", ".yml", ".md")
+TEXTS = (".yaml", ".yml", ".md", ".geojson", ".json", ".svg", ".png", ".jpg", ".jpeg", ".webp")
 """Allowed file extensions."""
 LARGEST, MOST = 20_000_000, 300
 """Maximum unpacked size in bytes and maximum number of files: five times the largest shipped scenario."""
@@ -47,7 +47,7 @@ def is_packed(path: Path) -> bool:
 def unpacked(path: Path) -> Path:
     """Unpack a scenario into the cache and return its main file. Raises ScenarioError for an invalid archive."""
     if path.stat().st_size > LARGEST:
-        raise _refused(path, f"has more than {LARGEST // 10**6} MB", "a scenario is text and should be much smaller")
+        raise _refused(path, f"has more than {LARGEST // 10**6} MB", "a scenario should be much smaller")
     try:
         with zipfile.ZipFile(path) as archive:
             entries = [entry for entry in content_entries(archive, (MAIN_FILE, "README.md")) if entry.filename != SCHEMA_FILE]
@@ -85,7 +85,7 @@ def _check(path: Path, entries: list[zipfile.ZipInfo]) -> None:
             raise _refused(
                 path,
                 f"contains {quote(entry.filename)}, which is not a scenario file",
-                "a packed scenario contains only .yaml and .md files",
+                "a packed scenario contains only .yaml and .md files, borders and pictures",
             )
     if len({name.casefold() for name in names}) < len(names):
         raise _refused(path, "contains two files with the same name", "pack the scenario again")
@@ -98,7 +98,7 @@ def _is_text_of_a_world(entry: zipfile.ZipInfo) -> bool:
     name, mode = PurePosixPath(entry.filename), entry.external_attr >> 16
     is_plain = not stat.S_IFMT(mode) or stat.S_ISREG(mode)
     is_named_plainly = all(part.isprintable() and not part.startswith((".", " ")) for part in name.parts)
-    is_ours = name.suffix in TEXTS and len(name.parts) <= DEEPEST and not name.is_absolute()
+    is_ours = name.suffix.lower() in TEXTS and len(name.parts) <= DEEPEST and not name.is_absolute()
     return is_plain and is_named_plainly and is_ours and not NOT_IN_NAMES & {*entry.filename}
 
 

@@ -20,6 +20,7 @@ from sim.gui.map.territory import Territory, first_view, projection_of
 from sim.gui.map.territory_styles import Look, membership
 from sim.gui.map.worker import Worker
 from sim.gui.screens.common.legend import swatch
+from sim.scenario.models.maps import Regions
 from sim.scenario.models.schema import Scenario
 
 LOOK_WORDS = {
@@ -42,6 +43,7 @@ class PreviewData(NamedTuple):
     holders: tuple[str, ...]
     keys: tuple[tuple[str, str], ...]
     allied: frozenset[str]
+    regions: Regions = ()
 
 
 def land_of(scenario: Scenario, states: tuple[str, ...]) -> PreviewData:
@@ -57,7 +59,9 @@ def land_of(scenario: Scenario, states: tuple[str, ...]) -> PreviewData:
     keys |= {code: STATUS_LOOKS.get(str(seat.status), "member") for code, seat in focus.members.items()}
     allied = frozenset(code for code, key in keys.items() if key in ("member", "suspended"))
     centre, width = first_view(scenario.map)
-    return PreviewData(projection_of(scenario.map), centre, width, owners, holders, tuple(sorted(keys.items())), allied)
+    return PreviewData(
+        projection_of(scenario.map), centre, width, owners, holders, tuple(sorted(keys.items())), allied, scenario.map.regions
+    )
 
 
 class Previews:
@@ -109,9 +113,14 @@ def render_preview(land: PreviewData, size: tuple[int, int], palette: str, densi
     """Render a preview with the same hill shading, patterns and borders as the main map."""
     looks = membership(palette)
     ground = BaseLayer(
-        land.owners, land.holders, tuple((code, looks[key]) for code, key in land.keys), looks["neutral"], land.allied
+        land.owners,
+        land.holders,
+        tuple((code, looks[key]) for code, key in land.keys),
+        looks["neutral"],
+        land.allied,
+        regions=land.regions,
     )
-    scene = render.scene_of(land.kind)
+    scene = render.scene_of(land.kind, land.regions)
     across = land.width / EARTH if land.width else 2 * np.pi * 0.87
     x, y = land.kind.forward(np.array([land.centre[0]]), np.array([land.centre[1]]))
     scale = max(size[0] / across, 1.0)

@@ -76,7 +76,16 @@ class AllianceMaps:
                 keys[code] = ALLIED.get(int(snapshot.world.seats["status"][snapshot.focus, place]), "outside")
         allied = frozenset(code for code, key in keys.items() if key in ("member", "suspended"))
         centre, across = self.view()
-        return PreviewData(projection_of(scenario.map), centre, across, owners, holders, tuple(sorted(keys.items())), allied)
+        return PreviewData(
+            projection_of(scenario.map),
+            centre,
+            across,
+            owners,
+            holders,
+            tuple(sorted(keys.items())),
+            allied,
+            scenario.map.regions,
+        )
 
     def view(self) -> tuple[tuple[float, float], float]:
         """Return the centre and width that show the capitals of the members in any history around the player's country."""

@@ -103,7 +103,9 @@ class Loading:
                 self.compiles = False
             self.told = translate("Loading …")
             game = self.make()
-            scene_of(projection_of(game.scenario.map))  # preload, or the first map would appear seconds late
+            scene_of(
+                projection_of(game.scenario.map), game.scenario.map.regions
+            )  # preload, or the first map would appear seconds late
             _ = rules_digest(), game.beginning.scenario_text  # every save needs them, and each takes longer than a frame
             self.game = game
         except (ScenarioError, SaveError, ValueError, OSError) as error:

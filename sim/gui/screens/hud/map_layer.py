@@ -10,7 +10,6 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import tips_of
 from sim.gui.map import adapter
-from sim.gui.map.atlas import atlas
 from sim.gui.map.base_layer import BaseLayer as Land
 from sim.gui.map.blocs import with_background
 from sim.gui.map.marker_data import CoveredArea, Deployment, Marks, Place
@@ -58,9 +57,11 @@ class MapLayer:
             for code, entry in scenario.states.items()
         }
         self.placed = adapter.with_places(scenario)
-        held = atlas()
+        self.sites = {name: base.at for name, base in scenario.bases.items() if base.at is not None}
+        held = self.territory.atlas
         named = NAMELESS | {piece: name for piece, name in zip(held.pieces, held.names, strict=True) if piece in held.owners}
         self.names = {piece: translate_place(name) for piece, name in named.items()}
+        self.names |= {piece: localised_name(entry.name) for piece, entry in scenario.map.borders.items() if entry.name}
         self.names |= {code: names.text("states", place) for place, code in enumerate(names.states)}
         self.main = frozenset(names.states)
         self.there: tuple[frozenset[str], dict[str, str]] = (frozenset(), self.names)
@@ -165,7 +166,7 @@ class MapLayer:
                              lambda: adapter.base_layer_of(view.snapshot, self.territory, reading, palette))  # fmt: skip
             marks = view.read(
                 ("marks", self.mode, palette, chosen, language),
-                lambda: adapter.marks(view.snapshot, self.territory, reading, self.capitals, chosen, self.placed),
+                lambda: adapter.marks(view.snapshot, self.territory, reading, self.capitals, chosen, self.placed, self.sites),
             )
             self.name_who_exists()
             self.known, self.read_at = (key, (reading, land, marks)), ui.instant

@@ -1,0 +1,44 @@
+"""Schema of pictures. An author names a file, which the reader embeds (`sim.scenario.reader.attachments`)."""
+
+from typing import Annotated, Any
+
+from pydantic import AfterValidator, BeforeValidator, PlainSerializer, WithJsonSchema
+
+from sim.scenario.models.common import unknown_word
+from sim.scenario.reader import pictures
+from sim.scenario.reader.geojson import in_parts
+from sim.vocab.cards import SCENES
+
+_PARTS = {"type": "array", "items": {"type": "string"}}
+
+
+def _joined(written: Any) -> Any:
+    """Join a text that is written in parts."""
+    return "".join(written) if isinstance(written, list) and all(isinstance(part, str) for part in written) else written
+
+
+def _split(text: str) -> str | list[str]:
+    parts = in_parts(text)
+    return parts if len(parts) > 1 else text
+
+
+LongText = Annotated[
+    str, BeforeValidator(_joined), PlainSerializer(_split), WithJsonSchema({"anyOf": [{"type": "string"}, _PARTS]})
+]
+"""A text that may be written as a list of parts, because it can exceed the reader's limit for one value."""
+
+
+def _scene(written: str) -> str:
+    """Validate the name of a shipped scene, or an embedded picture."""
+    if written.startswith(pictures.EMBEDDED):
+        return pictures.verified(written, pictures.SCENE)
+    if written not in SCENES:
+        raise unknown_word("scene", written, SCENES)
+    return written
+
+
+Scene = Annotated[
+    LongText,
+    AfterValidator(_scene),
+    WithJsonSchema({"anyOf": [{"enum": list(SCENES)}, {"type": "string", "pattern": r"\.[A-Za-z]+$|^data:"}, _PARTS]}),
+]
