@@ -4,6 +4,7 @@ Everything is computed in forks by the rules that decide the real offer. The oth
 """
 
 import math
+from datetime import date
 from typing import NamedTuple
 
 import numpy as np
@@ -37,7 +38,7 @@ class Offer(NamedTuple):
         give: The payment (`deals.TERMS`), with `money` in million USD. `text` describes both.
         get: What is requested.
         influence: The points that a refusal costs.
-        acceptance: The probability that a computer state accepts.
+        acceptance: The probability that a computer state accepts, given what it has already refused.
         gain: The change in the motion's chance of passing if it is accepted; 0 without a motion.
         motives: The other state's motives (`deals.MOTIVES`) in logits, strongest first.
         refusal: Why it cannot be made, or None.
@@ -67,8 +68,9 @@ def rounded(money: float, most: float) -> float:
 class OfferDesk:
     """Prices one state's offers and demands. The world state is never modified."""
 
-    def __init__(self, space: StateBuffer, setting: Setting, names: Names, state: str) -> None:
-        """Prepare offers by the state with this id."""
+    def __init__(self, space: StateBuffer, setting: Setting, names: Names, state: str, generosity: float = 1.0) -> None:
+        """Prepare offers by the state with this id. `generosity` scales how far an offer exceeds the expected price."""
+        self.generosity = generosity
         self.space, self.setting, self.names, self.index = space, setting, names, names.state(state)
         self.fork = space.fork()
         self.influence = float(setting.parameters["deal_influence"][0])
@@ -123,7 +125,8 @@ class OfferDesk:
         obstacle = int(quotes.read_request(world, self.setting, organisation, buyer, seller, get, subject))
         if obstacle != deals.NO_OBSTACLE or other == self.index or not world.states["present"][other]:
             return [self.refused(ask, check_whom(self.space, ask) or Refusal(None, deal_orders.OBSTACLES[obstacle]))]
-        margin = float(self.setting.parameters["deal_margin"][0]) if kind == kinds.OFFER else ASKING
+        usual = float(self.setting.parameters["deal_margin"][0])
+        margin = usual * self.generosity if kind == kinds.OFFER else ASKING + usual * (1.0 - self.generosity)
         purse, asks = max(0.0, free_money(self.space, self.setting, buyer)), []
         if kind == kinds.DEMAND:  # a poor buyer cannot be asked for a rich seller's price
             purse = min(purse, ASKING * quotes.read_unit_price(world, self.setting, buyer))
@@ -159,6 +162,20 @@ class OfferDesk:
         get = deals.TERMS[deals.EXCHANGES[ask.option][1]]
         return Offer(self.order_of(ask), self.names.states[ask.whom], "none", get, 0.0, 0.0, "", 0.0, 0.0, (), refusal)
 
+    def best_refused(self, ask: Ask) -> float:
+        """Return the highest probability among the refused offers that share this one's reservation price, or 0.
+
+        That price is fixed for a motion, and otherwise for a year (`sim.bargaining.offers.accepts`).
+        """
+        world, get, (buyer, seller) = self.space.world, deals.EXCHANGES[ask.option][1], deal_orders.parties(ask)
+        rows, asked = world.deals, world.promises[:, deals.GET]
+        same = (rows["stage"] == deals.REFUSED) & (rows["giver"] == buyer) & (rows["taker"] == seller) & (asked["term"] == get)
+        if get in (deals.YES, deals.NO):
+            same &= asked["subject"] == ask.subject
+        else:
+            same &= rows["opened"] >= date.fromordinal(int(world.now["day"][0])).replace(month=1, day=1).toordinal()
+        return float(rows["probability"][same].max(initial=0.0))
+
     def appraised(self, ask: Ask, reading: MotionFork | None, base: float, gains: dict[bool, float]) -> Offer:
         """Draft an offer in the fork and measure it. `gains` caches the gain, which only a shorter mandate changes."""
         give, get = deals.EXCHANGES[ask.option]
@@ -166,6 +183,8 @@ class OfferDesk:
         place = deal_orders.drafted(self.fork, self.setting, ask)
         row, is_shorter = self.fork.world.deals[place], give == deals.SHORTER_MANDATE
         acceptance, motives, (text, _) = float(row.probability), motives_of(row), sides_of(self.fork, self.names, place)
+        refused = self.best_refused(ask)
+        acceptance = max(0.0, acceptance - refused) / (1.0 - refused) if refused < 1.0 else 0.0
         if reading is not None and is_shorter not in gains:
             quotes.suppose_accepted(self.fork.world, self.setting, place)
             after = MotionFork(self.fork, self.setting, ask.subject, reading.aims)

@@ -241,7 +241,7 @@ class CardTable:
         if not view.guided and not view.fight_waits and waiting(view):
             stay(ui, "table.waits", strip, lambda: draw_waits(ui, view, strip))
         own = Box(aims.x, aims.bottom + 10, aims.w, 40)
-        acts = deals and not view.guided and own.bottom < boxes[0].y - RAISED
+        acts = not view.guided and (not deals or own.bottom < boxes[0].y - RAISED)
         if deals:  # draw the lines first, so that none crosses the text of a box
             top = area.bottom - cards_height(area) - 36 - RAISED
             cards = Box(boxes[0].x, top, boxes[-1].right - boxes[0].x, area.bottom - top)
@@ -260,7 +260,12 @@ class CardTable:
             self.results.draw(ui, area)
 
     def own_moves(self, ui: Ui, box: Box) -> None:
-        """Draw the button for actions that no card offers, such as aid, mediation and membership, to make them easy to find."""
+        """Draw the buttons for actions that no card offers, such as motions, deals and aid, to make them easy to find."""
+        left, box = box.columns(2, 8)
+        words, note = translate("Diplomacy"), translate("Table a motion, bargain over membership, and see your promises.")
+        tell = partial(Tip, words, ui.hint("diplomacy"), note=note)
+        if button(ui, "table.diplomacy", left, words, "handshake", tell=tell, size=15):
+            self.view.wish = "diplomacy"
         words, note = translate("Orders"), translate("Aid, mediation and membership, each with its cost.")
         tell = partial(Tip, words, ui.hint("actions"), note=note)
         if button(ui, "table.actions", box, words, "scroll-text", tell=tell, size=15):

@@ -26,10 +26,12 @@ TITLE_WORDS = {
     "renew": "Do we sign for another term?",
     "membership": "An invitation",
     "sign": "Do we sign the treaty?",
+    "deal": "Do we take the deal?",
+    "keep": "Do we keep our word?",
 }
 ICONS = {
     "appeal": "megaphone", "vote": "gavel", "contribute": "users", "consent": "door-open", "escalate": "swords",
-    "renew": "pen", "membership": "handshake", "sign": "signature", "choose": "split",
+    "renew": "pen", "membership": "handshake", "sign": "signature", "choose": "split", "deal": "handshake", "keep": "signature",
 }  # fmt: skip
 
 OPTION_WORDS = {
@@ -42,6 +44,10 @@ OPTION_WORDS = {
     "renew yes": "Sign",
     "sign no": "Do not sign",
     "sign yes": "Sign",
+    "deal no": "Refuse the deal",
+    "deal yes": "Accept the deal",
+    "keep no": "Break our word",
+    "keep yes": "Keep our word",
     "membership stay": "Stay as we are",
     "membership apply": "Apply",
 }
@@ -67,6 +73,10 @@ OPTION_MEANINGS = {
     "renew yes": "Stay in the alliance for another term.",
     "sign no": "Stay outside. The others go on without us.",
     "sign yes": "Parliament has to ratify it before it binds us.",
+    "deal no": "Nothing changes hands, and we stay free.",
+    "deal yes": "Payments are made at once. Promises are remembered.",
+    "keep no": "Every member will trust us less and charge us more.",
+    "keep yes": "We deliver what we promised.",
     "membership stay": "Stay outside.",
     "membership apply": "The members vote on whether to admit us.",
     "vote yes": "Vote in favour.",
@@ -169,6 +179,8 @@ def story_of(view: View, one: "OpenDecision") -> str:
     """Return the background text of a decision."""
     if one.kind == "choose":
         return scripted_choice(view.game.setting, view.game.names, one.subject).text
+    if one.kind in ("deal", "keep"):
+        return sentence_case(view.game.deal(one.subject).text) + "."
     if one.kind in ("appeal", "escalate"):
         place = view.crisis_place(one.subject)
         if place >= 0:

@@ -12,6 +12,7 @@ from sim.gui.screens.flow.settings_dialog import settings_dialog
 from sim.gui.screens.inspectors.action_dialogs import amend_dialog, amount_dialog, confirm_dialog, cut_dialog
 from sim.gui.screens.inspectors.contingent_dialog import contingent_dialog
 from sim.gui.screens.inspectors.decision_dialog import decision_dialog
+from sim.gui.screens.voting.own_vote import breach_dialog
 from sim.gui.view_state import View
 
 DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
@@ -19,6 +20,7 @@ DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
     "contingents": contingent_dialog,
     "amount": amount_dialog,
     "sure": confirm_dialog,
+    "breach": breach_dialog,
     "cut": cut_dialog,
     "amend": amend_dialog,
     "menu": menu_dialog,

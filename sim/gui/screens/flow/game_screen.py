@@ -202,6 +202,8 @@ class GameScreen:
         is_bare = self.table is not None and not self.outliner_open  # a card game shows the lists only on request
         foot = 166.0 if high >= 760 and not is_bare else 0.0
         panel_wide = 440.0 if wide >= 1360 else min(410.0, wide * 0.42)
+        if self.view.panel in ("council", "diplomacy"):  # offers are tables
+            panel_wide = min(600.0, wide - 20)
         low = high - 8 - foot
         places = {"screen": screen, "map": Box(0, HEIGHT, wide, high - HEIGHT)}
         if self.view.panel:
@@ -261,7 +263,7 @@ class GameScreen:
         """Draw the panel shortcuts at the right edge, when no panel is open."""
         x = places["screen"].w - 54
         for place, (panel, icon, action, name) in enumerate(OPENINGS):
-            if (panel == "actions" and self.view.seat is None) or (panel == "agenda" and self.table is None):
+            if (panel in ("actions", "diplomacy") and self.view.seat is None) or (panel == "agenda" and self.table is None):
                 continue
             box = Box(x, HEIGHT + 16 + place * 48, 42, 42)
             ui.panel(box, 8, 225)
@@ -362,6 +364,7 @@ class GameScreen:
 
 OPENINGS = (
     ("council", "gavel", "council", "Council"),
+    ("diplomacy", "handshake", "diplomacy", "Diplomacy"),
     ("agenda", "calendar-days", "agenda", "Monthly agenda"),
     ("state", "flag", "state", "State"),
     ("actions", "scroll-text", "actions", "Orders"),

@@ -14,6 +14,7 @@ from sim.gui.screens.inspectors.history_comparison import comparison_panel
 from sim.gui.screens.inspectors.ledger import ledger_panel
 from sim.gui.screens.inspectors.organisation import organisation_panel
 from sim.gui.screens.inspectors.state import state_panel
+from sim.gui.screens.voting.diplomacy_panel import diplomacy_panel
 from sim.gui.screens.voting.votes_panel import vote_panel, votes_panel
 from sim.gui.view_state import View
 
@@ -23,6 +24,7 @@ PANELS: dict[str, Callable[[Ui, View, Box], None]] = {
     "force": force_panel,
     "organisation": organisation_panel,
     "actions": actions_panel,
+    "diplomacy": diplomacy_panel,
     "votes": votes_panel,
     "vote": vote_panel,
     "handbook": handbook_panel,

@@ -1,4 +1,4 @@
-"""The council panel: the motion, the voting rule, each member's intended vote and reasons, the levers and the stakes."""
+"""The council panel: the motion, the voting rule, each member's intended vote and reasons, the offers and the stakes."""
 
 from sim.game.diplomacy.available_orders import POSTPONED_BY
 from sim.game.diplomacy.levers import interval
@@ -6,15 +6,18 @@ from sim.game.diplomacy.motion_view import MotionReading
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_citation, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
-from sim.gui.kit.charts import density
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, choice_chip, explain
 from sim.gui.screens.common.icons import dollars, men
 from sim.gui.screens.common.panel import body, empty_panel, head, headline
+from sim.gui.screens.voting.council_balance import ballot_text, draw_tally, powers
 from sim.gui.screens.voting.council_members import SURE, columns, member, row_height, vote_words
+from sim.gui.screens.voting.council_offers import draw_bids
+from sim.gui.screens.voting.diplomacy_panel import diplomacy_panel
 from sim.gui.screens.voting.member_quotes import lines_of
+from sim.gui.screens.voting.own_vote import my_vote, own_vote
 from sim.gui.screens.voting.stakes_panel import has_vote, stakes_part
 from sim.gui.view_state import View
 from sim.orders.order import Order
@@ -56,9 +59,7 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
         if old is not None:
             view.panel, view.shown = "vote", serial
             return
-        empty_panel(
-            ui, view, box, "gavel", translate("Council"), translate("No motion is before the council. New motions appear here.")
-        )
+        diplomacy_panel(ui, view, box)
         return
     motion = view.motion(serial)
     place = pending.index(serial) + 1
@@ -71,13 +72,16 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
         translate("{name} council", name=translate_term(motion.organisation)),
         translate("motion {n} of {of}", n=place, of=len(pending)),
     )
-    switch(ui, view, pending, place - 1)
+    switch(ui, view, pending, place - 1, Box(box.right - 190, box.y + 6, 0, 24))
     y = opening(ui, view, motion, Box(box.x + 16, y, box.w - 32, 200))
-    foot, pieces = box.bottom - FOOT, ui.unfold(f"council.{serial}", 4)
-    if pieces == 2:  # compute the levers in a frame of their own, before the members are drawn
+    foot, pieces = box.bottom - FOOT, ui.unfold(f"council.{serial}", 5)
+    if pieces == 2:  # the balance and the offers each get a frame of their own, before the members are drawn
+        powers(view, motion)
+    if pieces == 3:
         row_height(ui, view, motion, foot - y, box.w)
-    if pieces < 3:
+    if pieces < 4:
         return
+    y = draw_bids(ui, view, motion, Box(box.x + 16, y, box.w - 32, 0))
     part = "members"
     if not view.beside:
         part, y = parts(ui, Box(box.x + 16, y, box.w - 32, CHIPS), 3 if view.game.cabinet is None else 2)
@@ -90,7 +94,7 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
                 member(ui, view, motion, voter, flow, high, lines.get(voter.state, ""))
         else:
             stakes_part(ui, view, motion, flow, part, max(foot - 4, flow.y + 240))
-    if pieces < 4:
+    if pieces < 5:
         return
     ui.line(box.x + 16, foot, box.right - 16, foot)
     standing(ui, view, motion, Box(box.x + 16, foot + 6, box.w - 32, 48))
@@ -112,10 +116,16 @@ def parts(ui: Ui, box: Box, count: int) -> tuple[str, float]:
     return chosen, box.y + box.h
 
 
-def switch(ui: Ui, view: View, pending: list[int], place: int) -> None:
-    """Go to the next motion by keyboard."""
-    if len(pending) > 1 and ui.take("ctrl+right", "ctrl+left"):
-        view.shown = pending[(place + 1) % len(pending)]
+def switch(ui: Ui, view: View, pending: list[int], place: int, end: Box) -> None:
+    """Draw the links to the diplomacy panel and to the next motion, to the left of `end`."""
+    link = Box(end.x - 124, end.y, 124, end.h)
+    if len(pending) > 1:
+        words, keys = translate("Next motion"), ui.take("ctrl+right", "ctrl+left")
+        if button(ui, "council.next", link, words, "chevron-right", size=13, quiet=True) or keys:
+            view.shown = pending[(place + 1) % len(pending)]
+        link = link._replace(x=link.x - link.w)
+    if view.seat is not None and button(ui, "council.diplomacy", link, translate("Diplomacy"), "handshake", size=13, quiet=True):
+        view.open("diplomacy")
 
 
 def title_of(motion: MotionReading) -> str:
@@ -226,7 +236,7 @@ def standing(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     """Draw the chance of passing, its interval, the change from today's orders, and the player's vote."""
     c = ui.colours
     box = box._replace(w=box.w - own_vote(ui, view, motion, box))
-    ui.text(box.x, box.y, translate("It passes"), 13, c.second, "medium")
+    label = ui.text(box.x, box.y, translate("It passes"), 13, c.second, "medium")
     if view.awaited(motion.serial):
         ui.text(box.x, box.y + 20, translate("The members are being sounded out …"), 14, c.third, most=box.w)
         return
@@ -237,16 +247,17 @@ def standing(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
         ui.icon("arrow-right", x, y + 10, 14, c.gold)
         x += 22
     x += ui.text(x, y, percent(motion.chance), 25, c.gold if x > box.x else c.text, "bold") + 16
+    left = max(x, box.x + label + 12)
+    left += draw_tally(ui, view, motion, Box(left, box.y + 2, box.right - left, 18)) + 12
+    blocker = blocker_text(view, motion)
+    ui.text(x, box.y + 23, blocker, ui.fitting(blocker, 14, box.right - x), c.second, most=box.right - x)
     if view.game.cabinet is not None:  # a card game does not show the interval
-        ui.text(x, box.y + 23, blocker_text(view, motion), 14, c.second, most=box.right - x)
         said = translate("passes {chance}", chance=percent(motion.chance))
     else:
         low, high = interval(motion.chance, view.movers(motion.serial))
         spread = translate("likely {low} to {high} %", low=f"{100 * low:.0f}", high=f"{100 * high:.0f}")
-        wide = ui.text(x, box.y + 2, spread, 13, c.third, most=box.right - x)
-        wide = max(wide, ui.text(x, box.y + 23, blocker_text(view, motion), 13, c.second, most=box.right - x))
-        if box.right - x - wide > 200:
-            density(ui, Box(x + wide + 24, box.y + 2, min(260.0, box.right - x - wide - 48), 26), motion.chance, low, high)
+        if ui.text_width(spread, 13) <= box.right - left:
+            ui.text(left, box.y + 2, spread, 13, c.third)
         said = translate(
             "passes {chance}, 90 % interval {low} to {high}", chance=percent(motion.chance), low=percent(low), high=percent(high)
         )
@@ -261,7 +272,7 @@ def blocker_text(view: View, motion: MotionReading) -> str:
     )
     paid = translate("It passes only if its supporters can pay for it.") if has_to_be_paid else ""
     if motion.rule.rule not in ("consensus", "unanimity"):
-        return paid or sentence_case(translate(RULE_WORDS[motion.rule.rule]))
+        return paid or ballot_text(view, motion) or sentence_case(translate(RULE_WORDS[motion.rule.rule]))
     blocked = next((one for one in motion.voters if one.barred is None and one.chosen == "no"), None)
     if blocked is not None and blocked.state == view.seat:
         return translate("Your nay blocks it.")
@@ -296,32 +307,6 @@ def chance_tip(view: View, motion: MotionReading) -> Tip:
         "the chance if each motive is misjudged by half."
     )
     return Tip(translate("Chance of passing"), percent(motion.chance), rows, note)
-
-
-def my_vote(view: View, motion: MotionReading) -> tuple[bool, str | None]:
-    """Return whether the player's state can vote on the motion, and the vote it has cast."""
-    voter = next((voter for voter in motion.voters if voter.state == view.seat), None)
-    return (voter is not None and voter.barred is None), voter.chosen if voter else None
-
-
-def own_vote(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
-    """Draw the player's vote buttons and return the width they use."""
-    can, cast = my_vote(view, motion)
-    if not can or view.seat is None:
-        return 0.0
-    wide = min(330.0, 0.5 * box.w)
-    ui.text(box.right - wide, box.y - 3, translate("Your vote"), 13, ui.colours.second, "medium")
-    x = box.right - wide
-    for choice, icon, share in (("yes", "check", 0.28), ("abstain", "minus", 0.42), ("no", "x", 0.3)):  # widths match the labels
-        part, x = Box(x, box.y + 17, wide * share - 6, 30), x + wide * share
-        words = {"yes": translate("Aye"), "abstain": translate("Abstain"), "no": translate("Nay")}[choice]
-        order = Order(view.seat, "vote", choice, motion.serial, organisation=motion.organisation)
-        reason = "" if cast == choice else view.refusal(order)
-        if motion.refusal is not None:  # there will be no vote
-            reason = translate_term(motion.refusal.text)
-        if button(ui, f"council.vote.{choice}", part, words, icon, on=cast == choice, reason=reason, size=14):
-            view.give(order)
-    return wide + 16
 
 
 def call_words(view: View, motion: MotionReading) -> str:

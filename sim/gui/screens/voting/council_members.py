@@ -1,5 +1,6 @@
-"""Member rows in the council panel: portrait, quote, intended vote and a bar of reasons. The expanded row adds levers."""
+"""Member rows in the council panel: portrait, wants, intended vote and a bar of reasons. The expanded row adds offers."""
 
+from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
@@ -16,7 +17,8 @@ from sim.gui.portrait_choice import government_of
 from sim.gui.screens.common.icons import CHOICE_WORDS, TERM_ICONS, motive_label, pill, signed, weight
 from sim.gui.screens.common.objective_text import aims_of
 from sim.gui.screens.common.panel import Flow
-from sim.gui.screens.voting.council_levers import draw_lever, levers_on, question
+from sim.gui.screens.voting.council_balance import draw_standing, standing_lines
+from sim.gui.screens.voting.council_offers import draw_talks, talks_height
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.report.rulings import AIMS
@@ -24,7 +26,6 @@ from sim.vocab.number_format import percent
 
 LOWEST, HIGHEST, TALL, ROOMY = 28.0, 80.0, 47.0, 64.0
 """Row heights: the minimum, the maximum, the height from which the quote goes below the name, and that for larger text."""
-LEVER = 46.0
 SURE = 0.03
 """A member is not in doubt if its chance of a blocking vote is below this."""
 
@@ -41,7 +42,7 @@ class Columns(NamedTuple):
 def columns_of(ui: Ui, x: float, w: float, high: float) -> Columns:
     """Return the columns of a row at `x` with the given width and height."""
     right = x + w - max(50.0, ui.text_width("100 %", 16, "bold") + 10)
-    bars = min(236.0, max(110.0, 0.24 * w))
+    bars = min(236.0, max(110.0, 0.3 * w - 80))
     vote = right - bars - 102
     return Columns(x + (high + 4 if high >= TALL else 56.0), vote, right - bars / 2, bars / 2 - 2)
 
@@ -52,6 +53,7 @@ def columns(ui: Ui, box: Box) -> float:
     ui.line(box.x, box.y, box.right, box.y)
     at = columns_of(ui, box.x, box.w, 0.0)
     ui.text(box.x, box.y + 4, translate("Member"), 13, c.third, "medium")
+    ui.text(at.vote - 12, box.y + 4, translate("Wants"), 13, c.third, "medium", "right")
     whole = translate("Intended vote")
     ui.text(at.vote, box.y + 4, whole if ui.text_width(whole, 13, "medium") <= 94 else translate("Vote"), 13, c.third, "medium")
     ui.text(at.middle - 6, box.y + 4, translate("‹ against"), 13, c.bad, "medium", "right")
@@ -93,7 +95,7 @@ def row_height(ui: Ui, view: View, motion: MotionReading, room: float, w: float)
 def member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, high: float, line: str) -> None:
     """Draw a member's row: portrait, quote, intended vote, reasons bar and chance of a yes.
 
-    The expanded row also lists its reasons and levers.
+    The expanded row also lists its reasons and offers.
     """
     c = ui.colours
     chosen = opened(ui, view, motion) == voter.state
@@ -127,8 +129,8 @@ def member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, 
             ui.text(row.right - 4, y - 1, percent(voter.yes), 16, c.text, "bold", "right")
         else:
             ui.text(row.right - 4, y + 1, translate("cast"), 13, c.second, "medium", "right")
-    if not chosen:  # the tooltip would cover the expanded reasons and levers
-        explain(ui, f"council.member.{voter.state}", row, lambda: voter_tip(view, voter, awaited, line))
+    if not chosen:  # the tooltip would cover the expanded reasons and offers
+        explain(ui, f"council.member.{voter.state}", row, lambda: member_tip(view, motion, voter, awaited, line))
     ui.focus_ring(f"council.member.{voter.state}", row, 5)
     if hit.clicked:
         ui.memory[f"council.open.{motion.serial}"] = None if chosen else voter.state
@@ -146,7 +148,7 @@ def face_of(view: View, state: str) -> tuple[str, str]:
 
 
 def who(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: Columns, line: str) -> None:
-    """Draw a member's portrait, name and quote. In a short row the quote goes next to the name, if it fits."""
+    """Draw a member's portrait, name, standing and quote. A short row leaves the quote to its tooltip."""
     c, name = ui.colours, view.state_name(voter.state)
     office, colour = face_of(view, voter.state)
     hue = getattr(c, colour)
@@ -159,8 +161,7 @@ def who(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: C
         more = 2 if row.h >= ROOMY else 0
         y = row.y + (row.h - 44 - 2 * more) / 2
         wide = ui.text(at.name, y, name, 16 + more, tint, "bold", most=at.vote - at.name - 60)
-        if voter.state == view.seat:
-            ui.text(at.name + wide + 10, y + 2 + more, translate("you"), 13, c.gold, "medium")
+        draw_standing(ui, view, motion, voter, Box(at.name + wide + 10, y + 2 + more, at.vote - at.name - wide - 22, 18))
         room = at.vote - at.name - 12
         size = ui.fitting(said, 15 + more, room)
         ui.text(at.name, y + 22 + more, said, size, c.second if voter.barred is None else c.third, most=room)
@@ -170,9 +171,11 @@ def who(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: C
     y = row.y + (row.h - 22) / 2
     room = at.vote - at.name - 8
     wide = ui.text(at.name, y, name, 15, tint, "medium", most=min(room, 124.0))
-    left = at.name + max(104.0, wide + 12)
-    if ui.text_width(said, 13) <= at.vote - left - 10:
-        ui.text(left, y + 2, said, 13, c.second)
+    rest = Box(at.name + wide + 8, y + 2, at.vote - at.name - wide - 20, 18)
+    if voter.barred is None:
+        draw_standing(ui, view, motion, voter, rest)
+    else:
+        ui.text(rest.x, rest.y, said, 13, c.third, most=rest.w)
 
 
 def reveal(ui: Ui, serial: int, bottom: float) -> None:
@@ -193,6 +196,12 @@ def reach(motion: MotionReading) -> float:
             sums.append(max(sum(abs(v) for _, v in voter.terms if v * side > 0) for side in (1, -1)))
     sums.sort()
     return max(1.0, 1.1 * sums[int(0.75 * (len(sums) - 1))]) if sums else 1.0
+
+
+def member_tip(view: View, motion: MotionReading, voter: Voter, awaited: bool, line: str) -> Tip:
+    """Return a member's tooltip: its motives, then its hold on the motion, its wants and its deals."""
+    tip = voter_tip(view, voter, awaited, line)
+    return replace(tip, note="\n".join([tip.note, *standing_lines(view, motion, voter.state)]))
 
 
 def voter_tip(view: View, voter: Voter, awaited: bool = False, line: str = "") -> Tip:
@@ -250,11 +259,11 @@ def shown_terms(voter: Voter, w: float) -> tuple[list[tuple[str, float]], int]:
 def expanded_height(ui: Ui, view: View, motion: MotionReading, voter: Voter, w: float) -> float:
     """Return the height of a member's expanded section."""
     terms, count = shown_terms(voter, w)
-    return 26.0 + 18 * -(-len(terms) // count) + (24 + LEVER if levers_on(view, motion, voter) else 0.0)
+    return 26.0 + 18 * -(-len(terms) // count) + talks_height(ui, view, motion, voter)
 
 
 def expanded(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow) -> None:
-    """Draw a member's motives with their signed weights, and its levers."""
+    """Draw a member's motives with their signed weights, and what can be offered to it."""
     c = ui.colours
     awaited = voter.state in view.awaited(motion.serial)
     odds = translate("Its government is being sounded out …") if awaited else odds_of(voter)
@@ -283,14 +292,7 @@ def expanded(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow
             dots = weight(ui, part.right, part.y + 9, value, colour)
             term(ui, id, part.x + 19, part.y, motive_label(name), tip, most=part.w - dots - 25)
     flow.w += 6
-    levers = levers_on(view, motion, voter)
-    if levers:
-        ask = flow.take(24)
-        ui.text(ask.x, ask.y + 3, question(view, motion, voter), 14, c.gold, "medium", most=ask.w)
-        row = flow.take(LEVER)
-        for box, lever in zip(Box(row.x, row.y, row.w - 2, 42).columns(max(3, len(levers)), 8), levers, strict=False):
-            o = lever.order
-            draw_lever(ui, view, motion, lever, box, f"council.lever.{voter.state}.{o.kind}.{o.option}.{o.value:g}")
+    draw_talks(ui, view, motion, voter, flow)
     flow.y += 6
 
 

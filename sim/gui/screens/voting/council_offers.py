@@ -1,0 +1,183 @@
+"""Bargaining in the council: one list of offers and levers for a member, prices for one's own vote, and others' bids for it."""
+
+from functools import partial
+from typing import NamedTuple
+
+from sim.game.diplomacy.bargains import SIDES
+from sim.game.diplomacy.motion_view import Aims, MotionReading, Voter
+from sim.game.diplomacy.offers import Offer, OfferDesk
+from sim.gui.i18n import translate, translate_term
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.theme import mix_colours
+from sim.gui.kit.widgets import button, choice_chip
+from sim.gui.screens.common.panel import Flow
+from sim.gui.screens.voting.council_balance import deals_on
+from sim.gui.screens.voting.council_levers import lever_row, levers_on, question
+from sim.gui.screens.voting.offer_rows import (
+    HEADER,
+    NOTICEABLE,
+    ROW,
+    OfferRow,
+    answer_words,
+    draw_header,
+    draw_row,
+    generosity,
+    last_offer,
+    offer_row,
+    own_deals,
+)
+from sim.gui.view_state import View
+from sim.orders.order import Order
+from sim.report.names import sentence_case
+from sim.scenario.models.name_index import Names
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
+
+HEADING, NOTE = 26.0, 20.0
+FEW, MANY, TALL_WINDOW = 3, 6, 900.0
+"""The rows shown before the list is expanded, in a low window and from this height."""
+
+
+class Talks(NamedTuple):
+    """What a member's expanded row lists: sentences on its deals or on why there can be none, and the possible moves."""
+
+    notes: list[str]
+    rows: list[OfferRow]
+
+
+def side_of(ui: Ui, view: View, motion: MotionReading) -> str:
+    """Return the vote that the player is bidding for: as chosen, or else "no" only if the player has voted no."""
+    known = ui.memory.get(f"council.side.{motion.serial}")
+    if isinstance(known, str):
+        return known
+    return "no" if any(voter.state == view.seat and voter.chosen == "no" for voter in motion.voters) else "yes"
+
+
+def quoted(
+    space: StateBuffer, setting: Setting, names: Names, seat: str, serial: int, whom: str, side: str, terms: float, aims: Aims
+) -> list[Offer]:
+    """Return the seat's offers to a member, or its demands if the member is the seat itself."""
+    desk = OfferDesk(space, setting, names, seat, terms)
+    return desk.demands(serial, aims) if whom == seat else desk.on_motion(serial, SIDES[side], whom, aims)
+
+
+def talks_with(ui: Ui, view: View, motion: MotionReading, voter: Voter) -> Talks | None:
+    """Return what the player can do about a member's vote, best first, or None if there is nothing to show."""
+    aims, seat, serial = view.aims(motion.serial), view.seat, motion.serial
+    if seat is None or aims is None or voter.barred is not None or motion.refusal is not None:
+        return None
+    side, terms = "yes" if voter.state == seat else side_of(ui, view, motion), generosity(ui)
+    key = ("offers", serial, voter.state, side, terms)
+    ask = partial(quoted, seat=seat, serial=serial, whom=voter.state, side=side, terms=terms, aims=aims)
+    offers: list[Offer] = view.weighed(key, id(aims), ask)
+    notes = [sentence_case(deal.text) for deal in deals_on(view, motion, voter.state)]
+    possible = [offer for offer in offers if offer.give != "none"]
+    if not possible and not notes:
+        notes = [sentence_case(translate_term(offer.refusal.text)) for offer in offers[:1] if offer.refusal is not None]
+    if voter.state == seat:
+        nobody = [] if offers or notes else [translate("Nobody has a reason to pay for your vote.")]
+        return Talks(notes + nobody, [demand_row(view, offer) for offer in possible])
+    rows = [offer_row(view, offer, f"council.offer.{voter.state}") for offer in possible]
+    rows += [lever_row(view, motion, voter.state, lever) for lever in levers_on(view, motion, voter)]
+    return Talks(notes, in_order(rows, view.lever_places.setdefault((serial, f"{voter.state} {side}"), {}), side))
+
+
+def demand_row(view: View, offer: Offer) -> OfferRow:
+    """Return a price for the player's own vote as a row that names the buyer and the vote."""
+    row = offer_row(view, offer, f"council.demand.{offer.whom}")
+    words = translate("{state}, for your aye: {what}" if offer.get == "yes" else "{state}, for your nay: {what}")
+    return row._replace(label=words.format(state=view.state_name(offer.whom), what=row.label[:1].lower() + row.label[1:]))
+
+
+def in_order(rows: list[OfferRow], places: dict[str, int], side: str) -> list[OfferRow]:
+    """Sort rows by their expected gain and drop levers that do not help.
+
+    A row keeps the position recorded in `places`, so that a second click never hits a different one.
+    """
+    sign = 1.0 if side == "yes" else -1.0
+
+    def expected(row: OfferRow) -> float:
+        return sign * (row.gain or 0.0) * (1.0 if row.acceptance is None else row.acceptance)
+
+    kept = [row for row in rows if row.order.kind == "offer" or row.id in places or expected(row) >= NOTICEABLE]
+    for row in sorted(kept, key=lambda row: (bool(row.reason), -round(20 * expected(row)))):
+        places.setdefault(row.id, len(places))
+    return sorted(kept, key=lambda row: places[row.id])
+
+
+def shown_rows(ui: Ui, talks: Talks) -> list[OfferRow]:
+    """Return the rows that are drawn: the best few, or all on request."""
+    return talks.rows if ui.memory.get("council.all") else talks.rows[: MANY if ui.screen.h >= TALL_WINDOW else FEW]
+
+
+def talks_height(ui: Ui, view: View, motion: MotionReading, voter: Voter) -> float:
+    """Return the height that `draw_talks` uses."""
+    talks = talks_with(ui, view, motion, voter)
+    if talks is None:
+        return 0.0
+    return HEADING + NOTE * len(talks.notes) + (HEADER + ROW * len(shown_rows(ui, talks)) if talks.rows else 0.0)
+
+
+def draw_talks(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow) -> None:
+    """Draw the question or the last answer, the deals in force, and the list of moves."""
+    talks = talks_with(ui, view, motion, voter)
+    if talks is None:
+        return
+    c, is_own, side, rows = ui.colours, voter.state == view.seat, side_of(ui, view, motion), shown_rows(ui, talks)
+    line = flow.take(HEADING)
+    chips = [] if is_own else [("yes", translate("for"), side == "yes"), ("no", translate("against"), side == "no")]
+    if len(talks.rows) > (MANY if ui.screen.h >= TALL_WINDOW else FEW):
+        chips.append(("all", translate("all {n}", n=len(talks.rows)), bool(ui.memory.get("council.all"))))
+    left = x = line.right - sum(ui.text_width(words, 13, "medium") + 22 for _, words, _ in chips)
+    for name, words, is_on in chips:
+        pressed, wide = choice_chip(ui, f"council.side.{name}", x, line.y + 3, words, is_on)
+        x += wide + 4
+        if pressed and name == "all":
+            ui.memory["council.all"], ui.memory[f"council.reveal.{motion.serial}"] = not is_on, True
+        elif pressed:
+            ui.memory[f"council.side.{motion.serial}"] = name
+    last = last_offer(view, voter.state, tuple(SIDES) if is_own else (side,), motion.serial)
+    said = heading(view, motion, voter, side) if last is None else answer_words(view, last)
+    colour = c.gold if last is None or last.stage == "offered" else c.bad if last.stage == "refused" else c.good
+    ui.text(line.x, line.y + 4, said, ui.fitting(said, 14, left - line.x - 8, "medium"), colour, "medium", most=left - line.x - 8)
+    if last is not None:
+        ui.hit("council.answer", line._replace(w=left - line.x), focusable=False, text=said, state=last.stage)
+    for note in talks.notes:
+        row = flow.take(NOTE)
+        ui.text(row.x, row.y, note, 13, c.text, most=row.w - 4)
+    if rows:
+        draw_header(ui, "council", flow.take(HEADER), translate("You get") if is_own else translate("You give"))
+    for one in rows:
+        sign = -1.0 if one.order.option.endswith("_no") or (side == "no" and not is_own) else 1.0
+        draw_row(ui, view, one, flow.take(ROW - 3, 3), sign=sign)
+
+
+def heading(view: View, motion: MotionReading, voter: Voter, side: str) -> str:
+    """Return the question above a member's offers."""
+    if voter.state == view.seat:
+        return translate("Name a price for your vote")
+    if side == "no":
+        return translate("What would persuade {capital} to vote nay?", capital=view.capital(voter.state))
+    return question(view, voter)
+
+
+def draw_bids(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
+    """Draw the offers and demands on a motion that await the player's answer. Return the y coordinate below them."""
+    c, y = ui.colours, box.y
+    asked = {one.subject for one in view.waiting() if one.kind == "deal"}
+    for deal in own_deals(view):
+        if deal.number not in asked or deal.get not in SIDES or deal.subject != motion.serial:
+            continue
+        words = sentence_case(deal.text)
+        row = Box(box.x, y, box.w, max(36.0, ui.paragraph_height(box.w - 260, words, 13) + 8))
+        ui.box(row, mix_colours(c.panel, c.gold, 0.12), 6, c.gold)
+        ui.icon("handshake", row.x + 10, row.y + (row.h - 16) / 2, 16, c.gold)
+        ui.paragraph(Box(row.x + 34, row.y + 5, row.w - 260, row.h), words, 13, c.text)
+        for index, (option, title, icon) in enumerate((("yes", translate("Accept"), "check"), ("no", translate("Refuse"), "x"))):
+            order = Order(view.seat or "", "deal", option, deal.number, organisation=motion.organisation)
+            place = Box(row.right - 218 + 108 * index, row.y + (row.h - 28) / 2, 104, 28)
+            if button(ui, f"council.bid.{deal.proposer}.{option}", place, title, icon, reason=view.refusal(order), size=13):
+                view.give(order)
+        y = row.bottom + 6
+    return y
