@@ -12,7 +12,7 @@ from sim.game.cards.card_orders import CardOrder, decision_for, fitting_requests
 from sim.game.cards.card_script import CardScript
 from sim.game.cards.catalog import APPEAL, BASE_REQUEST
 from sim.game.cards.country_history import History, Past
-from sim.game.cards.generic_cards import CHOICE, choice_cards, generic_cards
+from sim.game.cards.generic_cards import CHOICE, FoundCard, choice_cards, generic_cards
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.ledger import Ledger, LedgerBuilder, Reached, season_price
 from sim.game.cards.saved_cards import with_saved_cards
@@ -57,10 +57,12 @@ class Advisers:
         self.generic_cards = {name: card for name, card in found.items() if name not in own}
         self.own = frozenset(own)
         """The cards written for this bookmark."""
+        retired = {name for name, card in saved.items() if isinstance(card, FoundCard) and card.retired}
+        current = generic_cards().keys() - retired if wants_more else set()
         self.dealable = {
             name: card
             for name, card in self.cards.items()
-            if not (card.is_by_itself or name.startswith(ASKED)) and (name in own or (wants_more and name in generic_cards()))
+            if not (card.is_by_itself or name.startswith(ASKED)) and (name in own or name in current)
         }
         """The cards that may be dealt on the first of a month."""
         self.calls = sorted((card.comes.toordinal(), name) for name, card in self.cards.items() if card.comes is not None)

@@ -23,6 +23,8 @@ class FoundCard(CardEntry):
     seats: list[Identifier] = Field(default_factory=list)
     place: str = ""
     answers: Annotated[dict[Identifier, AnswerEntry], Field(min_length=2, max_length=12)]
+    retired: bool = False
+    """Marks a card of an old save whose trigger was code of that version. It is shown and resolved, but not dealt again."""
 
 
 @cache

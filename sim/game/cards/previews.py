@@ -8,6 +8,7 @@ import numpy as np
 from sim.compiler import call
 from sim.dynamics.diplomacy import apply_due_initiatives
 from sim.game.cards.card_orders import order_of, urgency
+from sim.game.cards.catalog import WORD
 from sim.game.cards.declining import declines_appeal
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.membership_feedback import seat_words
@@ -139,6 +140,9 @@ def placeholders(cabinet: AdvisersView, name: str, card: CardEntry, whom: str) -
     if "{trouble}" in text:
         is_mine = asked_kind(name) in ("appeal", "consent")
         words["trouble"] = worst_crisis_title(cabinet, whom if whom and not is_mine else cabinet.state)
+    if name == WORD:
+        promised = (one.what for one in sorted(cabinet.ledger.promises, key=lambda one: one.day) if one.to == whom)
+        words["what"] = localised_text(next(promised, {}), "", cabinet.language)
     if "{base}" in text:
         is_requested = asked is not None and asked.kind == "consent"
         place = asked.subject if asked is not None and is_requested else cabinet.script.number(BASE, BASE, whom)

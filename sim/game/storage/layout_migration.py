@@ -6,6 +6,7 @@ from typing import Any
 
 import numpy as np
 
+from sim.game.cards.generic_cards import FoundCard
 from sim.game.cards.ledger import Ledger
 from sim.game.core.replay_check import DERIVED_TABLES
 from sim.game.storage.contents import Index, StoredTable
@@ -115,6 +116,10 @@ class LayoutMigration:
         if not self.same_events:
             script = self.start.setting.script
             now["next_dated"] = np.count_nonzero((script["trigger"] == BY_DATE) & (script["at"] < now["day"][0]))
+
+    def card(self, entry: dict[str, Any]) -> FoundCard:
+        """Return a generic card of the save. Raises ValidationError if it is damaged."""
+        return FoundCard.model_validate(entry)
 
     def ledger(self, ledger: Ledger, space: StateBuffer, state: int) -> None:
         """Convert a checkpoint's ledger of a state in place, together with the checkpoint's world."""

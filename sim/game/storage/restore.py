@@ -11,7 +11,6 @@ from pydantic import ValidationError
 
 from sim.compiler.sources import rules_digest
 from sim.engine.run import Ruling, Run
-from sim.game.cards.generic_cards import FoundCard
 from sim.game.core.bookmarks import Begun
 from sim.game.core.branch import GameBranch, Keyframe, with_changes
 from sim.game.core.monthly_samples import Sample, TerritorialWar
@@ -84,7 +83,7 @@ class _Reader:
         )  # fmt: skip
         if index.start is None:
             return GameStart(replace(setup, bookmark=""), start)
-        cards = {state: {name: FoundCard.model_validate(one) for name, one in own.items()} for state, own in index.cards.items()}
+        cards = {state: {name: self.migration.card(one) for name, one in own.items()} for state, own in index.cards.items()}
         at_bookmark = replace(start, space=self._world(index.start, None), digest=header.scenario_digest)
         return GameStart(setup, at_bookmark, Begun(header.bookmark, index.treasuries, cards, start.digest))
 
