@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from sim.authoring.field_descriptions import meaning_of, models
+from sim.authoring.shared_definitions import with_shared
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import EFFECTS, EffectEntry
 from sim.scenario.models.schema import Scenario
@@ -64,7 +65,7 @@ def scenario_schema() -> dict[str, Any]:
             "if": {"required": ["format"]},
             "then": {"required": ["id", "title"]},
         },
-        "$defs": dict(sorted(definitions.items())),
+        "$defs": dict(sorted(with_shared(definitions).items())),
     }
 
 

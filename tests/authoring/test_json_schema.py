@@ -9,6 +9,7 @@ from jsonschema import Draft202012Validator
 from pydantic import ValidationError
 
 from sim.authoring.json_schema import scenario_schema, schema_text
+from sim.authoring.shared_definitions import with_shared
 from sim.cli import main
 from sim.lint.diagnostic_codes import KEYS
 from sim.scenario.load import examine
@@ -141,3 +142,11 @@ def test_the_command_writes_what_is_shipped(tmp_path, capsys):
     assert main(["schema"]) == 0
     assert json.loads(capsys.readouterr().out)["title"] == "An Article 4 scenario"
     assert main(["schema", "--out", str(tmp_path / "no" / "s.json")]) == 1
+
+
+def test_a_repeated_subschema_is_written_once_and_keeps_its_descriptions():
+    word = {"type": "string", "pattern": "^[a-z]+$", "minLength": 2, "maxLength": 20}
+    found = with_shared({"A": {"properties": {name: word | {"description": name} for name in ("default", "items")}}})
+    (shared,) = found.keys() - {"A"}
+    assert found[shared] == word
+    assert found["A"]["properties"] == {name: {"$ref": f"#/$defs/{shared}", "description": name} for name in ("default", "items")}
