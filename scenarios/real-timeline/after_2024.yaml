@@ -122,7 +122,7 @@ events:
     source: "The Week, 2025-01-20, https://theweek.com/politics/donald-trump-inauguration"
 
   moldova_quits_cis_2026:
-    title: {en: "Moldova, which has stopped taking part in the Commonwealth, begins to withdraw from it", ru: "Молдавия, уже не участвующая в работе СНГ, начинает выход из него"}
+    title: {en: "Moldova, which has stopped taking part in the Commonwealth, begins to withdraw from it", ru: "Молдова, уже не участвующая в работе СНГ, начинает выход из него"}
     at: 2026-01-19
     beyond_span: true
     requires: "fired(sandu_2020) and member(MDA, CIS)"

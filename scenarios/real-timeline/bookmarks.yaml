@@ -172,7 +172,7 @@ bookmarks:
             missed: {en: "The door was narrow", ru: "Дверь оказалась узкой"}
           valley:
             title: {en: "No allied army in the valley", ru: "Никакой союзной армии в долине"}
-            text: {en: "No collective force enters Kyrgyzstan, and the treaty allows no troops against revolts.", ru: "В Киргизию не входят коллективные силы, а договор не разрешает войск при мятеже."}
+            text: {en: "No collective force enters Kyrgyzstan, and the treaty allows no troops against revolts.", ru: "В Кыргызстан не входят коллективные силы, а договор не разрешает войск при мятеже."}
             condition: 'troops_hosted(KGZ) < 1 and not troops_allowed(CSTO, revolt)'
             day: 2001-03-31
             always: true
@@ -258,7 +258,7 @@ bookmarks:
             lost: {en: "Any one of them can still ground your aircraft.", ru: "Любой из них по-прежнему может оставить ваши самолёты на земле."}
           manas:
             title: {en: "The Americans leave Manas", ru: "Американцы уходят из Манаса"}
-            text: {en: "The American base in Kyrgyzstan is closed.", ru: "Американская база в Киргизии закрыта."}
+            text: {en: "The American base in Kyrgyzstan is closed.", ru: "Американская база в Кыргызстане закрыта."}
             condition: 'not base_open(manas)'
             day: 2010-07-31
             won: {en: "There is no American air base at Manas any more.", ru: "Чужой авиабазы в Манасе больше нет."}
@@ -346,7 +346,7 @@ bookmarks:
         aims:
           osh:
             title: {en: "Allied troops come to the south", ru: "Союзники приходят на юг"}
-            text: {en: "A collective force arrives in Kyrgyzstan.", ru: "В Киргизию прибывают коллективные силы."}
+            text: {en: "A collective force arrives in Kyrgyzstan.", ru: "В Кыргызстан прибывают коллективные силы."}
             condition: 'troops_hosted(KGZ) > 0'
             by: 2011-06-30
             won: {en: "The alliance has soldiers after all, and they came.", ru: "У союза всё-таки есть солдаты, и они пришли."}
@@ -373,7 +373,7 @@ bookmarks:
         aims:
           fence:
             title: {en: "No allied army at your fence", ru: "Никакой союзной армии у забора"}
-            text: {en: "No collective force enters Kyrgyzstan.", ru: "В Киргизию не входят коллективные силы."}
+            text: {en: "No collective force enters Kyrgyzstan.", ru: "В Кыргызстан не входят коллективные силы."}
             condition: 'troops_hosted(KGZ) < 1'
             day: 2011-06-30
             always: true
@@ -499,7 +499,7 @@ bookmarks:
             missed: {en: "Waiting for everybody", ru: "В ожидании всех"}
           palaces:
             title: {en: "Minsk, Astana and Yerevan stand", ru: "Минск, Астана и Ереван устоят"}
-            text: {en: "The governments of Belarus, Kazakhstan and Armenia are not overthrown.", ru: "Правительства Белоруссии, Казахстана и Армении не свергнуты."}
+            text: {en: "The governments of Belarus, Kazakhstan and Armenia are not overthrown.", ru: "Правительства Беларуси, Казахстана и Армении не свергнуты."}
             condition: 'not overthrown(BLR) and not overthrown(KAZ) and not overthrown(ARM)'
             day: 2022-08-31
             always: true
@@ -525,7 +525,7 @@ bookmarks:
             lost: {en: "The alliance's rules are no longer yours to block.", ru: "Правила союза вам больше не остановить."}
           partner:
             title: {en: "A partner, not a province", ru: "Партнёр, а не губерния"}
-            text: {en: "You are a member, and no Russian army is staged in Belarus.", ru: "Вы в союзе, и российская армия в Белоруссии не развёрнута."}
+            text: {en: "You are a member, and no Russian army is staged in Belarus.", ru: "Вы в союзе, и российская армия в Беларуси не развёрнута."}
             condition: 'not base_open(belarus-staging) and member(BLR, CSTO)'
             day: 2022-08-31
             won: {en: "You are an ally, and your fields have only tractors in them.", ru: "Вы союзник, и на ваших полях одни тракторы."}
@@ -602,7 +602,7 @@ bookmarks:
         aims:
           home:
             title: {en: "Every flag in Almaty", ru: "Все флаги в Алма-Ате"}
-            text: {en: "Belarus, Armenia, Kyrgyzstan and Tajikistan all have troops in Kazakhstan.", ru: "В Казахстане стоят войска Белоруссии, Армении, Киргизии и Таджикистана."}
+            text: {en: "Belarus, Armenia, Kyrgyzstan and Tajikistan all have troops in Kazakhstan.", ru: "В Казахстане стоят войска Беларуси, Армении, Кыргызстана и Таджикистана."}
             condition: 'troops_sent(BLR, KAZ) > 0 and troops_sent(ARM, KAZ) > 0 and troops_sent(KGZ, KAZ) > 0 and troops_sent(TJK, KAZ) > 0'
             by: 2022-02-28
             won: {en: "Every ally sent somebody. The photograph took an hour to arrange.", ru: "Каждый союзник кого-нибудь прислал. Для фотографии строились час."}

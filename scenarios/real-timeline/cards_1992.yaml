@@ -990,7 +990,7 @@ cards:
     place: Khorog
     speaker: {office: envoy, called: {en: "Doctor in Khorog", ru: "Врач из Хорога"}, line: {en: "The scale is for trout. It is accurate.", ru: "Весы для форели. Они точные."}}
     title: {en: "Hunger in the Pamirs", ru: "Голод на Памире"}
-    text: {en: "The Pamirs sided with the opposition, and your commanders have closed the road there. Now 200,000 people are running out of flour. Kyrgyzstan offers its own road for relief convoys if you agree.", ru: "Памир поддержал оппозицию, и ваши командиры перекрыли туда дорогу. У 200 000 человек кончается мука. Киргизия предлагает свою дорогу для конвоев с помощью, если вы согласны."}
+    text: {en: "The Pamirs sided with the opposition, and your commanders have closed the road there. Now 200,000 people are running out of flour. Kyrgyzstan offers its own road for relief convoys if you agree.", ru: "Памир поддержал оппозицию, и ваши командиры перекрыли туда дорогу. У 200 000 человек кончается мука. Кыргызстан предлагает свою дорогу для конвоев с помощью, если вы согласны."}
     stake: {en: "Feeding a province that opposed you", ru: "Кормить ли область, которая была против вас"}
     answers:
       open:
@@ -1029,7 +1029,7 @@ cards:
     place: Tashkent
     speaker: {office: secretary general, line: {en: "Four states will send a battalion. Two have found it.", ru: "Четыре страны пошлют по батальону. Нашли две."}}
     title: {en: "Four flags for the river", ru: "Четыре флага на реке"}
-    text: {en: "Russia, Uzbekistan, Kazakhstan and Kyrgyzstan are discussing a Commonwealth force for your country. Tashkent is eager; Almaty and Bishkek hesitate. You can press for a decision now, or first win over the doubters.", ru: "Россия, Узбекистан, Казахстан и Киргизия обсуждают силы Содружества для вашей страны. Ташкент за, Алма-Ата и Бишкек колеблются. Можно добиваться решения сейчас или сперва убедить сомневающихся."}
+    text: {en: "Russia, Uzbekistan, Kazakhstan and Kyrgyzstan are discussing a Commonwealth force for your country. Tashkent is eager; Almaty and Bishkek hesitate. You can press for a decision now, or first win over the doubters.", ru: "Россия, Узбекистан, Казахстан и Кыргызстан обсуждают силы Содружества для вашей страны. Ташкент за, Алма-Ата и Бишкек колеблются. Можно добиваться решения сейчас или сперва убедить сомневающихся."}
     stake: {en: "Peacekeepers soon, or surer votes later", ru: "Миротворцы скорее или голоса вернее"}
     answers:
       now:
@@ -1113,7 +1113,7 @@ cards:
     place: Khorog
     speaker: {office: commander, of: KGZ, called: {en: "Captain of the battalion from Bishkek", ru: "Капитан батальона из Бишкека"}, line: {en: "We hold the road. For whom, may I ask?", ru: "Дорогу мы держим. Можно узнать, для кого?"}}
     title: {en: "A battalion without coats", ru: "Батальон без шинелей"}
-    text: {en: "Kyrgyzstan offers 300 men to guard the Pamir road. They have summer tents and one warm coat for every two soldiers. Bishkek's parliament will let them go only if you house and feed them.", ru: "Киргизия предлагает 300 человек для охраны памирской дороги. У них летние палатки и одна шинель на двоих. Парламент в Бишкеке отпустит их, только если кров и еду дадите вы."}
+    text: {en: "Kyrgyzstan offers 300 men to guard the Pamir road. They have summer tents and one warm coat for every two soldiers. Bishkek's parliament will let them go only if you house and feed them.", ru: "Кыргызстан предлагает 300 человек для охраны памирской дороги. У них летние палатки и одна шинель на двоих. Парламент в Бишкеке отпустит их, только если кров и еду дадите вы."}
     stake: {en: "A small ally's willingness to help", ru: "Готовность малого союзника помогать"}
     answers:
       supply:
@@ -1485,7 +1485,7 @@ cards:
     place: Tiraspol
     speaker: {office: commander, called: {en: "General on the Dniester", ru: "Генерал на Днестре"}, line: {en: "I obey Moscow. I am waiting for it to say something.", ru: "Москве я подчиняюсь. Жду, когда она что-нибудь скажет."}}
     title: {en: "The 14th Army on the Dniester", ru: "14-я армия на Днестре"}
-    text: {en: "Your general in Transnistria stopped a war without asking you and is now more popular than you are. Moldova offers a full settlement if his army leaves. He says on the radio that it will not.", ru: "Ваш генерал в Приднестровье остановил войну, не спросив вас, и теперь популярнее вас. Молдавия предлагает полное урегулирование, если его армия уйдёт. Он говорит по радио, что она не уйдёт."}
+    text: {en: "Your general in Transnistria stopped a war without asking you and is now more popular than you are. Moldova offers a full settlement if his army leaves. He says on the radio that it will not.", ru: "Ваш генерал в Приднестровье остановил войну, не спросив вас, и теперь популярнее вас. Молдова предлагает полное урегулирование, если его армия уйдёт. Он говорит по радио, что она не уйдёт."}
     stake: {en: "A settled dispute, or a foothold", ru: "Решённый спор или плацдарм"}
     answers:
       withdraw:
@@ -1494,7 +1494,7 @@ cards:
         costs: {influence: 2, treasury: 1}
         days: 0
         works:
-          says: {en: "The dispute with Moldova is settled, and relations are much better. The army resents you.", ru: "Спор с Молдавией урегулирован, отношения намного лучше. Армия вами недовольна."}
+          says: {en: "The dispute with Moldova is settled, and relations are much better. The army resents you.", ru: "Спор с Молдовой урегулирован, отношения намного лучше. Армия вами недовольна."}
           home: -8
           do:
             - settle: {between: [RUS, MDA]}
@@ -1505,7 +1505,7 @@ cards:
         costs: {}
         days: 0
         works:
-          says: {en: "The decision is popular. Moldova and Ukraine resent it.", ru: "Решение популярно. Молдавия и Украина недовольны."}
+          says: {en: "The decision is popular. Moldova and Ukraine resent it.", ru: "Решение популярно. Молдова и Украина недовольны."}
           home: 3
           do:
             - shift: {grievance: [MDA, RUS], by: 0.15}
@@ -1674,9 +1674,9 @@ cards:
     once: true
     place: Minsk
     speaker: {office: foreign minister, of: BLR}
-    title: {en: "Belarus wants to stay neutral", ru: "Белоруссия хочет нейтралитета"}
-    text: {en: "Belarus has declared neutrality and has not signed your treaty. Its prime minister would sign to get cheap gas for the factories; the head of its parliament is against. Belarus is already behind with its gas bill.", ru: "Белоруссия объявила нейтралитет и не подписала ваш договор. Премьер подписал бы ради дешёвого газа для заводов, глава парламента против. За газ Белоруссия уже задолжала."}
-    stake: {en: "Belarus's signature", ru: "Подпись Белоруссии"}
+    title: {en: "Belarus wants to stay neutral", ru: "Беларусь хочет нейтралитета"}
+    text: {en: "Belarus has declared neutrality and has not signed your treaty. Its prime minister would sign to get cheap gas for the factories; the head of its parliament is against. Belarus is already behind with its gas bill.", ru: "Беларусь объявила нейтралитет и не подписала ваш договор. Премьер подписал бы ради дешёвого газа для заводов, глава парламента против. За газ Беларусь уже задолжала."}
+    stake: {en: "Belarus's signature", ru: "Подпись Беларуси"}
     answers:
       gas:
         title: {en: "Offer cheap gas and invite it", ru: "Дать дешёвый газ и пригласить"}
@@ -1684,7 +1684,7 @@ cards:
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Belarus has cheap gas and your invitation to the treaty.", ru: "У Белоруссии дешёвый газ и приглашение в договор."}
+          says: {en: "Belarus has cheap gas and your invitation to the treaty.", ru: "У Беларуси дешёвый газ и приглашение в договор."}
           do:
             - pressure: {kind: price_discount, from: RUS, on: BLR, strength: 0.4}
             - shift: {affinity: [RUS, BLR], by: 0.1, lasting: true}

@@ -211,7 +211,7 @@ cards:
     place: Tashkent
     speaker: {office: foreign minister, of: UKR, line: {en: "We have kept you the seat beside the host.", ru: "Мы держим для вас место рядом с хозяином."}}
     title: {en: "An invitation to GUAM", ru: "Приглашение в ГУАМ"}
-    text: {en: "Georgia, Ukraine, Azerbaijan and Moldova invite you into their group, GUAM. It has no army, no budget and no office. Joining would please Washington and annoy Moscow, which buys your cotton.", ru: "Грузия, Украина, Азербайджан и Молдавия зовут вас в свою группу, ГУАМ. У неё нет ни армии, ни бюджета, ни офиса. Вступление порадует Вашингтон и рассердит Москву, которая покупает ваш хлопок."}
+    text: {en: "Georgia, Ukraine, Azerbaijan and Moldova invite you into their group, GUAM. It has no army, no budget and no office. Joining would please Washington and annoy Moscow, which buys your cotton.", ru: "Грузия, Украина, Азербайджан и Молдова зовут вас в свою группу, ГУАМ. У неё нет ни армии, ни бюджета, ни офиса. Вступление порадует Вашингтон и рассердит Москву, которая покупает ваш хлопок."}
     stake: {en: "Washington's smile, or Moscow's custom", ru: "Улыбка Вашингтона или закупки Москвы"}
     answers:
       smile:
@@ -929,7 +929,7 @@ cards:
     place: Batken
     speaker: {office: minister, of: KGZ, called: {en: "Minister of Defence in Bishkek", ru: "Министр обороны в Бишкеке"}}
     title: {en: "Your rebels are in Batken", ru: "Ваши мятежники в Баткене"}
-    text: {en: "Uzbek Islamists hold villages in Kyrgyzstan and want to march on to you. Bishkek's army is struggling and asks for help. Your air force would rather bomb their camps in Tajikistan, without asking Dushanbe.", ru: "Узбекские исламисты заняли сёла в Киргизии и хотят идти дальше, к вам. Киргизская армия не справляется и просит помощи. Ваша авиация предпочла бы разбомбить их лагеря в Таджикистане, не спрашивая Душанбе."}
+    text: {en: "Uzbek Islamists hold villages in Kyrgyzstan and want to march on to you. Bishkek's army is struggling and asks for help. Your air force would rather bomb their camps in Tajikistan, without asking Dushanbe.", ru: "Узбекские исламисты заняли сёла в Кыргызстане и хотят идти дальше, к вам. Киргизская армия не справляется и просит помощи. Ваша авиация предпочла бы разбомбить их лагеря в Таджикистане, не спрашивая Душанбе."}
     stake: {en: "Helping a neighbour, or acting alone", ru: "Помочь соседу или действовать в одиночку"}
     answers:
       troops:
@@ -1000,7 +1000,7 @@ cards:
         costs: {influence: 1, treasury: 1}
         days: 0
         works:
-          says: {en: "Bishkek and Dushanbe are closer, and a border treaty with Kyrgyzstan is now possible.", ru: "Бишкек и Душанбе ближе, стал возможен договор о границе с Киргизией."}
+          says: {en: "Bishkek and Dushanbe are closer, and a border treaty with Kyrgyzstan is now possible.", ru: "Бишкек и Душанбе ближе, стал возможен договор о границе с Кыргызстаном."}
           do:
             - shift: {affinity: [UZB, KGZ], by: 0.12, lasting: true}
             - shift: {affinity: [UZB, TJK], by: 0.1, lasting: true}
@@ -1018,7 +1018,7 @@ cards:
     place: Batken
     speaker: {office: commander, line: {en: "We are surrounded by a friendly country. And by others.", ru: "Мы окружены дружественной страной. И не только ею."}}
     title: {en: "A road to Sokh", ru: "Дорога в Сох"}
-    text: {en: "Your enclave of Sokh lies wholly inside Kyrgyzstan, and you want a road to it. Bishkek will trade land for one and fix the whole border, but only if you chose joint patrols over mines. You could also turn off its gas.", ru: "Ваш анклав Сох целиком лежит внутри Киргизии, и вам нужна дорога к нему. Бишкек готов обменять землю и закрепить всю границу, но только если вы выбрали патрули, а не мины. Ещё можно отключить ему газ."}
+    text: {en: "Your enclave of Sokh lies wholly inside Kyrgyzstan, and you want a road to it. Bishkek will trade land for one and fix the whole border, but only if you chose joint patrols over mines. You could also turn off its gas.", ru: "Ваш анклав Сох целиком лежит внутри Кыргызстана, и вам нужна дорога к нему. Бишкек готов обменять землю и закрепить всю границу, но только если вы выбрали патрули, а не мины. Ещё можно отключить ему газ."}
     stake: {en: "A settled border, or a frightened neighbour", ru: "Решённая граница или запуганный сосед"}
     answers:
       swap:
@@ -1028,18 +1028,18 @@ cards:
         days: 0
         past: {answered: {a-border-drawn-with-a-plough: patrols}}
         works:
-          says: {en: "The border dispute with Kyrgyzstan is settled. Your farmers resent the lost land.", ru: "Пограничный спор с Киргизией урегулирован. Ваши крестьяне жалеют о земле."}
+          says: {en: "The border dispute with Kyrgyzstan is settled. Your farmers resent the lost land.", ru: "Пограничный спор с Кыргызстаном урегулирован. Ваши крестьяне жалеют о земле."}
           home: -6
           do:
             - settle: {between: [KGZ, UZB]}
             - shift: {affinity: [UZB, KGZ], by: 0.2, lasting: true}
       gas:
-        title: {en: "Turn off Kyrgyzstan's gas", ru: "Отключить Киргизии газ"}
+        title: {en: "Turn off Kyrgyzstan's gas", ru: "Отключить Кыргызстану газ"}
         act: money
         costs: {treasury: -1}
         days: 0
         works:
-          says: {en: "Kyrgyzstan is without your gas. It resents you and moves closer to Moscow.", ru: "Киргизия без вашего газа. Она обижена и сближается с Москвой."}
+          says: {en: "Kyrgyzstan is without your gas. It resents you and moves closer to Moscow.", ru: "Кыргызстан без вашего газа. Он обижен и сближается с Москвой."}
           home: 3
           do:
             - pressure: {kind: gas_cut, from: UZB, on: KGZ, strength: 0.6}

@@ -325,7 +325,7 @@ cards:
     place: Bishkek
     speaker: {office: president, of: KGZ, called: {en: "Envoy from Bishkek", ru: "Посланник из Бишкека"}}
     title: {en: "Two billion for Manas", ru: "Два миллиарда за Манас"}
-    text: {en: "Kyrgyzstan's president offers to close the American air base at Manas for two billion dollars. He is also talking to Washington about a higher rent. If you pay in advance, you have only his word.", ru: "Президент Киргизии предлагает закрыть американскую авиабазу в Манасе за два миллиарда долларов. С Вашингтоном он тем временем обсуждает повышение аренды. Если заплатить вперёд, у вас останется только его слово."}
+    text: {en: "Kyrgyzstan's president offers to close the American air base at Manas for two billion dollars. He is also talking to Washington about a higher rent. If you pay in advance, you have only his word.", ru: "Президент Кыргызстана предлагает закрыть американскую авиабазу в Манасе за два миллиарда долларов. С Вашингтоном он тем временем обсуждает повышение аренды. Если заплатить вперёд, у вас останется только его слово."}
     stake: {en: "An American base inside your alliance", ru: "Американская база внутри вашего союза"}
     answers:
       pay:
@@ -429,7 +429,7 @@ cards:
     place: Minsk
     speaker: {office: ambassador, of: BLR, line: {en: "Parliament is ready. It only lacks half a billion.", ru: "Парламент готов. Не хватает только полумиллиарда."}}
     title: {en: "Minsk keeps postponing", ru: "Минск всё откладывает"}
-    text: {en: "Belarus took your loan and is courting Brussels instead of helping you over Abkhazia. Your chief sanitary inspector is ready to find fault with its milk. The summit that creates your new force is in June, and needs Minsk.", ru: "Белоруссия взяла ваш кредит и заигрывает с Брюсселем, вместо того чтобы помогать вам по Абхазии. Главный санитарный врач готов найти изъян в её молоке. Саммит, который создаст новые силы, пройдёт в июне, и Минск там нужен."}
+    text: {en: "Belarus took your loan and is courting Brussels instead of helping you over Abkhazia. Your chief sanitary inspector is ready to find fault with its milk. The summit that creates your new force is in June, and needs Minsk.", ru: "Беларусь взяла ваш кредит и заигрывает с Брюсселем, вместо того чтобы помогать вам по Абхазии. Главный санитарный врач готов найти изъян в её молоке. Саммит, который создаст новые силы, пройдёт в июне, и Минск там нужен."}
     stake: {en: "Punishing an ally before a summit", ru: "Наказать союзника накануне саммита"}
     answers:
       milk:
@@ -544,16 +544,16 @@ cards:
     place: Moscow
     speaker: {office: minister, called: {en: "Minister of Finance", ru: "Министр финансов"}, line: {en: "They want a loan. One has asked what the word means.", ru: "Просят в долг. Один спросил, что это значит."}}
     title: {en: "A fund for friends", ru: "Фонд для друзей"}
-    text: {en: "The crisis has hit your allies hard. Armenia's economy has shrunk by a seventh. In Kyrgyzstan, migrants' wages have stopped arriving and anger is rising. You can afford one serious rescue.", ru: "Кризис тяжело ударил по союзникам. Экономика Армении сжалась на седьмую часть. В Киргизию перестали приходить заработки мигрантов, и там растёт гнев. Вам по силам одно серьёзное спасение."}
+    text: {en: "The crisis has hit your allies hard. Armenia's economy has shrunk by a seventh. In Kyrgyzstan, migrants' wages have stopped arriving and anger is rising. You can afford one serious rescue.", ru: "Кризис тяжело ударил по союзникам. Экономика Армении сжалась на седьмую часть. В Кыргызстан перестали приходить заработки мигрантов, и там растёт гнев. Вам по силам одно серьёзное спасение."}
     stake: {en: "Which ally stays on its feet", ru: "Кто из союзников устоит"}
     answers:
       bishkek:
-        title: {en: "Rescue Kyrgyzstan", ru: "Спасти Киргизию"}
+        title: {en: "Rescue Kyrgyzstan", ru: "Спасти Кыргызстан"}
         act: aid
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Kyrgyzstan is much steadier, and owes you.", ru: "Киргизия намного устойчивее и обязана вам."}
+          says: {en: "Kyrgyzstan is much steadier, and owes you.", ru: "Кыргызстан намного устойчивее и обязан вам."}
           do:
             - shift: {stability: KGZ, by: 0.12}
             - pressure: {kind: aid, from: RUS, on: KGZ, strength: 0.4}
@@ -575,7 +575,7 @@ cards:
         costs: {}
         days: 0
         works:
-          says: {en: "Your public approves. Kyrgyzstan is less stable, and both allies resent you.", ru: "Ваши граждане одобряют. Киргизия менее устойчива, оба союзника обижены."}
+          says: {en: "Your public approves. Kyrgyzstan is less stable, and both allies resent you.", ru: "Ваши граждане одобряют. Кыргызстан менее устойчив, оба союзника обижены."}
           home: 3
           do:
             - shift: {stability: KGZ, by: -0.04}
@@ -594,7 +594,7 @@ cards:
     place: Sevastopol
     speaker: {office: ambassador, of: UKR, line: {en: "A third off the gas, and you may stay.", ru: "Треть с цены на газ, и можете остаться."}}
     title: {en: "Sevastopol until 2042", ru: "Севастополь до 2042 года"}
-    text: {en: "Your lease on Sevastopol ends in 2017. Ukraine's new president offers 25 more years for a discount of 30 per cent on gas. Belarus, an actual ally, has just been refused a smaller discount.", ru: "Аренда Севастополя истекает в 2017 году. Новый президент Украины предлагает ещё 25 лет за скидку на газ в 30 процентов. Белоруссии, настоящему союзнику, только что отказали в меньшей скидке."}
+    text: {en: "Your lease on Sevastopol ends in 2017. Ukraine's new president offers 25 more years for a discount of 30 per cent on gas. Belarus, an actual ally, has just been refused a smaller discount.", ru: "Аренда Севастополя истекает в 2017 году. Новый президент Украины предлагает ещё 25 лет за скидку на газ в 30 процентов. Беларуси, настоящему союзнику, только что отказали в меньшей скидке."}
     stake: {en: "The fleet's harbour, and an ally's envy", ru: "Гавань для флота и зависть союзника"}
     answers:
       sign:
@@ -634,7 +634,7 @@ cards:
     place: Bishkek
     speaker: {office: foreign minister}
     title: {en: "The treaty and revolts", ru: "Договор и восстания"}
-    text: {en: "Crowds have risen against the government of Kyrgyzstan, and the treaty allows no troops for trouble inside a member state. You can propose that it should. Troops that could save your government could also be sent to your capital.", ru: "В Киргизии толпа поднялась против правительства, а договор не позволяет вводить войска при внутренних беспорядках. Можно предложить это разрешить. Войска, способные спасти вашу власть, могут прийти и в вашу столицу."}
+    text: {en: "Crowds have risen against the government of Kyrgyzstan, and the treaty allows no troops for trouble inside a member state. You can propose that it should. Troops that could save your government could also be sent to your capital.", ru: "В Кыргызстане толпа поднялась против правительства, а договор не позволяет вводить войска при внутренних беспорядках. Можно предложить это разрешить. Войска, способные спасти вашу власть, могут прийти и в вашу столицу."}
     stake: {en: "Whether allies may intervene in a revolt", ru: "Могут ли союзники вмешаться в восстание"}
     answers:
       amend:
@@ -670,7 +670,7 @@ cards:
     place: Moscow
     speaker: {office: minister, called: {en: "Negotiator for line 8703", ru: "Переговорщик по строке 8703"}, line: {en: "We are at cars. We have been at cars since March.", ru: "Мы на машинах. Мы на машинах с марта."}}
     title: {en: "A customs union", ru: "Таможенный союз"}
-    text: {en: "Moscow wants one customs border for Russia, Belarus and Kazakhstan, with a tariff of 11,000 lines, nearly all of them Russia's. You would get its market and its goodwill. Imported cars would double in price.", ru: "Москва хочет единую таможенную границу России, Белоруссии и Казахстана, с тарифом в 11 000 строк, почти сплошь российских. Вы получите её рынок и расположение. Иномарки подорожают вдвое."}
+    text: {en: "Moscow wants one customs border for Russia, Belarus and Kazakhstan, with a tariff of 11,000 lines, nearly all of them Russia's. You would get its market and its goodwill. Imported cars would double in price.", ru: "Москва хочет единую таможенную границу России, Беларуси и Казахстана, с тарифом в 11 000 строк, почти сплошь российских. Вы получите её рынок и расположение. Иномарки подорожают вдвое."}
     stake: {en: "Russia's market, and dependence on it", ru: "Рынок России и зависимость от него"}
     answers:
       join:
@@ -1137,7 +1137,7 @@ cards:
     place: Minsk
     speaker: {office: envoy, of: KGZ, called: {en: "Guest with a great deal of luggage", ru: "Гость с большим багажом"}, line: {en: "Only until things have calmed down. Or I have.", ru: "Только пока всё не успокоится. Или я."}}
     title: {en: "A president needs a room", ru: "Президенту нужна комната"}
-    text: {en: "Kyrgyzstan's ousted president asks for asylum. His guards shot dozens of protesters, and the new government wants him for trial. Moscow was glad to see him fall. Other presidents would like to know that there is somewhere to go.", ru: "Свергнутый президент Киргизии просит убежища. Его охрана застрелила десятки протестующих, и новая власть хочет его судить. Москва была рада его падению. Другим президентам приятно знать, что есть куда уехать."}
+    text: {en: "Kyrgyzstan's ousted president asks for asylum. His guards shot dozens of protesters, and the new government wants him for trial. Moscow was glad to see him fall. Other presidents would like to know that there is somewhere to go.", ru: "Свергнутый президент Кыргызстана просит убежища. Его охрана застрелила десятки протестующих, и новая власть хочет его судить. Москва была рада его падению. Другим президентам приятно знать, что есть куда уехать."}
     stake: {en: "Solidarity among presidents", ru: "Солидарность президентов"}
     answers:
       asylum:
@@ -1418,7 +1418,7 @@ cards:
     place: Almaty
     speaker: {office: minister of energy}
     title: {en: "Five presidents, one river", ru: "Пять президентов, одна река"}
-    text: {en: "You are hosting a summit on water. Kyrgyzstan and Tajikistan want new dams for winter electricity. Uzbekistan wants the water for its summer crops, as do your own farmers. A compromise needs somebody to pay for winter fuel.", ru: "Вы принимаете саммит о воде. Киргизия и Таджикистан хотят новые плотины ради зимнего электричества. Узбекистану вода нужна летом для полей, как и вашим крестьянам. Для компромисса кто-то должен оплатить зимнее топливо."}
+    text: {en: "You are hosting a summit on water. Kyrgyzstan and Tajikistan want new dams for winter electricity. Uzbekistan wants the water for its summer crops, as do your own farmers. A compromise needs somebody to pay for winter fuel.", ru: "Вы принимаете саммит о воде. Кыргызстан и Таджикистан хотят новые плотины ради зимнего электричества. Узбекистану вода нужна летом для полей, как и вашим крестьянам. Для компромисса кто-то должен оплатить зимнее топливо."}
     stake: {en: "Peace among your southern allies", ru: "Мир между южными союзниками"}
     answers:
       pay:
@@ -1427,7 +1427,7 @@ cards:
         costs: {influence: 1, treasury: 3}
         days: 0
         works:
-          says: {en: "Uzbekistan is on better terms with both neighbours. Kyrgyzstan is steadier and owes you.", ru: "Узбекистан лучше ладит с обоими соседями. Киргизия устойчивее и обязана вам."}
+          says: {en: "Uzbekistan is on better terms with both neighbours. Kyrgyzstan is steadier and owes you.", ru: "Узбекистан лучше ладит с обоими соседями. Кыргызстан устойчивее и обязан вам."}
           do:
             - shift: {affinity: [UZB, TJK], by: 0.15, lasting: true}
             - shift: {affinity: [UZB, KGZ], by: 0.15, lasting: true}
@@ -1571,7 +1571,7 @@ cards:
     place: Almaty
     speaker: {office: envoy, of: KGZ, called: {en: "Envoy from Bishkek", ru: "Посланник из Бишкека"}, line: {en: "We have a revolution, and cabbages. The cabbages rot.", ru: "У нас революция и капуста. Капуста гниёт."}}
     title: {en: "The border at Kordai", ru: "Граница в Кордае"}
-    text: {en: "You closed the border when Bishkek rose. Thousands of lorries are waiting, and Kyrgyzstan's economy is choking. Its south is close to violence. Your security service fears that open gates will let the unrest in.", ru: "Когда восстал Бишкек, вы закрыли границу. Тысячи грузовиков стоят, экономика Киргизии задыхается. Её юг на грани насилия. Ваши спецслужбы боятся, что через открытые ворота придут беспорядки."}
+    text: {en: "You closed the border when Bishkek rose. Thousands of lorries are waiting, and Kyrgyzstan's economy is choking. Its south is close to violence. Your security service fears that open gates will let the unrest in.", ru: "Когда восстал Бишкек, вы закрыли границу. Тысячи грузовиков стоят, экономика Кыргызстана задыхается. Его юг на грани насилия. Ваши спецслужбы боятся, что через открытые ворота придут беспорядки."}
     stake: {en: "Your neighbour's stability, or your own", ru: "Устойчивость соседа или ваша"}
     answers:
       open:
@@ -1580,7 +1580,7 @@ cards:
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Kyrgyzstan is much steadier and owes you. Your own country is a little less calm.", ru: "Киргизия намного устойчивее и обязана вам. У вас самих чуть менее спокойно."}
+          says: {en: "Kyrgyzstan is much steadier and owes you. Your own country is a little less calm.", ru: "Кыргызстан намного устойчивее и обязан вам. У вас самих чуть менее спокойно."}
           do:
             - pressure: {kind: aid, from: KAZ, on: KGZ, strength: 0.4}
             - shift: {stability: KGZ, by: 0.1}
@@ -1592,7 +1592,7 @@ cards:
         costs: {}
         days: 0
         works:
-          says: {en: "Your country is calmer. Kyrgyzstan is less stable and resents you.", ru: "У вас спокойнее. Киргизия менее устойчива и обижена на вас."}
+          says: {en: "Your country is calmer. Kyrgyzstan is less stable and resents you.", ru: "У вас спокойнее. Кыргызстан менее устойчив и обижен на вас."}
           do:
             - shift: {stability: KAZ, by: 0.02}
             - shift: {stability: KGZ, by: -0.05}
@@ -1609,7 +1609,7 @@ cards:
     place: Astana
     speaker: {office: envoy, flag: at, called: {en: "Envoy from Vienna", ru: "Посланник из Вены"}}
     title: {en: "Osh is burning", ru: "Ош горит"}
-    text: {en: "Kyrgyz and Uzbeks are killing each other in Osh. You chair the OSCE and are Kyrgyzstan's richest neighbour. You can ask the alliance to send peacekeepers, or send your own police. Tashkent wants no foreign troops near its border.", ru: "В Оше киргизы и узбеки убивают друг друга. Вы председатель ОБСЕ и самый богатый сосед Киргизии. Можно предложить союзу послать миротворцев или отправить свою полицию. Ташкент не хочет чужих войск у своей границы."}
+    text: {en: "Kyrgyz and Uzbeks are killing each other in Osh. You chair the OSCE and are Kyrgyzstan's richest neighbour. You can ask the alliance to send peacekeepers, or send your own police. Tashkent wants no foreign troops near its border.", ru: "В Оше киргизы и узбеки убивают друг друга. Вы председатель ОБСЕ и самый богатый сосед Кыргызстана. Можно предложить союзу послать миротворцев или отправить свою полицию. Ташкент не хочет чужих войск у своей границы."}
     stake: {en: "Whether anybody goes to Osh", ru: "Придёт ли кто-нибудь в Ош"}
     answers:
       alliance:

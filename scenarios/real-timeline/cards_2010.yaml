@@ -334,7 +334,7 @@ cards:
     place: Minsk
     speaker: {office: ambassador, of: BLR, line: {en: "He is our guest. He likes the potatoes.", ru: "Он наш гость. Картошка ему нравится."}}
     title: {en: "Your ex-president in Minsk", ru: "Ваш экс-президент в Минске"}
-    text: {en: "The president whom you overthrew lives in a villa in Belarus, your ally, which refuses to hand him over. The families of those shot in April demand that you expel its ambassador. Belarus has a veto on any help for you.", ru: "Свергнутый вами президент живёт на вилле в союзной Белоруссии, и та отказывается его выдать. Семьи расстрелянных в апреле требуют выслать её посла. У Белоруссии право вето на любую помощь вам."}
+    text: {en: "The president whom you overthrew lives in a villa in Belarus, your ally, which refuses to hand him over. The families of those shot in April demand that you expel its ambassador. Belarus has a veto on any help for you.", ru: "Свергнутый вами президент живёт на вилле в союзной Беларуси, и та отказывается его выдать. Семьи расстрелянных в апреле требуют выслать её посла. У Беларуси право вето на любую помощь вам."}
     stake: {en: "Justice, or Minsk's vote", ru: "Справедливость или голос Минска"}
     answers:
       expel:
@@ -752,7 +752,7 @@ cards:
         costs: {influence: 2, treasury: 2}
         days: 0
         works:
-          says: {en: "You are at war with Kyrgyzstan. Your people cheer. Moscow and Astana have turned against you.", ru: "Вы воюете с Киргизией. Ваш народ ликует. Москва и Астана настроены против вас."}
+          says: {en: "You are at war with Kyrgyzstan. Your people cheer. Moscow and Astana have turned against you.", ru: "Вы воюете с Кыргызстаном. Ваш народ ликует. Москва и Астана настроены против вас."}
           home: 12
           do:
             - war: {from: UZB, on: KGZ, intensity: 0.5}
@@ -792,7 +792,7 @@ cards:
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Southern Kyrgyzstan is calmer. Washington and your own people approve.", ru: "На юге Киргизии спокойнее. Вашингтон и ваш народ одобряют."}
+          says: {en: "Southern Kyrgyzstan is calmer. Washington and your own people approve.", ru: "На юге Кыргызстана спокойнее. Вашингтон и ваш народ одобряют."}
           home: 5
           do:
             - shift: {stability: KGZ, by: 0.04}
@@ -998,7 +998,7 @@ cards:
         costs: {influence: 1, treasury: -1}
         days: 0
         works:
-          says: {en: "Kyrgyzstan is steadier and friendlier, and a border treaty is possible. Your grip is looser.", ru: "Киргизия устойчивее и дружелюбнее, возможен договор о границе. Ваша хватка слабее."}
+          says: {en: "Kyrgyzstan is steadier and friendlier, and a border treaty is possible. Your grip is looser.", ru: "Кыргызстан устойчивее и дружелюбнее, возможен договор о границе. Ваша хватка слабее."}
           home: 4
           do:
             - shift: {affinity: [UZB, KGZ], by: 0.15, lasting: true}
@@ -1010,7 +1010,7 @@ cards:
         costs: {}
         days: 0
         works:
-          says: {en: "Your grip is firmer. The closure hurts Kyrgyzstan, which resents it.", ru: "Ваша хватка крепче. Закрытие бьёт по Киргизии, и она обижена."}
+          says: {en: "Your grip is firmer. The closure hurts Kyrgyzstan, which resents it.", ru: "Ваша хватка крепче. Закрытие бьёт по Кыргызстану, и он обижен."}
           home: -3
           do:
             - shift: {stability: UZB, by: 0.03}
@@ -1029,7 +1029,7 @@ cards:
     place: Sokh
     speaker: {office: envoy, called: {en: "Elder from Sokh", ru: "Старейшина из Соха"}, line: {en: "We are Uzbekistan. On clear days one can see it.", ru: "Мы Узбекистан. В ясный день его отсюда видно."}}
     title: {en: "The enclave of Sokh", ru: "Анклав Сох"}
-    text: {en: "Sixty thousand of your citizens live in Sokh, surrounded by Kyrgyzstan, and villagers keep blocking their only road. If you have reopened the bridge at Kara-Suu, Bishkek will fix the whole border. Your generals prefer armoured cars.", ru: "Шестьдесят тысяч ваших граждан живут в Сохе, в окружении Киргизии, и сельчане то и дело перекрывают их единственную дорогу. Если вы открыли мост в Кара-Суу, Бишкек готов закрепить всю границу. Генералы предпочитают бронемашины."}
+    text: {en: "Sixty thousand of your citizens live in Sokh, surrounded by Kyrgyzstan, and villagers keep blocking their only road. If you have reopened the bridge at Kara-Suu, Bishkek will fix the whole border. Your generals prefer armoured cars.", ru: "Шестьдесят тысяч ваших граждан живут в Сохе, в окружении Кыргызстана, и сельчане то и дело перекрывают их единственную дорогу. Если вы открыли мост в Кара-Суу, Бишкек готов закрепить всю границу. Генералы предпочитают бронемашины."}
     stake: {en: "A settled border, or a show of force", ru: "Решённая граница или демонстрация силы"}
     answers:
       treaty:
@@ -1039,7 +1039,7 @@ cards:
         days: 0
         past: {answered: {a-bride-in-a-washtub: open}}
         works:
-          says: {en: "The border dispute with Kyrgyzstan is settled. Your herders resent the lost land.", ru: "Пограничный спор с Киргизией урегулирован. Ваши скотоводы жалеют о земле."}
+          says: {en: "The border dispute with Kyrgyzstan is settled. Your herders resent the lost land.", ru: "Пограничный спор с Кыргызстаном урегулирован. Ваши скотоводы жалеют о земле."}
           home: -6
           do:
             - settle: {between: [KGZ, UZB]}
@@ -1251,7 +1251,7 @@ cards:
     place: Moscow
     speaker: {office: secretary general, line: {en: "There is a coat on your chair. Whose is it?", ru: "На вашем стуле пальто. Чьё оно?"}}
     title: {en: "Sign, or go", ru: "Подписывайте или уходите"}
-    text: {en: "You belong to the alliance but attend none of its exercises and have not joined its force. At today's summit Belarus said that those who sign nothing should leave. Moscow did not disagree. Washington is ready with aid.", ru: "Вы состоите в союзе, но не ездите на учения и не вошли в его силы. На сегодняшнем саммите Белоруссия заявила, что тем, кто ничего не подписывает, лучше уйти. Москва не возразила. Вашингтон готов помочь."}
+    text: {en: "You belong to the alliance but attend none of its exercises and have not joined its force. At today's summit Belarus said that those who sign nothing should leave. Moscow did not disagree. Washington is ready with aid.", ru: "Вы состоите в союзе, но не ездите на учения и не вошли в его силы. На сегодняшнем саммите Беларусь заявила, что тем, кто ничего не подписывает, лучше уйти. Москва не возразила. Вашингтон готов помочь."}
     stake: {en: "Your membership", ru: "Ваше членство"}
     answers:
       all:
@@ -1382,7 +1382,7 @@ cards:
     place: Osh
     speaker: {office: ambassador, of: KGZ, line: {en: "We ask for soldiers. It is a new sentence for us.", ru: "Мы просим солдат. Для нас это новая фраза."}}
     title: {en: "Bishkek asks for paratroopers", ru: "Бишкек просит десант"}
-    text: {en: "Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The treaty does not cover riots. You can take it to the council or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in Osh.", ru: "Киргизия не может остановить резню в Оше и просит российские войска. На беспорядки договор не распространяется. Можно пойти в совет или действовать в одиночку. Узбекистан не хочет российских солдат у своей границы, а ваши граждане не хотят их в Оше."}
+    text: {en: "Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The treaty does not cover riots. You can take it to the council or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in Osh.", ru: "Кыргызстан не может остановить резню в Оше и просит российские войска. На беспорядки договор не распространяется. Можно пойти в совет или действовать в одиночку. Узбекистан не хочет российских солдат у своей границы, а ваши граждане не хотят их в Оше."}
     stake: {en: "Whether the alliance is worth calling", ru: "Стоит ли вообще звать союз"}
     answers:
       ring:
@@ -1414,7 +1414,7 @@ cards:
         costs: {}
         days: 0
         works:
-          says: {en: "Tashkent owes you. Kyrgyzstan is disappointed in the alliance, which is less credible.", ru: "Ташкент вам обязан. Киргизия разочарована в союзе, ему меньше верят."}
+          says: {en: "Tashkent owes you. Kyrgyzstan is disappointed in the alliance, which is less credible.", ru: "Ташкент вам обязан. Кыргызстан разочарован в союзе, ему меньше верят."}
           do:
             - shift: {debt: [UZB, RUS], by: 0.12}
             - shift: {grievance_with: [KGZ, CSTO], by: 0.15}
@@ -1431,9 +1431,9 @@ cards:
     once: true
     place: Osh
     speaker: {office: chief of staff}
-    title: {en: "More troops for Kyrgyzstan?", ru: "Ещё войска в Киргизию?"}
+    title: {en: "More troops for Kyrgyzstan?", ru: "Ещё войска в Кыргызстан?"}
     text: {en: "Bishkek invites you to keep a battalion in the south, as well as your aircraft at Kant. It would steady the country and let you act within hours. It would also stand at Uzbekistan's border, and Tashkent says that it would leave the alliance.", ru: "Бишкек предлагает держать на юге батальон вдобавок к вашей авиации в Канте. Это укрепит страну и позволит действовать за считаные часы. Но стоять он будет у границы Узбекистана, и Ташкент грозит выйти из союза."}
-    stake: {en: "Kyrgyzstan's safety, or Uzbekistan's membership", ru: "Безопасность Киргизии или членство Узбекистана"}
+    stake: {en: "Kyrgyzstan's safety, or Uzbekistan's membership", ru: "Безопасность Кыргызстана или членство Узбекистана"}
     answers:
       send:
         title: {en: "Station the battalion", ru: "Разместить батальон"}
@@ -1441,7 +1441,7 @@ cards:
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Kyrgyzstan is steadier and owes you. Uzbekistan is deeply disappointed in the alliance.", ru: "Киргизия устойчивее и обязана вам. Узбекистан глубоко разочарован в союзе."}
+          says: {en: "Kyrgyzstan is steadier and owes you. Uzbekistan is deeply disappointed in the alliance.", ru: "Кыргызстан устойчивее и обязан вам. Узбекистан глубоко разочарован в союзе."}
           do:
             - shift: {stability: KGZ, by: 0.08}
             - shift: {debt: [KGZ, RUS], by: 0.25}
@@ -1470,10 +1470,10 @@ cards:
     past: {member: true}
     once: true
     place: Minsk
-    speaker: {office: minister, of: BLR, called: {en: "Minister of Finance of Belarus", ru: "Министр финансов Белоруссии"}, line: {en: "One union, one tariff. On oil there are two.", ru: "Один союз, один тариф. На нефть их два."}}
+    speaker: {office: minister, of: BLR, called: {en: "Minister of Finance of Belarus", ru: "Министр финансов Беларуси"}, line: {en: "One union, one tariff. On oil there are two.", ru: "Один союз, один тариф. На нефть их два."}}
     title: {en: "Minsk wants duty-free oil", ru: "Минск хочет нефть без пошлины"}
-    text: {en: "Belarus will join your customs union only if it gets oil free of duty, which costs you four billion dollars a year. Its president faces an election in December. Your television has a hostile film about him ready.", ru: "Белоруссия войдёт в таможенный союз, только если получит нефть без пошлины, а это четыре миллиарда долларов в год. В декабре у её президента выборы. У вашего телевидения уже готов разоблачительный фильм о нём."}
-    stake: {en: "The price of Belarus's loyalty", ru: "Цена верности Белоруссии"}
+    text: {en: "Belarus will join your customs union only if it gets oil free of duty, which costs you four billion dollars a year. Its president faces an election in December. Your television has a hostile film about him ready.", ru: "Беларусь войдёт в таможенный союз, только если получит нефть без пошлины, а это четыре миллиарда долларов в год. В декабре у её президента выборы. У вашего телевидения уже готов разоблачительный фильм о нём."}
+    stake: {en: "The price of Belarus's loyalty", ru: "Цена верности Беларуси"}
     answers:
       oil:
         title: {en: "Give him the oil", ru: "Дать ему нефть"}
@@ -1481,7 +1481,7 @@ cards:
         costs: {treasury: 3}
         days: 0
         works:
-          says: {en: "Belarus has cheap oil, resents you less, and owes you a favour.", ru: "У Белоруссии дешёвая нефть, она меньше обижена и обязана вам."}
+          says: {en: "Belarus has cheap oil, resents you less, and owes you a favour.", ru: "У Беларуси дешёвая нефть, она меньше обижена и обязана вам."}
           do:
             - pressure: {kind: price_discount, from: RUS, on: BLR, strength: 0.4}
             - shift: {grievance: [BLR, RUS], by: -0.15}
@@ -1492,7 +1492,7 @@ cards:
         costs: {}
         days: 0
         works:
-          says: {en: "Belarus is less stable. Its president resents you and looks to the West.", ru: "Белоруссия менее устойчива. Её президент обижен и смотрит на Запад."}
+          says: {en: "Belarus is less stable. Its president resents you and looks to the West.", ru: "Беларусь менее устойчива. Её президент обижен и смотрит на Запад."}
           home: 2
           do:
             - shift: {stability: BLR, by: -0.04}
@@ -1510,7 +1510,7 @@ cards:
     place: Rostov-on-Don
     speaker: {office: ambassador, of: ARM, line: {en: "We can pay. We cannot eat the contract.", ru: "Заплатить мы можем. Съесть договор не можем."}}
     title: {en: "Drought and bread", ru: "Засуха и хлеб"}
-    text: {en: "Drought and fires have destroyed a third of your harvest. Banning grain exports would hold down the price of bread at home. Armenia, Kyrgyzstan and Tajikistan live on that grain and ask to be exempted.", ru: "Засуха и пожары погубили треть урожая. Запрет на вывоз зерна сдержит цены на хлеб в стране. Армения, Киргизия и Таджикистан живут на этом зерне и просят сделать для них исключение."}
+    text: {en: "Drought and fires have destroyed a third of your harvest. Banning grain exports would hold down the price of bread at home. Armenia, Kyrgyzstan and Tajikistan live on that grain and ask to be exempted.", ru: "Засуха и пожары погубили треть урожая. Запрет на вывоз зерна сдержит цены на хлеб в стране. Армения, Кыргызстан и Таджикистан живут на этом зерне и просят сделать для них исключение."}
     stake: {en: "Your bread prices, or your allies'", ru: "Цены на хлеб у вас или у союзников"}
     answers:
       ban:
@@ -1519,7 +1519,7 @@ cards:
         costs: {}
         days: 0
         works:
-          says: {en: "The ban is popular. Kyrgyzstan and Tajikistan are less stable, and Armenia resents you.", ru: "Запрет популярен. Киргизия и Таджикистан менее устойчивы, Армения обижена."}
+          says: {en: "The ban is popular. Kyrgyzstan and Tajikistan are less stable, and Armenia resents you.", ru: "Запрет популярен. Кыргызстан и Таджикистан менее устойчивы, Армения обижена."}
           home: 5
           do:
             - shift: {stability: KGZ, by: -0.04}
@@ -1732,8 +1732,8 @@ cards:
     when: 'member(BLR, CSTO)'
     once: true
     place: Minsk
-    speaker: {office: minister, of: BLR, called: {en: "Minister of Finance of Belarus", ru: "Министр финансов Белоруссии"}, line: {en: "It is our last silver. Please use it carefully.", ru: "Это наше последнее серебро. Обращайтесь бережно."}}
-    title: {en: "Belarus runs out of money", ru: "У Белоруссии кончились деньги"}
+    speaker: {office: minister, of: BLR, called: {en: "Minister of Finance of Belarus", ru: "Министр финансов Беларуси"}, line: {en: "It is our last silver. Please use it carefully.", ru: "Это наше последнее серебро. Обращайтесь бережно."}}
+    title: {en: "Belarus runs out of money", ru: "У Беларуси кончились деньги"}
     text: {en: "The Belarusian rouble has collapsed, and people are buying refrigerators as savings. Minsk asks for a rescue. You can make it a gift, or demand the rest of its gas pipelines, its last hold over you.", ru: "Белорусский рубль рухнул, люди скупают холодильники как сбережения. Минск просит о спасении. Можно сделать ему подарок или потребовать остаток его газопроводов, последний рычаг против вас."}
     stake: {en: "A grateful ally, or a dependent one", ru: "Благодарный союзник или зависимый"}
     answers:
@@ -1743,7 +1743,7 @@ cards:
         costs: {treasury: 3}
         days: 0
         works:
-          says: {en: "Belarus is steadier and owes you a large favour.", ru: "Белоруссия устойчивее и крупно вам обязана."}
+          says: {en: "Belarus is steadier and owes you a large favour.", ru: "Беларусь устойчивее и крупно вам обязана."}
           do:
             - shift: {stability: BLR, by: 0.06}
             - shift: {debt: [BLR, RUS], by: 0.35}
@@ -1753,7 +1753,7 @@ cards:
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Belarus is steadier, depends much more on you, and resents it.", ru: "Белоруссия устойчивее, намного больше зависит от вас и обижена этим."}
+          says: {en: "Belarus is steadier, depends much more on you, and resents it.", ru: "Беларусь устойчивее, намного больше зависит от вас и обижена этим."}
           do:
             - shift: {stability: BLR, by: 0.04}
             - shift: {dependence: [BLR, RUS], by: 0.15, lasting: true}
@@ -1764,7 +1764,7 @@ cards:
         costs: {}
         days: 0
         works:
-          says: {en: "Belarus is less stable and turns to China.", ru: "Белоруссия менее устойчива и поворачивается к Китаю."}
+          says: {en: "Belarus is less stable and turns to China.", ru: "Беларусь менее устойчива и поворачивается к Китаю."}
           do:
             - shift: {stability: BLR, by: -0.06}
             - shift: {affinity: [BLR, CHN], by: 0.12, lasting: true}
@@ -1833,7 +1833,7 @@ cards:
     place: Balykchy
     speaker: {office: secretary general, line: {en: "In the plan it is over by breakfast.", ru: "По плану к завтраку всё кончено."}}
     title: {en: "Rehearsing for another Osh", ru: "Репетиция нового Оша"}
-    text: {en: "The staff wants to rehearse in Kyrgyzstan what it could not do in 2010: separating crowds in a burning town. You would pay for it. Uzbekistan regards the exercise as practice for entering its side of the valley.", ru: "Штаб хочет отработать в Киргизии то, чего не смог в 2010 году: развести толпы в горящем городе. Платить будете вы. Узбекистан считает эти учения тренировкой перед входом на его сторону долины."}
+    text: {en: "The staff wants to rehearse in Kyrgyzstan what it could not do in 2010: separating crowds in a burning town. You would pay for it. Uzbekistan regards the exercise as practice for entering its side of the valley.", ru: "Штаб хочет отработать в Кыргызстане то, чего не смог в 2010 году: развести толпы в горящем городе. Платить будете вы. Узбекистан считает эти учения тренировкой перед входом на его сторону долины."}
     stake: {en: "A force that is ready next time", ru: "Силы, готовые к следующему разу"}
     answers:
       hold:
@@ -1939,7 +1939,7 @@ cards:
     place: Bishkek
     speaker: {office: ambassador, of: KGZ}
     title: {en: "The Americans at Manas", ru: "Американцы в Манасе"}
-    text: {en: "Kyrgyzstan's new leaders have kept the American air base, whose aircraft fly on Russian fuel. You can offer to write off their debts if they close it. Whether they agree depends on your relations. A duty on fuel would hurt them and the base alike.", ru: "Новые власти Киргизии сохранили американскую авиабазу, самолёты которой летают на российском топливе. Можно предложить списать долги в обмен на её закрытие. Согласятся ли они, зависит от ваших отношений. Пошлина на топливо ударит и по ним, и по базе."}
+    text: {en: "Kyrgyzstan's new leaders have kept the American air base, whose aircraft fly on Russian fuel. You can offer to write off their debts if they close it. Whether they agree depends on your relations. A duty on fuel would hurt them and the base alike.", ru: "Новые власти Кыргызстана сохранили американскую авиабазу, самолёты которой летают на российском топливе. Можно предложить списать долги в обмен на её закрытие. Согласятся ли они, зависит от ваших отношений. Пошлина на топливо ударит и по ним, и по базе."}
     stake: {en: "An American base inside your alliance", ru: "Американская база внутри вашего союза"}
     answers:
       offer:
@@ -1965,7 +1965,7 @@ cards:
         costs: {treasury: -1}
         days: 0
         works:
-          says: {en: "Kyrgyzstan is less stable and resents you. The base stays.", ru: "Киргизия менее устойчива и обижена на вас. База остаётся."}
+          says: {en: "Kyrgyzstan is less stable and resents you. The base stays.", ru: "Кыргызстан менее устойчив и обижен на вас. База остаётся."}
           home: 2
           do:
             - pressure: {kind: trade_ban, from: RUS, on: KGZ, strength: 0.3}

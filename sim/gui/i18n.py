@@ -237,6 +237,7 @@ def texts_of_effects() -> Iterator[str]:
         yield from (text for text in quantity.told if text != "{}")
     tables = (organisations.OFFICES, diplomacy.BASES, world.UNITS, *diplomacy.PRESSURES.values(), deals.GIVEN.values())
     yield from (text for table in tables for text in table if text)
+    yield "your country"  # the argument of `Reader.state`
 
 
 def texts_said() -> Catalog:
