@@ -15,6 +15,7 @@ from sim.game.core.forks import fork_with_orders
 from sim.game.core.protocols import GameView
 from sim.game.diplomacy.available_orders import refusal_of
 from sim.game.forecasting.crisis_outcomes import LIVES, Fight, FightForecast
+from sim.orders.card_actions import POINT
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.troop_orders import commands_of, free_orders, packed, side_of, theatre_of
@@ -45,8 +46,8 @@ ALL_THAT_COUNTS = 60.0
 """Replaces `LIFE` where territory is not at stake, as in communal violence, and only survival counts."""
 FEW_DEAD = 20.0
 """A floor on the death toll used for scaling, so that one death out of two does not dominate the score."""
-INFLUENCE = 3.0
-"""The opportunity cost of an influence point, equal to the minimum stake of a dealt card."""
+INFLUENCE = 3.0 / POINT
+"""The opportunity cost of the influence that an extra order takes, if a whole card point is worth 3 points (a judgement)."""
 HANDED_OVER, TAKEN_OVER = "staff", "lead"
 """The orders that delegate a fight to the General Staff and take back command."""
 STAYS, HARDLY = "stand", 0.5
