@@ -5,10 +5,17 @@ from typing import Any
 
 from sim.batch.metadata_reader import display_names
 from sim.cli.output import line_of
+from sim.game.cards.ledger import Ledger
+from sim.game.forecasting.crisis_outcomes import LIVES, SEEDS_APART, Fight, FightForecast
+from sim.orders.troop_orders import theatre_of
 from sim.scenario.merging.resolve import resolve
+from sim.scenario.models.bookmarks import AimEntry
 from sim.scenario.models.name_index import Names
 from sim.study.archive import ArchivedBatch
 from sim.study.verification import differing_files
+from sim.vocab.theatre import HOLDER
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
 
 
 def names_in(summary: dict[str, Any], names: Names) -> dict[str, dict[str, str]]:
@@ -26,3 +33,26 @@ def flat(scenario: str, overrides: list[str] | None, as_json: bool) -> str:
 def differing(packed: ArchivedBatch, again: Path) -> list[str]:
     """Return the files whose content a rerun does not reproduce. Use `sim.study.verification.differing_files`."""
     return differing_files(packed.card, packed.folder, again)
+
+
+def open_aims(ledger: Ledger) -> dict[str, AimEntry]:
+    """Return the goals that are not decided yet. Use `Game.goals`."""
+    decided = {one.aim for one in ledger.reached}
+    return {name: aim for name, aim in ledger.aims.items() if name not in decided}
+
+
+def chances(space: StateBuffer, setting: Setting, serial: int, lives: int = LIVES) -> dict[str, float]:
+    """Return the probabilities of a crisis's outcomes, likeliest first; empty without a theatre. Use `Game.ends`."""
+    fight = _fight(space, setting, serial)
+    return FightForecast.of(fight.rollouts(lives)).likeliest() if fight is not None else {}
+
+
+def chances_if_mediated(space: StateBuffer, setting: Setting, serial: int) -> dict[str, float]:
+    """Like `chances`, after one successful mediation. Use `Fight.mediated`."""
+    fight = _fight(space, setting, serial)
+    return fight.mediated().forecast().likeliest() if fight is not None else {}
+
+
+def _fight(space: StateBuffer, setting: Setting, serial: int) -> Fight | None:
+    first = int(space.world.now["day"][0]) * SEEDS_APART
+    return Fight(space, setting, serial, HOLDER, first) if theatre_of(space, serial) >= 0 else None

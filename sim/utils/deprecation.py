@@ -5,6 +5,7 @@ import sys
 import warnings
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from copy import copy
 from typing import Any
 
 _warned: set[str] = set()
@@ -26,6 +27,22 @@ def warn_deprecated(old: str, advice: str) -> None:
     else:
         warnings.warn(message, DeprecationWarning, stacklevel=_caller_level())
     _warned.add(old)
+
+
+class Retired:
+    """A read-only attribute for a rule that was removed. It warns, and has the value that stands for "no effect"."""
+
+    def __init__(self, value: Any, advice: str) -> None:
+        """Store the value, and the advice for `warn_deprecated`."""
+        self.value, self.advice = value, advice
+
+    def __get__(self, instance: object, owner: type) -> Any:
+        """Return a copy of the value."""
+        if instance is None:
+            return self
+        name = next(name for base in owner.__mro__ for name, member in vars(base).items() if member is self)
+        warn_deprecated(f"`{owner.__name__}.{name}`", self.advice)
+        return copy(self.value)
 
 
 def _caller_level() -> int:

@@ -7,8 +7,8 @@ Up to three cards are dealt on the first of a month. Ministers settle those that
 from sim.game.cards import dealing
 from sim.game.cards.card_orders import order_of
 from sim.game.cards.declining import implied_refusals, keep_refusals
-from sim.game.cards.evaluation import Advisers
 from sim.game.cards.hand import DealtCard
+from sim.game.cards.released_calls import ReleasedCalls
 from sim.game.cards.resolution import resolve_due_answers
 from sim.game.cards.subjects import asked_about
 from sim.game.core.clock import next_month
@@ -19,7 +19,7 @@ from sim.orders.dispatch import OpenDecision
 from sim.orders.edits import Refusal
 
 
-class Cabinet(Advisers):
+class Cabinet(ReleasedCalls):
     """The government of a state that is played from a bookmark."""
 
     def look_ahead(self, branches: int = BRANCHES, about: str = "") -> GoalOdds:
@@ -114,14 +114,6 @@ class Cabinet(Advisers):
         if act.answer:
             self.give_orders(name, act.answer, act.whom)
         self.act(act)
-
-    def next_aims(self) -> tuple[str, ...]:
-        """Return no goals to choose from: the engine sets those of later years. Kept for programs written for version 0.1.0."""
-        return ()
-
-    def choose_aim(self, name: str) -> Refusal | None:
-        """Refuse, as `next_aims` offers nothing."""
-        return Refusal(None, "this goal cannot be chosen now")
 
     def follow(self) -> Refusal | None:
         """Continue as the successor government."""

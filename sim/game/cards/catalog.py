@@ -18,7 +18,7 @@ APPEAL, BASE_REQUEST = "asked-appeal", "asked-consent-base"
 TROUBLES = DATA / "troubles.yaml"
 SEATS = DATA / "membership.yaml"
 WORD = "your-word"
-"""The mandatory card for a promise that falls due."""
+"""The card on which a promise fell due in version 0.1.0. Its saves may hold it."""
 WHOM = "whom"
 """The placeholder recipient of a promise: the state that the card is bound to."""
 OVERTAKEN = {
@@ -26,6 +26,8 @@ OVERTAKEN = {
     "ru": "События опередили это дело. Из него ничего не вышло.",
 }
 """The result text of an answer whose facts no longer held."""
+NO_WEAR = "an answer has the same effect however often it is given"
+"""The warning for the attributes with which version 0.1.0 weakened repeated answers."""
 IN_TROUBLE = 0.3
 """The intensity from which cards treat a crisis as serious."""
 

@@ -5,10 +5,12 @@ from collections.abc import Mapping
 from datetime import date
 from typing import NamedTuple
 
+from sim.game.cards.catalog import NO_WEAR
 from sim.game.core.objectives import localised_text
 from sim.orders.card_actions import Act
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry
+from sim.utils.deprecation import Retired
 
 BEGINS = re.compile(r"(?:^|(?<=[.?!] ))the\b")
 """Matches a lower-case "the" at the start of a sentence, which a state name in `{whom}` can produce."""
@@ -41,6 +43,9 @@ class Offer(NamedTuple):
     effects: tuple[str, ...] = ()
     """Its order and its effects on success, in words."""
     effects_on_failure: tuple[str, ...] = ()
+    is_worn = Retired(False, NO_WEAR)
+    worth = Retired(1.0, NO_WEAR)
+    like = Retired("", NO_WEAR)
 
 
 class DealtCard(NamedTuple):

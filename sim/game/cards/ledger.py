@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from sim.compiler import call
 from sim.dynamics.economy import influence_cap, monthly_budget
-from sim.game.cards.catalog import OVERTAKEN, WORD
+from sim.game.cards.catalog import NO_WEAR, OVERTAKEN
 from sim.game.cards.meters import month_of
 from sim.game.core.monthly_samples import Sample
 from sim.game.core.protocols import GameView
@@ -21,6 +21,7 @@ from sim.orders.meter_readings import Meters, read_meters
 from sim.orders.prices import free_influence, free_money
 from sim.scenario.models.bookmarks import AimEntry
 from sim.scenario.models.cards import CardEntry
+from sim.utils.deprecation import Retired
 from sim.vocab import history
 from sim.vocab.cards import ASKED, LEFT, LEVELS
 from sim.world.buffer import StateBuffer
@@ -30,8 +31,7 @@ LEAST_BUDGET = 0.001
 ROUNDING = 1e-9
 UNREAD = Meters(0.0, 0.0, 0.0)
 SEASON = 3
-ONE_MORE_SEASON = 92
-"""Days by which a promise is postponed."""
+NO_TALLY = "meters, influence and falls are read from the world"
 
 
 class Fall(NamedTuple):
@@ -46,10 +46,12 @@ class Due(NamedTuple):
 
     day: int
     act: Act
+    worth = Retired(1.0, NO_WEAR)
+    like = Retired("", NO_WEAR)
 
 
 class Promise(NamedTuple):
-    """A promise made by a government."""
+    """A promise as a save of an earlier version records it. Present promises are deals (`Game.deals`)."""
 
     day: int
     to: str
@@ -72,6 +74,8 @@ class CardResult(NamedTuple):
     """The influence that it gained or cost."""
     answer: str = ""
     """The answer that caused it, or ""."""
+    worth = Retired(1.0, NO_WEAR)
+    like = Retired("", NO_WEAR)
 
 
 class Turn(NamedTuple):
@@ -135,6 +139,10 @@ class Ledger:
     """The month in which each (card, answer) was last given."""
     due: list[Due] = field(default_factory=list)
     promises: list[Promise] = field(default_factory=list)
+    """Empty from the month after such a save."""
+    kept: int = 0
+    """The number of promises that the state has kept; likewise `broken`."""
+    broken: int = 0
     followed_on: int = 0
     """The last day on which the player took over as the successor of a fallen government."""
     fallen: Fall | None = None
@@ -147,6 +155,16 @@ class Ledger:
     aims: dict[str, AimEntry] = field(default_factory=dict)
     """With `reached`, a view of `Game.goals` in `Cabinet.ledger`. Checkpoints hold only what earlier versions recorded."""
     reached: list[Reached] = field(default_factory=list)
+
+    # Attributes and methods of version 0.1.0
+    sorts = Retired([], NO_WEAR)
+    worth = Retired(lambda sort: 1.0, NO_WEAR)
+    worth_of = Retired(lambda card, sort: 1.0, NO_WEAR)
+    alike = Retired(lambda sort: [], NO_WEAR)
+    failed, learnt = (Retired(0, "failures do not change later chances") for _ in range(2))
+    later, dry, heard, fought, seated = (Retired(0, NO_TALLY) for _ in range(5))
+    beyond, ground = (Retired({}, NO_TALLY) for _ in range(2))
+    war = Retired((0.0, 0.0, 0.0), NO_TALLY)
 
     def copy(self) -> "Ledger":
         """Return an independent copy. The items of its lists and dicts are immutable, so they are shared."""
@@ -187,6 +205,7 @@ class LedgerBuilder:
         ledger.influence = max(0.0, free_influence(space, setting, place)) / card_actions.POINT
         ledger.left = int(ledger.influence + ROUNDING)
         ledger.capacity = int(float(call(influence_cap, world, setting, place)) / card_actions.POINT + ROUNDING)
+        ledger.kept, ledger.broken = int(world.dealings["kept"][place]), int(world.dealings["broken"][place])
         lost_on, lost_by = int(world.governments["lost_on"][place]), int(world.governments["lost_by"][place])
         is_out = lost_on >= self.game.first_day and lost_on > ledger.followed_on
         ledger.fallen = Fall(lost_on, history.LOSSES[lost_by]) if is_out else None
@@ -209,6 +228,7 @@ class LedgerBuilder:
         ledger.past.append((sample.day, Meters(*(float(sample.states[level][self.place]) for level in LEVELS))))
         ledger.hand, ledger.whom, ledger.settled, ledger.taken = (), {}, {}, 0
         ledger.is_dealt = ledger.is_closed = False
+        ledger.promises = []
 
     def note(self, ledger: Ledger, entry: dict[str, Any]) -> None:
         """Record one log entry, if it is an act of this government."""
@@ -247,22 +267,11 @@ class LedgerBuilder:
         if act.part == LEFT:
             ledger.answers[act.card] = LEFT
             ledger.answered_on[act.card] = day.toordinal(), act.whom
-        if act.card == WORD:
-            self.keep_word(ledger, act)
         card = self.cards[act.card].worded(ledger.words.get(act.card, ""))
         words, season = self.words(card, act), -round(act.influence)
         ledger.told.append(
             CardResult(day.toordinal(), act.card, act.part, words, act.whom, act.changes, card.title, season, act.answer)
         )
-
-    def keep_word(self, ledger: Ledger, act: Act) -> None:
-        """Record that a promise was kept, broken or postponed by a season."""
-        mine = next((one for one in sorted(ledger.promises, key=lambda one: one.day) if one.to == act.whom), None)
-        if mine is None:
-            return
-        ledger.promises.remove(mine)
-        if act.part == "works":
-            ledger.promises.append(mine._replace(day=mine.day + ONE_MORE_SEASON))
 
     def take(self, ledger: Ledger, act: Act, day: date) -> None:
         """Record a player's answer."""
