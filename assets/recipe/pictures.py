@@ -66,7 +66,7 @@ PICTURES = {
     "force-red-green": screenshot.ScreenshotRequest("preserved-ussr", 7, "1999-09-01", "KGZ", "force", palette="red-green"),
     "ledger": KAZAKHSTAN._replace(panel="ledger"),
     "siberia": screenshot.ScreenshotRequest(WORLD, 7, "2011-04-14", SEAT, "council"),
-    "tutorial": screenshot.ScreenshotRequest("tutorial", panel="tutorial:council"),
+    "tutorial": screenshot.ScreenshotRequest("tutorial", panel="tutorial:deal"),
     "verdict": screenshot.ScreenshotRequest(WORLD, SEED, None, SEAT, "verdict"),
 }
 """What is drawn, by the name of its file."""

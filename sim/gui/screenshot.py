@@ -289,17 +289,22 @@ def after_a_fight(app: App, screen: GameScreen) -> App:
 def tutorial_step(app: App, wanted: str) -> App:
     """Follow the tutorial's prompts until the advice `wanted` first appears."""
     from sim.gui.screens.flow.tutorial import Tutorial, begin
-    from sim.gui.screens.flow.tutorial_steps import PIECES
+    from sim.gui.screens.flow.tutorial_steps import FORMER_PIECES, PIECES
 
     if wanted.isdecimal() and int(wanted) >= 1:  # the first release numbered its steps, and had more of them
         number, wanted = wanted, [*PIECES][min(int(wanted), len(PIECES)) - 1]
         warn_deprecated(f"`--panel tutorial:{number}`", f"use `--panel tutorial:{wanted}`")
+    if wanted in FORMER_PIECES:
+        former, wanted = wanted, FORMER_PIECES[wanted]
+        warn_deprecated(f"`--panel tutorial:{former}`", f"use `--panel tutorial:{wanted}`")
     if wanted not in PIECES:
         raise ValueError(f"the tutorial has no advice {wanted!r}; it has {', '.join(PIECES)}")
     tutorial = Tutorial()
     screen = GameScreen(app, begin(), tutorial)
     app.push(screen)
     while wanted not in tutorial.known:
+        if screen.view.game.is_over:
+            raise ValueError(f"the tutorial ended without the advice {wanted!r}; it gave {', '.join(tutorial.known)}")
         follow(app, screen, wanted)
     app.frame([pygame.event.Event(pygame.MOUSEMOTION, pos=(0, 0), rel=(0, 0), buttons=(0, 0, 0))], app.now + 1.0)
     app.settle(2)
@@ -313,8 +318,6 @@ def follow(app: App, screen: GameScreen, wanted: str) -> None:
     tutorial = screen.tutorial
     app.frame([], app.now + 0.1)
     place = app.ui.place_of(tutorial.pointing) if tutorial is not None and tutorial.pointing else None
-    if screen.table is not None and screen.table.thread is not None:
-        screen.table.thread.join()
     if place is None or (tutorial is not None and wanted in tutorial.known):
         return
     at = tuple(round(one * app.ui.theme.scale) for one in place.centre)

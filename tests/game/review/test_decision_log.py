@@ -23,14 +23,14 @@ def clock(monkeypatch):
 
 def test_a_save_knows_the_seconds_between_decisions_and_what_they_changed(tmp_path, capsys, clock):
     game = Game.start("tutorial", 2, {"VAL": "person"}, bookmark="first-quarter")
-    for seconds in (20.0, 35.0):
-        game.cabinet.deal()
+    game.cabinet.deal()
+    for seconds, card, answer in ((20.0, "half-a-town", "relief"), (35.0, "new-boots", "valley")):
         clock[0] += seconds  # somebody thinks
-        played(game.cabinet)
-        game.pass_time(next_month(game.day), answers=False)
+        assert game.cabinet.take(card, answer) is None
+    game.pass_time(next_month(game.day), answers=False)
     path = saves.save(game, tmp_path / "played.article4")
     found = decisions_in(path)
-    assert len(found) == 4 and [one.seconds for one in found] == [20.0, 0.0, 35.0, 0.0]
+    assert [one.seconds for one in found] == [20.0, 35.0]
     assert all(any(one.moves) for one in found)
     loaded = saves.load(path)
     assert loaded.digest() == game.digest()
@@ -39,10 +39,10 @@ def test_a_save_knows_the_seconds_between_decisions_and_what_they_changed(tmp_pa
     capsys.readouterr()
     assert run_command_line(["replay", str(path), "--decisions", "--json"]) == 0
     told = json.loads(capsys.readouterr().out)
-    assert [one["seconds"] for one in told] == [20.0, 0.0, 35.0, 0.0]
-    assert told[0]["decision"] == "Shots across the sound" or told[1]["decision"] == "Shots across the sound"
+    assert [one["seconds"] for one in told] == [20.0, 35.0]
+    assert told[0]["decision"] == "Earthquake in Costerra"
     assert run_command_line(["replay", str(path), "--decisions"]) == 0
-    assert "4 decisions, one per" in capsys.readouterr().out
+    assert "2 decisions, one per" in capsys.readouterr().out
 
 
 def test_clocks_change_nothing_in_a_game(clock):

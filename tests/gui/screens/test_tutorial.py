@@ -1,11 +1,10 @@
-"""The first quarter of an hour: whoever presses what is marked wins all three aims, and whoever does the opposite does not."""
+"""The tutorial: following the advice wins every goal, and no other choice leaves the player without a way to the ending."""
+
+from collections.abc import Callable
 
 import pytest
 from gui.stage import Stage
 
-from sim.game.cards.generic_cards import ASKED
-from sim.game.core.clock import next_month
-from sim.game.session import AN_ANSWER, Game
 from sim.game.storage import saves
 from sim.gui.kit.boxes import Box
 from sim.gui.screens.flow.epilogue import Epilogue
@@ -13,13 +12,13 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.tutorial import ARROW, Tutorial, arrow_position, begin, resume_tutorial, shared
-from sim.gui.screens.flow.tutorial_steps import ADVISED, PIECES, STATE, advice
-from sim.orders.order import Order
+from sim.gui.screens.flow.tutorial_steps import PIECES, STATE, advice
 
-PRESSES = 120
+PRESSES = 80
 """More than the tutorial needs; a control that does nothing would use them up."""
 FRAMES = 600
-"""Frames of 0.2 s that may pass without advice: more than a month takes."""
+"""Frames of 0.25 s that may pass without advice: more than a month takes."""
+NEW_SEED = "if the rules have changed, choose a seed with tests/bench/bench_tutorial.py"
 
 
 @pytest.fixture(autouse=True)
@@ -34,78 +33,102 @@ def guided(**settings) -> Stage:
     return stage
 
 
-def press_what_is_marked(stage: Stage) -> None:
-    """Press the marked control, and wait until something is marked again or the game has ended."""
+def play(stage: Stage, deviate: Callable[[str], bool] = lambda control: False) -> GameScreen:
+    """Press each marked control until the game ends, unless `deviate` does something else and returns True."""
     screen = stage.app.top
-    stage.click(screen.tutorial.pointing)
+    for _ in range(PRESSES):
+        if not deviate(screen.tutorial.pointing):
+            stage.click(screen.tutorial.pointing)
+        wait_for_advice(stage, screen)
+        if stage.app.top is not screen:
+            return screen
+    raise AssertionError(f"stuck with {advice(screen)}:\n{stage.ui.dump()}")
+
+
+def wait_for_advice(stage: Stage, screen: GameScreen) -> None:
+    """Draw frames until something is marked or the game has ended."""
+    view = screen.view
     for _ in range(FRAMES):
         if stage.app.top is not screen or screen.tutorial.pointing:
             return
-        if screen.table.thread is not None:
-            screen.table.thread.join()  # the cards are dealt once somebody has looked ahead
-        stage.step(seconds=0.2)
-    raise AssertionError(f"nothing is marked any more:\n{stage.ui.dump()}")
+        if screen.operations.front is not None:
+            screen.operations.front.weighing.wait()
+        if view.panel == "council" and view.shown in view.motions():
+            stage.until(lambda: not view.awaited(view.shown))
+        stage.step(seconds=0.25)
+    raise AssertionError(f"nothing is marked for {advice(screen)}:\n{stage.ui.dump()}")
 
 
-def test_whoever_follows_the_advice_wins_all_three_aims():
+@pytest.mark.slow
+def test_following_the_advice_wins_every_goal_and_the_ending_shows_the_difference():
     stage = guided()
-    screen, pressed = stage.app.top, 0
-    while stage.app.top is screen:
-        pressed += 1
-        assert pressed < PRESSES, f"stuck with {advice(screen)}:\n{stage.ui.dump()}"
-        press_what_is_marked(stage)
-    assert screen.tutorial.known == list(PIECES), "each piece is told once, in its order"
-    assert isinstance(stage.app.top, Epilogue)
+    screen = play(stage)
+    game, ending = screen.view.game, stage.app.top
+    assert sorted(screen.tutorial.known) == sorted(PIECES), NEW_SEED
+    assert [goal.result for goal in game.goals(STATE)] == ["won"] * 3, NEW_SEED
+    given = {entry["kind"] for entry in game.course.entries if entry["by"] == "person"}
+    assert {"appeal", "vote", "offer", "deal", "contribute"} <= given
+    bought = next(deal for deal in game.deals(STATE) if deal.proposer == STATE)
+    assert (bought.taker, bought.give, bought.give_status, bought.get_status) == ("COS", "troops", "kept", "kept")
+    assert isinstance(ending, Epilogue)
+    ending.wait()
     stage.step(count=2)
-    assert stage.has("3 of 3 goals")
-    given = {entry["kind"] for entry in screen.view.game.course.entries}
-    assert {"appeal", "lobby", "vote", "contribute"} <= given
-    assert next(ruling for ruling in screen.view.game.rulings if ruling.organisation == "COMPACT").passed, "the lever won it"
+    assert stage.has("100 of 100 points") and ending.alternatives.ministers.scores[STATE] < 100, NEW_SEED
+    assert any(row.difference.is_yours for row in ending.rows) and any(ending.causes.values())
     stage.click("epilogue.real")
     assert isinstance(stage.app.top, OpeningScreen)
     stage.app.close()
 
 
-def played_otherwise(aye: bool, other: int) -> Game:
-    """The tutorial's game with another answer than the advised one on each card, and no lever on any motion."""
-    game = begin()
-    cabinet = game.cabinet
+@pytest.mark.slow
+def test_a_player_who_refuses_everything_reaches_the_ending_with_less():
+    stage = guided()
 
-    def answer(name: str) -> None:
-        card = next(card for card in cabinet.hand if card.name == name)
-        others = [offer for offer in card.offers if offer.name != ADVISED[name] and not offer.refusal]
-        if others:
-            assert cabinet.take(name, others[other % len(others)].name) is None
+    def refuse(control: str) -> bool:
+        if control.startswith("event.") and control != "event.back":
+            answers = [target.id for target in stage.ui.targets if target.id.startswith("event.answer.") and target.focusable]
+            card = stage.app.top.table.event.card
+            stage.click(answers[0] if card == "half-a-town" else answers[-1])
+            stage.click("event.give")
+        elif control.startswith("council.") and control != "council.call":
+            stage.click("council.vote.no")
+            stage.click("council.call")
+        elif control == "decision.yes":
+            stage.click("decision.no")
+        else:
+            return False
+        return True
 
-    while not game.is_over:
-        if cabinet.is_open:
-            for card in cabinet.deal():
-                if card.name in ADVISED:
-                    answer(card.name)
-            cabinet.close()
-        if game.advance(next_month(game.day)).why == AN_ANSWER:
-            for one in game.waiting():
-                if one.kind == "vote":
-                    game.give(Order(STATE, "vote", "yes" if aye else "no", one.subject, organisation=one.organisation))
-                elif f"{ASKED}{one.kind}" in ADVISED:
-                    answer(cabinet.ask(one))
-    return game
+    game = play(stage, refuse).view.game
+    assert game.is_over and isinstance(stage.app.top, Epilogue)
+    assert sum(goal.is_won for goal in game.goals(STATE)) < 2
+    stage.app.close()
 
 
-@pytest.mark.parametrize(("aye", "other"), [(False, 0), (True, -1)])
-def test_whoever_does_the_opposite_does_not(aye, other):
-    game = played_otherwise(aye, other)
-    won = [one.aim for one in game.cabinet.ledger.reached if one.room >= 0]
-    assert len(game.cabinet.ledger.reached) == 3 and len(won) < 2, won
+@pytest.mark.slow
+def test_a_player_who_closes_everything_once_is_led_on_to_the_ending():
+    stage, closed = guided(), set()
+
+    def close(control: str) -> bool:
+        part = control.partition(".")[0]
+        moment = (stage.app.top.view.game.day, part)
+        if part not in ("event", "council", "operations", "decision") or moment in closed:
+            return False
+        closed.add(moment)
+        stage.now += 1.0  # Esc is ignored just after something has opened
+        stage.key("escape")
+        return True
+
+    assert play(stage, close).view.game.is_over
+    assert {part for _, part in closed} >= {"event", "council", "operations"}
+    stage.app.close()
 
 
 def test_it_can_be_left_at_any_time_and_a_saved_game_is_guided_on(tmp_path):
     stage = guided()
     path = saves.save(stage.app.top.view.game, tmp_path / "amid.article4")
     stage.click("tutorial.leave")
-    assert (
-        stage.app.top.tutorial.left and not stage.has("Continue without advice") and stage.has("You have time for two matters.")
-    )
+    assert stage.app.top.tutorial.left and not stage.has("Continue without advice") and stage.has("2 matters need you.")
     assert resume_tutorial(stage.app.settings, begin()) is None, "who has left it is not led again"
     stage.app.settings.tutorial_done = False
     stage.app.push(Loading.of_save(stage.app, path))
@@ -114,14 +137,12 @@ def test_it_can_be_left_at_any_time_and_a_saved_game_is_guided_on(tmp_path):
     stage.app.close()
 
 
-def test_who_takes_up_another_card_is_advised_from_there():
+def test_who_takes_up_the_other_card_first_is_advised_from_there():
     stage = guided()
-    hand = stage.app.top.table.hand()
-    place = next(place for place, card in enumerate(hand) if card.name not in ADVISED)
-    stage.click(f"table.open.{place}")
-    assert stage.app.top.tutorial.pointing == "event.back"
-    stage.click("event.back")
-    assert stage.app.top.tutorial.pointing == "table.card.0"
+    stage.click("table.open.1")
+    assert stage.app.top.tutorial.pointing == "event.give"
+    stage.click("event.give")
+    assert stage.app.top.tutorial.pointing == "table.open.0"
     stage.app.close()
 
 

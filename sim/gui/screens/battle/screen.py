@@ -71,6 +71,12 @@ class Operations:
         """Return the key that identifies a player's turn."""
         return self.view.game.course.number, self.view.game.day, serial, state
 
+    @property
+    def is_put_aside(self) -> bool:
+        """Whether the player has seen today's turn and has closed it without giving orders."""
+        front = self.front
+        return front is not None and self.view.panel != PANEL and self.turn(front.serial, front.state) in self.opened
+
     def tend(self, waits: bool) -> None:
         """Stop the clock for a turn that needs the player. `waits` means that something else must be answered first."""
         view, game = self.view, self.view.game
@@ -172,7 +178,7 @@ class Operations:
         if front is None:
             return
         if view.panel != PANEL:
-            if view.fight_waits and self.turn(front.serial, front.state) in self.opened and ui.action("pause"):
+            if view.fight_waits and self.is_put_aside and ui.action("pause"):
                 view.leave()
                 view.open(PANEL, front.serial)
             return

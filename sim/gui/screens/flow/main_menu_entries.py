@@ -33,7 +33,7 @@ def menu(ui: Ui, opening: MenuState, box: Box) -> None:
     last = opening.last
     entries = (
         ("continue", translate("Continue"), "play", continued(last) if last else translate("there is no saved game")),
-        ("tutorial", translate("Learn in 15 minutes"), "graduation-cap", translate("a first crisis")),
+        ("tutorial", translate("Learn in 10 minutes"), "graduation-cap", translate("a first crisis")),
         ("load", translate("Load a game"), "folder-open", ""), ("settings", translate("Settings"), "settings", ""),
         ("quit", translate("Back") if opening.is_aside else translate("Quit"), "arrow-left" if opening.is_aside else "log-out",
         ""),

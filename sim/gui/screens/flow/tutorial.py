@@ -1,4 +1,4 @@
-"""The 15-minute tutorial: a small card with one piece of advice, and a highlight on the relevant control.
+"""The ten-minute tutorial: a small card with one piece of advice, and a highlight on the relevant control.
 
 The player can leave it at any time. Nothing is locked: after a different action, the advice adapts to the new situation.
 """
@@ -21,7 +21,7 @@ GAP = 10.0
 ARROW = 12.0
 """The radius of the arrow beside a marked control."""
 IN_THE_WAY = (
-    "event", "count", "table.month", "table.aims", "operations.places", "operations.coming", "operations.orders",
+    "event", "count", "decision", "table.month", "table.aims", "operations.places", "operations.coming", "operations.orders",
 )  # fmt: skip
 """Ids of the widgets that the advice card avoids."""
 

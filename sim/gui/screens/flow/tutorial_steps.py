@@ -1,38 +1,33 @@
-"""The tutorial's nine pieces of advice, each shown when relevant together with the control to use.
+"""The tutorial's lessons, each shown when relevant together with the control to use.
 
 There is no separate script: the `first-quarter` bookmark provides the situations, and the highlighted control is always a valid
 action. Following every prompt reaches all three goals.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import NamedTuple
 
-from sim.game.cards.catalog import WORD
 from sim.game.cards.hand import DealtCard
+from sim.game.diplomacy.motion_view import MotionReading
+from sim.game.diplomacy.offers import Offer
 from sim.gui.i18n import translate
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.battle.screen import PANEL as FIGHT
+from sim.gui.screens.cards.card_table import CardTable
 from sim.gui.screens.cards.goal_result import NAME as AIM
 from sim.gui.screens.common.battle_text import ORDER_TITLES, ORDERS
 from sim.gui.screens.flow.protocols import TutorialHost
-from sim.gui.screens.voting.council_levers import levers_on
-from sim.gui.screens.voting.council_members import pivotal_member
+from sim.gui.screens.flow.tutorial_choices import advised_answer, advised_offer, advised_vote
+from sim.gui.screens.voting.council_members import opened
+from sim.gui.screens.voting.council_offers import shown_rows, side_of, talks_with
 from sim.vocab.theatre import PACKED
 
 SCENARIO, BOOKMARK, STATE = "tutorial", "first-quarter", "VAL"
-SEED = 2
-"""The tutorial's fixed seed. With it, the first motion passes if a lever is used and is blocked otherwise."""
+SEED = 5
+"""With this seed the advice wins every goal, and the ministers alone do not. `tests/bench/bench_tutorial.py` lists such seeds."""
 
-ADVISED = {
-    "shots-at-the-islands": "reserve", "potatoes": "lorries", "half-a-town": "word", "new-boots": "rifles", WORD: "keep",
-    "dunmark-sends-nobody": "go", "asked-appeal": "troops", "asked-contribute": "send", "asked-consent": "yes",
-    "asked-escalate": "cool",
-}  # fmt: skip
-"""By card, the answer that is advised. All other cards are left to ministers."""
-TAUGHT_FIGHT, NIGHTS = "valley-bands", 3
+TAUGHT_FIGHT, NIGHTS = "valley-bands", 2
 """The event whose battle is taught, and the number of turns that the player leads before delegating."""
-WORTH_A_CALL = 0.02
-"""What a lever has to gain in the chance of a motion to be advised."""
 
 
 class Lesson(NamedTuple):
@@ -44,54 +39,57 @@ class Lesson(NamedTuple):
 
 PIECES: dict[str, Lesson] = {
     "answer": Lesson(
-        lambda: translate("An answer has a price"),
+        lambda: translate("A card is a decision"),
         lambda: translate(
-            "Each card is a decision. Its answers show their cost, when the result arrives, the chance of success and the "
-            "effect on your goals at the right."
+            "Each answer shows its price and what it changes in the world. Your score depends on your three goals. Threat, Home "
+            "and Trust, at the top, show how safe you are."
         ),
-    ),
-    "two": Lesson(
-        lambda: translate("You have time for two"),
-        lambda: translate("There are five matters, and time for two this month. Your ministers handle the rest as shown "
-        "on the cards."),
     ),
     "month": Lesson(
         lambda: translate("Start the month"),
         lambda: translate("Results arrive as time passes. The game pauses when your answer is needed."),
     ),
+    "council": Lesson(
+        lambda: translate("The council votes"),
+        lambda: translate(
+            "You see how each member leans, and why. The chance that the motion passes is at the bottom. Allies remember who "
+            "voted for them."
+        ),
+    ),
     "call": Lesson(
         lambda: translate("You may call for help"),
-        lambda: translate("Calling for help is your right and costs nothing. Your allies vote on it, each with its own motives."),
+        lambda: translate("Your allies vote on an appeal within days. Troops need consensus, so a single nay blocks them."),
     ),
-    "council": Lesson(
-        lambda: translate("You can sway the council"),
+    "fight": Lesson(
+        lambda: translate("Hold on until the vote"),
         lambda: translate(
-            "The chance of passing is at the bottom. The member shown is undecided. Below its motives you see what would win "
-            "its vote, and the cost."
+            "The red arrow shows the enemy's reported target, and reports can be wrong. Each order previews its effect, and the "
+            "possible outcomes are at the right."
+        ),
+    ),
+    "deal": Lesson(
+        lambda: translate("Votes have a price"),
+        lambda: translate(
+            "Your motion is in doubt, so make a deal. You can pay a member now, or promise something for later. Each offer shows "
+            "the chance that it is accepted."
         ),
     ),
     "promise": Lesson(
-        lambda: translate("Promises have deadlines"),
-        lambda: translate("A promise gains Trust at once. It is listed at the left with its deadline."),
+        lambda: translate("Others bargain too"),
+        lambda: translate("If you accept an offer, you have given your word. You can break it, but every member will resent it."),
     ),
-    "fight": Lesson(
-        lambda: translate("Three places, three nights"),
+    "contingent": Lesson(
+        lambda: translate("Your turn to send troops"),
         lambda: translate(
-            "The red arrow shows their reported target; two reports in three are right. You have two free orders a night. "
-            "Each previews its effect, and the possible outcomes are at the right."
+            "A vote sends nobody: each member decides for itself. Choose your unit, its size and what it may do. The forecast "
+            "shows what your troops would change."
         ),
     ),
-    "word": Lesson(
-        lambda: translate("Keep your word"),
-        lambda: translate("Keeping it gains Trust and a point of influence next season. Breaking it costs more than it gained."),
-    ),
-    "refusal": Lesson(
-        lambda: translate("A refusal is not the end"),
-        lambda: translate("An ally sent no troops, and people want to know why. Setbacks return as cards for you to answer."),
-    ),
 }  # fmt: skip
-TEACHES = {"half-a-town": "promise", WORD: "word", "dunmark-sends-nobody": "refusal"}
-"""Cards that have a piece of their own."""
+FORMER_PIECES = {"two": "answer", "word": "promise", "refusal": "contingent"}
+"""Lessons of released versions, and the lessons that replace them."""
+TEACHES = {"asked-appeal": "call", "asked-deal": "promise", "asked-keep": "promise"}
+"""Cards that have a lesson of their own."""
 
 
 class Advice(NamedTuple):
@@ -105,65 +103,77 @@ class Advice(NamedTuple):
 
 
 def advice(screen: TutorialHost) -> Advice | None:
-    """What is advised at this moment; None while time passes, and where nothing is to be done."""
+    """Return the advice for this moment, or None while time passes and where nothing is to be done."""
     view, table = screen.view, screen.table
     if view.count is not None:
-        return Advice("council", translate("The ballots are cast, one by one."), "count.on", False)
-    if view.dialog is not None and view.dialog[0] in (AFTERMATH, AIM):
-        known = screen.tutorial.known if screen.tutorial is not None else []
-        words = (
-            translate("It is over. Read the aftermath, then continue.")
-            if view.dialog[0] == AFTERMATH
-            else translate("Well done. Continue.")
-        )
-        return Advice(known[-1] if known else "month", words, f"{view.dialog[0]}.on", False)
-    if view.dialog is not None or table is None or view.game.is_over or view.game.is_past:
+        return aside(screen, translate("The ballots are cast, one by one."), "count.on")
+    if view.dialog is not None:
+        return in_dialog(screen)
+    if table is None or view.game.is_over or view.game.is_past:
         return None
     if view.panel == "council" and view.shown in view.motions():
         return in_council(screen)
     if view.panel == FIGHT:
         return in_fight(screen)
     if view.panel:
-        return Advice("council", translate("Close this and continue."), "panel.close", False)
+        return aside(screen, translate("Close this and continue."), "panel.close")
     if table.covers:
-        wanted = [card for card in table.hand() if is_advised(screen, card)]
-        if table.event.card:
-            return on_card(screen, next((card for card in table.hand() if card.name == table.event.card), None))
-        if wanted:
-            place = table.hand().index(wanted[0])
-            return Advice(piece_of(screen, wanted[0]), translate("Open the marked card."), f"table.card.{place}")
-        if table.cabinet.ledger.is_dealt:
-            return Advice("month", translate("Start the month."), "table.start")
-    if view.paused and not table.is_open:
-        return Advice("month", translate("Let time run."), "top.pause", False)
+        return on_table(screen, table)
+    if view.paused:
+        return aside(screen, translate("Let time run."), "top.pause")
+    if view.fight_waits and screen.operations.is_put_aside:
+        return Advice("fight", translate("Return to the fight."), "operations.back.to", False)
     return None
 
 
-def is_advised(screen: TutorialHost, card: DealtCard) -> bool:
-    """Whether a card on the table is one of those to take up."""
-    return card.settled is None and any(offer.name == ADVISED.get(card.name) and not offer.refusal for offer in card.offers)
+def aside(screen: TutorialHost, words: str, control: str) -> Advice:
+    """Return an instruction that teaches nothing new, under the title of the latest lesson."""
+    known = screen.tutorial.known if screen.tutorial is not None else []
+    return Advice(known[-1] if known else "answer", words, control, False)
 
 
-def piece_of(screen: TutorialHost, card: DealtCard) -> str:
-    """Return the piece of advice that a card teaches."""
-    if card.name.startswith("asked-"):
-        return "call"
-    table = screen.table
-    return TEACHES.get(card.name) or ("answer" if table is not None and table.cabinet.ledger.taken == 0 else "two")
-
-
-def on_card(screen: TutorialHost, card: DealtCard | None) -> Advice | None:
-    """Return the advice for an open card: select the answer, then confirm it."""
-    table = screen.table
-    if card is None or table is None:
+def in_dialog(screen: TutorialHost) -> Advice | None:
+    """Return the advice for a dialog that the game has opened. Those that the player opens, such as the menu, have none."""
+    name, about = screen.view.dialog
+    if name == AFTERMATH:
+        return aside(screen, translate("It is over. Read the aftermath, then continue."), f"{name}.on")
+    if name == AIM:
+        return aside(screen, translate("One of your goals is decided. Continue."), f"{name}.on")
+    if name == "breach":
+        return aside(screen, translate("Vote as you promised."), "breach.keep")
+    if name != "decision":
         return None
-    if not is_advised(screen, card):
-        return Advice("two", translate("Put it back: others matter more."), "event.back")
-    place = next(place for place, offer in enumerate(card.offers) if offer.name == ADVISED[card.name])
+    if any(one.serial == about and one.kind == "contribute" for one in screen.view.waiting()):
+        return Advice("contingent", translate("Send your troops."), "decision.yes")
+    return aside(screen, translate("Leave this to your ministers."), "decision.later")
+
+
+def on_table(screen: TutorialHost, table: CardTable) -> Advice | None:
+    """Return the next step at the card table: open a card, answer it, and start the month."""
+    hand, game = table.hand(), screen.view.game
+    for card in hand:
+        if card.name == table.event.card:
+            return on_card(screen, table, card)
+    for place, card in enumerate(hand if table.is_open else ()):
+        if advised_answer(game, card) is not None:
+            return Advice("answer", translate("Open the marked card."), f"table.open.{place}")
+    if not table.is_open or not table.cabinet.ledger.is_dealt:
+        return None
+    return Advice("month", translate("Start the month."), "table.start")
+
+
+def on_card(screen: TutorialHost, table: CardTable, card: DealtCard) -> Advice:
+    """Return the advice for an open card: select the answer, then confirm it."""
+    place = advised_answer(screen.view.game, card)
+    if place is None:
+        words = translate("Leave this to your ministers.") if card.settled is None else translate("Close this and continue.")
+        return aside(screen, words, "event.back")
+    words, control = translate("Give this answer."), "event.give"
     if table.event.chosen != place:
-        title = card.say(card.offers[place].entry.title)
-        return Advice(piece_of(screen, card), translate("Choose “{answer}”.", answer=title), f"event.answer.{place}")
-    return Advice(piece_of(screen, card), translate("Give this answer."), "event.give")
+        words, control = translate("Choose “{answer}”.", answer=card.say(card.offers[place].entry.title)), f"event.answer.{place}"
+    if table.cabinet.is_asked(card.name) and card.name not in TEACHES:
+        return aside(screen, words, control)
+    return Advice(TEACHES.get(card.name, "answer"), words, control)
 
 
 def in_fight(screen: TutorialHost) -> Advice | None:
@@ -171,7 +181,7 @@ def in_fight(screen: TutorialHost) -> Advice | None:
     front = screen.operations.front
     if front is None or front.weighing.best is None:
         return None
-    if front.seen.turn > NIGHTS:
+    if front.seen.turn >= NIGHTS:
         return Advice("fight", translate("You know the basics. Your General Staff can do the rest."), "operations.staff", False)
     order = front.weighing.best[0]
     planned = {(unit.row, unit.task, unit.place) for unit in front.units()}
@@ -192,28 +202,34 @@ def in_fight(screen: TutorialHost) -> Advice | None:
 
 
 def in_council(screen: TutorialHost) -> Advice | None:
-    """Return the next step in the council: win the pivotal member, vote, then call the count."""
+    """Return the next step in the council: make a deal if the player's appeal is in doubt, vote, then call the count."""
     view = screen.view
     motion = view.motion(view.shown)
     if view.awaited(motion.serial):
         return None
-    given = {entry["kind"] for entry in orders_on(screen, motion.serial)}
+    offer = view.read(("advised offer", motion.serial), lambda: advised_offer(view.game, motion.serial, STATE))
+    if offer is not None and (step := toward_offer(screen, motion, offer)) is not None:
+        return step
     mine = next((voter for voter in motion.voters if voter.state == view.seat), None)
-    whom = pivotal_member(motion, view.seat)
-    if "lobby" not in given and motion.target == STATE:
-        voter = next((voter for voter in motion.voters if voter.state == whom), None)
-        levers = levers_on(view, motion, voter) if voter is not None else []
-        calls = [one for one in levers if one.order.kind == "lobby" and not view.refusal(one.order)]
-        best = max(calls, key=lambda one: one.gain or 0.0, default=None)
-        if best is not None and (best.gain or 0.0) >= WORTH_A_CALL:
-            order = best.order
-            id = f"council.lever.{whom}.{order.kind}.{order.option}.{order.value:g}"
-            return Advice("council", translate("Win {state} over.", state=view.state_name(whom)), id)
-    if mine is not None and mine.barred is None and mine.chosen is None:
-        return Advice("council", translate("Cast your own vote."), "council.vote.yes")
-    return Advice("council", translate("Proceed to the count."), "council.call")
+    words, control = translate("Proceed to the count."), "council.call"
+    if mine is not None and mine.barred is None and mine.chosen is None and motion.refusal is None:
+        words, control = translate("Cast your own vote."), f"council.vote.{advised_vote(view.game, motion.serial, STATE)}"
+    if screen.tutorial is not None and "council" in screen.tutorial.known[:-1]:
+        return aside(screen, words, control)
+    return Advice("council", words, control)
 
 
-def orders_on(screen: TutorialHost, motion: int) -> Iterator[dict]:
-    """What the player has ordered about a motion."""
-    return (entry for entry in screen.view.game.course.entries if entry.get("subject") == motion)
+def toward_offer(screen: TutorialHost, motion: MotionReading, offer: Offer) -> Advice | None:
+    """Return the next step towards making an offer, or None if the council screen has it disabled."""
+    view, ui, name = screen.view, screen.app.ui, screen.view.state_name(offer.whom)
+    if opened(ui, view, motion) != offer.whom:
+        return Advice("deal", translate("Select {state}.", state=name), f"council.member.{offer.whom}")
+    if side_of(ui, view, motion) != "yes":
+        return Advice("deal", translate("Win {state} over.", state=name), "council.side.yes")
+    talks = talks_with(ui, view, motion, next(voter for voter in motion.voters if voter.state == offer.whom))
+    row = next((row for row in talks.rows if row.order.option == offer.order.option), None) if talks is not None else None
+    if talks is None or row is None or row.reason:
+        return None
+    if row not in shown_rows(ui, talks):
+        return Advice("deal", translate("Show all offers."), "council.side.all")
+    return Advice("deal", translate("Make an offer to {state}: “{what}”.", state=name, what=row.label), row.id)
