@@ -16,15 +16,20 @@ def doomed(tmp_path, *seats: str) -> Game:
     """A game in which Armenia's government is voted out on 10 February 2022."""
     path = tmp_path / "fall.yaml"
     event = "events:\n  vote: {at: 2022-02-10, do: [{leader_exit: {state: ARM, how: voted_out}}]}\n"
+    aims = "{stay: {title: Stay in office, day: 2022-06-01, condition: not overthrown(ARM), won: You did., lost: You did not.}}"
+    mark = (
+        "bookmarks:\n  winter: {day: 2022-02-01, until: 2022-06-30, title: Winter, line: An election., story: It is close.,\n"
+        f"    more: false, seats: {{ARM: {{line: You govern., aims: {aims}}}}}}}\n"
+    )
     card = (
-        "cards:\n  tax: {bookmark: bloody-january, seats: [ARM], opens: true, place: capital, speaker: {office: minister},\n"
+        "cards:\n  tax: {bookmark: winter, seats: [ARM], opens: true, place: capital, speaker: {office: minister},\n"
         "    title: A new tax, text: The budget is short., stake: Who pays,\n"
         "    leave: {says: People are angry., home: -9},\n"
         "    answers: {scrap: {title: Scrap it, works: {says: Good., home: 2}},\n"
         "      keep: {title: Keep it, works: {says: Fine., trust: 2}}}}\n"
     )
-    path.write_text(f"format: 3\nid: fall\ntitle: Fall\nextends: real-timeline\n{event}{card}", encoding="utf-8")
-    return Game.start(str(path), 1, dict.fromkeys(seats, "person"), bookmark="bloody-january")
+    path.write_text(f"format: 3\nid: fall\ntitle: Fall\nextends: real-timeline\n{event}{mark}{card}", encoding="utf-8")
+    return Game.start(str(path), 1, dict.fromkeys(seats, "person"), bookmark="winter")
 
 
 def test_one_of_several_players_sees_the_fall_once_and_the_others_play_on(tmp_path):

@@ -49,6 +49,7 @@ def aim_dialog(ui: Ui, view: View, goal: Goal) -> None:
         told = translate("Reached on {day}", day=due) if won else translate("Missed on {day}", day=due)
         ui.text(middle, box.y + 206, told, 15, hue, "medium", "middle")
         title = goal_text(view.game, goal, goal.title)
+        title = title if won else translate("Goal missed: {what}", what=title)  # on its own, a title reads like news
         ui.text(middle, box.y + 226, title, ui.fitting(title, 34, box.w - 60, "bold"), c.text, "bold", "middle", most=box.w - 60)
         words = goal_text(view.game, goal, goal.won if won else goal.lost)
         for place, line in enumerate(ui.lines_of(words, box.w - 120, 18)[:2]):

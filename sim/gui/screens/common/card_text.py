@@ -127,7 +127,9 @@ def price_ranges(card: DealtCard) -> list[tuple[str, str]]:
 
 
 def by_words(offer: Offer, today: date) -> str:
-    """Return when an answer's result is due."""
+    """Return when an answer's result is due. The council, and not the card, sets the day on which an appeal is answered."""
+    if offer.entry.order is not None and offer.entry.order.asks_council:
+        return translate("after the vote")
     return translate("at once") if offer.day == today else format_day(offer.day, False)
 
 

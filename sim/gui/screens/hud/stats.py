@@ -128,14 +128,14 @@ def stats(ui: Ui, view: View) -> list[Stat]:
     return [one._replace(tell=tell_of(view, one)) for one in found]
 
 
-def diamonds(ui: Ui, x: float, y: float, left: int, capacity: int) -> float:
-    """Influence, a diamond a point, with empty ones up to the cap. Returns the width."""
+def diamonds(ui: Ui, x: float, y: float, left: int, capacity: int, room: float) -> float:
+    """Draw influence as a diamond a point, with empty ones up to the cap, within the width `room`. Return the width used."""
     c, count = ui.colours, max(left, capacity)
-    step = min(15.0, 90.0 / max(1, count))  # extra points must fit in the same width
+    step = min(15.0, (room - 8) / max(1, count))
     for place in range(count):
         at = x + step * place
         ui.polygon([(at + 6, y), (at + 12, y + 6), (at + 6, y + 12), (at, y + 6)], c.gold if place < left else c.edge)
-    return step * count + 4
+    return step * count + 8
 
 
 def month_stats(ui: Ui, view: View, cabinet: Cabinet) -> list[Stat]:
@@ -205,7 +205,8 @@ def draw_stat(ui: Ui, stat: Stat, x: float, step: float) -> None:
     c = ui.colours
     ui.icon(stat.icon, x, 16, 20, stat.colour)
     ui.text(x + 28, 5, stat.name, 13, c.second, most=step - 36)
-    shift = diamonds(ui, x + 28, 27, int(stat.value), stat.capacity) if stat.capacity else 0.0
+    room = min(98.0, step - 38 - ui.text_width(stat.shown, 20, "bold"))
+    shift = diamonds(ui, x + 28, 27, int(stat.value), stat.capacity, room) if stat.capacity else 0.0
     wide = shift + ui.text(x + 28 + shift, 20, stat.shown, 20, c.danger if stat.is_grave else c.text, "bold")
     change = change_of(stat)
     digits = 0 if abs(change) >= 9.95 else stat.digits

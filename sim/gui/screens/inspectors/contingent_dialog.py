@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from sim.game.core.forks import fork_with_orders
-from sim.game.diplomacy.contingents import CAVEAT_TITLES, Contingent, available_units, contingent_of
+from sim.game.diplomacy.contingents import CAVEAT_TITLES, Contingent, available_units, contingent_of, has_promised_troops
 from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_term
@@ -99,6 +99,9 @@ def our_contingent(ui: Ui, view: View, asked: "OpenDecision", box: Box) -> Order
     yes = Order(seat, "contribute", "yes", serial, troops, None, str(asked.organisation))
     no = yes._replace(option="no", value=0.0)
     forecast(ui, view, force, (yes, no), Box(box.x, y + 210, box.w, 150))
+    if view.read(("promised troops", serial), lambda: has_promised_troops(game, force, state)):
+        warning = translate("You promised troops. If you send none, every member will trust you less.")
+        ui.paragraph(Box(box.x, box.bottom - 80, box.w, 40), warning, 14, c.gold, "medium")
     wide, answer = (box.w - 8) / 2, None
     for x, order, text in ((box.x, yes, translate("Send troops")), (box.x + wide + 8, no, translate("Send no troops"))):
         at = Box(x, box.bottom - 36, wide, 36)
