@@ -30,6 +30,7 @@ from sim.utils.deprecation import warn_deprecated
 
 PANELS = (
     "council",
+    "diplomacy",
     "state",
     "crisis",
     "force",

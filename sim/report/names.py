@@ -2,11 +2,13 @@
 
 from datetime import date
 
-from sim.report.phrases import ALONE, CASES, CLAUSES, MEASURES, SETTLED
+from sim.report import clause_phrases as wording
+from sim.report.phrases import CLAUSES, MEASURES, SETTLED
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds, law
-from sim.world.law import clause_name
-from sim.world.tables.polity import CHARTERS, PROCEDURES
+from sim.vocab.number_format import percent
+from sim.world.facts import TROOP_MEASURES
+from sim.world.law import CLAUSE, clause_name
 
 
 def date_text(day: int) -> str:
@@ -28,18 +30,6 @@ def display_name(word: str) -> str:
 def sentence_case(words: str) -> str:
     """Capitalise the first letter and leave the rest unchanged."""
     return words[:1].upper() + words[1:]
-
-
-TITLES = {
-    "peace": "peace among members", "evidence": "evidence of foreign backing", "days": "days to consider a request",
-    "exit_months": "months of notice", "leader_pays": "cost share of the leading power", "needs": "conditions of help",
-}  # fmt: skip
-"""Titles for clauses whose key is unclear on its own."""
-
-
-def clause_title(name: str) -> str:
-    """Return the display title of a charter clause: `council.aid.rule` gives "council · aid · rule"."""
-    return TITLES.get(name) or display_name(name).replace(".", " · ")
 
 
 def state_or(names: Names, index: int, otherwise: str = "a state") -> str:
@@ -64,43 +54,66 @@ def organisation_or(names: Names, index: int, otherwise: str = "the organisation
     return display_name(names.organisations[int(index)]) if index >= 0 else otherwise
 
 
-CHOICES = {"rule": kinds.DECISION_RULES}
-MASKS = {
-    "measures": kinds.INSTRUMENTS, "observers_may": kinds.INSTRUMENTS,
-    "partners_may": kinds.INSTRUMENTS, "needs": law.NEEDS,
-}  # fmt: skip
-"""`CHOICES` are clauses that hold one value from a list; `MASKS` hold several, as a bit mask."""
+UNSET_VALUES = {"veto": -1, "arbiter": -1, "needs": 1 << len(law.NEEDS)}
+"""The value that stands for none or for the default, where it is not 0."""
 
 
-def describe_clause(clause: int, value: float, names: Names, language: str = "en") -> str:
-    """Describe a clause's new value: `a mandate lasts 14 days`, `council · aid · rule becomes simple majority`."""
+def measure_name(measure: int, language: str) -> str:
+    """Return the name of one of `kinds.INSTRUMENTS`."""
+    return MEASURES.get(measure, "ничего") if language == "ru" else display_name(kinds.INSTRUMENTS[measure])
+
+
+def clause_scope(name: str, language: str) -> str:
+    """Return the matter, case or measure that a clause concerns ("on aid", "in a revolt"), or "" for a general clause."""
+    table, _, rest = name.partition(".")
+    row = rest.partition(".")[0]
+    if table == "ladder":
+        return measure_name(kinds.INSTRUMENTS.index(row), language)
+    return (wording.MATTERS if table == "council" else wording.CASES)[row].of(language) if row else ""
+
+
+def clause_title(name: str, language: str = "en") -> str:
+    """Return the display title of a charter clause: `council.aid.rule` gives "voting rule on aid"."""
+    return wording.TITLES[name.rpartition(".")[2]].of(language).format(on=clause_scope(name, language)).strip()
+
+
+def describe_clause(clause: int, value: float, names: Names, language: str = "en", is_brief: bool = False) -> str:
+    """Describe a clause's value as a sentence: "a mandate lasts 14 days", "a simple majority decides on aid".
+
+    With `is_brief`, the measures of a case are reduced to whether they include troops.
+    """
     name = clause_name(clause)
     if name in CLAUSES[language]:
         return CLAUSES[language][name].format(n=f"{value:g}")
     if name in SETTLED[language]:
         return SETTLED[language][name][int(value)]
-    title, last = clause_title(name), name.rpartition(".")[2]
-    if language == "ru" and last != "limited_format":
-        if last != "measures":
-            return "изменён порядок решений"
-        held = [words for measure, words in MEASURES.items() if int(value) >> measure & 1]
-        return f"{CASES[name.split('.')[1]]} можно: {', '.join(held) or 'ничего'}"
-    if last == "limited_format":
-        matter = f"on {display_name(name.split('.')[1])} " if language == "en" else ""
-        return matter + ALONE[language][int(value)]
-    if last in CHOICES:
-        return f"{title} becomes {display_name(CHOICES[last][int(value)])}"
-    if last == "measures":
-        held = [display_name(word) for bit, word in enumerate(kinds.INSTRUMENTS) if bit and int(value) >> bit & 1]
-        return f"in case of {display_name(name.split('.')[1])} it may use {', '.join(held) or 'nothing'}"
-    if last in MASKS:
-        held = [display_name(word) for bit, word in enumerate(MASKS[last]) if int(value) >> bit & 1]
-        return f"{title} become {', '.join(held) or 'none'}"
-    if last == "arbiter":
-        return f"{title} becomes {organisation_or(names, int(value), 'nobody')}"
-    if last == "veto":
-        return f"{title} becomes {state_or(names, int(value), 'nobody')}"
-    fields = (*CHARTERS.fields, *PROCEDURES.fields)
-    if any(field.name == last and field.span == "0..1" and field.kind == "i8" for field in fields):
-        return f"{title} now holds" if value else f"{title} no longer holds"
-    return f"{title} becomes {value:g}"
+    field, scope, whole = name.rpartition(".")[2], clause_scope(name, language), int(value)
+    is_of_case, held = name.startswith("in_case_of."), ""
+    if field in wording.OPTIONS:
+        phrase = wording.OPTIONS[field][whole]
+    elif field == "organ" and whole == (CLAUSE[clause].field.range[1] if is_of_case else 0):
+        phrase = wording.ALL_DECIDE
+    elif field in wording.UNSET and whole == UNSET_VALUES.get(field, 0):
+        phrase = wording.UNSET[field]
+    elif field == "measures":
+        troops = wording.TROOPS[bool(whole & TROOP_MEASURES)].of(language).format(on=scope)
+        return (
+            troops if is_brief else wording.ALLOWED.of(language).format(troops=troops, n=held_by(clause, value, names, language))
+        )
+    else:
+        phrase, held = wording.SENTENCES[field], held_by(clause, value, names, language)
+    return phrase.of(language).format(on=scope, n=held).replace("  ", " ")
+
+
+def held_by(clause: int, value: float, names: Names, language: str) -> str:
+    """Format the value of a clause that holds a list, a state, an organisation, a share or a number."""
+    field, whole = CLAUSE[clause].field, int(value)
+    if field.name in ("measures", "observers_may", "partners_may"):
+        held = [measure_name(bit, language) for bit in range(1, len(kinds.INSTRUMENTS)) if whole >> bit & 1]
+    elif field.name == "needs":
+        held = [need.of(language) for bit, need in enumerate(wording.NEEDS) if whole >> bit & 1]
+    elif field.name in ("veto", "arbiter"):
+        return names.text("states" if field.name == "veto" else "organisations", whole)
+    else:
+        return percent(value) if field.unit in ("share", "index") else f"{value:g}"
+    return ", ".join(held) or wording.NOTHING.of(language)

@@ -319,12 +319,6 @@ SETTLED = {
 }  # fmt: skip
 """Sentences for enumerated clauses, one per value."""
 
-ALONE = {
-    "en": ("a decision binds all members", "those members that agree may act alone"),
-    "ru": ("решение связывает всех членов", "согласные члены могут действовать одни"),
-}
-"""Sentences for the limited-format clause: off, then on."""
-
 MEASURES = {
     kinds.CONSULTATION: "консультации", kinds.STATEMENT: "заявление", kinds.MISSION: "миссия",
     kinds.MATERIAL_AID: "материальная помощь", kinds.PEACEKEEPERS: "миротворцы",
@@ -334,14 +328,6 @@ MEASURES = {
     kinds.SUSPENSION: "приостановка членства", kinds.EXPULSION: "исключение",
 }  # fmt: skip
 """Russian names of all council measures. The state follows in brackets, because names are not declined."""
-CASES = {
-    "attack": "при нападении", "border": "при боях на спорной границе", "quarrel": "при ссоре членов",
-    "meddling": "при чужой руке в беспорядках", "revolt": "при беспорядках", "terror": "при терроре",
-    "trafficking": "против наркоторговли", "disaster": "при бедствии", "pressure": "при нажиме извне", "abroad": "за границей",
-    "coup": "при перевороте", "atrocities": "при насилии власти над жителями", "breach": "при нарушении устава",
-    "otherwise": "в остальных случаях",
-}  # fmt: skip
-"""The cases of a charter, in Russian."""
 
 RUSSIAN = {
     "yes": "за", "no": "против", "abstain": "воздержание", "absent": "отсутствие", "barred": "без голоса",

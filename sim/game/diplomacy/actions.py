@@ -48,7 +48,10 @@ def clause_seen(
     span = field.range
     refusal = OrderCatalogue(space, setting, names, state).amendment(place, clause, value).refusal
     choices = CHOICES.get(field.name, ("no", "yes") if span == (0.0, 1.0) and field.kind == "i8" else ())
-    choices = names.organisations if field.name == "arbiter" else choices
+    if field.name == "arbiter":
+        choices = names.organisations
+    elif field.name == "veto":
+        choices = tuple(names.text("states", index) for index in range(len(names.states)))
     parts = PARTS.get(field.name, ())
     return AmendableClause(
         clause,

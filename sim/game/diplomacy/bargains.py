@@ -87,7 +87,7 @@ class Bargaining:
         strength, clause, value = quotes.read_want(world, self.setting, focus, index, terms.CLAUSE, -1, -1)
         if strength > 0.0 and (int(clause), value) not in amendments:
             amendments.insert(0, (int(clause), value))
-        found = [catalogue.amendment(focus, *one, describe_clause(*one, names, names.language)) for one in amendments]
+        found = [catalogue.amendment(focus, *one, describe_clause(*one, names, names.language, True)) for one in amendments]
         rival, price = int(quotes.read_rival(world, focus, index)), influence_price(float(catalogue.parameters.lobby_cost))
         for business, template in BUSINESS[names.language].items():
             if business != terms.STATEMENT or rival >= 0:

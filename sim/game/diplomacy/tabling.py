@@ -58,7 +58,7 @@ def key_reforms(space: StateBuffer, setting: Setting, names: Names, state: str) 
     """Return a state's amendments to the key clauses of the focus organisation, each with its cost and any refusal."""
     focus, catalogue = int(space.world.now["focus"][0]), OrderCatalogue(space, setting, names, state)
     changes = [(NUMBER[name], float(value)) for name, value in key_changes(space, focus)]
-    return [catalogue.amendment(focus, *change, describe_clause(*change, names, names.language)) for change in changes]
+    return [catalogue.amendment(focus, *one, describe_clause(*one, names, names.language, is_brief=True)) for one in changes]
 
 
 def likely_support(space: StateBuffer, setting: Setting, names: Names, order: Order) -> list[Support]:

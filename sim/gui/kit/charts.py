@@ -100,29 +100,6 @@ def axis(ui: Ui, box: Box, up: Span, unit: str = "", about: int = 4) -> None:
         ui.text(box.x - 6, y - ui.line_height(13) / 2, f"{value:g}{unit}", 13, c.third, align="right")
 
 
-def density(
-    ui: Ui, box: Box, chance: float, low: float, high: float, ends: tuple[str, ...] = ("0", "25", "50", "75", "100")
-) -> None:
-    """Draw the uncertainty of a probability as a bell curve over 0 to 1, with `low` to `high` filled and `chance` marked."""
-    c = ui.colours
-    spread = max(0.012, (high - low) / 3.3)
-    xs = np.linspace(0.0, 1.0, 80)
-    curve = np.exp(-(((xs - chance) / spread) ** 2) / 2)
-    points = [(box.x + float(x) * box.w, box.bottom - float(y) * (box.h - 2)) for x, y in zip(xs, curve, strict=True)]
-    ui.polygon([(box.x, box.bottom), *points, (box.right, box.bottom)], (58, 78, 100))
-    inside = [point for point, x in zip(points, xs, strict=True) if low <= x <= high]
-    if len(inside) > 1:
-        ui.polygon([(inside[0][0], box.bottom), *inside, (inside[-1][0], box.bottom)], (66, 142, 160))
-    ui.line(box.x, box.bottom, box.right, box.bottom, c.edge)
-    ui.fill((box.x + chance * box.w - 1, box.y, 2, box.h + 4), c.text)
-    for place, name in enumerate(ends):
-        x = box.x + place / (len(ends) - 1) * box.w
-        ui.line(x, box.bottom, x, box.bottom + 3, c.edge)
-        ui.text(
-            x, box.bottom + 2, name, 13, c.third, align="left" if place == 0 else "right" if place == len(ends) - 1 else "middle"
-        )
-
-
 class Swing(NamedTuple):
     """One bar of a tornado chart: the outcome when a factor is low and when it is high."""
 

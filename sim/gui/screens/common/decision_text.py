@@ -11,8 +11,10 @@ from sim.gui.place_names import localised_name
 from sim.gui.screens.common.icons import CHOICE_WORDS, men
 from sim.gui.view_state import View
 from sim.report.choices import option_index, scripted_choice
+from sim.report.deals import BUSINESS, SUBJECTS, payment_words, term_words
 from sim.report.motions import describe_motion
-from sim.report.names import sentence_case
+from sim.report.names import describe_clause, sentence_case
+from sim.vocab import deals
 
 if TYPE_CHECKING:
     from sim.orders.dispatch import OpenDecision
@@ -52,6 +54,15 @@ OPTION_WORDS = {
     "membership apply": "Apply",
 }
 """Answer labels that override the vocabulary, by decision kind and option."""
+
+CONTINGENT_WORDS = {
+    "no_caveat": "Let our troops take any task",
+    "guard_only": "Forbid our troops to attack",
+    "no_combat": "Keep our troops out of combat",
+    "offer_lift": "Offer to fly the troops of {state}",
+    "withdraw_lift": "Withdraw the offer to fly the troops of {state}",
+}
+"""What each order that arranges a contingent does."""
 
 OPTION_MEANINGS = {
     "appeal none": "You risk no refusal, but get no help.",
@@ -133,12 +144,64 @@ def order_words(view: GameQueries, entry: dict[str, Any]) -> str:
     if kind == "choose":
         found = scripted_choice(view.game.setting, view.game.names, int(entry["subject"]))
         return f"{found.title}: {found.answers[option_index(option)].title}"
+    if words := bargain_words(view, entry) or council_words(view, entry) or contingent_words(view, entry):
+        return words
     if f"{kind} {option}" in OPTION_WORDS:
         return option_words(kind, option)
     told = ("" if option == "do" else option_words(kind, option).lower(), view.state_name(entry.get("whom")))
     what = ", ".join(part for part in told if part)
     name = sentence_case(translate_term(kind))
     return translate("{kind}: {option}", kind=name, option=what) if what else name
+
+
+def bargain_words(view: GameQueries, entry: dict[str, Any]) -> str:
+    """Describe a logged offer, demand or answer to a deal. Empty for other orders, and for a deal that is no longer on record."""
+    kind, option, subject, names = entry["kind"], str(entry["option"]), int(entry.get("subject", 0)), view.game.names
+    if kind in ("deal", "keep"):
+        deal = next((one for one in view.game.deals() if one.number == subject), None)
+        return f"{option_words(kind, option)}: {deal.text}" if deal is not None else ""
+    if kind not in ("offer", "demand"):
+        return ""
+    give, get = deals.EXCHANGES[deals.EXCHANGE_NAMES.index(option)]
+    about = names.text("bases", subject) if get in (deals.BASE_OPEN, deals.BASE_CLOSED) else ""
+    if get in (deals.YES, deals.NO):
+        about = voted_on(view, subject)
+        about = about[:1].lower() + about[1:]
+    request = SUBJECTS[names.language][get].format(about) if about else term_words(get, names.language)
+    words = translate(
+        "Offer to {state}: {payment} for {request}" if kind == "offer" else "Price named to {state}: {payment} for {request}"
+    )
+    payment = payment_words(give, float(entry["value"]), names.language)
+    return words.format(state=view.state_name(entry["whom"]), payment=payment, request=request)
+
+
+def council_words(view: GameQueries, entry: dict[str, Any]) -> str:
+    """Describe a logged order that tables, reduces or postpones a motion. Empty for other orders."""
+    kind, option, subject, names = entry["kind"], str(entry["option"]), int(entry.get("subject", 0)), view.game.names
+    if kind == "propose":
+        template = BUSINESS[names.language][deals.BUSINESS.index(option)]
+        what = template.format(state=view.state_name(entry["state"]), named=view.state_name(entry.get("whom")))
+        return translate("Motion: {what}", what=what)
+    if kind == "amend" and option == "table_amendment":
+        what = describe_clause(subject, float(entry["value"]), names, names.language, is_brief=True)
+        return translate("Amendment: {what}", what=what)
+    if kind == "amend" and option in ("cut_motion", "postpone"):
+        what = translate("Ask for less") if option == "cut_motion" else translate("Postpone the vote")
+        return ": ".join(filter(None, (what, voted_on(view, subject))))
+    return ""
+
+
+def contingent_words(view: GameQueries, entry: dict[str, Any]) -> str:
+    """Describe a logged order that sends or arranges a contingent. Empty for other orders."""
+    option, value = str(entry["option"]), float(entry.get("value") or 0.0)
+    if entry["kind"] != "contribute":
+        return ""
+    if option in CONTINGENT_WORDS:
+        return translate(CONTINGENT_WORDS[option], state=view.state_name(entry.get("whom")))
+    if option == "unit":
+        unit = view.game.names.text("units", int(value) - 1)
+        return translate("Unit to send: {unit}", unit=unit) if unit else translate("Draw the troops from the whole army")
+    return translate("Send {n} troops", n=men(value)) if option == "yes" and value > 0.0 else ""
 
 
 def voted_on(view: GameQueries, serial: int) -> str:

@@ -15,8 +15,9 @@ from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.common.icons import dollars, money
 from sim.gui.screens.common.measure_text import effect_preview
-from sim.gui.screens.inspectors.organisation import clause_value, meaning_words
+from sim.gui.screens.inspectors.organisation import choice_label, clause_sentence, clause_value, key_first
 from sim.gui.screens.voting.council_levers import lost_words
+from sim.gui.screens.voting.offer_rows import influence_words
 from sim.gui.view_state import View
 from sim.orders.card_actions import POINT
 from sim.orders.order import Order
@@ -25,6 +26,8 @@ from sim.report.names import clause_title, sentence_case
 from sim.vocab.number_format import percent
 
 WIDE = 560.0
+LIST = 420.0
+"""Width of the list of clauses."""
 
 
 def amount_dialog(ui: Ui, view: View, action: Action) -> None:
@@ -147,9 +150,22 @@ def confirm_dialog(ui: Ui, view: View, action: Action) -> None:
         )
         if confirm(ui, inner, "sure", translate("Order it")) and view.give(action.order):
             opened.closed = True
-            ordered(view, action)
+            if action.order.kind == "propose" or action.order.option == "table_amendment":
+                tabled(view, action.order)
+            else:
+                ordered(view, action)
     if opened.closed:
         view.dialog = None
+
+
+def tabled(view: View, order: Order) -> None:
+    """Open the council on the motion that an order has just tabled, or say that it opens tomorrow."""
+    pending = [view.motion(serial) for serial in view.motions()]
+    mine = [one for one in pending if one.proposer == order.state and one.opened.toordinal() == view.game.day]
+    if mine and (order.kind == "propose" or mine[-1].clause == order.subject):
+        view.open("council", mine[-1].serial)
+    else:
+        view.tell(translate("Your motion comes before the council tomorrow."))
 
 
 def cut_dialog(ui: Ui, view: View, serial: int) -> None:
@@ -209,23 +225,29 @@ def amend_dialog(ui: Ui, view: View, organisation: str) -> None:
     if view.seat is None:
         view.dialog = None
         return
-    with dialog(ui, "amend", translate("Amend the charter of {name}", name=organisation), 860, 640, "file-pen-line") as opened:
+    with dialog(
+        ui, "amend", translate("Amend the charter of {name}", name=translate_term(organisation)), 960, 640, "file-pen-line"
+    ) as opened:
         inner = opened.inner
         words = text_field(
             ui,
             "amend.search",
-            Box(inner.x, inner.y, 330, 32),
+            Box(inner.x, inner.y, LIST, 32),
             str(ui.memory.get("amend.words", "")),
             translate("search the clauses"),
             "search",
         )
         ui.memory["amend.words"] = words
+        titles: dict[int, str] = view.read(
+            ("clause titles", language := view.game.names.language),
+            lambda: {one.clause: sentence_case(clause_title(one.name, language)) for one in view.clauses(organisation)},
+        )
         found = [
             clause
-            for clause in view.clauses(organisation)
-            if words.casefold() in (clause.name + clause.meaning).replace("_", " ").casefold()
+            for clause in key_first(view.clauses(organisation))
+            if words.casefold() in f"{titles[clause.clause]} {clause.name}".replace("_", " ").casefold()
         ]
-        area = Box(inner.x, inner.y + 40, 330, inner.h - 40)
+        area = Box(inner.x, inner.y + 40, LIST, inner.h - 40)
 
         def draw(place: int, row: Box, hit) -> None:
             clause = found[place]
@@ -235,22 +257,22 @@ def amend_dialog(ui: Ui, view: View, organisation: str) -> None:
             ui.text(
                 row.x + 8,
                 row.y + 2,
-                clause_title(clause.name),
+                titles[clause.clause],
                 13,
                 ui.colours.gold if on else ui.colours.text,
                 most=row.w - 110,
             )
-            ui.text(row.right - 6, row.y + 2, clause_value(clause, short=True), 13, ui.colours.third, align="right", most=100)
+            ui.text(row.right - 6, row.y + 2, clause_value(clause), 13, ui.colours.third, align="right", most=100)
 
         def clause_words(place: int) -> str:
-            return f"{clause_title(found[place].name)}: {clause_value(found[place])}"
+            return f"{titles[found[place].clause]}: {clause_value(found[place])}"
 
         chosen = virtual_list(ui, "amend.list", area, len(found), 25, draw, text=clause_words)
         if chosen >= 0:
             ui.memory["amend.clause"] = found[chosen].clause
             ui.memory.pop("amend.value", None)
         clause = next((one for one in view.clauses(organisation) if one.clause == ui.memory.get("amend.clause")), None)
-        right = Box(inner.x + 354, inner.y, inner.w - 354, inner.h)
+        right = Box(inner.x + LIST + 24, inner.y, inner.w - LIST - 24, inner.h)
         if clause is None:
             ui.paragraph(
                 right,
@@ -264,15 +286,16 @@ def amend_dialog(ui: Ui, view: View, organisation: str) -> None:
         view.dialog = None
 
 
-def chosen_parts(ui: Ui, clause: AmendableClause, value: int, row: Box) -> int:
-    """Draw a switch for each member of a set-valued clause and return the new bit mask."""
-    for bit, part in enumerate(clause.parts):
-        if bit:
-            on = toggle(
-                ui, f"amend.part.{bit}", row._replace(y=row.y + 26 * (bit - 1)), translate_term(part), bool(value >> bit & 1)
-            )
-            value = value | 1 << bit if on else value & ~(1 << bit)
-    return value
+def chosen_parts(ui: Ui, clause: AmendableClause, value: int, box: Box) -> tuple[int, float]:
+    """Draw a switch for each member of a set-valued clause, in two columns. Return the new bit mask and the height used."""
+    bits, chosen = [bit for bit, part in enumerate(clause.parts) if part != "none"], value
+    for index, bit in enumerate(bits):
+        place = Box(box.x, box.y + 26 * (index // 2), box.w, 24).columns(2, 8)[index % 2]
+        on = toggle(ui, f"amend.part.{bit}", place, choice_label(clause.parts[bit]), bool(value >> bit & 1))
+        chosen = chosen | 1 << bit if on else chosen & ~(1 << bit)
+    if chosen != value:  # a higher bit stands for the general rule, which a choice replaces
+        chosen &= (1 << len(clause.parts)) - 1
+    return chosen, 26.0 * ((len(bits) + 1) // 2)
 
 
 def before_tabling(ui: Ui, view: View, order: Order, box: Box) -> None:
@@ -287,26 +310,25 @@ def before_tabling(ui: Ui, view: View, order: Order, box: Box) -> None:
 def clause_editor(ui: Ui, view: View, organisation: str, clause: AmendableClause, box: Box) -> bool:
     """Draw the editor for one clause. Return True if the amendment was proposed."""
     c = ui.colours
-    ui.text(box.x, box.y, sentence_case(clause_title(clause.name)), 18, c.text, "bold", most=box.w)
-    y = box.y + 32 + ui.paragraph(Box(box.x, box.y + 32, box.w, 120), meaning_words(clause), 14, c.second)
-    y += ui.paragraph(Box(box.x, y + 8, box.w, 90), translate("In force: {value}", value=clause_value(clause)), 14, c.text) - 18
+    ui.text(box.x, box.y, sentence_case(clause_title(clause.name, view.game.names.language)), 18, c.text, "bold", most=box.w)
+    in_force = translate("In force: {value}", value=clause_sentence(view, clause, clause.value))
+    y = box.y + 44 + ui.paragraph(Box(box.x, box.y + 32, box.w, 120), in_force, 14, c.second)
     known = ui.memory.get("amend.value", clause.value)
     value = float(known) if isinstance(known, (int, float)) else clause.value
-    y += 42
     if clause.parts:
-        value, y = float(chosen_parts(ui, clause, int(value), Box(box.x, y, box.w, 24))), y + 26 * len(clause.parts) - 60
+        mask, used = chosen_parts(ui, clause, int(value), Box(box.x, y, box.w, 24))
+        value, y = float(mask), y + used - 40
     elif clause.choices:
-        value = float(
-            drop_down(
-                ui, "amend.choice", Box(box.x, y, box.w, 34), [translate_term(choice) for choice in clause.choices], int(value)
-            )
-        )
+        first = min(0, int(clause.low))  # -1 stands for nobody
+        labels = [clause_value(clause, one) for one in range(first, len(clause.choices))]
+        value = float(first + drop_down(ui, "amend.choice", Box(box.x, y, box.w, 34), labels, int(value) - first))
     else:
         high = min(clause.high, max(10.0, clause.value * 3)) if clause.unit != "share" else min(1.0, clause.high)
         step = 1.0 if clause.is_whole or high > 3 else 0.01
-        value = slider(
-            ui, "amend.slider", Box(box.x, y, box.w, 36), value, clause.low, high, step, f"{value:g} {clause.unit}".strip()
-        )
+        value = slider(ui, "amend.slider", Box(box.x, y, box.w, 36), value, clause.low, high, step, clause_value(clause, value))
+    if value != clause.value:
+        proposed = translate("Proposed: {value}", value=clause_sentence(view, clause, value))
+        y += ui.paragraph(Box(box.x, y + 48, box.w, 120), proposed, 14, c.gold) + 6
     ui.memory["amend.value"] = value
     order = Order(view.seat or "", "amend", "table_amendment", clause.clause, value, None, organisation)
     same = translate("this wording is already in force") if value == clause.value else ""
@@ -315,21 +337,11 @@ def clause_editor(ui: Ui, view: View, organisation: str, clause: AmendableClause
         ui.paragraph(Box(box.x, y + 48, box.w, 60), reason, 13, c.bad)
     else:
         cost = float(view.game.setting.parameters["lobby_cost"][0])
-        ui.text(
-            box.x,
-            y + 48,
-            translate(
-                "Price: {price}", price=translate_plural("{n} point of influence", "{n} points of influence", cost, n=f"{cost:g}")
-            ),
-            14,
-            c.text,
-        )
+        ui.text(box.x, y + 48, translate("Price: {price}", price=influence_words(view, cost)), 14, c.text)
         if ui.memory.get("amend.tried") == value:  # skip while the slider is being dragged
             before_tabling(ui, view, order, Box(box.x, y + 74, box.w, 60))
     ui.memory["amend.tried"] = value
     if confirm(ui, box, "amend", translate("Propose it"), reason) and view.give(order):
-        pending = view.motions()
-        if pending:
-            view.open("council", pending[-1])
+        tabled(view, order)
         return True
     return False

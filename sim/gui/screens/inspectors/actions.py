@@ -44,6 +44,11 @@ def actions_panel(ui: Ui, view: View, box: Box) -> None:
             ui, "actions.amend", flow.take(36, 6), translate("Propose a charter amendment"), "file-pen-line", size=14
         ):
             view.dialog = ("amend", view.focus)
+        if group in ("council", "membership") and button(
+            ui, "actions.bargain", flow.take(36, 6), translate("Motions, offers and promises"), "handshake", size=14
+        ):
+            ui.memory["diplomacy.tab"] = int(group == "membership")
+            view.open("diplomacy")
         mine = [action for action in found if action.group == group]
         if group == "diplomacy":
             with_whom(ui, view, mine, flow)

@@ -1,12 +1,12 @@
 """The organisation panel: its condition, members, voting rules and charter clauses."""
 
-import re
 from functools import partial
 
 from sim.game.diplomacy.actions import AmendableClause
 from sim.game.diplomacy.motion_view import rule_in_force
+from sim.game.diplomacy.tabling import KEY_CLAUSES
 from sim.gui.game_reader import to_come
-from sim.gui.i18n import translate, translate_citation, translate_term
+from sim.gui.i18n import translate, translate_citation, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import spark
 from sim.gui.kit.core import Ui
@@ -15,7 +15,7 @@ from sim.gui.kit.widgets import bar, button, drop_down, explain, tabs
 from sim.gui.screens.common.panel import Flow, body, empty_panel, head
 from sim.gui.screens.inspectors.force import day_text
 from sim.gui.view_state import View
-from sim.report.names import clause_title, sentence_case
+from sim.report.names import UNSET_VALUES, clause_title, describe_clause, sentence_case
 from sim.scenario.models.start_dates import day_of_beginning
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
@@ -137,37 +137,52 @@ def law(ui: Ui, view: View, code: str, flow: Flow) -> None:
         ui, "organisation.amend", flow.take(36, 8), translate("Propose an amendment"), "file-pen-line", size=14
     ):
         view.dialog = ("amend", code)
-    for clause in view.clauses(code):
-        row = flow.take(22)
-        ui.text(row.x, row.y, clause_title(clause.name), 13, c.second, most=row.w - 130)
-        ui.text(row.right, row.y, clause_value(clause, short=True), 13, c.text, "bold", "right", most=124)
+    for clause in key_first(view.clauses(code)):
+        row, title = flow.take(22), sentence_case(clause_title(clause.name, view.game.names.language))
+        if row.bottom < ui.visible.y or row.y > ui.visible.bottom:
+            continue
+        ui.text(row.x, row.y, title, 13, c.second, most=row.w - 130)
+        ui.text(row.right, row.y, clause_value(clause), 13, c.text, "bold", "right", most=124)
         id = f"organisation.clause.{clause.clause}"
         ui.hit(id, row, focusable=False)
-        explain(
-            ui,
-            id,
-            row,
-            partial(Tip, clause_title(clause.name), clause_value(clause), note=meaning_words(clause)),
-        )
+        explain(ui, id, row, partial(Tip, title, note=clause_sentence(view, clause, clause.value)))
 
 
-def meaning_words(clause: AmendableClause) -> str:
-    """Return a clause's description without its implementation details."""
-    words = re.sub(r"(: | \()bit\b.*|`kinds.*", "", clause.meaning) or translate("how the council decides on it")
-    return words[:1].upper() + words[1:] + "."
+def key_first(clauses: list[AmendableClause]) -> list[AmendableClause]:
+    """Return the clauses with those that matter most at the top."""
+    return sorted(clauses, key=lambda one: KEY_CLAUSES.index(one.name) if one.name in KEY_CLAUSES else len(KEY_CLAUSES))
 
 
-def clause_value(clause: AmendableClause, short: bool = False) -> str:
-    """Format a clause's value. With `short`, count the members of a set instead of listing them."""
+def clause_sentence(view: View, clause: AmendableClause, value: float) -> str:
+    """Return what a clause says at a value, as a full sentence."""
+    return sentence_case(describe_clause(clause.clause, value, view.game.names, view.game.names.language)) + "."
+
+
+CHOICE_TITLES = {
+    "free": "allowed", "not_against_members": "if not hostile", "none": "forbidden", "request": "a request",
+    "consent": "the host's consent", "mandate": "a mandate",
+}  # fmt: skip
+"""Labels for the values of clauses whose identifiers are unclear on their own."""
+
+
+def choice_label(choice: str) -> str:
+    """Return the label of one of a clause's choices or parts."""
+    return translate(CHOICE_TITLES[choice]) if choice in CHOICE_TITLES else translate_term(choice)
+
+
+def clause_value(clause: AmendableClause, value: float | None = None) -> str:
+    """Format a clause's current value, or another, in short form. The members of a set are counted."""
+    value = clause.value if value is None else value
     if clause.parts:
-        held = [translate_term(part) for bit, part in enumerate(clause.parts) if bit and int(clause.value) >> bit & 1]
-        return (
-            translate("{n} of {all}", n=len(held), all=len(clause.parts) - 1) if short else ", ".join(held) or translate("none")
-        )
-    if clause.choices and clause.value < 0:
-        return translate("none")
-    if clause.choices and 0 <= int(clause.value) < len(clause.choices):
-        return translate_term(clause.choices[int(clause.value)])
-    if clause.unit == "share":
-        return percent(clause.value)
-    return f"{clause.value:g} {clause.unit}".strip()
+        held = [int(value) >> bit & 1 for bit, part in enumerate(clause.parts) if part != "none"]
+        is_default = clause.name.startswith("in_case_of.") and value == UNSET_VALUES.get(clause.name.rpartition(".")[2], 0)
+        return translate("general rule") if is_default else translate("{n} of {all}", n=sum(held), all=len(held))
+    if clause.choices:
+        return choice_label(clause.choices[int(value)]) if 0 <= value < len(clause.choices) else translate("none")
+    if clause.unit in ("share", "index"):
+        return percent(value)
+    if clause.unit == "years":
+        return translate_plural("{n} year", "{n} years", value, n=f"{value:g}")
+    if clause.unit == "months":
+        return translate_plural("{n} month", "{n} months", value, n=f"{value:g}")
+    return translate_plural("{n} day", "{n} days", value, n=f"{value:g}") if clause.unit == "days" else f"{value:g}"

@@ -174,7 +174,7 @@ def draw_bids(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
         ui.box(row, mix_colours(c.panel, c.gold, 0.12), 6, c.gold)
         ui.icon("handshake", row.x + 10, row.y + (row.h - 16) / 2, 16, c.gold)
         ui.paragraph(Box(row.x + 34, row.y + 5, row.w - 260, row.h), words, 13, c.text)
-        for index, (option, title, icon) in enumerate((("yes", translate("Accept"), "check"), ("no", translate("Refuse"), "x"))):
+        for index, (option, title, icon) in enumerate((("yes", translate("Agree"), "check"), ("no", translate("Refuse"), "x"))):
             order = Order(view.seat or "", "deal", option, deal.number, organisation=motion.organisation)
             place = Box(row.right - 218 + 108 * index, row.y + (row.h - 28) / 2, 104, 28)
             if button(ui, f"council.bid.{deal.proposer}.{option}", place, title, icon, reason=view.refusal(order), size=13):

@@ -94,7 +94,7 @@ def offer_row(view: View, offer: Offer, prefix: str, has_motion: bool = True) ->
     risk = translate("A refusal costs {cost}, and two end the talks.", cost=influence_words(view, offer.influence))
     tip = Tip(label, view.state_name(offer.whom), rows, f"{what}\n{reason or risk}")
     return OfferRow(
-        f"{prefix}.{offer.order.option}", offer.order, PAYMENT_ICONS[offer.give], label, price or translate("free"),
+        f"{prefix}.{offer.order.option}", offer.order, PAYMENT_ICONS[offer.give], label, price or translate("no cost"),
         None if is_person else offer.acceptance, offer.gain if has_motion else None, reason, tip,
     )  # fmt: skip
 
