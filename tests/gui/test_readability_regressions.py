@@ -1,6 +1,5 @@
 """What a player met and could not read: each of these was wrong or missing once."""
 
-
 import pytest
 from gui.games import game_on, stage_on
 from gui.stage import Stage
@@ -10,7 +9,7 @@ from sim.game.storage.saves import save
 from sim.gui import screenshot
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.hud.timeline import coming
-from sim.gui.screens.inspectors.organisation import clause_value, meaning_words
+from sim.gui.screens.inspectors.organisation import clause_sentence, clause_value
 from sim.gui.screens.voting.council_levers import lost_words
 from sim.orders.order import Order
 from sim.vocab import kinds
@@ -80,8 +79,8 @@ def test_a_force_whose_day_of_arrival_is_open_counts_no_days():
 def test_a_set_of_the_charter_is_named_and_changed_part_by_part(stage):
     view = stage.app.top.view
     clause = next(one for one in view.clauses("CSTO") if one.name == "in_case_of.attack.measures")
-    assert clause_value(clause, short=True) == "7 of 15" and "rapid reaction force" in clause_value(clause)
-    assert "bit" not in meaning_words(clause)
+    assert clause_value(clause) == "7 of 15"
+    assert "rapid reaction force" in clause_sentence(view, clause, clause.value)
     view.dialog = ("amend", "CSTO")
     stage.ui.memory["amend.clause"] = clause.clause
     stage.step(count=3)
@@ -135,7 +134,7 @@ def test_an_appeal_tells_the_interval_of_its_chance():
     assert made.has(f"likely {100 * low:.0f} to {100 * high:.0f} %")
     assert lost_words(view, found) == "", "nobody is warned of what may well pass"
     lost = found._replace(chance=0.0, against="BLR")
-    assert lost_words(view, lost) == "Belarus would block it. None of your options would change that."
+    assert lost_words(view, lost) == "Belarus would block it. Calls and aid would not change that, but a deal might."
     made.app.close()
 
 

@@ -185,14 +185,19 @@ def draw_until(reading: MotionFork, passes: bool, key: int, tries: int = 400) ->
     """
     votes, played = reading.space.world.votes[reading.slot], reading.space.world.states["played"]
 
+    dice, counts = np.uint64(key) ^ KEY, np.zeros(len(kinds.VERDICTS), np.int64)
+
     def ends_so(draw: int, fixed: np.ndarray) -> bool:
-        dice = np.uint64(key) ^ KEY
         verdict = motions.sample_votes(
             reading.space.world, reading.setting, reading.slot, dice, draw, reading.bars, fixed, reading.aims
         )
         return (int(verdict) in (kinds.ADOPTED, kinds.ADOPTED_LIMITED)) == passes
 
-    for draw in range(tries):
+    # One compiled call shows whether any sample ends as wanted, which for a near-certain vote saves a call for each.
+    world = reading.space.world
+    motions.sample_verdicts(world, reading.setting, reading.slot, dice, tries, reading.bars, reading.fixed, reading.aims, counts)
+    adopted = int(counts[kinds.ADOPTED] + counts[kinds.ADOPTED_LIMITED])
+    for draw in range(tries if adopted != (0 if passes else tries) else 0):
         if ends_so(draw, reading.fixed):
             choices, governed = votes["choice"].copy(), played.copy()
             played[:] = 1  # in the rollout, every vote is an order

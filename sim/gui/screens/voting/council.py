@@ -306,7 +306,7 @@ def chance_tip(view: View, motion: MotionReading) -> Tip:
         "From 2,000 simulated votes under the current rule, independent of the game's own random numbers. The interval shows "
         "the chance if each motive is misjudged by half."
     )
-    return Tip(translate("Chance of passing"), percent(motion.chance), rows, note)
+    return Tip(translate("Chance of passing"), percent(motion.chance), rows, f"{blocker_text(view, motion)}\n{note}")
 
 
 def call_words(view: View, motion: MotionReading) -> str:

@@ -71,16 +71,23 @@ def talks_with(ui: Ui, view: View, motion: MotionReading, voter: Voter) -> Talks
     key = ("offers", serial, voter.state, side, terms)
     ask = partial(quoted, seat=seat, serial=serial, whom=voter.state, side=side, terms=terms, aims=aims)
     offers: list[Offer] = view.weighed(key, id(aims), ask)
+    fresh = (key, id(aims), view.running, view.soundings.answers, view.game.names.language)
+    found: Talks = view.read(fresh, lambda: listed(view, motion, voter, side, offers))
+    return found
+
+
+def listed(view: View, motion: MotionReading, voter: Voter, side: str, offers: list[Offer]) -> Talks:
+    """Join the offers for a member's vote with its deals in force and the levers on it."""
     notes = [sentence_case(deal.text) for deal in deals_on(view, motion, voter.state)]
     possible = [offer for offer in offers if offer.give != "none"]
     if not possible and not notes:
         notes = [sentence_case(translate_term(offer.refusal.text)) for offer in offers[:1] if offer.refusal is not None]
-    if voter.state == seat:
+    if voter.state == view.seat:
         nobody = [] if offers or notes else [translate("Nobody has a reason to pay for your vote.")]
         return Talks(notes + nobody, [demand_row(view, offer) for offer in possible])
     rows = [offer_row(view, offer, f"council.offer.{voter.state}") for offer in possible]
     rows += [lever_row(view, motion, voter.state, lever) for lever in levers_on(view, motion, voter)]
-    return Talks(notes, in_order(rows, view.lever_places.setdefault((serial, f"{voter.state} {side}"), {}), side))
+    return Talks(notes, in_order(rows, view.lever_places.setdefault((motion.serial, f"{voter.state} {side}"), {}), side))
 
 
 def demand_row(view: View, offer: Offer) -> OfferRow:
@@ -150,7 +157,7 @@ def draw_talks(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Fl
         draw_header(ui, "council", flow.take(HEADER), translate("You get") if is_own else translate("You give"))
     for one in rows:
         sign = -1.0 if one.order.option.endswith("_no") or (side == "no" and not is_own) else 1.0
-        draw_row(ui, view, one, flow.take(ROW - 3, 3), sign=sign)
+        draw_row(ui, view, one, flow.take(ROW - 3, 3), f"council.member.{voter.state}", sign=sign)
 
 
 def heading(view: View, motion: MotionReading, voter: Voter, side: str) -> str:

@@ -77,7 +77,7 @@ def motions_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
     )
     ready = ui.unfold(f"diplomacy.support.{view.moment()}", len(own) + len(reforms) + 1) - 1  # one forecast a frame
     for title, actions in sections:
-        flow.title(title, translate("chance without deals"))
+        flow.title(title, translate("chance as things stand"))
         for action in actions:
             proposal_row(ui, view, action, flow.take(44, 4), ready > 0 or view.running)
             ready -= 1
@@ -168,7 +168,7 @@ def membership_offers(ui: Ui, view: View, seat: str, whom: str, requests: tuple[
         draw_header(ui, "diplomacy", flow.take(HEADER), translate("You give"), has_motion=False)
         for offer in offers:
             row = offer_row(view, offer, f"diplomacy.offer.{whom}", has_motion=False)
-            draw_row(ui, view, row, flow.take(ROW - 3, 3), has_motion=False)
+            draw_row(ui, view, row, flow.take(ROW - 3, 3), f"diplomacy.state.{whom}", has_motion=False)
     flow.y += 8
 
 

@@ -124,8 +124,12 @@ def draw_header(ui: Ui, id: str, box: Box, title: str, has_motion: bool = True) 
     ui.text(right - ACCEPTS, y, translate("price"), 13, c.third, "medium", "right")
 
 
-def draw_row(ui: Ui, view: View, row: OfferRow, box: Box, has_motion: bool = True, sign: float = 1.0) -> None:
-    """Draw a row and give its order when it is clicked. `sign` is the direction in which the player wants the chance to move."""
+def draw_row(ui: Ui, view: View, row: OfferRow, box: Box, owner: str, has_motion: bool = True, sign: float = 1.0) -> None:
+    """Draw a row and give its order when it is clicked.
+
+    `sign` is the direction in which the player wants the chance to move. A deal removes its rows, so the focus then moves to the
+    widget `owner`; otherwise the next Enter would go to the default button.
+    """
     c = ui.colours
     accepts = "–" if row.acceptance is None else percent(row.acceptance)
     gain = "–" if row.gain is None else points(row.gain)
@@ -150,6 +154,8 @@ def draw_row(ui: Ui, view: View, row: OfferRow, box: Box, has_motion: bool = Tru
         ui.sounds.append("refuse")
     elif hit.clicked and view.give(row.order) and row.order.kind in ("offer", "demand"):
         deal = view.game.deals(row.order.state)[-1]
+        if ui.focus == row.id and deal.stage != "refused":
+            ui.focus = owner
         ui.sounds.append("refuse" if deal.stage == "refused" else "press")
         view.tell(answer_words(view, deal), "refusal" if deal.stage == "refused" else "info")
 
