@@ -35,7 +35,7 @@ def test_a_changed_clause_is_told_in_words(clause, value, told):
     assert describe_clause(clause, value, NAMES) == told
 
 
-@pytest.mark.parametrize(("language", "foreign"), [("en", "[а-я_·{]"), ("ru", "[a-z_·{]")])
+@pytest.mark.parametrize(("language", "foreign"), [("en", r"[\u0430-\u044f_·{]"), ("ru", "[a-z_·{]")])
 def test_every_clause_has_its_own_title_and_its_own_sentences(language, foreign):
     titles = [clause_title(clause.name, language) for clause in CLAUSE]
     sentences = [
