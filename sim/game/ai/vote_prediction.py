@@ -35,7 +35,7 @@ class Rehearsal:
     def __init__(self, game: Played, space: StateBuffer | None = None, setting: Setting | None = None) -> None:
         """Fork the game's world state, or `space` with `setting` if given."""
         self.space, self.setting = (space or game.space).fork(), setting or game.setting
-        self.names, self.scenario, self.setup = game.names, game.scenario, game.setup
+        self.beginning, self.names, self.scenario, self.setup = game.beginning, game.names, game.scenario, game.setup
         self.branch, self.readings = game.course, game.reading_place
         self.desk = Desk(self.space, self.setting, self.names, Orders())
 

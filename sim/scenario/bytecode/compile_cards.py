@@ -67,6 +67,7 @@ class Deck:
     def __init__(self, scenario: Scenario, names: Names, state: str, first_row: int = 1) -> None:
         """Start an empty deck for the government `state`, whose instructions are numbered from `first_row`."""
         self.lookup, self.state, self.first_row = CardLookup(scenario, names), state, first_row
+        self.scenario = scenario
         self.rows: list[Instruction] = []
         self._compiled: dict[tuple[str, str, int], CompiledCard] = {}
 
@@ -82,7 +83,7 @@ class Deck:
 
     def bind(self, whom: str) -> None:
         """Let `me`, `whom`, `alliance` and `leader` stand for their ids."""
-        scenario = self.lookup.scenario
+        scenario = self.scenario
         leader = scenario.organisations[scenario.focus].leading or self.state
         states = {ME: self.state, LEADER: leader} | ({WHOM: whom} if whom else {})
         self.lookup.aliases = {("state", word): state for word, state in states.items() if word not in scenario.states}
