@@ -13,6 +13,7 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.orders.order import Order
 from sim.report.events import ChronicleEvent
 from sim.report.ruling_view import RulingView
+from sim.vocab import deals, kinds
 
 SIX = str(Path(__file__).parents[1] / "worlds" / "six.yaml")
 
@@ -36,6 +37,14 @@ def game_on(day: str = "2022-01-04", seat: str | tuple[str, ...] | None = "KAZ",
     game.courses = [game.course]
     game.switch(own.number)
     game._told[own.number], game._ruled[own.number] = [*events], [*rulings]
+    return game
+
+
+def under_consensus(game: Game) -> Game:
+    """Restore the recorded voting rule, which the members may have amended in the years before, and release their promises."""
+    world = game.space.world
+    world.procedures["rule"][int(world.now["focus"][0])] = kinds.CONSENSUS
+    world.promises["status"][world.promises["status"] == deals.OWED] = deals.LAPSED
     return game
 
 

@@ -2,7 +2,7 @@
 
 import pygame
 import pytest
-from gui.games import game_on, leave_fights
+from gui.games import game_on, leave_fights, under_consensus
 from gui.stage import Stage
 
 from sim.gui.kit.boxes import Box
@@ -53,8 +53,11 @@ def test_a_double_click_orders_one_thing():
     assert stage.app.top.pressed == ["mediate", "pay 52 million"], "who has had time to read it means it"
 
 
+LISTED = ("council.lever", "council.offer")
+
+
 def test_a_lever_keeps_its_place_when_it_gains_less():
-    game = game_on("2022-01-05")
+    game = under_consensus(game_on("2022-01-05"))
     one = next(one for one in game.waiting("KAZ") if one.kind == "appeal")
     assert game.give(Order("KAZ", "appeal", "peacekeepers", one.subject, 0.0, None, str(one.organisation))) is None
     while not game.motions():
@@ -64,11 +67,10 @@ def test_a_lever_keeps_its_place_when_it_gains_less():
     stage.step(count=3)
 
     def levers():
-        found = [(target.box.y, target.box.x, target.id) for target in stage.ui.targets if target.id.startswith("council.lever")]
+        found = [(target.box.y, target.box.x, target.id) for target in stage.ui.targets if target.id.startswith(LISTED)]
         return [id for _, _, id in sorted(found)]
 
-    if not levers():  # who is most in doubt is open by itself
-        stage.click("council.member.ARM")
+    stage.click("council.side.all")  # the member most in doubt is open by itself
     before = levers()
     stage.click(next(id for id in before if id.endswith("lobby.do.6")))
     assert game.course.entries[-1]["kind"] == "lobby" and levers() == before

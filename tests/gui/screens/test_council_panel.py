@@ -1,7 +1,7 @@
 """The council panel in words: votes that are cast, the parts of a low panel, and how one comes to it."""
 
 import pytest
-from gui.games import stage_on
+from gui.games import game_on, stage_on, under_consensus
 from gui.stage import Stage
 
 from sim.game.session import Game
@@ -55,7 +55,8 @@ def test_a_vote_that_is_cast_is_told_as_cast_and_not_as_a_chance():
 
 @pytest.mark.parametrize("size, scale", [((720, 450), 0.75), ((1920, 1080), 2.0)])
 def test_beside_the_outliner_each_part_is_one_press_away_and_needs_no_scrolling(size, scale):
-    stage = stage_on("2022-01-06", size=size, scale=scale, reduced_motion=True)
+    game = under_consensus(game_on("2022-01-06"))
+    stage = Stage(lambda app: GameScreen(app, game), size=size, scale=scale, reduced_motion=True)
     view = stage.app.top.view
     serial = view.motions()[0]
     stage.app.top.outliner_open = True

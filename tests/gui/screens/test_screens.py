@@ -124,7 +124,7 @@ def test_appeal_vote_lever_count_and_history(stage):
     stage.click("council.member.RUS")
     assert stage.has("Why Russia")
     strongest = display_name(motion.voters[0].terms[0][0])
-    assert any(note.id.startswith("council.lever.RUS") for note in stage.ui.notes), strongest
+    assert any(note.id.startswith("council.offer.RUS") for note in stage.ui.notes), strongest
     stage.click("council.vote.yes")
     assert view.game.course.entries[-1]["kind"] == "vote"
     stage.click("council.call")
@@ -152,7 +152,7 @@ def test_a_lever_is_ordered_and_refused_orders_change_nothing(stage):
     stage.step(count=2)
     assert any(message.kind == "refusal" for message in view.messages)
     stage.click("council.member.RUS")
-    levers = [note.id for note in stage.ui.notes if note.id.startswith("council.lever.RUS") and not note.state]
+    levers = [note.id for note in stage.ui.notes if note.id.startswith("council.offer.RUS") and not note.state]
     before = len(view.game.course.entries)
     stage.click(levers[0])
     assert len(view.game.course.entries) == before + 1

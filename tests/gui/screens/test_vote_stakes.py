@@ -1,11 +1,13 @@
 """What hangs on a vote: the ends of the crisis in both futures, what a motion asks for, and what members say of it."""
 
 import pytest
-from gui.games import game_on, stage_on
+from gui.games import game_on, under_consensus
+from gui.stage import Stage
 
 from sim.game.diplomacy.motion_commitments import task_of
 from sim.game.forecasting.service import Foresight
 from sim.game.forecasting.vote_stakes import EVENTS, WORTH
+from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.voting.council_members import pivotal_member
 from sim.gui.screens.voting.member_quotes import AGAINST_WORDS, ASKING_WORDS, FOR_WORDS, lines_of, wordings_of
 from sim.gui.vote_stakes import EVENT_LOOKS, EVENT_MEANINGS, EVENT_TITLES, stakes_of
@@ -17,7 +19,7 @@ from sim.vocab import theatre as words
 
 @pytest.fixture(scope="module")
 def game():
-    return game_on("2022-01-06")
+    return under_consensus(game_on("2022-01-06"))
 
 
 @pytest.fixture(scope="module")
@@ -84,14 +86,15 @@ def test_where_one_nay_is_enough_the_likeliest_nay_is_the_doubtful_one(motion):
 
 
 def test_the_council_has_the_doubtful_one_open_and_tells_both_futures():
-    stage = stage_on("2022-01-06", size=(1920, 1080), reduced_motion=True, tooltip_delay=0.0)
+    game = under_consensus(game_on("2022-01-06"))
+    stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), reduced_motion=True, tooltip_delay=0.0)
     view = stage.app.top.view
     serial = view.motions()[0]
     view.open("council", serial)
     stage.until(lambda: view.stakes(serial) is not None and view.levers(serial, "KAZ"))
     assert stage.has("if it passes") and stage.has("if blocked") and stage.has("Order returns to Almaty")
     assert stage.has("2,620 men") and stage.has("30 days") and stage.has("one nay blocks")
-    levers = [note for note in stage.ui.notes if note.id.startswith("council.lever.")]
-    assert 0 < len(levers) <= 4 and not any(".press." in note.id for note in levers)
+    rows = [note.id for note in stage.ui.notes if note.id.startswith(("council.offer.", "council.lever."))]
+    assert 0 < len(rows) <= 6 and {id.split(".")[2] for id in rows} == {pivotal_member(view.motion(serial), "KAZ")}
     stage.hover(f"council.follows.{serial}.held", "passing changes it by")
     stage.app.close()
