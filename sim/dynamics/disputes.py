@@ -121,7 +121,7 @@ def maybe_open_crisis(world: WorldRows, setting: SettingRows, hazard: int, state
         return
     occasion = derive_key(number, week_of(world.now[0].day), row.number)
     intensity = drawn_intensity(world, setting, hazard, occasion, number)
-    if has_ended(world, row.aggressor):
+    if has_ended(world, row.aggressor) or setting.traits[state].is_landless == 1:
         return
     if not can_attack(world, setting, row.aggressor, row.kind, intensity) or rebels_govern(world, state, row.aggressor, row.kind):
         return

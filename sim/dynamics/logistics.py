@@ -3,39 +3,78 @@
 Contingents move separately, so distance, size and readiness decide which arrives first, and a late one does not delay the rest.
 """
 
-from sim.compiler import rule
+from sim.compiler import rarely_called, rule
 from sim.dynamics import statistics
 from sim.dynamics.economy import MILLION
 from sim.dynamics.memory import remember_senders
+from sim.dynamics.voyages import embark, has_waiting, is_waiting
 from sim.vocab import contingents, kinds
 from sim.vocab.calendar import NEVER, WEEK
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.forces import order_home, release_force
 from sim.world.journeys import days_to_first_echelon, journey, origin_of
+from sim.world.lift import days_by_route
+from sim.world.pools import crisis_slot
+from sim.world.row_types import SettingRows, WorldRows
 from sim.world.yearly_counters import count_days
 
 
 @rule
-def set_out(world, setting, force):
-    """Dispatch a force: set each contingent's route and arrival day, charge for lift, and record which members sent troops."""
+def dispatch(world: WorldRows, setting: SettingRows, force: int, state: int) -> None:
+    """Set a contingent's route and arrival day, and charge for its airlift. One that goes by a declared route may have to wait."""
+    deployment, contingent, today = world.deployments[force], world.contingents[force, state], world.now[0].day
+    contingent.route, days = journey(world, setting, force, state, contingent.troops)
+    if contingent.route == contingents.SEA and not embark(world, setting, force, state):
+        return
+    contingent.arrives = today + days_to_first_echelon(world, setting, force, state, contingent.troops)
+    contingent.complete = today + days
+    if contingent.unit >= 0:
+        world.units[contingent.unit].deployment = deployment.serial
+    if contingent.lifter >= 0 and contingent.route == contingents.AIR:
+        lifter, cost = world.states[contingent.lifter], setting.parameters[0].lift_cost * contingent.troops
+        lifter.treasury = max(0.0, lifter.treasury - cost)
+        deployment.cost += cost
+    deployment.arrives = min(deployment.arrives, contingent.arrives)
+    deployment.troops += contingent.troops
+    world.states[state].troops_abroad += contingent.troops
+
+
+@rarely_called
+@rule
+def dispatch_waiting(world: WorldRows, setting: SettingRows, force: int) -> None:
+    """Try again to send the contingents that wait for lift. They stand down when the crisis is over or the force is leaving."""
     deployment = world.deployments[force]
-    today = world.now[0].day
+    crisis = crisis_slot(world, deployment.crisis)
+    is_needed = crisis >= 0 and world.crises[crisis].stage == kinds.CRISIS_OPEN
+    is_needed = is_needed and (deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE)
+    for state in range(world.states.shape[0]):
+        if is_waiting(world, setting, force, state):
+            contingent, voyage = world.contingents[force, state], world.voyages[force, state]
+            if is_needed:
+                contingent.troops = voyage.waiting
+                dispatch(world, setting, force, state)
+                schedule_wakeup(world, contingent.arrives)
+            if not is_needed or contingent.route != contingents.SEA:
+                voyage.deployment, voyage.waiting = 0, 0.0
+    deployment.peak = max(deployment.peak, deployment.troops)
+    if not is_needed and deployment.arrives == NEVER:
+        deployment.stage = kinds.GONE
+        serial, instrument = deployment.serial, deployment.instrument
+        log_event(
+            world, kinds.E_GONE, who=deployment.host, organisation=deployment.organisation, subject=serial, detail=instrument
+        )
+
+
+@rule
+def set_out(world, setting, force):
+    """Dispatch a force's contingents, and record which members sent troops."""
+    deployment = world.deployments[force]
     deployment.troops = 0.0
     for state in range(world.states.shape[0]):
-        contingent = world.contingents[force, state]
-        if contingent.answer == 1 and contingent.troops > 0.0:
-            contingent.route, days = journey(world, setting, force, state, contingent.troops)
-            contingent.arrives = today + days_to_first_echelon(world, setting, force, state, contingent.troops)
-            contingent.complete = today + days
-            if contingent.unit >= 0:
-                world.units[contingent.unit].deployment = deployment.serial
-            if contingent.lifter >= 0 and contingent.route == contingents.AIR:
-                lifter, cost = world.states[contingent.lifter], setting.parameters[0].lift_cost * contingent.troops
-                lifter.treasury = max(0.0, lifter.treasury - cost)
-                deployment.cost += cost
-            deployment.arrives = min(deployment.arrives, contingent.arrives)
-            deployment.troops += contingent.troops
-            world.states[state].troops_abroad += contingent.troops
+        if world.contingents[force, state].answer == 1 and world.contingents[force, state].troops > 0.0:
+            dispatch(world, setting, force, state)
+    if setting.resource_counts[0].routes > 0:
+        deployment.peak = 0.0  # fewer troops than were mustered may have found lift
     deployment.peak = max(deployment.peak, deployment.troops)
     schedule_wakeup(world, deployment.arrives)
     remember_senders(world, setting, force)
@@ -74,7 +113,10 @@ def begin_withdrawal(world, setting, force):
     longest = 0.0
     for state in range(world.states.shape[0]):
         contingent = world.contingents[force, state]
-        if contingent.answer == 1 and contingent.route != contingents.IN_COUNTRY:
+        if contingent.answer == 1 and contingent.route == contingents.SEA:
+            if contingent.arrives < NEVER:
+                longest = max(longest, days_by_route(world, setting, world.voyages[force, state].origin, deployment.host))
+        elif contingent.answer == 1 and contingent.route != contingents.IN_COUNTRY:
             way = setting.roads[origin_of(world, setting, force, state), deployment.host].distance
             longest = max(longest, way / p.lift_speed)
     count_days(world, force, today - 1)
@@ -88,7 +130,9 @@ def move_force(world, setting, force):
     """Advance one force through departure, arrival, withdrawal and return, as far as is due today."""
     deployment = world.deployments[force]
     today = world.now[0].day
-    if deployment.stage == kinds.MOVING and deployment.arrives == NEVER:
+    if has_waiting(world, setting, force):
+        dispatch_waiting(world, setting, force)
+    elif deployment.stage == kinds.MOVING and deployment.arrives == NEVER:
         set_out(world, setting, force)
     if deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE:
         receive(world, force)

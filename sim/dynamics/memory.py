@@ -1,7 +1,7 @@
 """How a state in a crisis remembers which members voted for help, which sent troops and which refused."""
 
 from sim.compiler import rule
-from sim.vocab import kinds
+from sim.vocab import contingents, kinds
 from sim.vocab.arithmetic import clamp, share
 from sim.world.memberships import register_for_decay
 from sim.world.pools import crisis_slot
@@ -73,7 +73,7 @@ def remember_senders(world, setting, force):
         if is_enemy:
             slight = p.slight_of_troops if contingent.answer == 1 and contingent.troops > 0.0 else 0.0
             remember(world, deployment.host, state=state, favour=0.0, slight=slight, reputation=0.0)
-        elif contingent.answer == 1 and contingent.troops > 0.0:
+        elif contingent.answer == 1 and (contingent.troops > 0.0 or contingent.route == contingents.SEA):  # it may await lift
             part = commitment_under(setting, contingent.caveat)
             favour, reputation = part * p.favour_of_troops, part * p.reputation_kept
             remember(world, deployment.host, state=state, favour=favour, slight=0.0, reputation=reputation)

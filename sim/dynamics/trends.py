@@ -142,6 +142,7 @@ def yearly(world, setting):
         record.population = size_today(world, setting, state, layout_setting.T_POPULATION)
         record.gdp = size_today(world, setting, state, layout_setting.T_GDP)
         record.active_military = size_today(world, setting, state, layout_setting.T_ACTIVE_MILITARY)
+        record.active_military += world.resources[state].troops_commanded
         record.democracy = share(documented(world, setting, state, layout_setting.T_DEMOCRACY, record.democracy))
         if not is_member(world, focus, state):
             seat = world.seats[focus, state]

@@ -19,13 +19,16 @@ from sim.judgement.secretariat import consider_official_actions
 from sim.living import consequences, record, schedule
 from sim.script import triggers as script
 from sim.script.recorded_events import weigh_recorded
+from sim.script.resources import review_resources
 from sim.theatre.commands import obey
 from sim.theatre.lifecycle import advance_theatres
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER, is_new_year, is_week_start, month_start_from, next_week_start
+from sim.world.budgets import settle_budgets
 from sim.world.chronicle import must_drain
 from sim.world.layout import Setting, World
 from sim.world.memberships import build_decay_list, count_awaited
+from sim.world.stocks import move_stocks
 
 AT_THE_DAY, TO_BE_DRAINED, TO_BE_ANSWERED, AT_AN_ERROR = range(4)
 """Return values of `simulate_until`: the day was reached, a ring buffer is full, an answer is due, or the run failed."""
@@ -43,6 +46,8 @@ def begin(world: World, setting: Setting) -> None:
     statistics.start(world)
     count_awaited(world)
     build_decay_list(world)
+    if setting.resource_counts[0].is_used == 1:
+        review_resources(world, setting)
     world.now[0].wake = world.now[0].day
     world.now[0].month_due = month_start_from(world.now[0].day)
     world.now[0].script_due = script.next_due(world, setting)
@@ -116,6 +121,13 @@ def simulate_day(world, setting):
         consequences.note_events(world, setting)
     if is_busy or is_troubled:
         aftermath.settle(world, setting)
+    has_resources = setting.resource_counts[0].is_used == 1
+    if has_resources and is_week:
+        move_stocks(world, setting)
+    if has_resources and is_month:
+        settle_budgets(world, setting)
+    if has_resources and (is_busy or is_week or is_month):
+        review_resources(world, setting)
     statistics.note(world)
     script.hear(world, setting)
     now.day = today + 1

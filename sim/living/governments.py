@@ -101,6 +101,8 @@ def chance_at_home(world: WorldRows, setting: SettingRows, state: int, risk: int
     today = world.now[0].day
     if risk >= history.SUCCESSION:
         return exit_chance(world.states[state], world.governments[state], risk, today)
+    if setting.traits[state].is_landless == 1:
+        return 0.0
     conflict = 1.0 if has_conflict(world, state) else 0.0
     fitted = fitted_log_odds(world, state, risk, conflict)
     return logistic(fitted + discontent(world, setting, state) + disorder(world, setting, state))

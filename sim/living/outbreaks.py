@@ -94,6 +94,8 @@ def may_attack(world: WorldRows, setting: SettingRows, attacker: int, target: in
     """Return whether a state has an occasion to attack another: a border or their open `dispute`, and no fighting yet."""
     if dispute < 0 and setting.roads[attacker, target].neighbours == 0:
         return False
+    if setting.traits[target].is_landless == 1:
+        return False
     if dispute >= 0 and world.disputes[dispute].first_initiates == 1 and world.disputes[dispute].first != attacker:
         return False
     return world.states[attacker].present == 1 and world.states[target].present == 1 and not at_war_with(world, attacker, target)
@@ -201,7 +203,7 @@ def consider_opening(world: WorldRows, setting: SettingRows, opening: OpeningRow
         consider_attack(world, setting, opening)
     elif risk >= history.SUCCESSION:
         consider_exit(world, setting, opening)
-    elif not is_running(world, KINDS[risk], state, -1):
+    elif setting.traits[state].is_landless == 0 and not is_running(world, KINDS[risk], state, -1):
         is_fall = risk == history.FALL
         chance = chance_of_uprising(world, setting, state) if is_fall else unrecorded_at_home(world, setting, state, risk)
         if opening.draw >= chance:

@@ -25,9 +25,9 @@ from sim.world.tables.quantities import rows_of
 class Expression:
     """A compiled expression of the scenario language that can be evaluated on any world state of one scenario."""
 
-    def __init__(self, scenario: Scenario, names: Names, text: str, wanted: tuple[str, ...] = (A_TRUTH, A_NUMBER)):
-        """Compile `text`. Raises ScenarioError with all its errors, which have no source location."""
-        lookup = Lookup(scenario, names)
+    def __init__(self, scenario: Scenario, names: Names, text: str, wanted: tuple[str, ...] = (A_TRUTH, A_NUMBER), me: str = ""):
+        """Compile `text` for the state `me`. Raises ScenarioError with all its errors, which have no source location."""
+        lookup = Lookup(scenario, names, aliases={("state", "me"): me} if me else {})
         rows = [Instruction(END), *compile_condition(text, lookup, ("expression",), wanted)]
         if lookup.missteps:
             raise ScenarioError(to_diagnostic(misstep, None) for misstep in lookup.missteps)
@@ -54,15 +54,19 @@ class Readings(NamedTuple):
 
     measures: dict[str, float]
     objectives: dict[str, dict[str, float]]
+    ending: str | None = None
+    """The id of the first named ending whose condition holds, or None."""
 
 
 def read_out(start: Start, world: World) -> Readings:
-    """Return the measures and objectives as if the run ended now. A `first` measure is NaN if its condition never held."""
+    """Return the measures, objectives and ending as if the run ended now. A `first` measure is NaN if its condition never held."""
     found = read_array(start.setting, world)
     taken = Readings({}, {})
     for reading, number in zip(readings_of(start.scenario), found.tolist(), strict=False):
         if reading.is_measure:
             taken.measures[str(reading.path[1])] = math.nan if reading.way == FIRST and number == NOT_YET else number
+        elif reading.is_ending:
+            taken = taken._replace(ending=str(reading.path[1])) if number and taken.ending is None else taken
         else:
             taken.objectives.setdefault(str(reading.path[1]), {})[str(reading.path[3])] = number
     return taken

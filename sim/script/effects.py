@@ -9,8 +9,24 @@ from sim.script.effects_seats import change_seat
 from sim.script.effects_stage import change_stage
 from sim.script.effects_states import change_state
 from sim.script.ended_states import names_ended_state
-from sim.script.opcodes import APPEAR, CHOICE, CRISIS, DEAL, DISSOLVE, END, MORE, RENAME, RENEWAL, SET, SET_BASE, SHIFT, SIGN
+from sim.script.opcodes import (
+    APPEAR,
+    CHOICE,
+    CRISIS,
+    DEAL,
+    DISSOLVE,
+    END,
+    MORE,
+    RENAME,
+    RENEWAL,
+    SET,
+    SET_BASE,
+    SET_GARRISON,
+    SHIFT,
+    SIGN,
+)
 from sim.script.quantities import change_quantity
+from sim.script.resources import change_garrison, review_resources
 from sim.vocab import kinds
 from sim.world.chronicle import fail
 
@@ -26,6 +42,8 @@ def apply_effects(world, setting, first, event):
     while first > 0 and line < setting.instructions.shape[0]:
         step = setting.instructions[line]
         if step.op == END:
+            if setting.resource_counts[0].is_used == 1:
+                review_resources(world, setting)
             return
         if step.op == CHOICE:
             line += step.c
@@ -35,6 +53,8 @@ def apply_effects(world, setting, first, event):
             change_quantity(world, setting, step)
         elif step.op == DEAL:
             make_deal(world, setting, line)
+        elif step.op == SET_GARRISON:
+            change_garrison(world, setting, line)
         elif DISSOLVE <= step.op <= RENAME:
             change_state(world, setting, line, event)
         elif step.op >= APPEAR:

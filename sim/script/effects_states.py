@@ -11,6 +11,7 @@ from sim.script.state_estate import close_for_good, end_relations, pass_bases, p
 from sim.vocab import history, kinds
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.disputes import leave_dispute
+from sim.world.garrisons import own_army, pass_garrisons
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.transfers import resize
 
@@ -41,7 +42,7 @@ def add_share(world: WorldRows, state: int, source: int, share: float) -> None:
     to, of = world.states[state], world.states[source]
     kept = float(to.present)  # a new state's own series give only the trend
     population, gdp = kept * to.population + share * of.population, kept * to.gdp + share * of.gdp
-    resize(world, state, population, gdp, kept * to.active_military + share * of.active_military)
+    resize(world, state, population, gdp, kept * own_army(world, state) + share * own_army(world, source))
     to.treasury = kept * to.treasury + share * of.treasury
 
 
@@ -53,6 +54,7 @@ def end_state(world: WorldRows, setting: SettingRows, state: int, heir: int, pas
     close_business(world, state)
     pass_bases(world, state, heir)
     pass_units(world, state, heir)
+    pass_garrisons(world, state, heir)
     pass_claims(world, state, heir)
     end_relations(world, state)
     resize(world, state, 0.0, 0.0, 0.0)
@@ -85,7 +87,7 @@ def split(world: WorldRows, setting: SettingRows, line: int, event: int) -> None
         log_event(world, kinds.E_DISSOLVED, who=state, whom=step.c if step.y > 0.0 else -1)
         end_state(world, setting, state, step.c, step.y > 0.0)
     else:
-        resize(world, state, rest * record.population, rest * record.gdp, rest * record.active_military)
+        resize(world, state, rest * record.population, rest * record.gdp, rest * own_army(world, state))
         record.treasury *= rest
 
 

@@ -14,6 +14,7 @@ from sim.vocab.calendar import NEVER, civil
 from sim.vocab.goals import ME
 from sim.world import facts
 from sim.world.disputes import dispute_between
+from sim.world.garrisons import garrisoned
 from sim.world.law import value_of_clause
 from sim.world.pools import crisis_slot
 from sim.world.promises import owes
@@ -131,6 +132,8 @@ def fact(world: WorldRows, op: int, a: int, b: int) -> float:
         return facts.troops_sent(world, a, b)
     if op == opcodes.TROOPS_HOSTED:
         return facts.troops_hosted(world, a)
+    if op == opcodes.GARRISONED:
+        return garrisoned(world, a, b)
     if op == opcodes.DEPARTURES:
         return float(facts.departures(world, a))
     if op == opcodes.BY_BALLOT:

@@ -197,6 +197,7 @@ SOLDIERS_LOST = question(
 )  # fmt: skip
 TROOPS_SENT = question("troops_sent", PAIR, A_NUMBER, "troops of the first state in a collective force in the second, today")
 TROOPS_HOSTED = question("troops_hosted", (STATE,), A_NUMBER, "foreign troops of collective forces in the state today")
+GARRISONED = question("garrisoned", PAIR, A_NUMBER, "troops of the garrisons that the first state commands in the second")
 DEPARTURES = question(
     "departures", (ORGANISATION,), A_NUMBER,
     "how many states have left, given notice or frozen their membership since the run or game began, and not returned",
@@ -370,6 +371,11 @@ DEAL = effect(
     "deal",
     ("a: from", "b: state", "c: both terms (`deals.TERM_BASE`)", "x: million USD", "y: months, 0 as usual", "more a: base"),
     "two states make a deal, or one makes a promise",
+)
+SET_GARRISON = effect(
+    "garrison",
+    ("a: garrison", "b: state that commands", "c: state that pays", "x: troops, -1 as before", "more a: location"),
+    "a garrison gets another commander, payer, location or strength",
 )
 
 WITHOUT_RESERVE, WITH_RESERVE, AD_HOC = range(3)

@@ -10,6 +10,7 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import fail
+from sim.world.garrisons import army_at_home, coup_tilt, loyal_army
 from sim.world.queries import hearing_organisation
 from sim.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
 
@@ -169,9 +170,10 @@ def set_holder(world, setting, theatre, crisis):
     """Initialise the government's side according to the kind of crisis, and return its troops' skill."""
     p, contest, target, record = setting.parameters[0], world.theatres[theatre], crisis.target, world.states[crisis.target]
     side, army, skill = world.theatre_sides[theatre, 0], record.active_military, skill_of(world, setting, crisis.target)
+    loyal = loyal_army(world, setting, target)
     if contest.aim == words.PROTEST:
-        men, cause = min(POLICE * army, MOST_POLICE), p.police_cause + 0.5 * record.stability
-        set_side(side, men, cause, flow=p.police_recruits, reserve=POLICE * army, state=target)
+        men, cause = min(POLICE * loyal, MOST_POLICE), p.police_cause + 0.5 * record.stability
+        set_side(side, men, cause, flow=p.police_recruits, reserve=POLICE * loyal, state=target)
         return words.SKILLS[1]
     if contest.aim == words.CLASH:
         men = min(army, BRIGADE * size_of(contest.level))
@@ -184,13 +186,13 @@ def set_holder(world, setting, theatre, crisis):
         set_side(side, men * part, cause, flow=ratio(p.defence_recruits, part), reserve=men, state=target)
         return skill
     if crisis.kind == kinds.COUP or crisis.kind == kinds.ATROCITIES:
-        men, cause = PUTSCHISTS * army, p.junta_cause + p.junta_stability * record.stability
+        men, cause = PUTSCHISTS * army_at_home(world, setting, target), p.junta_cause + p.junta_stability * record.stability
         if crisis.kind == kinds.COUP:
-            men = min(men, IN_THE_CAPITAL)
+            men = min(men, IN_THE_CAPITAL) * (1.0 + coup_tilt(world, setting, target))
         set_side(side, men, cause, flow=p.war_recruits, reserve=men, state=target)
         return skill
     fighters = FIGHTERS * size_of(contest.level) * (RAIDERS if contest.aim == words.RAID else 1.0)
-    sent, cause = p.army_at_home * army, p.order_cause + p.cause_of_stability * record.stability
+    sent, cause = p.army_at_home * loyal, p.order_cause + p.cause_of_stability * record.stability
     set_side(side, min(sent, p.soldiers_a_fighter * fighters), cause, flow=p.war_recruits, reserve=sent, state=target)
     return p.skill_at_home * skill if can_hide(world, theatre) else skill
 
@@ -215,14 +217,16 @@ def set_attacker(world, setting, theatre, crisis):
 def set_challenger(world, setting, theatre, crisis):
     """Initialise the challenger according to the kind of crisis, and return its troops' skill."""
     p, contest, side = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, 1]
-    fighters = min(FIGHTERS * size_of(contest.level), p.rebels_to_soldiers * world.states[crisis.target].active_military)
+    army = army_at_home(world, setting, crisis.target)
+    fighters = min(FIGHTERS * size_of(contest.level), p.rebels_to_soldiers * army)
     if contest.aim == words.PROTEST:
         set_side(side, CROWD * contest.level, p.crowd_cause + p.crowd_anger * (0.5 - world.states[crisis.target].stability))
         return words.SKILLS[0]
     if (crisis.kind == kinds.AGGRESSION or crisis.kind == kinds.BORDER_CLASH) and crisis.aggressor >= 0:
         return set_attacker(world, setting, theatre, crisis)
     if crisis.kind == kinds.COUP:
-        men = min(PUTSCHISTS * world.states[crisis.target].active_military, IN_THE_CAPITAL) * contest.level / p.coup_even
+        men = min(PUTSCHISTS * army, IN_THE_CAPITAL) * contest.level / p.coup_even
+        men *= 1.0 - coup_tilt(world, setting, crisis.target)
         set_side(side, men, p.loyalists_cause + p.loyalists_stability * world.states[crisis.target].stability)
         return skill_of(world, setting, crisis.target)
     if crisis.kind == kinds.ATROCITIES:
@@ -410,7 +414,7 @@ def apply_scenario_overrides(world, setting, theatre, ground, skill0, skill1):
     if written.men > 0.0:
         bring(challenger, written.men)
         if world.theatres[theatre].aim == words.PROTEST and written.holders == 0.0 and holder.state >= 0:
-            called = min(POLICE * world.states[holder.state].active_military, SOLDIERS_CALLED * written.men)
+            called = min(POLICE * loyal_army(world, setting, holder.state), SOLDIERS_CALLED * written.men)
             bring(holder, max(holder.men, called))
     world.theatres[theatre].modest, world.theatres[theatre].minority = written.modest, written.minority
     if written.united == 1:

@@ -12,9 +12,9 @@ CAVEATS = ("no_caveat", "guard_only", "no_combat")
 """
 NO_CAVEAT, GUARD_ONLY, NO_COMBAT = range(3)
 
-ROUTES = ("none", "in_country", "road", "air")
-"""How a contingent reaches its host. `road` includes rail."""
-NO_ROUTE, IN_COUNTRY, ROAD, AIR = range(4)
+ROUTES = ("none", "in_country", "road", "air", "sea")
+"""How a contingent reaches its host. `road` includes rail, and `sea` is any route that the scenario declares."""
+NO_ROUTE, IN_COUNTRY, ROAD, AIR, SEA = range(5)
 
 ORDERS = ("no", "yes", *CAVEATS, "unit", "offer_lift", "withdraw_lift")
 """The options of a `contribute` order. The first two answer the request; the others arrange a contingent before it sets out.

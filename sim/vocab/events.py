@@ -718,6 +718,50 @@ E_PROMISE_LAPSED = event(
     "Обещание теряет силу ({who}, {whom}): {promise}",
     detail="term", is_quiet=True,
 )
+E_ROUTE_CLOSED = event(
+    "route closed", "forces", "A route closes: {route|unnamed}", "Маршрут закрыт: {route|без названия}",
+    Hook("route_closed", "a route closes", "the state whose lift serves it"),
+)
+E_ROUTE_OPENED = event(
+    "route opened", "forces", "A route opens: {route|unnamed}", "Маршрут открыт: {route|без названия}",
+    Hook("route_opened", "a route opens", "the state whose lift serves it"),
+)
+E_LIFT_AWAITED = event(
+    "lift awaited", "forces",
+    "{who} has no transport for {troops|its} troops bound for {whom}, and they wait",
+    "{who}: нет транспорта, {troops|0} военных ждут отправки ({whom})",
+)
+E_LIFT_SHORT = event(
+    "lift short", "forces",
+    "{who} has transport for only {troops|a few} troops bound for {whom}",
+    "{who}: транспорта хватает лишь на {troops|0} военных ({whom})",
+)
+E_STOCK_EMPTY = event(
+    "stock empty", "home", "{who} runs out: {stock|a stock}", "{who}: запас исчерпан ({stock|без названия})",
+    Hook("stock_empty", "a stock runs out", "its owner"),
+)
+E_BUDGET_SHORT = event(
+    "budget short", "home",
+    "{who} can pay only {share} of the month's outlays[ ({budget})]",
+    "{who}: денег хватает лишь на {share} расходов месяца[ ({budget})]",
+    Hook("budget_short", "a budget can no longer pay all its outlays", "the state that holds it"),
+)
+E_GARRISON_CHANGED = event(
+    "garrison changed", "forces",
+    "{who} takes command of {garrison|a garrison} from {whom} ({troops|0} troops)",
+    "{who} принимает командование: {garrison|гарнизон}, {troops|0} военных (прежде: {whom})",
+    Hook("garrison_changed", "a garrison gets a new commander", "the new commander", "the former commander"),
+)
+E_GARRISON_MOVED = event(
+    "garrison moved", "forces",
+    "{who} moves {garrison|a garrison} to {whom} ({troops|0} troops)",
+    "{who} перебрасывает: {garrison|гарнизон}, {troops|0} военных ({whom})",
+)
+E_GARRISON_PAID = event(
+    "garrison paid", "forces",
+    "{who} takes over the pay of {garrison|a garrison}",
+    "{who} берёт на содержание: {garrison|гарнизон}",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -4,6 +4,7 @@ from sim.compiler import rarely_called, rule
 from sim.vocab import contingents, kinds
 from sim.vocab.arithmetic import ratio
 from sim.vocab.calendar import NEVER
+from sim.world.lift import NO_LINK, days_by_route, quickest_route
 from sim.world.routes import NO_ROAD, flight_length, road_length
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -111,7 +112,8 @@ def days_to_mobilise(world: WorldRows, setting: SettingRows, force: int, state: 
 def journey(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> tuple[int, int]:
     """Return a contingent's fastest route (`contingents.ROUTES`) and the days from its government's yes to its arrival.
 
-    Troops at bases in the host arrive the next day, and only the rest have to be moved.
+    Troops at bases in the host arrive the next day, and only the rest have to be moved. Between the ends of a declared route,
+    troops without a road go by that route.
     """
     host = world.deployments[force].host
     moved = troops - garrison(world, host, state)
@@ -121,6 +123,10 @@ def journey(world: WorldRows, setting: SettingRows, force: int, state: int, troo
     if state == host or origin_of(world, setting, force, state) == host:
         return contingents.IN_COUNTRY, max(1, int(days))
     air, road = days_by_air(world, setting, force, state, moved), days_by_road(world, setting, force, state, moved)
+    if setting.resource_counts[0].routes > 0 and road >= NO_ROAD:
+        origin = origin_of(world, setting, force, state)
+        if quickest_route(world, setting, origin, host) != NO_LINK:
+            return contingents.SEA, int(days + days_by_route(world, setting, origin, host))
     return (contingents.AIR if air < road else contingents.ROAD), max(1, int(days + min(air, road)))
 
 

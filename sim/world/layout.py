@@ -82,6 +82,14 @@ class World(Tables):
     goal_clock: np.ndarray
     setbacks: np.ndarray
     places: np.ndarray
+    resources: np.ndarray
+    routes: np.ndarray
+    stocks: np.ndarray
+    supplies: np.ndarray
+    voyages: np.ndarray
+    budgets: np.ndarray
+    budget_shares: np.ndarray
+    garrisons: np.ndarray
     reals: np.ndarray
     wholes: np.ndarray
 
@@ -110,6 +118,12 @@ class Setting(Tables):
     listeners: np.ndarray
     goal_definitions: np.ndarray
     goal_wants: np.ndarray
+    resource_counts: np.ndarray
+    route_definitions: np.ndarray
+    route_states: np.ndarray
+    stock_definitions: np.ndarray
+    supply_definitions: np.ndarray
+    budget_definitions: np.ndarray
     grounds: np.ndarray
     ground_places: np.ndarray
     fronts: np.ndarray

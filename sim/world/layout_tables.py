@@ -1,7 +1,7 @@
 """All tables of the world state and the static data, in buffer order (see `sim.world.layout`)."""
 
 from sim.world.fields import Field, Table
-from sim.world.tables import deals, goals, history
+from sim.world.tables import deals, goals, history, resources
 from sim.world.tables.log import CHRONICLE, RULING_VOTES, RULINGS, YEAR_SEATS, YEARS
 from sim.world.tables.polity import (
     BASES,
@@ -112,6 +112,7 @@ WORLD: tuple[Table, ...] = (
     *history.WORLD_TABLES,
     *deals.WORLD_TABLES,
     *goals.WORLD_TABLES,
+    *resources.WORLD_TABLES,
 )
 
 
@@ -121,5 +122,5 @@ def setting_tables(parameters: tuple[Field, ...]) -> tuple[Table, ...]:
     named = Table("parameters", ("3",), meaning, parameters)
     dated = (TRAITS, TRENDS, PAIR_COURSES, PAIR_TRENDS, PAIR_PLACES, HAZARDS)
     script = (SCRIPT, SCRIPT_PARTS, FOLLOWS, INSTRUCTIONS, ASKED, CHECKS, WATCHED, COMPUTATIONS, LEVELS, DRAWS, LISTENERS)
-    script += goals.SETTING_TABLES
+    script += (*goals.SETTING_TABLES, *resources.SETTING_TABLES)
     return (named, *dated, *script, GROUNDS, GROUND_PLACES, FRONTS, ROADS, QUANTITIES, *history.SETTING_TABLES)

@@ -970,6 +970,83 @@ class PlaceRow:
     lost: int
 
 
+class ResourceRow:
+    """A row of `world.resources`."""
+
+    lift: float
+    lift_used: float
+    lift_free: float
+    lift_wanted: float
+    troops_commanded: float
+    most_back_pay: float
+
+
+class RouteRow:
+    """A row of `world.routes`."""
+
+    days: float
+    is_open: int
+
+
+class StockRow:
+    """A row of `world.stocks`."""
+
+    amount: float
+    capacity: float
+    use: float
+    is_empty: int
+
+
+class SupplyRow:
+    """A row of `world.supplies`."""
+
+    lift: float
+    served: float
+    is_active: int
+
+
+class VoyageRow:
+    """A row of `world.voyages`."""
+
+    deployment: int
+    origin: int
+    route: int
+    troops: float
+    waiting: float
+
+
+class BudgetRow:
+    """A row of `world.budgets`."""
+
+    balance: float
+    revenue: float
+    spending: float
+    income: float
+    outlays: float
+    funded: float
+
+
+class BudgetShareRow:
+    """A row of `world.budget_shares`."""
+
+    contribution: float
+    withheld: float
+    transfer: float
+
+
+class GarrisonRow:
+    """A row of `world.garrisons`."""
+
+    location: int
+    commander: int
+    payer: int
+    troops: float
+    pay: float
+    patience: float
+    back_pay: float
+    paid_by_other: float
+
+
 class WorldTables(Protocol):
     """The tables of a `World`. Annotate with `WorldRows`."""
 
@@ -1099,6 +1176,22 @@ class WorldTables(Protocol):
     def setbacks(self) -> Rows[int, SetbackRow]: ...
     @property
     def places(self) -> Rows[int, PlaceRow]: ...
+    @property
+    def resources(self) -> Rows[int, ResourceRow]: ...
+    @property
+    def routes(self) -> Rows[int, RouteRow]: ...
+    @property
+    def stocks(self) -> Rows[int, StockRow]: ...
+    @property
+    def supplies(self) -> Rows[int, SupplyRow]: ...
+    @property
+    def voyages(self) -> Rows[tuple[int, int], VoyageRow]: ...
+    @property
+    def budgets(self) -> Rows[int, BudgetRow]: ...
+    @property
+    def budget_shares(self) -> Rows[tuple[int, int], BudgetShareRow]: ...
+    @property
+    def garrisons(self) -> Rows[int, GarrisonRow]: ...
     @property
     def reals(self) -> Rows[int, float]: ...
     @property
@@ -1691,6 +1784,7 @@ class TraitRow:
     great_power: int
     at_home_since: int
     party_army_since: int
+    is_landless: int
 
 
 class TrendRow:
@@ -1871,6 +1965,56 @@ class GoalWantRow:
     value: float
 
 
+class ResourceCountRow:
+    """A row of `setting.resource_counts`."""
+
+    is_used: int
+    routes: int
+    stocks: int
+    supplies: int
+    budgets: int
+    garrisons: int
+
+
+class RouteDefinitionRow:
+    """A row of `setting.route_definitions`."""
+
+    carrier: int
+    lift_factor: float
+    carries: float
+    condition: int
+
+
+class RouteStateRow:
+    """A row of `setting.route_states`."""
+
+    is_end: int
+    is_passed: int
+
+
+class StockDefinitionRow:
+    """A row of `setting.stock_definitions`."""
+
+    owner: int
+
+
+class SupplyDefinitionRow:
+    """A row of `setting.supply_definitions`."""
+
+    sender: int
+    receiver: int
+    stock: int
+    delivers: float
+    condition: int
+
+
+class BudgetDefinitionRow:
+    """A row of `setting.budget_definitions`."""
+
+    payer: int
+    organisation: int
+
+
 class GroundRow:
     """A row of `setting.grounds`."""
 
@@ -2025,6 +2169,18 @@ class SettingTables(Protocol):
     def goal_definitions(self) -> Rows[int, GoalDefinitionRow]: ...
     @property
     def goal_wants(self) -> Rows[int, GoalWantRow]: ...
+    @property
+    def resource_counts(self) -> Rows[int, ResourceCountRow]: ...
+    @property
+    def route_definitions(self) -> Rows[int, RouteDefinitionRow]: ...
+    @property
+    def route_states(self) -> Rows[tuple[int, int], RouteStateRow]: ...
+    @property
+    def stock_definitions(self) -> Rows[int, StockDefinitionRow]: ...
+    @property
+    def supply_definitions(self) -> Rows[int, SupplyDefinitionRow]: ...
+    @property
+    def budget_definitions(self) -> Rows[int, BudgetDefinitionRow]: ...
     @property
     def grounds(self) -> Rows[int, GroundRow]: ...
     @property

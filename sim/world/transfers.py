@@ -5,6 +5,7 @@ zero, as for a state without an army, is the amount added instead.
 """
 
 from sim.compiler import rule
+from sim.world.garrisons import own_army
 from sim.world.row_types import TransferRow, WorldRows
 from sim.world.tables.setting import T_ACTIVE_MILITARY, T_GDP, T_POPULATION
 
@@ -28,9 +29,10 @@ def record_change(transfer: TransferRow, before: float, after: float) -> None:
 
 @rule
 def resize(world: WorldRows, state: int, population: float, gdp: float, forces: float) -> None:
-    """Set a state's population, GDP and forces for good."""
+    """Set a state's population, GDP and own forces for good. The garrisons that it commands are added to those."""
     record = world.states[state]
     record_change(world.transfers[state, T_POPULATION], record.population, population)
     record_change(world.transfers[state, T_GDP], record.gdp, gdp)
-    record_change(world.transfers[state, T_ACTIVE_MILITARY], record.active_military, forces)
-    record.population, record.gdp, record.active_military = population, gdp, forces
+    record_change(world.transfers[state, T_ACTIVE_MILITARY], own_army(world, state), forces)
+    record.population, record.gdp = population, gdp
+    record.active_military = forces + world.resources[state].troops_commanded

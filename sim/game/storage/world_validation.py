@@ -15,12 +15,14 @@ REFERENCES = {
         formations.owner proposals.target proposals.proposer decisions.state decisions.whom deployments.host units.owner
         units.home bases.host bases.holder rulings.target rulings.aggressor chronicle.who chronicle.whom pieces.owner
         pieces.control fading.first fading.second openings.first openings.second deals.giver deals.taker deals.proposer
-        promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter""",
+        promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter voyages.origin
+        garrisons.location garrisons.commander garrisons.payer""",
     "organisations": """now.focus charters.arbiter crises.organisation proposals.organisation decisions.organisation
         deployments.organisation units.organisation rulings.organisation chronicle.organisation deals.organisation""",
     "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event",
     "disputes": "crises.dispute",
     "units": "contingents.unit",
+    "routes": "voyages.route",
     "grounds": "crises.ground",
     "theatres": "crises.theatre",
     "actors": "theatre_sides.actor",

@@ -5,6 +5,7 @@ placed after all named events.
 """
 
 import math
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from sim.scenario.bytecode.bounds import expression_bounds
@@ -88,6 +89,12 @@ class Script(NamedTuple):
     grounds: tuple[CrisisEffect, ...] = ()
     """The scripted crises, from which their theatres are built."""
     goals: CompiledGoals = CompiledGoals()
+    conditions: Mapping[tuple[str, str], int] = {}
+    """The first instruction of the condition of each route and supply line, by (key, id)."""
+
+    def changes_lift(self) -> bool:
+        """Return whether an effect of an event changes a state's lift."""
+        return any(row.op in (opcodes.SHIFT, opcodes.SET) and row.c == opcodes.named("lift") for row in self.instructions)
 
     def listeners(self) -> list[tuple[int, int]]:
         """Return the sorted (event kind, event index) pairs of hook-triggered events (`sim.world.tables.script.LISTENERS`)."""
@@ -109,7 +116,7 @@ def compile_script(scenario: Scenario, names: Names, written: MergedSource | Non
     instructions, asked = tuple(compiler.instructions), tuple(compiler.asked)
     watched = tuple((subject, tuple(levels)) for subject, levels in compiler.watched.items())
     checks, draws, grounds = tuple(compiler.checks), tuple(compiler.draws), tuple(compiler.grounds)
-    return Script(events, instructions, asked, checks, watched, draws, grounds, goals)
+    return Script(events, instructions, asked, checks, watched, draws, grounds, goals, compiler.conditions)
 
 
 def to_diagnostic(misstep: ScriptError, written: MergedSource | None) -> Diagnostic:
@@ -135,9 +142,10 @@ class _ScriptCompiler:
         self.watched: dict[Subject, list[LevelRow]] = {}
         self.draws: list[DrawRow] = []
         self.grounds: list[CrisisEffect] = []
+        self.conditions: dict[tuple[str, str], int] = {}
 
     def compile(self) -> None:
-        """Compile the events in table order, then the readings. `expect` entries are validated but not emitted."""
+        """Compile the events in table order, then the readings. Indicators and `expect` entries are validated but not emitted."""
         for name in self.names.events:
             self.event(name, self.scenario.events[name])
         for reading in readings_of(self.scenario):
@@ -145,6 +153,14 @@ class _ScriptCompiler:
             if reading.way in OVER_WEEKS:
                 self.check(CheckRow(reading=len(self.asked)), first if reading.way in TRUTHS else None)
             self.asked.append(AskedRow(reading.way, first, reading.day))
+        for key, entries in (("routes", self.scenario.routes), ("supplies", self.scenario.supplies)):
+            for name, entry in entries.items():
+                self.conditions[key, name] = self.expression(entry.condition, (key, name, "condition"))
+        for name, indicator in self.scenario.indicators.items():
+            lookup = Lookup(self.scenario, self.names, self.lookup.missteps, {("state", "me"): self.names.states[0]})
+            for key in ("expression", "out_of"):
+                if (text := getattr(indicator, key)) is not None:
+                    compile_condition(text, lookup, ("indicators", name, key), (A_NUMBER, A_TRUTH))
         for name, sentence in self.scenario.expect.items():
             for key, sorts in STORY_SORTS.items():
                 text = getattr(sentence, key)

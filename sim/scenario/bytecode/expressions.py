@@ -23,7 +23,7 @@ from sim.scenario.bytecode.expression_parser import DAY, NAME, NUMBER, TEXT, TOO
 from sim.scenario.bytecode.expression_quantifiers import Quantifiers
 from sim.scenario.bytecode.expression_steps import CompilationAborted, ExpressionType
 from sim.scenario.errors import did_you_mean, nearest, quote
-from sim.scenario.models.encoder import Instruction, Lookup
+from sim.scenario.models.encoder import ENDING, Instruction, Lookup
 from sim.scenario.models.suggestions import remedy_for_day
 from sim.scenario.reader.document import KeyPath
 from sim.script import opcodes
@@ -168,13 +168,15 @@ class _Compiler(Quantifiers):
         name = self.source(node.func)
         if name in QUANTIFIERS:
             return self.quantified(name, node, register, depth)
+        if name == ENDING:
+            return self.ending(node, register)
         if name in OF_TWO:
             return self.of_two(name, node, register, depth)
         if name not in FUNCTIONS:
             if name in WORDS:
                 return self.tell("condition-syntax", node, f"{name} is written without brackets")
             said = SAID_OTHERWISE.get(name.casefold())
-            hint = said or did_you_mean(name, (*FUNCTIONS, *QUANTIFIERS, *OF_TWO))
+            hint = said or did_you_mean(name, (*FUNCTIONS, *QUANTIFIERS, *OF_TWO, ENDING))
             return self.tell("unknown-function", node, f"there is no function {quote(name)}", hint)
         ways = tuple(way for way in FUNCTIONS[name] if len(way[1].takes) == len(node.args))
         if node.keywords or not ways:
@@ -191,6 +193,31 @@ class _Compiler(Quantifiers):
         else:
             self.report_unknown_ids(node, ways, given)
         return ExpressionType(ways[0][1].gives)
+
+    def ending(self, node: ast.Call, register: int) -> ExpressionType:
+        """Compile `ending(ID)` as: no earlier ending holds, and this one does."""
+        if node.keywords or len(node.args) != 1:
+            return self.tell("wrong-operands", node, "ending is written ending(ending)")
+        if self.path[:1] == ("endings",):
+            return self.tell(
+                "condition-syntax", node, "an ending cannot refer to an ending", "the first match applies: reorder them"
+            )
+        name, endings = self.source(node.args[0]), self.lookup.scenario.endings
+        if name not in endings:
+            self.lookup.missteps.append(
+                self.lookup.unknown((ENDING,), name, self.path, self.text, self.lead + node.args[0].col_offset)
+            )
+            return ExpressionType(A_TRUTH)
+        conditions = [f"({entry.condition or 'true'})" for entry in endings.values()][: [*endings].index(name) + 1]
+        text = " and ".join([*(f"not {earlier}" for earlier in conditions[:-1]), conditions[-1]])
+        # Errors in the conditions are reported where the endings themselves are compiled.
+        *rows, end = compile_condition(text, Lookup(self.lookup.scenario, self.lookup.names), ("endings", name))
+        self.deepest = max(self.deepest, register + end.a)
+        if self.deepest >= REGISTERS - 1:
+            self.tell("deep-condition", node, TOO_DEEP)
+            raise CompilationAborted
+        self.rows += [row._replace(c=row.c + register) for row in rows]
+        return ExpressionType(A_TRUTH)
 
     def meant_function(self, name: str, node: ast.Call) -> str | None:
         """Suggest a similarly named function that accepts the given arguments."""

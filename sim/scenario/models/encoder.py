@@ -20,6 +20,7 @@ from sim.world.tables.quantities import (
     ORGANISATION,
     PIECE,
     PLACE,
+    RESOURCE_SORTS,
     STATE,
     UNIT,
     VARIABLE,
@@ -27,8 +28,15 @@ from sim.world.tables.quantities import (
 
 VOCABULARIES = {MATTER: kinds.MATTERS, CASE: law.CASES, CHARTER_CLAUSE: tuple(field.name for field in CHARTERS.fields)}
 """The argument types whose values are the same in every scenario."""
-SORTS = (STATE, ORGANISATION, EVENT, FLAG, VARIABLE, BASE, UNIT, PIECE)
+SORTS = (STATE, ORGANISATION, EVENT, FLAG, VARIABLE, BASE, UNIT, PIECE, *RESOURCE_SORTS)
 """The types of id that a condition or an effect can refer to."""
+ENDING = "ending"
+"""The argument type of `ending(...)`, which is expanded when it is compiled."""
+
+
+def plural(sort: str) -> str:
+    """Return the name of the list that holds the ids of a type."""
+    return RESOURCE_SORTS.get(sort, f"{sort}s")
 
 
 class Instruction(NamedTuple):
@@ -92,7 +100,9 @@ class Lookup:
             return tuple(self.scenario.flags)
         if sort == VARIABLE:
             return tuple(self.scenario.variables)
-        return tuple(getattr(self.names, f"{sort}s"))
+        if sort == ENDING:
+            return tuple(self.scenario.endings)
+        return tuple(getattr(self.names, plural(sort)))
 
     def neighbours(self, state: str) -> tuple[str, ...]:
         """Return a state's land neighbours in file order. A border declared by either side counts."""
@@ -102,12 +112,12 @@ class Lookup:
     def number(self, sort: str, name: str) -> int:
         """Return the index of an id, or -1 if it is unknown."""
         name = self.aliases.get((sort, name), name)
-        if sort == PLACE or sort in VOCABULARIES:
+        if sort in (PLACE, ENDING) or sort in VOCABULARIES:
             known = self.known(sort)
             return known.index(name) if name in known else -1
         if sort in (FLAG, VARIABLE):
             return self.names.variable(name) if name in self.known(sort) else -1
-        return self.names.place(f"{sort}s", name) if self.names.knows(f"{sort}s", name) else -1
+        return self.names.place(plural(sort), name) if self.names.knows(plural(sort), name) else -1
 
     def place(self, sort: str, name: str | None, path: KeyPath) -> int:
         """Return the index of an id given at a path, or -1 for None. An unknown id is recorded as an error."""

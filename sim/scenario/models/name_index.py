@@ -17,10 +17,14 @@ from sim.scenario.models.schema import EventEntry, Scenario
 from sim.script import opcodes
 from sim.vocab import kinds, law
 from sim.vocab.calendar import NEVER
+from sim.world.tables.quantities import RESOURCE_SORTS
 
 ITS_OWN_RULES = "its own rules"
 """The citation used when an organisation names no article."""
-SORTS = ("states", "organisations", "events", "disputes", "bases", "units", "hazards", "variables", "pieces", "actors")
+SORTS = (
+    "states", "organisations", "events", "disputes", "bases", "units", "hazards", "variables", "pieces", "actors",
+    *RESOURCE_SORTS.values(),
+)  # fmt: skip
 """The entity types that have ids. Flags are variables of value 0 or 1, and come first in the variables list."""
 
 
@@ -55,6 +59,11 @@ class Names:
     """The renamings of a run that are known so far, oldest first."""
     renames_applied: int = 0
     """How many of `renames` the names and flags in `texts` reflect."""
+    routes: tuple[str, ...] = ()
+    stocks: tuple[str, ...] = ()
+    supplies: tuple[str, ...] = ()
+    budgets: tuple[str, ...] = ()
+    garrisons: tuple[str, ...] = ()
 
     def with_renames(self, rows: Iterable[Any]) -> "Names":
         """Return the names after further chronicle rows, which have to be passed once and in order. `on` gives earlier ones."""
@@ -132,6 +141,11 @@ class Names:
             pieces=tuple(scenario.map.pieces),
             actors=tuple(scenario.actors),
             texts=dict(_texts(scenario)),
+            routes=tuple(scenario.routes),
+            stocks=tuple(scenario.stocks),
+            supplies=tuple(scenario.supplies),
+            budgets=tuple(scenario.budgets),
+            garrisons=tuple(scenario.garrisons),
         )
 
     @cached_property
@@ -274,7 +288,7 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
         for number, text in enumerate(messages(event.do)):
             yield ("messages", f"{name}/{number}"), text
         yield from _choice_texts(name, event)
-    for sort in ("bases", "units"):
+    for sort in ("bases", "units", *RESOURCE_SORTS.values()):
         for name, entry in getattr(scenario, sort).items():
             yield (sort, name), entry.name
     for name, dispute in scenario.disputes.items():
@@ -285,6 +299,8 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
     for name, piece in scenario.map.pieces.items():
         if piece.name:
             yield ("pieces", name), piece.name
+    for name, ending in scenario.endings.items():
+        yield ("endings", name), ending.title
     for name, words in scenario.words.items():
         yield ("variables", name), words
 

@@ -60,6 +60,13 @@ class EventView(Protocol):
     def crisis(self) -> Strict | None: ...
 
 
+class EndingView(Protocol):
+    """The condition of a named ending."""
+
+    @property
+    def condition(self) -> str | None: ...
+
+
 class ScenarioView(Protocol):
     """The part of `sim.scenario.models.schema.Scenario` that compiling needs."""
 
@@ -77,6 +84,10 @@ class ScenarioView(Protocol):
     def actors(self) -> Mapping[str, ActorEntry]: ...
     @property
     def events(self) -> Mapping[str, EventView]: ...
+    @property
+    def choices(self) -> Mapping[str, str]: ...
+    @property
+    def endings(self) -> Mapping[str, EndingView]: ...
 
 
 class NameIndex(Protocol):

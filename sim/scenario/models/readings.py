@@ -1,4 +1,4 @@
-"""List a scenario's readings (its measures and its states' objectives) in the order of the world state's table."""
+"""List a scenario's readings (its measures, its states' objectives and its endings) in the order of the world state's table."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -44,17 +44,24 @@ class Reading(NamedTuple):
 
     @property
     def is_measure(self) -> bool:
-        """True for a measure, False for an objective."""
+        """True for a measure."""
         return self.path[0] == "measures"
+
+    @property
+    def is_ending(self) -> bool:
+        """True for the condition of a named ending."""
+        return self.path[0] == "endings"
 
 
 def readings_of(scenario: Scenario) -> Iterator[Reading]:
-    """Yield the measures, then the objectives of each state."""
+    """Yield the measures, then the objectives of each state, then the condition of each ending."""
     for name, measure in scenario.measures.items():
         yield _measure(("measures", name), measure)
     for state, entry in scenario.states.items():
         for name, objective in entry.objectives.items():
             yield _objective(("states", state, "objectives", name), objective)
+    for name, ending in scenario.endings.items():
+        yield Reading(("endings", name, "condition"), ending.condition or "true", (A_TRUTH,), readings.AT_END, NEVER)
 
 
 def _measure(path: KeyPath, measure: MeasureEntry) -> Reading:

@@ -31,10 +31,12 @@ from sim.scenario.models.common import Coded as Coded
 from sim.scenario.models.common import first_day_of as first_day_of
 from sim.scenario.models.crises import ActorEntry, At, CrisisEffect, TownEntry
 from sim.scenario.models.effects import Effect
+from sim.scenario.models.endings import EndingEntry, IndicatorEntry
 from sim.scenario.models.flags import FlagEntry
 from sim.scenario.models.history_entries import ExplainsEntry, GovernmentEntry, Pair, ReferenceEntry, RiskEntry
 from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.objectives import Difficulty, ExpectEntry, MeasureEntry, ObjectiveEntry
+from sim.scenario.models.resources import Amount, BudgetEntry, GarrisonEntry, RouteEntry, StockEntry, SupplyEntry
 from sim.scenario.models.triggers import Hazard, Hooked, RateEntry
 
 
@@ -62,6 +64,10 @@ class StateEntry(Strict):
     engaged: Share = Field(0.0, description="share of forces committed elsewhere on the first day")
     neutral: bool = Field(False, description="stays out of alliances by law")
     great_power: bool = Field(False, description="has a veto in the arbiter")
+    territory: bool = Field(True, description="false for a government without land, which has no borders, risings or coups")
+    lift: Amount = Field(
+        0.0, description="units of transport, such as convoys, that its routes share between supplies and forces"
+    )
     troops_at_home: Day | None = Field(None, description="day from which its doctrine forbids sending troops abroad")
     party_army: Day | None = Field(
         None,
@@ -338,9 +344,19 @@ class Scenario(Strict):
     organisations: dict[Identifier, OrganisationEntry] = Field(min_length=1)
     units: dict[Identifier, UnitEntry] = Field(default_factory=dict)
     bases: dict[Identifier, BaseEntry] = Field(default_factory=dict)
+    routes: dict[Identifier, RouteEntry] = Field(default_factory=dict, description="long-distance routes that can close")
+    stocks: dict[Identifier, StockEntry] = Field(default_factory=dict, description="stores that are used up and refilled")
+    supplies: dict[Identifier, SupplyEntry] = Field(default_factory=dict, description="standing claims on lift, by priority")
+    budgets: dict[Identifier, BudgetEntry] = Field(default_factory=dict, description="budgets that other states pay into")
+    garrisons: dict[Identifier, GarrisonEntry] = Field(default_factory=dict, description="troops that can change command")
     actors: dict[Identifier, ActorEntry] = Field(default_factory=dict, description="armed groups that crises are fought `by`")
     hazards: dict[Identifier, HazardEntry] = Field(default_factory=dict)
     events: dict[Identifier, EventEntry] = Field(default_factory=dict)
+    choices: dict[Identifier, Identifier] = Field(
+        default_factory=dict, description="by event, the option that its choice must take whenever that option is available"
+    )
+    endings: dict[Identifier, EndingEntry] = Field(default_factory=dict, description="named endings; the first match applies")
+    indicators: dict[Identifier, IndicatorEntry] = Field(default_factory=dict, description="numbers that the game always shows")
     measures: dict[Identifier, MeasureEntry] = Field(default_factory=dict, description="columns of the results")
     expect: dict[Identifier, ExpectEntry] = Field(default_factory=dict, description="expected outcomes, tested over many seeds")
     bookmarks: dict[Identifier, BookmarkEntry] = Field(default_factory=dict, description="dates on which a game can start")

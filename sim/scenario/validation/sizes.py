@@ -17,6 +17,7 @@ from sim.vocab import kinds
 from sim.vocab.theatre import LAYOUTS
 from sim.world.layout_tables import WORLD
 from sim.world.parameters import SETTING
+from sim.world.tables.quantities import RESOURCE_SORTS
 from sim.world.tables.setting import TREND_NAMES
 
 MAX_BYTES = 400_000_000
@@ -80,8 +81,11 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "named_places": len(named_places(scenario)),
         "goal_definitions": len(script.goals.definitions) if script else 0,
         "goal_wants": len(script.goals.wants) if script else 0,
+        **{key: len(getattr(scenario, key)) for key in RESOURCE_SORTS.values()},
+        "voyage_forces": capacity.deployments * bool(scenario.routes),
+        "voyage_states": len(scenario.states) * bool(scenario.routes),
         "F": len(scenario.states) ** 2,
-        "W": len(scenario.measures) + sum(len(state.objectives) for state in scenario.states.values()),
+        "W": len(scenario.measures) + len(scenario.endings) + sum(len(state.objectives) for state in scenario.states.values()),
     }
     return {letter: max(1, length) for letter, length in lengths.items()}
 

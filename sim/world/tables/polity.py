@@ -422,7 +422,7 @@ CONTINGENTS = Table(
         day("complete", "day on which the last troops of a large contingent arrive"),
         integer("caveat", "0..2", "what its government forbids it (`contingents.CAVEATS`)"),
         flag("caveat_ordered", "whether a player has set the caveat, so that ministers leave it alone"),
-        integer("route", "0..3", "how it travels (`contingents.ROUTES`); 0 until it sets out"),
+        integer("route", "0..4", "how it travels (`contingents.ROUTES`); 0 until it sets out"),
         index("unit", "the unit that it is taken from; -1 for several or none"),
         index("lifter", "the other state whose aircraft carry it; -1 for its own"),
     ),

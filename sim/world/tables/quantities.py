@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol
 from sim.vocab import kinds
 from sim.world.fields import Field, Table
 from sim.world.tables.polity import NOW, ORGANISATIONS, PAIRS, PIECES, SEATS, STATES
+from sim.world.tables.resources import BUDGET_SHARES, BUDGETS, GARRISONS, RESOURCES, ROUTES, STOCKS, SUPPLIES
 from sim.world.tables.script import EVENTS, GRANTS, VARIABLES
 
 if TYPE_CHECKING:  # a scenario is checked without loading NumPy
@@ -20,9 +21,14 @@ if TYPE_CHECKING:  # a scenario is checked without loading NumPy
 
 STATE, ORGANISATION, EVENT, VARIABLE, FLAG = "state", "organisation", "event", "variable", "flag"
 BASE, UNIT, PIECE = "base", "unit", "piece"
+ROUTE, STOCK, SUPPLY, BUDGET, GARRISON = "route", "stock", "supply", "budget", "garrison"
 PLACE, MATTER, CASE, CHARTER_CLAUSE = "place", "matter", "case", "clause"
 """Argument types of condition functions."""
-ROW_OF = {STATE: "S", ORGANISATION: "O", EVENT: "E", VARIABLE: "V", FLAG: "V", BASE: "B", UNIT: "U", PIECE: "Z"}
+RESOURCE_SORTS = {ROUTE: "routes", STOCK: "stocks", SUPPLY: "supplies", BUDGET: "budgets", GARRISON: "garrisons"}
+"""The argument types of resources, each with the name of its scenario key, its table and its dimension."""
+ROW_OF = {
+    STATE: "S", ORGANISATION: "O", EVENT: "E", VARIABLE: "V", FLAG: "V", BASE: "B", UNIT: "U", PIECE: "Z", **RESOURCE_SORTS,
+}  # fmt: skip
 """The layout dimension that each argument type indexes."""
 PAIR, SEAT = (STATE, STATE), (STATE, ORGANISATION)
 
@@ -113,6 +119,19 @@ REGISTER = (
     Quantity("channel", ORGANISATIONS, (ORGANISATION,), ("joint work against drugs in {}",)),
     Quantity("air_defence", ORGANISATIONS, (ORGANISATION,), ("joint air defence of {}",)),
     Quantity("arms_discount", ORGANISATIONS, (ORGANISATION,), ("discount on arms in {}",)),
+    Quantity("lift", RESOURCES, (STATE,), ("transport capacity",)),
+    Quantity("supply", SUPPLIES, (SUPPLY,), ("{}: transport assigned",), field="lift"),
+    Quantity("route_days", ROUTES, (ROUTE,), ("{}: days of travel",), field="days"),
+    Quantity("stock", STOCKS, (STOCK,), ("{}: in store",), field="amount"),
+    Quantity("stock_use", STOCKS, (STOCK,), ("{}: monthly use",), field="use"),
+    Quantity("stock_capacity", STOCKS, (STOCK,), ("{}: capacity",), field="capacity"),
+    Quantity("balance", BUDGETS, (BUDGET,), ("{}: cash",)),
+    Quantity("revenue", BUDGETS, (BUDGET,), ("{}: monthly revenue",)),
+    Quantity("spending", BUDGETS, (BUDGET,), ("{}: monthly spending",)),
+    Quantity("contribution", BUDGET_SHARES, (STATE, BUDGET), ("{}: monthly contribution",)),
+    Quantity("withheld", BUDGET_SHARES, (STATE, BUDGET), ("{}: per cent withheld",)),
+    Quantity("transfer", BUDGET_SHARES, (STATE, BUDGET), ("{}: monthly transfer",)),
+    Quantity("back_pay", GARRISONS, (GARRISON,), ("{}: months of back pay",)),
     Quantity("variable", VARIABLES, (VARIABLE,), OWN, field="value", asked="a user-defined number"),
     Quantity("flag", VARIABLES, (FLAG,), OWN, field="value", gives=A_TRUTH, asked="a user-defined flag"),
     Quantity("pressed", PAIRS, PAIR, field="pressure", word="pressure"),
@@ -165,6 +184,29 @@ REGISTER = (
     Quantity(
         "holds", PIECES, (STATE, PIECE), field="control", gives=A_TRUTH, names_first=True,
         asked="whether an event of the run has brought the piece under the state's control",
+    ),
+    Quantity("lift_used", RESOURCES, (STATE,)),
+    Quantity("lift_free", RESOURCES, (STATE,)),
+    Quantity("lift_wanted", RESOURCES, (STATE,)),
+    Quantity("supplied", SUPPLIES, (SUPPLY,), field="served"),
+    Quantity("route_open", ROUTES, (ROUTE,), field="is_open", gives=A_TRUTH),
+    Quantity("income", BUDGETS, (BUDGET,)),
+    Quantity("outlays", BUDGETS, (BUDGET,)),
+    Quantity("funded", BUDGETS, (BUDGET,)),
+    Quantity("garrison_troops", GARRISONS, (GARRISON,), field="troops"),
+    Quantity("troops_commanded", RESOURCES, (STATE,)),
+    Quantity("most_back_pay", RESOURCES, (STATE,)),
+    Quantity(
+        "commands", GARRISONS, (STATE, GARRISON), field="commander", gives=A_TRUTH, names_first=True,
+        asked="whether the garrison obeys the state",
+    ),
+    Quantity(
+        "pays", GARRISONS, (STATE, GARRISON), field="payer", gives=A_TRUTH, names_first=True,
+        asked="whether the state owes the garrison its pay",
+    ),
+    Quantity(
+        "hosts", GARRISONS, (STATE, GARRISON), field="location", gives=A_TRUTH, names_first=True,
+        asked="whether the garrison stands in the state",
     ),
 )  # fmt: skip
 """All quantities, the writable ones first."""

@@ -15,6 +15,7 @@ TRAITS = Table(
         flag("great_power", "whether it is a permanent member of the arbiter"),
         day("at_home_since", "day from which its own law keeps its troops at home; 0 when none does"),
         day("party_army_since", "day from which the army belongs to the ruling party or ethnic group; 0 if it never does"),
+        flag("is_landless", "whether it is a government without territory"),
     ),
 )
 

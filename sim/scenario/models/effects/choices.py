@@ -38,23 +38,32 @@ class Choice(EffectBody):
     text: Text | None = Field(None, description="text shown to the player")
     days: Annotated[int, Field(ge=1, le=3650)] = Field(7, description="days to decide")
     options: Annotated[dict[Identifier, OptionEntry], Field(min_length=2, max_length=MOST_OPTIONS)]
+    recorded: Identifier | None = Field(None, description="the option that is taken where history is followed as recorded")
 
     @model_validator(mode="after")
     def _of_consequence(self) -> "Choice":
         if not any(option.do for option in self.options.values()):
             raise ValueError("no option does anything: write effects under `do`")
+        if self.recorded is not None and self.recorded not in self.options:
+            raise ValueError(f"`recorded` names {self.recorded}, which is not an option: write one of {', '.join(self.options)}")
         return self
 
     def encode(self, encoder: Encoder) -> None:
-        """Emit one row for the choice and one per option, with its condition, weight and effects."""
+        """Emit one row for the choice and one per option, with its condition, weight and effects.
+
+        Where the scenario forces an option, the others are available only while that one is not.
+        """
         base = encoder.path
         if encoder.choices:
             encoder.misstep("two-choices", "an event can offer only one choice; write a second event `after` it")
         encoder.choices += 1
-        options = []
+        options, forced = [], self.options.get(encoder.lookup.scenario.choices.get(str(base[1]), "") if base[1:] else "")
         for name, option in self.options.items():
             inside = (*base, "options", name)
             condition = encoder.expression(option.condition, (*inside, "condition"), (A_TRUTH,))
+            if forced is not None and option is not forced and not encoder.lookup.missteps:
+                others = f"not ({forced.condition or 'true'}) and ({option.condition or 'true'})"
+                condition = encoder.expression(others, (*inside, "condition"), (A_TRUTH,))
             if isinstance(option.weight, str):
                 weight = encoder.expression(option.weight, (*inside, "weight"), (A_NUMBER,))
             else:

@@ -10,7 +10,8 @@ from sim.scenario.models.effects.wording import EffectDescription, Reader, amoun
 from sim.scenario.models.encoder import Instruction, ScriptError
 from sim.script import opcodes
 from sim.script.opcodes import OPCODES
-from sim.world.tables.quantities import ORGANISATION, PAIR, REGISTER, SEAT
+from sim.world.tables.quantities import ORGANISATION, PAIR, REGISTER, RESOURCE_SORTS, SEAT, STATE
+from sim.world.tables.resources import WORLD_TABLES
 
 QUANTITIES = {row.name: (number, row) for number, row in enumerate(OPCODES) if row.group == "quantity"}
 """The registered quantities that `shift` and `set` can change."""
@@ -24,8 +25,14 @@ def describe_quantity(reader: Reader, row: Instruction, more: Instruction | None
     known, a, b = REGISTER[row.c - opcodes.FIRST_QUANTITY], row.a, row.b
     if row.c in (opcodes.A_VARIABLE, opcodes.A_FLAG):
         return describe_variable(reader, row)
-    amount = amount_of(reader, row, money=known.column.unit == "million USD")
+    amount = amount_of(
+        reader, row, money=known.column.unit == "million USD", unit=known.column.unit if known.table in WORLD_TABLES else None
+    )
     told = tuple(map(reader.say, known.told))
+    if known.takes[-1] in RESOURCE_SORTS:
+        is_of_state = known.takes[0] == STATE
+        what = told[0].format(reader.name(RESOURCE_SORTS[known.takes[-1]], b if is_of_state else a))
+        return EffectDescription(what, reader.state(a) if is_of_state and a != reader.you else "", amount)
     if known.takes == PAIR:
         mine, theirs, others, both = told
         if reader.you in (a, b):

@@ -58,10 +58,14 @@ Sentence = Callable[[Reader, Instruction, Instruction], str | EffectDescription 
 """The signature of `EffectBody.describe`."""
 
 
-def amount_of(reader: Reader, row: Instruction, money: bool = False) -> str:
-    """Format the change or the new value: shares out of 100, integers unchanged, money in million USD."""
+def amount_of(reader: Reader, row: Instruction, money: bool = False, unit: str | None = None) -> str:
+    """Format the change or the new value: shares out of 100, integers unchanged, money in million USD.
+
+    A known `unit` says whether the value is a share. Without one, any fraction is taken for a share.
+    """
     value = row.x
-    scale = 1.0 if money or value == int(value) else 100.0
+    is_share = not money and value != int(value) if unit is None else unit == "share"
+    scale = 100.0 if is_share else 1.0
     size = f"{abs(scale * value):,.1f}".removesuffix(".0")
     size = reader.say("{} million USD").format(size) if money else size
     if row.op == opcodes.SET:
