@@ -21,7 +21,7 @@ from sim.world.yearly_counters import count_days
 
 @rule
 def dispatch(world: WorldRows, setting: SettingRows, force: int, state: int) -> None:
-    """Set a contingent's route and arrival day, and charge for its airlift. One that goes by a declared route may have to wait."""
+    """Set a contingent's route and arrival day, and charge for its airlift. On a declared route it may have to wait."""
     deployment, contingent, today = world.deployments[force], world.contingents[force, state], world.now[0].day
     contingent.route, days = journey(world, setting, force, state, contingent.troops)
     if contingent.route == contingents.SEA and not embark(world, setting, force, state):

@@ -59,7 +59,7 @@ class Readings(NamedTuple):
 
 
 def read_out(start: Start, world: World) -> Readings:
-    """Return the measures, objectives and ending as if the run ended now. A `first` measure is NaN if its condition never held."""
+    """Return the measures, objectives and ending as if the run ended now. A `first` measure that never held is NaN."""
     found = read_array(start.setting, world)
     taken = Readings({}, {})
     for reading, number in zip(readings_of(start.scenario), found.tolist(), strict=False):
