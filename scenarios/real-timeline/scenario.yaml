@@ -26,6 +26,7 @@ include:
   - causes.yaml
   - reference.yaml
   - story.yaml
+  - endings.yaml
   - weights-2026-12-25.yaml
   - bookmarks.yaml
   - cards_1992.yaml

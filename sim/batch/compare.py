@@ -16,7 +16,7 @@ from sim.batch.errors import BatchError
 from sim.batch.files import write_error_message
 from sim.batch.intervals import paired_difference, paired_shares
 from sim.batch.layout import FINDINGS, REPORT
-from sim.batch.measures import COLUMN
+from sim.batch.measures import COLUMN, ENDING
 from sim.batch.metadata_reader import check_format, damaged, read_run_metadata, read_summary, rules_label
 from sim.batch.parameter_uncertainty import uncertainty_range
 from sim.batch.parquet import column_names, read_table
@@ -122,7 +122,13 @@ def _against(first: Path, second: Path, name: str) -> dict[str, Any]:
         for entry in summary["measures"]
         if COLUMN + entry["name"] in columns[1]
     ]
-    return {"scenario": name, "runs": int(sound.sum()), "statistics": rows, "measures": measures, "members": members}
+    endings = [
+        {"name": entry["name"], "meaning": entry["meaning"], **paired(f"{ENDING}_{entry['name']}", sort="share")}
+        for entry in summary.get("endings", ())
+        if f"{ENDING}_{entry['name']}" in columns[1]
+    ]
+    found = {"statistics": rows, "measures": measures, "members": members, "endings": endings}
+    return {"scenario": name, "runs": int(sound.sum()), **found}
 
 
 def _paired(first: Path, second: Path, column: str, sound: pl.Series, sort: str, seeds: pl.Series | None) -> dict[str, Any]:

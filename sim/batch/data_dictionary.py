@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from sim.batch.measures import COLUMN
+from sim.batch.measures import COLUMN, ENDING
 from sim.batch.statistics import STATISTICS
 from sim.world.tables.log import YEARS
 from sim.world.uncertainty import drawn_parameters
@@ -136,6 +136,10 @@ def column(table: str, name: str, measures: Mapping[str, Column] | None = None) 
         return TABLES[table][name]
     if name.startswith(COLUMN):
         return (measures or {}).get(name) or Column("", "a measure defined in the scenario's `measures` section")
+    if name == ENDING:
+        return Column("", "the first of the scenario's `endings` that holds on the last day; empty if none does")
+    if name.startswith(f"{ENDING}_"):
+        return Column("", f"whether the run has the ending `{name.removeprefix(f'{ENDING}_')}`")
     return OF_A_STATE[name.partition("_")[0]]
 
 

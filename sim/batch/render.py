@@ -32,6 +32,7 @@ def classes_of(entries: Sequence[Data]) -> tuple[tuple[str, tuple[str, ...]], ..
 def blocks(summary: Data) -> list[Block]:
     """Return all non-empty tables of a summary."""
     made = [
+        endings_of(summary),
         _membership(summary),
         _years(summary),
         _appeals(summary),
@@ -200,6 +201,13 @@ def measures_of(summary: Data) -> Block:
     return Block("The scenario's measures", note, ("measure", "value", "unit", "of runs", "meaning"), rows, texts=(0, 2, 3, 4))
 
 
+def endings_of(summary: Data) -> Block:
+    """Return the table of the scenario's named endings. Results of earlier releases have none."""
+    rows = [(entry["meaning"], _valued(entry), entry["name"]) for entry in summary.get("endings", ())]
+    note = "The share of runs with each of the scenario's `endings`: the first whose condition holds on the last day."
+    return Block("Endings", note + _about_ignorance(summary), ("ending", "share of runs", "id"), rows, texts=(0, 2))
+
+
 def _faults(summary: Data) -> Block:
     rows = [(fault, f"{count:,}") for fault, count in summary["faults"].items()]
     lost = summary["counts"]["lost_deployments"]
@@ -225,6 +233,7 @@ def comparison_blocks(comparison: Data) -> list[Block]:
         rows = [(entry["name"], *_compared(entry), entry["unit"]) for entry in other["statistics"]]
         rows += [(entry["name"], *_compared(entry), entry["unit"]) for entry in other["measures"]]
         rows += [(f"{entry['state']} a member at the end", *_compared(entry), "") for entry in other["members"]]
+        rows += [(f"ending: {entry['meaning']}", *_compared(entry), "") for entry in other.get("endings", ())]
         head = ("statistic", comparison["first"], other["scenario"], "difference", "variance", "unit")
         made.append(Block(title, note, head, rows, texts=(0, 5)))
     return made

@@ -17,7 +17,7 @@ from sim.batch.errors import BatchError, Interrupted
 from sim.batch.files import write_error_message
 from sim.batch.folder import Folder
 from sim.batch.layout import DRAWS, TIMING, YEARS
-from sim.batch.measures import MeasureSpec, scenario_measures
+from sim.batch.measures import MeasureSpec, scenario_endings, scenario_measures
 from sim.batch.metadata_reader import display_names
 from sim.batch.remote import RemoteWorker, Workers
 from sim.batch.request import FORMAT, Request, json_text
@@ -78,7 +78,7 @@ class Batch:
         self._folder = folder
         self._watch = watch
         self._workers = workers
-        self._measures = scenario_measures(start.scenario, start.names)
+        self._measures = scenario_measures(start.scenario, start.names) + scenario_endings(start.scenario, start.names)
         self._packing = Packing(tuple(folder.tables), tuple(self._measures), folder.mark)
         folder.measures = {measure.column: Column(measure.unit, measure.meaning) for measure in self._measures}
         self.timing = Timing()

@@ -157,6 +157,7 @@ class SummaryAccumulator:
         drawn = "parameters" in asked["uncertain"]
         stored = set(column_names(runs_file))  # runs of an earlier release may lack a statistic
         statistics = [one for one in STATISTICS if one.name in stored]
+        measures = sorted(measures, key=lambda one: one.is_ending)
         columns = _columns(runs_file, [*(one.name for one in statistics), *(one.column for one in measures)], runs)
         return {
             "scenario": asked["scenario"],
@@ -166,7 +167,8 @@ class SummaryAccumulator:
             "seeds": asked["seeds"],
             **self.counts(runs),
             "statistics": [_row(statistic, next(columns), drawn) for statistic in statistics],
-            "measures": [_row(measure, next(columns), drawn) for measure in measures],
+            "measures": [_row(measure, next(columns), drawn) for measure in measures if not measure.is_ending],
+            "endings": [_row(measure, next(columns), drawn) for measure in measures if measure.is_ending],
             "membership": _membership(sums, states),
             "years": _years(sums),
             "appeals": self._appeals(sound),

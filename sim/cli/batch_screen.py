@@ -12,7 +12,7 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn
 
 from sim.batch.earlier_results import moved_notice
 from sim.batch.folder import Folder
-from sim.batch.render import blocks, comparison_blocks, headline, measures_of
+from sim.batch.render import blocks, comparison_blocks, endings_of, headline, measures_of
 from sim.batch.request import sampled_inputs
 from sim.cli.common import Wishes, wishes
 from sim.cli.options import compile_first
@@ -129,6 +129,8 @@ def _answer(paper: TableOutput, summary: dict[str, Any]) -> None:
     block = appeals(summary)
     if block.rows:
         print_blocks(paper, "Who helps a member in a crisis?", [block])
+    if summary.get("endings"):
+        print_blocks(paper, "How does it end?", [endings_of(summary)])
     if "parameters" in sampled_inputs(summary) and summary["measures"]:
         print_blocks(paper, "Sensitivity to parameter uncertainty", [measures_of(summary)])
 

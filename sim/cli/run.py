@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 INDENT = 12
 """Width of the date column, used as the indent of wrapped lines."""
+ENDING = {"en": "Ending", "ru": "Финал"}
 STEP = 365
 """Days simulated between two printouts."""
 
@@ -76,13 +77,29 @@ def command(
         print_notice(f"error: the run failed: {run.fault}; increase the limit under `capacity:` in the scenario, or report it")
         return FAULT
     digest = run.space.digest()
+    ending = ending_of(start, run) if last == start.scenario.span.last.toordinal() else None
+    if ending is not None and not (as_json or quiet):
+        show_ending(start, ending, language.value)
     if as_json:
-        write_json({"seed": seed, "digest": digest})
+        write_json({"seed": seed, "digest": digest, **({"ending": ending} if ending else {})})
     elif quiet:
         show_line(digest[:16])
     else:
         print_notice(f"seed {seed}, digest {digest[:16]}")
     return DONE
+
+
+def ending_of(start: "Start", run: "Run") -> str | None:
+    """Return the id of a finished run's named ending, or None."""
+    from sim.scenario.evaluate import read_out
+
+    return read_out(start, run.space.world).ending if start.scenario.endings else None
+
+
+def show_ending(start: "Start", name: str, language: str) -> None:
+    """Print a named ending as the last line of the chronicle."""
+    title, text = (start.names.words(sort, name, language) for sort in ("endings", "ending_texts"))
+    show_folded(f"{start.scenario.span.last}  {ENDING[language]}: {title}{'. ' + text if text else ''}", INDENT)
 
 
 def show_chronicle(parts: "Iterable[Drained]", start: "Start", language: str) -> None:

@@ -16,8 +16,8 @@ from sim.batch.runner import Batch
 from sim.engine.compiling import compile_pieces, has_pieces
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, RunOptions, day_within, partition_name, share_of, uncertainty
-from sim.hindcast.questions import RECORD, history_with, read_occasions, record_of
-from sim.history.replay_record import as_recorded
+from sim.hindcast.questions import RECORD, history_with, read_occasions, record_beside, record_of
+from sim.history.replay_record import as_recorded, recorded_options
 from sim.scenario.build import Start
 from sim.scenario.load import LoadedScenario, load
 
@@ -42,12 +42,14 @@ def follow_record(start: Start, world: str, since: str, record: Path | None = No
 
     Raises:
         OptionError: The date is invalid or outside the span.
-        BatchError: The scenario has no record.
+        BatchError: The scenario has neither a record nor a choice with a `recorded` option.
         RecordError: The record is invalid.
     """
     day = date.fromordinal(day_within(since, "--from", start))
     if not has_pieces():
         compile_pieces(lambda _done, _total: None)
+    if record is None and record_beside(world) is None and recorded_options(start.scenario):
+        return as_recorded(start, (), day)
     return as_recorded(start, history_with(world, read_occasions(record or record_of(world))), day)
 
 
@@ -65,7 +67,8 @@ def with_record(batch: PlannedBatch, world: str, since: str | None) -> PlannedBa
     if since is None:
         return batch
     start = follow_record(batch.start, world, since)
-    files = {**batch.request.scenario_files, RECORD.as_posix(): record_of(world).read_bytes()}
+    record = record_beside(world)
+    files = {**batch.request.scenario_files, **({RECORD.as_posix(): record.read_bytes()} if record else {})}
     digests = {"scenario_digest": start.digest, "world_digest": start.space.digest()}
     return PlannedBatch(start, replace(batch.request, **digests, since=since, scenario_files=files))
 

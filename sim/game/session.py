@@ -7,6 +7,7 @@ and the read-only queries in `sim.game.readings`.
 
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
+from functools import cached_property
 from time import monotonic
 from typing import Any, NamedTuple
 
@@ -22,6 +23,7 @@ from sim.game.core.forks import give_order
 from sim.game.core.goals import Goal, score_of
 from sim.game.core.players import LOOK_AHEAD, OBJECTIVES
 from sim.game.core.setup import GameStart, Setup
+from sim.game.core.story_readings import Indicator, IndicatorReader, NamedEnding, named_ending_of
 from sim.game.diplomacy.contingents import Arrangement, Contingent, contingent_moves, contingents
 from sim.game.diplomacy.motion_view import Aims
 from sim.game.forecasting.crisis_outcomes import FightForecast
@@ -158,6 +160,23 @@ class Game(GameReadings):
         """Return the weighted share of a state's goals that are won, from 0 to 100. An open goal counts if it holds today."""
         return score_of(self.goals(state))
 
+    @property
+    def named_ending(self) -> NamedEnding | None:
+        """The first of the scenario's `endings` that holds, once the game is over; otherwise None."""
+        if not self.is_over or self.space.world.now["fault"][0] != 0:
+            return None
+        return named_ending_of(self.beginning.start, self.space.world, date.fromordinal(self.day - 1))
+
+    def indicators(self, state: str = "") -> tuple[Indicator, ...]:
+        """Return today's values of the scenario's `indicators` for a state's player, or for a spectator."""
+        if state not in self._indicators:
+            self._indicators[state] = IndicatorReader(self.beginning.start, state)
+        return self._indicators[state].read(self.space.world)
+
+    @cached_property
+    def _indicators(self) -> dict[str, IndicatorReader]:
+        return {}
+
     def in_office(self, state: str) -> bool:
         """Return whether a player governs today: the state exists, and the seat has not been lost."""
         return bool(self.space.world.states["present"][self.names.state(state)]) and not self.is_out(state)
@@ -226,7 +245,7 @@ class Game(GameReadings):
     def reading_place(self, state: str, objective: str) -> int:
         """Return the index of a state's objective among the readings. Raises ValueError if it does not exist."""
         for place, reading in enumerate(readings_of(self.scenario)):
-            if not reading.is_measure and (reading.path[1], reading.path[3]) == (state, objective):
+            if reading.path[:4] == ("states", state, "objectives", objective):
                 return place
         raise ValueError(f"{state} has no objective {objective!r}")
 

@@ -21,6 +21,7 @@ from sim.history.record_references import unknown_state_diagnostics, with_state_
 from sim.history.recorded_decisions import AID, MISSION, NONE, TROOPS, WORDS, Occasion, RecordError, crises_of
 from sim.orders.dispatch import order
 from sim.orders.edits import STATUS_EVENTS, change_status
+from sim.scenario.models.effects import choice_in
 from sim.scenario.models.schema import Scenario
 from sim.vocab import history, kinds
 from sim.world.buffer import StateBuffer
@@ -79,6 +80,12 @@ class SeatChange(NamedTuple):
     status: int
 
 
+def recorded_options(scenario: Scenario) -> dict[str, int]:
+    """Return the index of the `recorded` option of each event's choice that has one."""
+    choices = {name: choice_in(event.do) for name, event in scenario.events.items()}
+    return {name: [*choice.options].index(choice.recorded) for name, choice in choices.items() if choice and choice.recorded}
+
+
 class HistoryReplay:
     """A replay of recorded history. `live_to` advances it, and `space` is the world state at the start of the current day."""
 
@@ -95,6 +102,7 @@ class HistoryReplay:
         self._seats = sorted(seat_changes(every, names))
         self._settled: set[int] = set()
         self._knows = bool(every)
+        self._options = {names.event(event): option for event, option in recorded_options(start.scenario).items()}
         self._setting = as_documented(start.setting, list(self._crises)) if every else start.setting
 
     @property
@@ -149,6 +157,8 @@ class HistoryReplay:
 
     def _documented(self, row: np.record) -> int | None:
         """Return the option that a government took, or None if it is not recorded."""
+        if int(row.kind) == kinds.CHOOSE:
+            return self._options.get(int(row.subject))
         if not self._knows:
             return None
         kind, state, subject = int(row.kind), int(row.state), int(row.subject)

@@ -213,4 +213,4 @@ def _of_a_choice(start: Start, run: Run, name: str, day: int) -> Iterator[str]:
 
 def _weight(start: Start, text: object, run: Run) -> float:
     """Evaluate an option's weight in the current world state."""
-    return Expression(start.scenario, start.names, str(text)).value(run.space.world)
+    return Expression(start.scenario, start.names, str(text)).using(start.setting).value(run.space.world)

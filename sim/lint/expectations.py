@@ -102,8 +102,9 @@ class _Question:
         # A `first` measure is NaN if its condition never held; any other measure always has a value.
         self.may_lack = self.measure is not None and start.scenario.measures[self.measure].when == "first"
         text = expectation.share or expectation.mean
-        self.expression = Expression(start.scenario, start.names, text) if text else None
-        self.given = Expression(start.scenario, start.names, expectation.given) if expectation.given else None
+        self.expression = Expression(start.scenario, start.names, text).using(start.setting) if text else None
+        given = expectation.given
+        self.given = Expression(start.scenario, start.names, given).using(start.setting) if given else None
         self.is_share = expectation.share is not None
         self.values: list[float] = []
 

@@ -162,13 +162,13 @@ def _clauses(start: Start, entry: EventEntry) -> Iterator[ClauseTrace]:
     for key, text in conditions_of(entry):
         for part in parts_of(text) if text else ():
             readings = [found for number in compared_in(part) if (found := _reading(start, number)) is not None]
-            yield ClauseTrace(key, part, Expression(start.scenario, start.names, part), readings)
+            yield ClauseTrace(key, part, Expression(start.scenario, start.names, part).using(start.setting), readings)
 
 
 def _reading(start: Start, text: str) -> ComparedValue | None:
     """Return a tracker for a numeric expression, or None if the text is not one."""
     try:
-        return ComparedValue(Expression(start.scenario, start.names, text, ("number",)))
+        return ComparedValue(Expression(start.scenario, start.names, text, ("number",)).using(start.setting))
     except ScenarioError:
         return None
 

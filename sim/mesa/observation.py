@@ -9,10 +9,14 @@ import numpy as np
 
 from sim.mesa.protocols import ModelView
 from sim.world.tables.quantities import A_NUMBER, A_TRUTH, ANY, ORGANISATION, PAIR, REGISTER, SEAT, STATE, Quantity
+from sim.world.tables.resources import WORLD_TABLES
 
 LARGEST = 15.0
 """The number of decimal digits of the largest unbounded quantity (GDP in USD)."""
-SEEN = tuple(row for row in REGISTER if row.gives in (A_NUMBER, A_TRUTH) and not row.names_first)
+SEEN = tuple(
+    row for row in REGISTER if row.gives in (A_NUMBER, A_TRUTH) and not row.names_first and row.table not in WORLD_TABLES
+)
+"""The quantities in a vector. Resources are left out, as most scenarios have none."""
 
 
 class Observation(NamedTuple):

@@ -13,13 +13,15 @@ from sim.scenario.models.encoder import Instruction, Lookup
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
 from sim.scenario.models.schema import Scenario
-from sim.script.opcodes import A_NUMBER, A_TRUTH, END
+from sim.script.opcodes import A_NUMBER, A_TRUTH, END, HOME_METER, THREAT_METER, TRUST_METER
 from sim.script.readings import readings_now, value_now
 from sim.vocab.readings import FIRST, NOT_YET
 from sim.world.buffer import empty_setting
 from sim.world.layout import Setting, World
 from sim.world.parameters import SETTING
 from sim.world.tables.quantities import rows_of
+
+METERS = (THREAT_METER, HOME_METER, TRUST_METER)
 
 
 class Expression:
@@ -32,14 +34,24 @@ class Expression:
         if lookup.missteps:
             raise ScenarioError(to_diagnostic(misstep, None) for misstep in lookup.missteps)
         self.text = text
+        self._needs_setting = any(row.op in METERS for row in rows)
         sizes = {letter: 1 for table in SETTING for letter in table.shape if not letter.isdigit()}
         self._buffer, self._setting = empty_setting(SETTING, {**sizes, "I": len(rows)})
         for index, row in enumerate(rows):
             self._setting.instructions[index] = row
         self._knows_places = False
 
+    def using(self, setting: Setting) -> "Expression":
+        """Evaluate with a built scenario's static data from now on, which the meters need. Return this expression."""
+        own = self._setting.instructions
+        self._setting = Setting(*(own if name == "instructions" else getattr(setting, name) for name in Setting._fields))
+        self._knows_places, self._needs_setting = True, False
+        return self
+
     def value(self, world: World) -> float:
-        """Return the value in a world state. A Boolean is 1 or 0."""
+        """Return the value in a world state. A Boolean is 1 or 0. Raises ValueError for a meter before `using` is called."""
+        if self._needs_setting:
+            raise ValueError(f"{self.text!r} reads a meter, which needs the scenario's static data: call using(start.setting)")
         if not self._knows_places:
             self._setting.quantities[:], self._knows_places = rows_of(world), True
         return float(value_now(world, self._setting, 1))

@@ -74,7 +74,7 @@ class Run:
         return self
 
     def __getitem__(self, text: str) -> float:
-        return Expression(self.start.scenario, self.start.names, text).value(self.world)
+        return Expression(self.start.scenario, self.start.names, text).using(self.setting).value(self.world)
 
     def told(self, kind: int, language: str = "en") -> list[str]:
         return [sentence(row, self.start.names.in_language(language, {})) for row in self.rows if row["kind"] == kind]

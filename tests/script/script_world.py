@@ -82,6 +82,8 @@ units:
 bases:
   fen-in-cel: {name: Cel Airport, host: CEL, holder: FEN, since: 2001-12-01, personnel: 1500}
   pact-in-cel: {name: Cel Airfield, host: CEL, holder: PACT, since: 1998-10-01, personnel: 500}
+garrisons:
+  depot: {name: The Depot, location: CEL, commander: ARD, troops: 0}
 events:
 """
 

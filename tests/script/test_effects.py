@@ -21,6 +21,7 @@ CLASH = (
 )
 
 BAD = {
+    "garrison": ("{id: depot}", "nothing about the garrison changes"),
     "deal": ("{from: ARD, to: BOR, give: gas, get: support}", "`give: gas` needs `money`"),
     "promise": ("{from: ARD, to: BOR, give: base_closed}", "`base` goes with exactly one term"),
     "shift": ("{affinity: [ARD, BOR], stability: ARD, by: 0.1}", "exactly one quantity can be changed at a time"),
@@ -85,6 +86,7 @@ BAD = {
 }
 
 GOOD = {
+    "garrison": "{id: depot, commander: CEL, payer: BOR, location: BOR, troops: 500}",
     "deal": "{from: ARD, to: BOR, give: gas, money: 5, get: support}",
     "promise": "{from: ARD, to: BOR, give: troops, months: 6}",
     "shift": "{opinion: [CEL, PACT], by: 0.05}",

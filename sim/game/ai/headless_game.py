@@ -81,7 +81,7 @@ class LeanGame:
     def reading_place(self, state: str, objective: str) -> int:
         """See `Game.reading_place`."""
         for place, reading in enumerate(readings_of(self.scenario)):
-            if not reading.is_measure and (reading.path[1], reading.path[3]) == (state, objective):
+            if reading.path[:4] == ("states", state, "objectives", objective):
                 return place
         raise ValueError(objective)
 

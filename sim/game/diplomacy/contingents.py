@@ -7,6 +7,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
+from sim.dynamics.voyages import troops_carried
 from sim.game.core.protocols import GameView
 from sim.judgement.contribution import willingness
 from sim.orders.contingent_orders import check_arrangement, force_being_raised
@@ -15,7 +16,8 @@ from sim.orders.order import Order
 from sim.utils.messages import Message
 from sim.vocab import contingents as words
 from sim.vocab import kinds
-from sim.world.journeys import days_to_first_echelon, is_available, journey, origin_of
+from sim.world.journeys import days_to_first_echelon, garrison, is_available, journey, origin_of
+from sim.world.lift import quickest_route
 from sim.world.promises import pull_to_send
 from sim.world.routes import closed_airspace
 
@@ -44,6 +46,8 @@ class Contingent(NamedTuple):
     """The day of arrival, provided that there is somewhere to land."""
     complete: date
     """The day on which the last troops arrive, which is later for a large contingent."""
+    carried: float | None = None
+    """On a declared route, the troops for which lift is free today: 0 if it would have to wait. Otherwise None."""
 
 
 class Arrangement(NamedTuple):
@@ -92,7 +96,16 @@ def contingent_of(game: GameView, force: int, state: int, troops: float | None =
         states[closed] if closed >= 0 else None,
         date.fromordinal(leaves + int(call(days_to_first_echelon, world, setting, force, state, troops))),
         date.fromordinal(leaves + int(days)),
+        carried_by_route(game, origin, force, state, troops) if route == words.SEA else None,
     )
+
+
+def carried_by_route(game: GameView, origin: int, force: int, state: int, troops: float) -> float:
+    """Return the troops of a contingent that could set out today by a declared route, with those already in the host."""
+    world, setting, host = game.space.world, game.setting, int(game.space.world.deployments["host"][force])
+    based = float(call(garrison, world, host, state))
+    carried = float(call(troops_carried, world, setting, call(quickest_route, world, setting, origin, host), troops - based))
+    return carried + based if carried > 0.0 else 0.0
 
 
 def available_units(game: GameView, serial: int, state: str) -> list[int]:
@@ -121,7 +134,7 @@ def candidates(game: GameView, serial: int, state: str) -> Iterator[tuple[Order,
             name = names.text("states", names.state(one.state))
             if one.lifter == state:
                 yield Order(state, "contribute", "withdraw_lift", serial, whom=one.state), Message("Do not fly {}", name)
-            elif one.lifter is None and one.route != "in_country":
+            elif one.lifter is None and one.route not in ("in_country", "sea"):
                 yield Order(state, "contribute", "offer_lift", serial, whom=one.state), Message("Offer to fly {}", name)
             continue
         for caveat, title in CAVEAT_TITLES.items():

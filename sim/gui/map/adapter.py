@@ -71,17 +71,19 @@ def marks(
     chosen: str = "",
     placed: frozenset[str] = frozenset(),
     sites: Mapping[str, Place] = MappingProxyType({}),
+    landless: frozenset[str] = frozenset(),
 ) -> Marks:
     """Return the map markers. `capitals` maps a state to (name, location); `placed` is the result of `with_places`.
 
-    `sites` has the coordinates of the bases for which the scenario gives any.
+    `sites` has the coordinates of the bases for which the scenario gives any. The capitals of `landless` governments,
+    which are those of other states, are not marked.
     """
     names, world = snapshot.names, snapshot.world
     present = [state for place, state in enumerate(names.states) if world.states["present"][place]]
     crises = tuple(_crises(snapshot, territory, capitals, placed))
     scenes = {one.id: one.at for one in crises}
     return Marks(
-        capitals=tuple(Capital(state, *capitals[state]) for state in present if state in capitals),
+        capitals=tuple(Capital(state, *capitals[state]) for state in present if state in capitals and state not in landless),
         bases=tuple(_bases(snapshot, territory, capitals, sites)),
         forces=tuple(_forces(snapshot, capitals)),
         deployments=tuple(_deployments(snapshot, capitals, scenes)),

@@ -30,7 +30,7 @@ def goals_that_never_hold(view: LintContext) -> None:
             continue
         last = entry.deadline or scenario.span.last
         earliest = first if entry.way == BY_THE_DAY or entry.deadline is None else last
-        if not is_possible([rows], partial(_known, view, reach, earliest, last)):
+        if not is_possible([rows], partial(known_between, view, reach, earliest, last)):
             is_late = is_possible([rows], reach.known)
             cause = f"it cannot be true {'by' if earliest < last else 'on'} {last}" if is_late else "its condition is never true"
             hint = "give it a later date, or ask for something else" if is_late else "look for parts that contradict each other"
@@ -38,7 +38,7 @@ def goals_that_never_hold(view: LintContext) -> None:
             view.tell("goal-never-holds", path, f"this goal can never be won: {cause}", hint, confidence=CERTAIN)
 
 
-def _known(view: LintContext, reach: Reachability, first: date, last: date, op: int, a: int, b: int) -> Bounds | None:
+def known_between(view: LintContext, reach: Reachability, first: date, last: date, op: int, a: int, b: int) -> Bounds | None:
     """Return the bounds of a lookup on the days from `first` to `last`, or None."""
     if op == opcodes.TODAY:
         return Bounds(first.toordinal(), last.toordinal())

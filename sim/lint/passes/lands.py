@@ -196,7 +196,7 @@ def states_without_land(view: LintContext) -> None:
     entry, known = view.scenario.map, held.with_regions(view.scenario.map.regions).known()
     owners = {owner for name, piece in entry.pieces.items() if name in known for owner in (piece.owner or {}).values()}
     seen = known | set(entry.shown_as) | owners | {state for state, piece in _split_off(view) if piece in known}
-    without = [name for name in states if name not in seen]
+    without = [name for name, state in states.items() if name not in seen and state.territory]
     if not without:
         return
     shown = ", ".join(without[:SHOWN]) + (f" and {len(without) - SHOWN} more" if len(without) > SHOWN else "")

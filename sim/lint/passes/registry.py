@@ -10,6 +10,7 @@ from sim.lint.finding import CERTAIN, Finding
 from sim.lint.passes.attacks import crises_that_cannot_begin
 from sim.lint.passes.cards import cards_never_dealt, cards_waiting_in_vain, cards_with_empty_claims
 from sim.lint.passes.effects import clauses_without_use, effects_of_nothing
+from sim.lint.passes.endings import endings_that_never_hold
 from sim.lint.passes.events import always_true_conditions, dead_events, unused_own
 from sim.lint.passes.goals import goals_that_never_hold
 from sim.lint.passes.impossible_effects import effects_ruled_out
@@ -47,6 +48,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     seats_by_date,
     neutral_states_asked,
     goals_that_never_hold,
+    endings_that_never_hold,
     cards_never_dealt,
     cards_waiting_in_vain,
     cards_with_empty_claims,

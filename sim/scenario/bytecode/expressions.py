@@ -88,6 +88,13 @@ def compile_condition(text: str, lookup: Lookup, path: KeyPath, wanted: tuple[st
     return [*compiler.rows, Instruction(opcodes.END, a=compiler.deepest)]
 
 
+def is_condition(text: str, lookup: Lookup) -> bool:
+    """Return whether a valid expression is Boolean rather than numeric. `lookup` is left unchanged."""
+    quiet = Lookup(lookup.scenario, lookup.names, aliases=lookup.aliases)
+    compile_condition(text, quiet, ())
+    return not quiet.missteps
+
+
 class _Compiler(Quantifiers):
     """Compiles one expression to instruction rows."""
 

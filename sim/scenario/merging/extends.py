@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
-from sim.scenario.merging.removals import drop_dependents, events_outside, with_followers
+from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
 from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import MAIN_FILE, find_beside, find_shipped, unknown
@@ -255,6 +255,7 @@ def _cut(own: MergedSource, base: MergedSource) -> tuple[Cut, ...]:
     """Delete removed and replaced entries from the parents. Raises ScenarioError for each that does not exist."""
     cuts: list[Cut] = []
     faults: list[Diagnostic] = []
+    parties = _parties(base)
     for key in TAKEN_OUT:
         listed = own.data.get(key)
         for index, text in enumerate(listed if isinstance(listed, list) else ()):
@@ -268,7 +269,14 @@ def _cut(own: MergedSource, base: MergedSource) -> tuple[Cut, ...]:
                     faults.append(fault)
     if faults:
         raise ScenarioError(faults)
+    drop_endings_about(base, own, parties - _parties(base))
     return tuple(cuts)
+
+
+def _parties(source: MergedSource) -> set[str]:
+    """Return the ids of the states and organisations."""
+    sections = (source.data.get(key) for key in ("states", "organisations"))
+    return {name for section in sections if isinstance(section, dict) for name in section}
 
 
 def path_of(text: str) -> KeyPath:

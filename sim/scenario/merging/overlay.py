@@ -12,6 +12,7 @@ from sim.scenario.reader.merged_source import OWN_KEYS, MergedSource
 def merge_over(base: MergedSource, upper: MergedSource) -> None:
     """Merge `upper` into `base` in place. Merged values keep their source locations from `upper`."""
     taken = set(_laid_over(base, upper, (), SCENARIO))
+    _put_new_endings_first(base, taken)
     lengths = sorted({len(path) for path in taken})
 
     def is_taken(path: KeyPath) -> bool:
@@ -22,6 +23,13 @@ def merge_over(base: MergedSource, upper: MergedSource) -> None:
     origins |= {path: upper.origin(path) for path in taken}
     origins |= {path: found for path, found in upper.origins.items() if is_taken(path)}
     base.origins = origins
+
+
+def _put_new_endings_first(merged: MergedSource, taken: set[KeyPath]) -> None:
+    """Move the endings that a layer adds before the inherited ones, whose last may match every run."""
+    endings = merged.data.get("endings")
+    if isinstance(endings, dict):
+        merged.data["endings"] = {name: one for name, one in endings.items() if ("endings", name) in taken} | endings
 
 
 def _laid_over(base: MergedSource, upper: MergedSource, path: KeyPath, shape: Shape | None) -> Iterator[KeyPath]:

@@ -65,9 +65,17 @@ def drop_dependents(base: MergedSource, own: MergedSource, gone: Iterable[str]) 
     base.never |= spoken_of
 
 
+def drop_endings_about(base: MergedSource, own: MergedSource, gone: Iterable[str]) -> None:
+    """Drop the inherited endings whose conditions name a state or an organisation that no longer exists."""
+    lost = {name for name in gone if all(own.value((section, name)) is None for section in ("states", "organisations"))}
+    for name, body in _entries(base.data.get("endings")):
+        if own.value(("endings", name)) is None and lost.intersection(re.findall(r"[\w-]+", str(body.get("condition")))):
+            base.drop(("endings", name))
+
+
 def _questions(base: MergedSource) -> Iterator[tuple[KeyPath, dict[str, Any]]]:
-    """Yield the measures, expectations and objectives with their paths."""
-    for section in ("measures", "expect"):
+    """Yield the measures, expectations, endings, indicators and objectives with their paths."""
+    for section in ("measures", "expect", "endings", "indicators"):
         for name, body in _entries(base.data.get(section)):
             yield (section, name), body
     for state, entry in _entries(base.data.get("states")):

@@ -2,7 +2,7 @@
 
 from pydantic import Field
 
-from sim.scenario.models.common import Identifier, Strict, Text
+from sim.scenario.models.common import Day, Identifier, Strict, Text
 from sim.scenario.models.objectives import Expression
 
 MOST_INDICATORS = 4
@@ -16,6 +16,9 @@ class EndingEntry(Strict):
     text: Text | None = Field(None, description="what has become of the world, in a few sentences")
     condition: Expression | None = Field(
         None, description="when it applies; the last ending may omit it, to cover all other runs"
+    )
+    games_from: Day | None = Field(
+        None, description="a game that ends before this day is not named after it; batches ignore this"
     )
 
 

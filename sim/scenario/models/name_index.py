@@ -301,6 +301,8 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
             yield ("pieces", name), piece.name
     for name, ending in scenario.endings.items():
         yield ("endings", name), ending.title
+        if ending.text:
+            yield ("ending_texts", name), ending.text
     for name, words in scenario.words.items():
         yield ("variables", name), words
 

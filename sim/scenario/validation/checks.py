@@ -22,6 +22,7 @@ from sim.scenario.validation.check_organisations import (
     check_seats,
     check_terms,
 )
+from sim.scenario.validation.check_resources import check_choices, check_indicators, check_supplies, check_territory
 from sim.scenario.validation.check_states import check_states
 from sim.scenario.validation.context import ValidationContext
 from sim.scenario.validation.risks import check_history
@@ -78,6 +79,10 @@ CHECKS: tuple[Callable[[ValidationContext], None], ...] = (
     check_disputes,
     check_bases,
     check_units,
+    check_supplies,
+    check_territory,
+    check_choices,
+    check_indicators,
     check_beginnings,
     check_seats,
     check_offices,

@@ -39,6 +39,17 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("units", ANY, "home"), STATES),
     (("bases", ANY, "host"), STATES),
     (("bases", ANY, "holder"), (*STATES, *ORGANISATIONS)),
+    (("routes", ANY, "from"), STATES),
+    *((("routes", ANY, key, ANY), STATES) for key in ("to", "through")),
+    (("stocks", ANY, "state"), STATES),
+    *((("supplies", ANY, key), STATES) for key in ("from", "to")),
+    (("supplies", ANY, "stock"), ("stocks",)),
+    (("budgets", ANY, "payer"), STATES),
+    (("budgets", ANY, "organisation"), ORGANISATIONS),
+    *((("budgets", ANY, key, KEY), STATES) for key in ("contributions", "transfers")),
+    *((("garrisons", ANY, key), STATES) for key in ("location", "commander", "payer")),
+    (("indicators", ANY, "states", ANY), STATES),
+    (("choices", KEY), ("events",)),
     (("hazards", ANY, "state"), STATES),
     (("hazards", ANY, "aggressor"), STATES),
     (("expect", ANY, "measure"), ("measures",)),
@@ -64,11 +75,11 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
 )
 """The path pattern of each reference, with the sections in which its target must be a key."""
 
-OPTIONAL = ("measures", "flags", "variables")
+OPTIONAL = ("measures", "flags", "variables", "stocks")
 """Sections that may be absent, in which case they count as empty."""
 SINGULAR = {
     "states": "state", "organisations": "organisation", "events": "event", "measures": "measure", "flags": "flag",
-    "variables": "variable", "bookmarks": "bookmark",
+    "variables": "variable", "bookmarks": "bookmark", "stocks": "stock",
 }  # fmt: skip
 _ID = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
 Ways = dict[tuple[str, ...], list[tuple[KeyPath, Any]]]

@@ -107,6 +107,8 @@ def ranked_outcomes(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, 
         for entry in other["members"]
         if entry["value"] is not None
     ]
+    endings = (entry for entry in other.get("endings", ()) if entry["value"] is not None)
+    outcomes += [Outcome.of(f"Ending: {entry['meaning']}", SHARE, entry) for entry in endings]
     return sorted(outcomes, key=lambda one: (not one.is_clear, not (one.is_measure and one.size >= NOTABLE), -one.size))
 
 

@@ -6,6 +6,7 @@ from sim.game.review.epilogue import deadliest_war, greatest_war
 from sim.game.session import Game
 from sim.gui.i18n import chosen, translate
 from sim.gui.number_format import format_number
+from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.objective_text import goal_text
 from sim.report.phrases import with_article
 from sim.scenario.models.name_index import Names
@@ -14,8 +15,19 @@ from sim.scenario.models.name_index import Names
 def headline_words(game: Game, state: str) -> tuple[str, str]:
     """Return the ending's headline and text for the player of a state, or for a spectator if `state` is empty.
 
-    The end of the state comes first, then a war with another state, then the goal that has a headline.
+    The scenario's named ending is the headline if there is one, and its text precedes the player's own.
     """
+    headline, words = own_headline(game, state)
+    if (ending := game.named_ending) is None:
+        return headline, words
+    place = game.names.state(state) if state else -1
+    if place >= 0 and not game.snapshot.state("ended", state) and deadliest_war(game, place) is not None:
+        words = f"{headline}. {words}"  # the text about a war does not name it
+    return scenario_text(ending.title), f"{scenario_text(ending.text) if ending.text else ''} {words}".strip()
+
+
+def own_headline(game: Game, state: str) -> tuple[str, str]:
+    """Return a headline and text about the player: the end of the state, else a war, else the goal that has a headline."""
     place = game.names.state(state) if state else -1
     if (ending := game.ending) is not None and place >= 0 and game.snapshot.state("ended", state):
         return translate("The end of the state"), f"{ending.words}."

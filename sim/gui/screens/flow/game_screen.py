@@ -23,6 +23,7 @@ from sim.gui.screens.hud.council_layout import council_layout
 from sim.gui.screens.hud.event_log import Log, event_log
 from sim.gui.screens.hud.handover import handover
 from sim.gui.screens.hud.map_layer import WIDE, MapLayer
+from sim.gui.screens.hud.indicators import STRIP, indicator_strip, indicators_of
 from sim.gui.screens.hud.outliner import outliner
 from sim.gui.screens.hud.sound_cues import SoundTriggers
 from sim.gui.screens.hud.topbar import HEIGHT, top_bar
@@ -189,9 +190,11 @@ class GameScreen:
         """Return the boxes of the screen's parts by name, omitting those that do not fit the window."""
         screen = ui.screen
         wide, high = screen.w, screen.h
+        strip = {"indicators": Box(0, HEIGHT, wide, STRIP)} if indicators_of(self.view) else {}
+        top = HEIGHT + STRIP * len(strip)
         if self.table is not None and not self.view.panel and not self.outliner_open:
-            table = Box(0, HEIGHT, wide, high - HEIGHT)
-            return {"screen": screen, "map": table, "free": table, "table": table}
+            table = Box(0, top, wide, high - top)
+            return {"screen": screen, "map": table, "free": table, "table": table, **strip}
         if self.view.panel == PANEL and self.operations.front is not None:
             return self.operations.room(screen)
         if self.view.panel == "council" and self.view.shown in self.view.motions():
@@ -205,14 +208,14 @@ class GameScreen:
         if self.view.panel in ("council", "diplomacy"):  # offers are tables
             panel_wide = min(600.0, wide - 20)
         low = high - 8 - foot
-        places = {"screen": screen, "map": Box(0, HEIGHT, wide, high - HEIGHT)}
+        places = {"screen": screen, "map": Box(0, top, wide, high - top), **strip}
         if self.view.panel:
-            places["panel"] = Box(wide - 10 - panel_wide, HEIGHT + 12, panel_wide, low - HEIGHT - 12 - 8)
+            places["panel"] = Box(wide - 10 - panel_wide, top + 12, panel_wide, low - top - 12 - 8)
         usual = not is_bare and (roomy or (wide >= 1000 and not self.view.panel))
         shown = self.outliner_open if self.outliner_open is not None else usual
         legend = 164.0 if high >= 900 else 0.0
         if shown:
-            places["outliner"] = Box(10, HEIGHT + 12, 268 if roomy else 240, low - HEIGHT - 20 - legend)
+            places["outliner"] = Box(10, top + 12, 268 if roomy else 240, low - top - 20 - legend)
         if legend and shown:
             places["legend"] = Box(10, low - 8 - 156, 268, 156)
         if foot:
@@ -221,7 +224,7 @@ class GameScreen:
             places["log"] = Box(wide - 10 - log_wide, low, log_wide, foot - 8)
         left = places["outliner"].right + 10 if shown else 10
         right = places["panel"].x - 10 if "panel" in places else wide - 10
-        places["free"] = Box(left, HEIGHT + 12, right - left, low - HEIGHT - 20)
+        places["free"] = Box(left, top + 12, right - left, low - top - 20)
         return places
 
     def panels(self, ui: Ui, places: dict[str, Box]) -> None:
@@ -243,8 +246,10 @@ class GameScreen:
                 box = widened(ui, places["panel"]) if view.panel in WIDE else places["panel"]
                 self.stay(ui, f"panel.{view.panel}", box, lambda: draw(ui, view, places["panel"]), view.shown, at_once=True)
         elif not view.panel and "table" not in places:
-            edge = Box(places["screen"].w - 54, HEIGHT + 16, 42, 48 * len(OPENINGS))
+            edge = Box(places["screen"].w - 54, places["map"].y + 16, 42, 48 * len(OPENINGS))
             self.stay(ui, "openings", edge, lambda: self.shortcuts(ui, places))
+        if "indicators" in places:
+            self.stay(ui, "indicators", places["indicators"], lambda: indicator_strip(ui, view, places["indicators"]))
         bar = Box(0, 0, places["screen"].w, HEIGHT + 10)
         self.stay(ui, "top", bar, lambda: top_bar(ui, view), self.clock)
 
@@ -265,7 +270,7 @@ class GameScreen:
         for place, (panel, icon, action, name) in enumerate(OPENINGS):
             if (panel in ("actions", "diplomacy") and self.view.seat is None) or (panel == "agenda" and self.table is None):
                 continue
-            box = Box(x, HEIGHT + 16 + place * 48, 42, 42)
+            box = Box(x, places["map"].y + 16 + place * 48, 42, 42)
             ui.panel(box, 8, 225)
             if button(ui, f"open.{panel}", box, quiet=True, tell=tip(ui, name, action)):
                 self.show(panel)

@@ -58,6 +58,7 @@ class MapLayer:
         }
         self.placed = adapter.with_places(scenario)
         self.sites = {name: base.at for name, base in scenario.bases.items() if base.at is not None}
+        self.landless = frozenset(code for code, entry in scenario.states.items() if not entry.territory)
         held = self.territory.atlas
         named = NAMELESS | {piece: name for piece, name in zip(held.pieces, held.names, strict=True) if piece in held.owners}
         self.names = {piece: translate_place(name) for piece, name in named.items()}
@@ -166,7 +167,9 @@ class MapLayer:
                              lambda: adapter.base_layer_of(view.snapshot, self.territory, reading, palette))  # fmt: skip
             marks = view.read(
                 ("marks", self.mode, palette, chosen, language),
-                lambda: adapter.marks(view.snapshot, self.territory, reading, self.capitals, chosen, self.placed, self.sites),
+                lambda: adapter.marks(
+                    view.snapshot, self.territory, reading, self.capitals, chosen, self.placed, self.sites, self.landless
+                ),
             )
             self.name_who_exists()
             self.known, self.read_at = (key, (reading, land, marks)), ui.instant

@@ -11,6 +11,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.widgets import button, choice_chip, drop_down, slider
+from sim.gui.number_format import format_number
 from sim.gui.screens.common.battle_result_text import end_title
 from sim.gui.screens.common.decision_text import story_of, subject_of, title_of
 from sim.gui.screens.common.icons import men
@@ -133,6 +134,13 @@ def journey_words(view: View, one: Contingent) -> str:
     day = short_day(one.arrives)
     if one.route == "in_country":
         return translate("Deploys from a base in the country on {day}.", day=day)
+    if one.carried is not None:
+        if one.carried <= 0.0:
+            return translate("No transport is free, or no route is open: the troops would have to wait.")
+        short = (
+            translate("Transport is free for only {n} troops.", n=format_number(one.carried)) if one.carried < one.troops else ""
+        )
+        return f"{translate('Arrives by sea on {day}.', day=day)} {short}".strip()
     text = translate("Arrives overland on {day}.", day=day)
     if one.route == "air":
         text = translate("Arrives by air on {day}.", day=day)

@@ -1,0 +1,32 @@
+"""Check that every named ending can be the ending of some run."""
+
+from functools import partial
+
+from sim.lint.context import LintContext
+from sim.lint.finding import CERTAIN
+from sim.lint.passes.goals import known_between
+from sim.lint.reachability import Reachability
+from sim.scenario.bytecode.expressions import compile_condition
+from sim.scenario.bytecode.satisfiability import is_possible, negated
+from sim.scenario.models.encoder import Instruction, Lookup
+
+
+def endings_that_never_hold(view: LintContext) -> None:
+    """Report endings whose condition cannot hold on the last day, or holds only when an earlier ending's does."""
+    scenario = view.scenario
+    known = partial(known_between, view, Reachability.of(view), scenario.span.last, scenario.span.last)
+    earlier: dict[str, list[Instruction]] = {}
+    for name, ending in scenario.endings.items():
+        rows = compile_condition(ending.condition or "true", Lookup(scenario, view.names), ("endings", name))
+        if not is_possible([rows], known):
+            cause = f"its condition cannot be true on {scenario.span.last}"
+            hint = "look for parts that contradict each other, or for events that cannot happen"
+        elif not is_possible([rows, *earlier.values()], known):
+            rival = next((other for other, unless in earlier.items() if not is_possible([rows, unless], known)), None)
+            cause = f"{f'the earlier ending {rival}' if rival else 'one of the earlier endings'} always matches first"
+            hint = "move it up, or narrow the earlier condition; `replace: [endings]` drops inherited endings"
+        else:
+            earlier[name] = negated(rows)
+            continue
+        message = f"this ending can never be reached: {cause}"
+        view.tell("ending-never-holds", ("endings", name), message, hint, confidence=CERTAIN, at_key=True)
