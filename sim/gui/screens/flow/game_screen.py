@@ -22,8 +22,8 @@ from sim.gui.screens.flow.tutorial_steps import TAUGHT_FIGHT
 from sim.gui.screens.hud.council_layout import council_layout
 from sim.gui.screens.hud.event_log import Log, event_log
 from sim.gui.screens.hud.handover import handover
-from sim.gui.screens.hud.map_layer import WIDE, MapLayer
 from sim.gui.screens.hud.indicators import STRIP, indicator_strip, indicators_of
+from sim.gui.screens.hud.map_layer import WIDE, MapLayer
 from sim.gui.screens.hud.outliner import outliner
 from sim.gui.screens.hud.sound_cues import SoundTriggers
 from sim.gui.screens.hud.topbar import HEIGHT, top_bar
