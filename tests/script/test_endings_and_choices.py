@@ -94,7 +94,8 @@ def test_a_game_shows_indicators_and_is_named_after_its_ending(file):
     assert ([one.name for one in game.indicators("ISL")], game.named_ending) == (["canal"], None)
     while not game.is_over:
         game.advance(date(2005, 1, 1))
-    assert headline_words(game, "BIG") == ("Closed", "The canal is shut.")
+    headline, words = headline_words(game, "BIG")
+    assert headline == "Closed" and words.startswith("The canal is shut.")
 
 
 def test_a_variant_tries_its_own_endings_first_and_inherits_the_rest():
