@@ -1,7 +1,7 @@
 """What a player met and could not read: each of these was wrong or missing once."""
 
 import pytest
-from gui.games import game_on, stage_on
+from gui.games import game_on, stage_on, under_consensus
 from gui.stage import Stage
 
 from sim.game.session import Game
@@ -125,6 +125,7 @@ def test_a_saved_game_is_shown_beside_its_alternatives(tmp_path):
 def test_an_appeal_tells_the_interval_of_its_chance():
     made = stage_on("2022-01-05")
     view = made.app.top.view
+    under_consensus(view.game)
     one = next(one for one in view.waiting() if one.kind == "appeal")
     view.dialog = ("decision", one.serial)
     made.step(count=3)

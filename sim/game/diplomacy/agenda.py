@@ -114,6 +114,8 @@ ASKED = {
     "renew": Message("sign for another term"),
     "membership": Message("join or stay outside"),
     "sign": Message("sign the treaty"),
+    "deal": Message("answer an offer"),
+    "keep": Message("keep a promise"),
 }
 """The label of each decision kind. `vote` needs none."""
 

@@ -36,9 +36,9 @@ def test_an_act_of_ones_own_is_priced_in_points_of_the_season(stage):
     view = stage.app.top.view
     view.game.pass_time(view.game.day + 1, answers=False)
     found = {action.order.kind: action for action in view.actions("RUS")}
-    assert price_words(view, found["lobby"]) == "1 of this season's influence"
+    assert price_words(view, found["lobby"]) == "0.7 influence", "6 of the model's points, of which 9 make one in the top bar"
     low, high, step, _ = limits(view, found["lobby"])
-    assert price(view, found["lobby"], low) == "1 of this season's influence"
+    assert price(view, found["lobby"], low) == "1.0 influence"
     assert high <= step * view.game.cabinet.ledger.left
     assert "of your money" in price_words(view, found["pay"])
 

@@ -2,7 +2,7 @@
 
 import pygame
 import pytest
-from gui.games import next_day, stage_on
+from gui.games import next_day, stage_on, under_consensus
 from gui.stage import Stage
 
 from sim.gui import screenshot
@@ -109,6 +109,7 @@ def appeal(stage, option="peacekeepers"):
 
 def test_appeal_vote_lever_count_and_history(stage):
     view = view_of(stage)
+    under_consensus(view.game)
     appeal(stage)
     assert view.dialog is None and view.game.course.entries[-1]["option"] == "peacekeepers"
     for _ in range(4):
@@ -126,7 +127,7 @@ def test_appeal_vote_lever_count_and_history(stage):
     strongest = display_name(motion.voters[0].terms[0][0])
     assert any(note.id.startswith("council.offer.RUS") for note in stage.ui.notes), strongest
     stage.click("council.vote.yes")
-    assert view.game.course.entries[-1]["kind"] == "vote"
+    assert [entry["option"] for entry in view.game.course.entries if entry["kind"] == "vote"] == ["yes"]
     stage.click("council.call")
     assert view.count is not None and view.count.serial == motion.serial
     stage.step(count=40, seconds=0.5)
@@ -199,7 +200,7 @@ def test_an_amendment_is_tabled(stage):
     stage.click("amend.search")
     stage.write("notice")
     row = next(
-        note.id for note in stage.ui.notes if note.id.startswith("amend.list.") and note.text.startswith("months of notice:")
+        note.id for note in stage.ui.notes if note.id.startswith("amend.list.") and note.text.startswith("Notice of withdrawal:")
     )
     stage.click(row)
     stage.click("amend.slider")

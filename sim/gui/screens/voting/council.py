@@ -184,7 +184,8 @@ def tiles_of(view: View, motion: MotionReading) -> list[tuple[str, str, str]]:
             payer = translate("{state} sends {share}", state=view.state_name(largest[0]), share=percent(largest[1] / task.troops))
         found.append(("coins", dollars(task.money), payer))
     what = motion.matter if motion.instrument == "none" else motion.instrument
-    return found or [("scroll-text", sentence_case(translate_term(what)), translate("no troops, no money"))]
+    price = translate("members pay for it" if what == "aid" else "no troops, no money")  # a routine exercise or programme
+    return found or [("scroll-text", sentence_case(translate_term(what)), price)]
 
 
 def span_words(days: float) -> str:

@@ -65,13 +65,15 @@ def influence_words(view: View, amount: float) -> str:
 
 
 def price_words(view: View, million: float) -> str:
-    """Format million USD as a price, with decimals for small sums."""
+    """Format million USD in the unit of the top bar: months of budget in a card game, otherwise dollars."""
+    if (cabinet := view.game.cabinets.get(view.seat or "")) is not None:
+        return translate("{n} money", n=format_budget(million / cabinet.month_money))
     return dollars(million) if million >= 10.0 else translate("${n} m", n=format_number(million, 1 if million >= 0.1 else 2))
 
 
 def offer_row(view: View, offer: Offer, prefix: str, has_motion: bool = True) -> OfferRow:
     """Return an offer or a demand as a row whose id is `prefix` and the order's option."""
-    term, cabinet = deals.TERMS.index(offer.give), view.game.cabinets.get(offer.order.state)
+    term = deals.TERMS.index(offer.give)
     is_promise = term > deals.SHORTER_MANDATE
     label = sentence_case(term_words(term, view.game.names.language))
     if term == deals.SUPPORT:
@@ -84,8 +86,6 @@ def offer_row(view: View, offer: Offer, prefix: str, has_motion: bool = True) ->
     if not reason and not is_person and offer.acceptance < NOTICEABLE:
         reason = translate("it would refuse these terms")
     rows = [] if is_person else [TipRow(translate(MOTIVE_WORDS[name]), signed(value, 1)) for name, value in offer.motives]
-    if cabinet is not None and offer.money:
-        rows.append(TipRow(translate("in months of your budget"), format_budget(offer.money / cabinet.month_money)))
     exchange = {"payment": offer.text, "request": term_words(deals.TERMS.index(offer.get), view.game.names.language)}
     if offer.order.kind == "offer":
         what = translate("You give: {payment}. You get: {request}.", **exchange)
