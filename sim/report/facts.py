@@ -31,11 +31,13 @@ class Fact(NamedTuple):
 
     value: str
     text: str = ""
-    """For a fight, its opening sentence; for a clause, its new content. Both are in the language of the names."""
+    """For a fight, its title; for a clause, its new content. Both are in the language of the names."""
     day: int = 0
     """The day on which it began, if it is an event."""
     size: float = 0.0
     """The deaths in a fight, or the troops that arrived."""
+    event: str = ""
+    """The id of the scenario event that began a fight, if any."""
 
 
 def facts(world: World, rows: Iterable[np.record], names: Names) -> dict[Key, Fact]:
@@ -77,15 +79,24 @@ def _numbered(seen: Counter[Key], key: Key, day: int) -> Key:
     return (*in_year, str(seen[in_year]))
 
 
+def _scripted_cause(before: np.record | None, day: int, names: Names) -> str:
+    """Return the id of the scenario event in the row before the opening of a crisis, or "" for a generated crisis."""
+    if before is None or int(before["kind"]) != kinds.E_HAPPENED or int(before["day"]) != day:
+        return ""
+    return names.events[before["subject"]] if before["subject"] < len(names.events) else ""
+
+
 def _fights(rows: list[np.record], names: Names) -> Iterator[tuple[Key, Fact]]:
     seen: Counter[Key] = Counter()
     found: dict[int, tuple[Key, Fact]] = {}
-    for row in rows:
+    for before, row in zip([None, *rows], rows, strict=False):
         kind, serial = int(row["kind"]), int(row["subject"])
         if kind == kinds.E_CRISIS_OPENED and int(row["detail"]) in FOUGHT:
             event = event_from_row(row, names)
             key = _numbered(seen, (FIGHT, kinds.CRISIS_KINDS[event.detail], event.who or "", event.whom or ""), event.day)
-            found[serial] = key, Fact(theatre.OUTCOMES[theatre.RUNNING], event.text, event.day)
+            cause = _scripted_cause(before, event.day, names)
+            title = names.words("events", cause) if cause else ""
+            found[serial] = key, Fact(theatre.OUTCOMES[theatre.RUNNING], title or event.text, event.day, event=cause)
         elif kind == kinds.E_OUTCOME and serial in found:
             key, fact = found[serial]
             found[serial] = key, fact._replace(value=theatre.OUTCOMES[int(row["detail"])], size=float(row["value"]))

@@ -15,9 +15,14 @@ from sim.game.turns.copies import copy_of
 from sim.history.replay_record import HistoryReplay
 from sim.orders import card_actions
 from sim.report.facts import CATEGORIES, FIGHT, FORCE, Fact, Key, facts
+from sim.vocab.theatre import OUTCOMES, RUNNING
 
 GOAL = "goal"
 """The category of a goal's result. Its key continues with the state and the goal's id."""
+HAPPENED = "happened"
+"""The value of a recorded fight whose result the record does not give."""
+NOTABLE = 25.0
+"""The deaths from which a fight is listed although all histories agree on it: the UCDP threshold for an armed conflict."""
 
 
 class Outcome(NamedTuple):
@@ -31,6 +36,11 @@ class Outcome(NamedTuple):
     def value(self, key: Key) -> str | None:
         """Return the value of a fact, or None if this history lacks it."""
         return self.facts[key].value if key in self.facts else None
+
+    def agrees(self, key: Key, value: str | None) -> bool:
+        """Return whether a fact of another history, with this value, is compatible with this one."""
+        own = self.value(key)
+        return own == value or (own == HAPPENED and value is not None)
 
 
 class DecisionPoint(NamedTuple):
@@ -78,6 +88,10 @@ def _gives_order(game: Game, entry: dict[str, Any]) -> bool:
     return answer is not None and answer.order is not None
 
 
+def _is_notable(key: Key, fact: Fact) -> bool:
+    return key[0] == FORCE or (key[0] == FIGHT and (fact.size >= NOTABLE or fact.value == OUTCOMES[RUNNING]))
+
+
 def play_on_from(game: Game, point: DecisionPoint) -> None:
     """Start a new branch just before a decision. In a month that was played under other rules, it starts on the first."""
     game.rewind(point.day)
@@ -113,8 +127,12 @@ class Alternatives:
         replay = HistoryReplay(game.beginning.start, occasions)
         replay.live_to(game.day)
         names = game.names.without_renames().with_renames(replay.events)
-        # The replay fixes decisions and outcomes. Its death tolls and troop numbers are the model's, not the record's.
-        found = {key: fact._replace(size=0.0) for key, fact in facts(replay.space.world, replay.events, names).items()}
+        # The replay fixes the decisions. Its fights, death tolls and troop numbers are the model's, not the record's.
+        ends = {one.event: one.ended for one in occasions if one.ended and (one.end or one.first) < game.today}
+        found = {
+            key: fact._replace(size=0.0, value=ends.get(fact.event, HAPPENED) if key[0] == FIGHT else fact.value)
+            for key, fact in facts(replay.space.world, replay.events, names).items()
+        }
         return Outcome(Snapshot(replay.space, names), found, {})
 
     def differences(self) -> list[Difference]:
@@ -122,11 +140,11 @@ class Alternatives:
         yours, ministers, record = self.yours, self.ministers, self.record
         every = {**(record.facts if record else {}), **ministers.facts, **yours.facts}
         found = [
-            Difference(key, value != ministers.value(key), record is not None and value != record.value(key))
+            Difference(key, value != ministers.value(key), record is not None and not record.agrees(key, value))
             for key, value in zip(every, map(yours.value, every), strict=True)
             if key[0] != GOAL
         ]
-        shown = (one for one in found if one.is_yours or one.leaves_record or one.key[0] in (FIGHT, FORCE))
+        shown = (one for one in found if one.is_yours or one.leaves_record or _is_notable(one.key, every[one.key]))
         return sorted(
             shown, key=lambda one: (not one.is_yours, not one.leaves_record, CATEGORIES.index(one.key[0]), every[one.key].day)
         )

@@ -66,6 +66,8 @@ def test_the_record_has_the_deployment_of_2022_and_no_invented_numbers(walkout):
     assert [key for key in record if key[0] == facts.FORCE] == [(facts.FORCE, "CSTO", "KAZ", "2022", "1")]
     assert not [key for key in record if key[0] == facts.CLAUSE]
     assert all(fact.size == 0.0 for fact in record.values())
+    fights = {fact.event: fact.value for key, fact in record.items() if key[0] == facts.FIGHT}
+    assert (fights["armenia_sept_2022"], fights["karabakh_2023"]) == ("frozen_line", "territory_lost")
 
 
 def test_an_invented_world_has_no_record():

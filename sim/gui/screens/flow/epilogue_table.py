@@ -5,14 +5,14 @@ from datetime import date
 from functools import partial
 from typing import NamedTuple
 
-from sim.game.review.alternatives import Alternatives, DecisionPoint, Difference, Outcome
+from sim.game.review.alternatives import HAPPENED, Alternatives, DecisionPoint, Difference, Outcome
 from sim.gui.date_format import format_month, short_day
 from sim.gui.game_reader import GameQueries
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
-from sim.gui.kit.theme import mix_colours
+from sim.gui.kit.theme import Colour, mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
 from sim.gui.number_format import format_number
@@ -37,6 +37,7 @@ MISSING_WORDS = {
 RESULT_WORDS = {
     "running": "Still under way", "over": "Ended", "held": "The defenders held", "settled": "Settled by talks",
     "frozen_line": "The front froze", "territory_lost": "Land changed hands", "government_fallen": "The government fell",
+    HAPPENED: "It happened",
 }  # fmt: skip
 
 
@@ -70,7 +71,7 @@ def rows_of(view: GameQueries, differences: list[Difference], outcomes: list[Out
         first = next(fact for fact in known if fact is not None)
         when = format_month(date.fromordinal(first.day), True) if first.day else ""
         cells = tuple(result_words(view, key, fact) for fact in known)
-        agrees = tuple(outcome.value(key) == outcomes[0].value(key) for outcome in outcomes)
+        agrees = tuple(outcome.agrees(key, outcomes[0].value(key)) for outcome in outcomes)
         rows.append(Row(difference, topic_words(view, key, first), when, cells, agrees))
     return rows
 
@@ -126,6 +127,14 @@ def columns(box: Box, count: int) -> tuple[Box, list[Box], Box]:
     return topic, [*Box(topic.right + 8, box.y, cause.x - topic.right - 20, box.h).columns(count, 10)], cause
 
 
+def draw_two_lines(ui: Ui, box: Box, text: str, size: float, colour: Colour) -> int:
+    """Draw a cell's text, shortened to two lines. Return the number of lines."""
+    lines = ui.lines_within(2, text, box.w, size)
+    for index, line in enumerate(lines):
+        ui.text(box.x, box.y + 6 + 20 * index, line, size, colour, most=box.w)
+    return len(lines)
+
+
 def draw_rows(
     ui: Ui, view: GameQueries, box: Box, rows: list[Row], causes: dict[Key, DecisionPoint | None],
     play_on: Callable[[DecisionPoint], None],
@@ -140,11 +149,11 @@ def draw_rows(
             if line.bottom > box.y and line.y < box.bottom:
                 ui.line(line.x, line.y, line.right, line.y, mix_colours(c.panel, c.line, 0.8))
                 ui.icon(ICONS[key[0]], topic.x, line.y + 9, 17, c.gold if is_yours else c.third)
-                ui.text(topic.x + 26, line.y + 6, row.topic, 15, c.text, "medium", most=topic.w - 26)
-                ui.text(topic.x + 26, line.y + 27, row.when, 13, c.third)
+                if draw_two_lines(ui, Box(topic.x + 26, line.y, topic.w - 26, ROW), row.topic, 15, c.text) == 1:
+                    ui.text(topic.x + 26, line.y + 27, row.when, 13, c.third)
                 for place, (words, cell) in enumerate(zip(row.cells, cells, strict=True)):
                     colour = (c.gold if is_yours else c.text) if place == 0 else c.third if row.agrees[place] else c.text
-                    ui.paragraph(Box(cell.x, line.y + 7, cell.w, ROW - 8), words, 14, colour)
+                    draw_two_lines(ui, cell, words, 14, colour)
             id, summary = f"epilogue.row.{index}", " | ".join(row.cells)
             area = line._replace(w=cause.x - line.x)
             ui.hit(id, area, text=f"{row.topic}: {summary}", group="epilogue.rows")
@@ -167,8 +176,7 @@ def draw_cause(
     words, day = order_words(view, point.entry), short_day(date.fromordinal(point.day))
     if len(view.game.seats.people) > 1:
         day = f"{day} · {view.state_name(point.entry['state'])}"
-    ui.text(box.x, box.y + 6, words, 14, c.text, most=box.w - 46)
-    ui.text(box.x, box.y + 27, day, 13, c.third, most=box.w - 46)
+    draw_two_lines(ui, box._replace(w=box.w - 46), f"{day} · {words}", 14, c.text)
     note = translate("This decision settled it. Had your ministers taken over just before, it would have ended otherwise.")
     spot = Box(box.right - 38, box.y + 8, 36, 36)
     if button(ui, id, spot, icon="git-branch"):
