@@ -9,7 +9,7 @@ summary:
 extends: real-timeline
 include: [bookmarks.yaml, cards.yaml]
 span: {from: 1992-05-15, to: 2035-12-31}
-replace: [measures, expect]
+replace: [measures, expect, bookmarks, cards]
 
 briefing:
   en: "The record ends on 10 March 2026. After that day, wars, risings and changes of government come from the model and from your decisions."

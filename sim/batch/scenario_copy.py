@@ -9,7 +9,7 @@ from sim.scenario.load import LoadedScenario
 from sim.scenario.merging.resolve import Resolved
 from sim.utils.atomic_files import write_atomically
 
-GAME_ONLY = ("cards", "bookmarks")
+GAME_ONLY = ("cards", "bookmarks", "record")
 """Sections that no batch reads. They are four fifths of the real timeline."""
 
 

@@ -67,6 +67,7 @@ class CheckResult(NamedTuple):
     warnings: int
     layers: list[str]
     files: list[str]
+    notes: tuple[str, ...] = ()
 
     @property
     def summary(self) -> str:
@@ -87,6 +88,8 @@ def check_and_print(
     for finding in found.findings:
         write_text(finding) if as_json else show(finding)
     if not as_json and not quiet:
+        for note in found.notes:
+            show(f"{name}: note: {note}")
         show(f"{name}: {found.summary}")
     return found
 
@@ -97,7 +100,7 @@ def examined(name: str, overrides: list[str], trial: "DynamicCheckOptions | None
 
     found = report(name, overrides, trial)
     texts = [line_of(finding.as_values(name)) if as_json else finding.render() for finding in found.findings]
-    return CheckResult(texts, found.errors, found.warnings, list(found.layers), list(found.files))
+    return CheckResult(texts, found.errors, found.warnings, list(found.layers), list(found.files), found.notes)
 
 
 def wait_for_change(paths: "WatchedFiles | list[str]", quiet: bool) -> None:

@@ -17,7 +17,7 @@ OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused")
 """Findings that are suppressed in a parent's files: its flags are its own concern, even if a child removes their readers."""
 
 
-OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds")
+OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds", "card-never-dealt")
 """Findings on inherited conditions that a narrower span can cause."""
 
 
@@ -27,6 +27,8 @@ class Report(NamedTuple):
     findings: tuple[Finding, ...]
     layers: tuple[str, ...]
     files: tuple[str, ...]
+    notes: tuple[str, ...] = ()
+    """What became of inherited bookmarks and cards that do not simply fit. These are not problems."""
 
     @property
     def errors(self) -> int:
@@ -73,7 +75,7 @@ def _reported(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> 
         told = apply_ignores(findings, ignores_in(examined.written), layers)
         # A child may remove what a parent's ignore comment refers to, so do not report that comment as unused.
         findings = [one for one in told if one.fault.key != "unused-ignore" or not is_inherited(one.fault, examined.layers)]
-    return Report(tuple(folded(findings)), layers, _files(examined))
+    return Report(tuple(folded(findings)), layers, _files(examined), examined.written.notes if examined.written else ())
 
 
 def _is_of_a_parent(finding: Finding, layers: tuple[Layer, ...]) -> bool:

@@ -26,6 +26,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("bad-picture", "syntax", "a picture is damaged, or exceeds 4 MB or 25 megapixels", "save it again, smaller"),
     CodeInfo("bad-border", "syntax", "a border is not a valid GeoJSON polygon on land", "correct the feature that is named"),
     CodeInfo("overlapping-borders", "meaning", "two regions of `map.borders` take the same land", "redraw one of them"),
+    CodeInfo("nothing-to-change", "syntax", "a partial card, goal, seat or bookmark is not inherited", "correct its id"),
     CodeInfo("not-a-file", "syntax", "the path is a folder or device, not a file", "name a file"),
     CodeInfo("unreadable-file", "syntax", "the file cannot be opened", "check its permissions"),
     CodeInfo(
@@ -130,8 +131,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "effect-on-a-card",
         "meaning",
-        "an answer on a card has an effect that only events can have",
-        "set a flag on the card, and write an event with `when: flag(...)`",
+        "a generic card has an effect that needs an event",
+        "move the card into a scenario",
     ),
     CodeInfo(
         "later-in-option",

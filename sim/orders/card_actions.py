@@ -19,7 +19,7 @@ from sim.vocab import cards as words
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
 from sim.world.chronicle import schedule_wakeup
-from sim.world.layout import Setting
+from sim.world.layout import Setting, World
 
 KIND = "card"
 """The `kind` of a card action in the log."""
@@ -94,6 +94,10 @@ class Cards(Protocol):
         """Return static data that holds an act's effects and the index of their first instruction, or 0 if it has none."""
         ...
 
+    def event_of(self, act: Act) -> int:
+        """Return the index of the hidden event with those effects of an act that need one, or -1."""
+        ...
+
 
 def check_act(number: int, entry: dict[str, Any]) -> None:
     """Raise ValueError if a log entry is not a valid card action."""
@@ -134,9 +138,24 @@ def carry(space: StateBuffer, cards: Cards, states: tuple[str, ...], act: Act) -
         setting, first = cards.effects_of(act)
         if first > 0:
             call(apply_effects, world, setting, first, -1)
+        if (event := cards.event_of(act)) >= 0:
+            fire_hidden_event(world, setting, event)
     world.now["orders"][0] += 1
     call(schedule_wakeup, world, int(world.now["day"][0]))
     return None
+
+
+def fire_hidden_event(world: World, setting: Setting, event: int) -> None:
+    """Apply the effects of a card's hidden event now, and schedule the ends of those that expire."""
+    today = int(world.now["day"][0])
+    world.events["last_day"][event] = today
+    call(apply_effects, world, setting, int(setting.script["effects"][event]), event)
+    world.events["fired"][event] += 1
+    for follower in np.flatnonzero(setting.script["after"] == event):
+        due = min(int(world.due_days["day"][follower]), today + int(setting.script["delay"][follower]))
+        world.due_days["day"][follower] = due
+        for field in ("events_due", "script_due"):
+            world.now[field][0] = min(int(world.now[field][0]), due)
 
 
 def carry_and_measure(space: StateBuffer, setting: Setting, cards: Cards, states: tuple[str, ...], act: Act) -> Act | Refusal:

@@ -66,7 +66,7 @@ def cut(regions: Regions) -> Cut:
         for region, shape in zip(regions, shapes, strict=True)
     ]
     touched = sorted(set(extended).union(*takes))
-    is_redrawn = np.isin(base.sides, touched).any(axis=1)
+    is_redrawn = np.asarray(np.isin(base.sides, touched).any(axis=1))
     old_lines = [shapely.LineString(base.lines.line(int(line))) for line in np.flatnonzero(is_redrawn)]
     edges = shapely.get_parts(shapely.union_all([*old_lines, *(shape.boundary for shape in shapes)], grid_size=GRID))
     added = [region for region in regions if region.id not in base.pieces]
@@ -139,7 +139,7 @@ def _lines(
 ) -> Iterator[tuple[list[Point], int, int]]:
     """Yield each edge that is a border or a coast, with the pieces on its left and right."""
     left_of = {step: piece for piece, ring in rings for step in pairwise(ring)}
-    is_outer = ~np.isin(old_sides, touched).all(axis=1)
+    is_outer = ~np.asarray(np.isin(old_sides, touched).all(axis=1))
     outer_lines = shapely.STRtree([line for line, outer in zip(old_lines, is_outer, strict=True) if outer])
     for edge in edges:
         points = list(edge.coords)

@@ -15,7 +15,7 @@ import difflib
 import json
 import unicodedata
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Literal, NamedTuple
 
@@ -56,6 +56,8 @@ class Diagnostic:
     message: str
     suggestion: str | None = None
     source_line: str | None = None
+    path: tuple[str | int, ...] = field(default=(), compare=False)
+    """The key path in the merged scenario, where it is known."""
 
     def render(self, confidence: str = "") -> str:
         """Format the diagnostic: `file:line:column: error: message [key]`, then source line, caret and suggestion.

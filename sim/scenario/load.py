@@ -1,7 +1,7 @@
 """Load a scenario: find, read, merge, override, validate and check it, then compile its script.
 
-Errors are reported in two batches. Wrong types and misspelt ids come first. Dates, charters and the script are checked only
-once the structure is valid, because a structural error would cause spurious ones there.
+Wrong types and misspelt ids are reported first, together with errors in the script that cannot follow from them. Charters and
+other consistency checks wait until the structure is valid, because a structural error would cause spurious ones there.
 """
 
 import os
@@ -14,9 +14,9 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from sim.scenario.bytecode.compile_cards import compile_cards
-from sim.scenario.bytecode.compile_script import Script, compile_script
+from sim.scenario.bytecode.compile_script import Script
 from sim.scenario.errors import Diagnostic, ScenarioError
+from sim.scenario.merging.diagnosis import diagnose
 from sim.scenario.merging.extends import (
     Layer,
     ReadContext,
@@ -32,16 +32,11 @@ from sim.scenario.migration.retired import drop_retired_parameters
 from sim.scenario.models.common import Text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario, Span
-from sim.scenario.models.start_dates import with_beginnings
 from sim.scenario.reader.cache import made_once, read
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.formats import FORMAT
 from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
-from sim.scenario.validation.checks import consistency_errors
-from sim.scenario.validation.context import ValidationContext
 from sim.scenario.validation.error_grouping import group_diagnostics
-from sim.scenario.validation.pydantic_errors import validated
-from sim.scenario.validation.references import reference_errors
 from sim.utils.gc_control import gc_paused
 
 
@@ -108,7 +103,7 @@ def outlines(names: Iterable[str]) -> list[Outline]:
 
 @gc_paused()
 def without_cards(name_or_path: str | os.PathLike[str]) -> Scenario:
-    """Return a valid scenario without its cards and bookmarks, which are most of its text and are never inherited.
+    """Return a valid scenario without its cards and bookmarks, which are most of its text.
 
     Files that contain nothing else are not read. Raises ScenarioError if the rest has an error.
     """
@@ -189,37 +184,12 @@ def _examined(
     """Apply the overrides, then validate and check the scenario."""
     faults = expand_shorthand(written) + overridden(written, overrides) + drop_retired_parameters(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
-    scenario, found = validated(written)
-    faults += found
-    if not any(fault.key == "unknown-format" for fault in found):
-        faults += reference_errors(written)
-    if scenario is None:
-        return ExaminedScenario(_told(faults, layers), written, layers=layers)
-    return _checked(with_beginnings(scenario), written, layers, faults, file, overrides)
-
-
-def _checked(
-    scenario: Scenario,
-    written: MergedSource,
-    layers: tuple[Layer, ...],
-    faults: list[Diagnostic],
-    file: Path | None,
-    overrides: tuple[str, ...],
-) -> ExaminedScenario:
-    """Run the checks and the script compiler. The scenario is loaded if neither reports an error."""
-    names = Names.of(scenario)
-    faults = faults + consistency_errors(ValidationContext(scenario, written))
-    script = Script((), (), ())
-    try:
-        script = compile_script(scenario, names, written)
-        compile_cards(scenario, names, written)
-    except ScenarioError as error:
-        faults += error.faults
-    told = _told(faults, layers)
-    if any(fault.severity == "error" for fault in told):
-        return ExaminedScenario(told, written, scenario, layers=layers)
-    loaded = LoadedScenario(scenario, names, script, told, written, file, overrides)
-    return ExaminedScenario(told, written, scenario, loaded, layers)
+    found = diagnose(written, layers[-1].written if len(layers) > 1 else None)
+    told = _told(faults + found.faults, layers)
+    if found.scenario is None or found.names is None or found.script is None or any(one.severity == "error" for one in told):
+        return ExaminedScenario(told, written, found.scenario, layers=layers)
+    loaded = LoadedScenario(found.scenario, found.names, found.script, told, written, file, overrides)
+    return ExaminedScenario(told, written, found.scenario, loaded, layers)
 
 
 def _told(faults: Iterable[Diagnostic], layers: tuple[Layer, ...]) -> tuple[Diagnostic, ...]:

@@ -12,6 +12,7 @@ from sim.orders.card_actions import Act
 from sim.scenario.bytecode.compile_cards import Deck, Key
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.errors import ScenarioError
+from sim.scenario.models.card_events import hidden_event_id
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes
@@ -121,6 +122,12 @@ class CardScript:
         first = self.row(act.card, act.whom, ("answers", act.answer, way, "do") if act.answer else ("leave", "do"))
         return self.setting, first
 
+    def event_of(self, act: Act) -> int:
+        """Return the index of the hidden event with those effects of an act that need one, or -1."""
+        way, names = "works" if act.part == LEFT else act.part, self.game.names
+        ids = (hidden_event_id(act.card, act.answer, way, self.deck.state, whom) for whom in (act.whom, ""))
+        return next((names.event(id) for id in ids if names.knows("events", id)), -1)
+
 
 class HasScript(Protocol):
     """A government with compiled cards."""
@@ -141,6 +148,10 @@ class SeatScripts:
         if act.state not in self.cabinets:
             raise ValueError(f"{act.state} is not played with cards")
         return self.cabinets[act.state].script.effects_of(act)
+
+    def event_of(self, act: Act) -> int:
+        """See `CardScript.event_of`."""
+        return self.cabinets[act.state].script.event_of(act)
 
 
 def is_idle_amendment(world: World, row: Instruction) -> bool:

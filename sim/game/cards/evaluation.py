@@ -102,6 +102,10 @@ class Advisers:
         """Return the static data and the first instruction of an act's effects, which is 0 if it has none."""
         return self.script.effects_of(act)
 
+    def event_of(self, act: Act) -> int:
+        """See `CardScript.event_of`."""
+        return self.script.event_of(act)
+
     def stamp(self) -> tuple[int, ...]:
         """Return the cache key of the current game position."""
         game = self.game

@@ -106,7 +106,11 @@ def effects_of(cabinet: AdvisersView, act: Act | None) -> tuple[str, ...]:
     if act is None:
         return ()
     setting, first = cabinet.effects_of(act)
-    return effects_in_words(setting, cabinet.game.names, first, cabinet.place, cabinet.say)
+    event = cabinet.event_of(act)
+    lists = (first, int(setting.script["effects"][event]) if event >= 0 else 0)
+    return tuple(
+        words for one in lists for words in effects_in_words(setting, cabinet.game.names, one, cabinet.place, cabinet.say)
+    )
 
 
 def what_it_does(cabinet: AdvisersView, name: str, answer: str, whom: str) -> Iterator[str]:

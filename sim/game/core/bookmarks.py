@@ -39,7 +39,7 @@ class Begun:
 
 @lru_cache(maxsize=4)
 def past_of(world: str) -> tuple[Occasion, ...]:
-    """Return a shipped scenario's record. A user's scenario gets none, because its saves must load without its folder."""
+    """Return a shipped scenario's record. A user's own is not read, because saves must load without its folder."""
     return history_with(world, ()) if world in shipped() else ()
 
 
@@ -95,7 +95,11 @@ def begun_at(start: Start, world: str, bookmark: str, length: str) -> Start:
     if key not in _made:
         entry = known[bookmark]
         is_first = not entry.seats
-        begun = replace(start, space=start.space.fork()) if is_first else as_recorded(start, past_of(world), entry.day)
+        begun = (
+            replace(start, space=start.space.fork())
+            if is_first
+            else as_recorded(start, past_of(start.scenario.record or world), entry.day)
+        )
         begun.space.world.now["last_day"] = last_day(begun.scenario, entry, length).toordinal()
         while len(_made) >= MADE:
             del _made[next(iter(_made))]

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.errors import ScenarioError, did_you_mean, quote
+from sim.scenario.models.card_events import needs_event
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects.base import Encoder
@@ -24,8 +25,6 @@ from sim.script import opcodes
 from sim.script.opcodes import A_TRUTH
 from sim.vocab.cards import ALLIANCE, ANSWERED, ASKED, BASE, CAPITAL, EDGE, LEADER, LEFT, ME, ROLES, WHOM, asked_kind
 
-OF_EVENTS = ("message", "poll", "rename", "recognition", "end_game")
-"""Effects whose text is stored with an event. A card sets a flag for such an event to wait for."""
 Key = tuple[str, ...]
 """A part of a card: `()` for its own condition, or the path to a condition or to a list of effects."""
 
@@ -136,12 +135,12 @@ class Deck:
         encoder = CardEncoder(self.lookup, put=self._put, compiled=self._condition)
         for index, effect in enumerate(effects):
             encoder.path = (*path, index, effect.key())
-            if effect.key() in OF_EVENTS:
-                encoder.misstep("effect-on-a-card", f"`{effect.key()}` needs an event: set a flag here for an event to wait for")
-            else:
+            if not needs_event(effect.key(), vars(effect.body())):
                 effect.body().encode(encoder)
+            elif path[1] not in self.lookup.scenario.cards:  # only a scenario's own cards get hidden events
+                encoder.misstep("effect-on-a-card", f"`{effect.key()}` needs an event, which a generic card cannot have")
         if encoder.later:
-            encoder.misstep("later-in-option", "a card cannot have an effect that expires: omit `days`, or use an event")
+            encoder.misstep("later-in-option", "this effect expires, so `card_events.WITH_KEYS` has to list it")
         return self._put([*encoder.rows, Instruction(opcodes.END)])
 
 
@@ -165,10 +164,7 @@ class CardEncoder(Encoder):
     """Encodes effects that belong to no event."""
 
     def ground(self, crisis: CrisisEffect) -> int:
-        """Return -1: a crisis opened by a card is fought over the default places, like a generated one."""
-        if crisis.places or crisis.by or crisis.ends or crisis.unless:
-            message = "a crisis with `places`, `by`, `ends` or `unless` needs an event: set a flag here for an event to wait for"
-            self.misstep("effect-on-a-card", message)
+        """Return -1: a crisis that needs no event is fought over the default places, like a generated one."""
         return -1
 
 

@@ -11,10 +11,11 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
+from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
 from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
 from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.reader.cache import read
-from sim.scenario.reader.discovery import MAIN_FILE, find_beside, find_shipped, unknown
+from sim.scenario.reader.discovery import MAIN_FILE, find_beside, find_shipped, shipped_id, unknown
 from sim.scenario.reader.document import FileDocument, KeyPath
 from sim.scenario.reader.formats import FORMAT, NEWEST_FORMAT
 from sim.scenario.reader.merged_source import (
@@ -155,7 +156,22 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
         if len(layers) >= MAX_LAYERS:
             raise ScenarioError([own.fault("too-many-layers", path, f"the `extends` chain has more than {MAX_LAYERS} files")])
     assert base is not None
+    taken = [
+        path_of(text)
+        for key in TAKEN_OUT
+        if isinstance(listed := own.data.get(key), list)
+        for text in listed
+        if isinstance(text, str)
+    ]
+    differs = first_difference(base, own, taken, str(base.value(("span", "from"))))
     cuts = _cut(own, base)
+    if ("events",) in taken:
+        _without_game(base, own)
+    elif "record" not in base.data and base.data.get("bookmarks"):
+        ids = (shipped_id(_find(name, file)) for _, name in parents)
+        base.data |= {"record": found} if (found := next(filter(None, ids), None)) else {}
+    unfounded = changes_of_nothing(base, own)
+    own.warnings += tuple(unfounded.values())
     base.origins[()] = own.origins[()]
     removed = {str(cut.path[1]) for cut in cuts if cut.by[0] == "remove" and cut.path[0] == "events" and len(cut.path) == 2}
     gone = with_followers(base, removed | events_outside(base, own))
@@ -165,9 +181,21 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     if type(base.data.get("format")) is int and FORMAT <= base.data["format"] < NEWEST_FORMAT:
         # The merged scenario has its parents' keys, so it needs their format.
         base.data["format"] = NEWEST_FORMAT if NEWEST_FORMAT in formats else base.data["format"]
+    for path in unfounded:
+        base.drop(path)
+    fit_to_span(base, own, {name for name in gone if base.value(("events", name)) is None})
+    mark_differences(base, own, differs)
     drop_dependents(base, own, gone)
     _refuse_too_large(own, layers)
     return base, (*layers, Layer(own, cuts))
+
+
+def _without_game(base: MergedSource, own: MergedSource) -> None:
+    """Drop the inherited bookmarks and cards of a scenario that has none of its parents' events, and so another history."""
+    if base.data.get("bookmarks") and not own.data.get("bookmarks"):
+        base.notes += ("no bookmarks or cards are inherited, because none of the events are",)
+    for key in (*GAME, "record"):
+        base.drop((key,))
 
 
 def _upgrade(own: MergedSource, parents: list[dict[str, Any]]) -> MergedSource:

@@ -46,7 +46,7 @@ def _laid_over(base: MergedSource, upper: MergedSource, path: KeyPath, shape: Sh
 
 
 def inheritable_copy(parent: MergedSource) -> MergedSource:
-    """Return a copy of what a scenario passes on to those that extend it: all but `OWN_KEYS`, which cover its cards."""
+    """Return a copy of what a scenario passes on to those that extend it: all but `OWN_KEYS`."""
     data = {key: _copied(value) for key, value in parent.data.items() if key not in OWN_KEYS}
     origins = {path: found for path, found in parent.origins.items() if not path or path[0] not in OWN_KEYS}
     return MergedSource(data, origins, set(parent.never))

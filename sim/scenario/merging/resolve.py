@@ -21,7 +21,7 @@ from sim.utils.escaping import for_terminal
 from sim.utils.fast_yaml import DUMPER
 from sim.utils.gc_control import gc_paused
 
-MERGED_AWAY = tuple(key for key in OWN_KEYS if key not in ("format", "id", "title", "bookmarks", "cards"))
+MERGED_AWAY = tuple(key for key in OWN_KEYS if key not in ("format", "id", "title"))
 """Keys that are omitted from a flattened scenario."""
 
 
@@ -179,6 +179,10 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
         faults += overridden(written, given)
     if faults:
         raise ScenarioError(faults)
+    if any(layer.cuts for layer in layers) and len(layers) > 1 and written.data.get("bookmarks"):
+        from sim.scenario.merging.diagnosis import diagnose  # deferred, as above
+
+        diagnose(written, layers[-1].written)  # drops the inherited cards and goals that name something removed
     return Resolved(written, layers, given)
 
 

@@ -71,6 +71,9 @@ class BookmarkEntry(Strict):
         "square",
         description=f"its picture: a PNG, JPEG or WebP file in the scenario's folder, or one of {', '.join(words.SCENES)}",
     )
+    differs_since: Day | None = Field(
+        None, description="the day from which history differs from what `story` assumes; `extends` sets it, and players are told"
+    )
     heat: Annotated[int, Field(ge=1, le=3)] = Field(2, description="difficulty, shown as flames")
     places: dict[str, At] = Field(default_factory=dict, description="card locations other than capitals and towns")
     more: bool = Field(True, description="whether the game adds generic cards that suit any state")

@@ -1,7 +1,7 @@
 """Support for script compilation: instruction rows, errors without a source location yet, and id lookup."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
@@ -69,7 +69,7 @@ class ScriptError(NamedTuple):
         if begin < 0:
             return found
         place = found.place._replace(column=begin + 1 + min(self.offset, len(self.text)))
-        return Diagnostic(found.severity, found.key, place, found.message, found.suggestion, found.source_line)
+        return replace(found, place=place)
 
 
 def named_places(scenario: ScenarioView) -> tuple[str, ...]:

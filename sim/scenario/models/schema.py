@@ -359,6 +359,9 @@ class Scenario(Strict):
     indicators: dict[Identifier, IndicatorEntry] = Field(default_factory=dict, description="numbers that the game always shows")
     measures: dict[Identifier, MeasureEntry] = Field(default_factory=dict, description="columns of the results")
     expect: dict[Identifier, ExpectEntry] = Field(default_factory=dict, description="expected outcomes, tested over many seeds")
+    record: Identifier | None = Field(
+        None, description="the shipped scenario whose historical record is followed up to a bookmark; `extends` sets it"
+    )
     bookmarks: dict[Identifier, BookmarkEntry] = Field(default_factory=dict, description="dates on which a game can start")
     cards: dict[Identifier, CardEntry] = Field(default_factory=dict, description="decisions presented to a government")
     map: MapEntry = Field(default_factory=MapEntry)

@@ -78,6 +78,13 @@ def find_shipped(name: str) -> Path | None:
     return next((_short(candidate) for candidate in candidates if candidate.is_file()), None)
 
 
+def shipped_id(main: Path) -> str | None:
+    """Return the id of the shipped scenario with this main file, or None."""
+    name = main.parent.name if main.name == MAIN_FILE else main.stem
+    found = find_shipped(name)
+    return name if found is not None and found.resolve() == main.resolve() else None
+
+
 def find_beside(name: str, file: Path) -> Path | None:
     """Return the main file of the scenario `name` in the folder of `file`, or None.
 

@@ -6,7 +6,7 @@ Locations survive the merge so that each error points to the file and line where
 import marshal
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Literal
 
@@ -47,8 +47,8 @@ NOT_INCLUDED = {
 }
 SPREAD = ("objectives", "members")
 """Keys of an entry whose own entries may also be spread over several files."""
-OWN_KEYS = ("format", "id", "title", "extends", "include", "remove", "replace", "bookmarks", "cards")
-"""Keys that describe the file itself or its own game, and are therefore not inherited."""
+OWN_KEYS = ("format", "id", "title", "extends", "include", "remove", "replace")
+"""Keys that describe the file itself, and are therefore not inherited."""
 MAX_FILES = 40
 MAX_NODES_IN_ALL = 400_000
 """Maximum number of keys, values and collections in all files of a scenario."""
@@ -70,6 +70,8 @@ class MergedSource:
     """Placeholders for removed events that inherited entries still reference. They never fire."""
     warnings: tuple[Diagnostic, ...] = ()
     """Diagnostics about dropped keys: those of an earlier format, and those that name a file which cannot be used."""
+    notes: tuple[str, ...] = ()
+    """What became of inherited bookmarks and cards that do not simply fit."""
 
     def value(self, path: KeyPath) -> Any:
         """Return the value at a path, or None."""
@@ -101,7 +103,7 @@ class MergedSource:
     ) -> Diagnostic:
         """Return a diagnostic located at a path's value or key, or at its nearest existing ancestor."""
         document, inside = self.inside(path)
-        return document.fault(key, inside, message, suggestion, at_key=at_key, severity=severity)
+        return replace(document.fault(key, inside, message, suggestion, at_key=at_key, severity=severity), path=path)
 
     def where(self, path: KeyPath) -> str:
         """Format the file and line of a key."""

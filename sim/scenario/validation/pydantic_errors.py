@@ -58,6 +58,14 @@ def validated(written: MergedSource) -> tuple[Scenario | None, list[Diagnostic]]
         return None, _faults(written, error)
 
 
+def invalid_paths(written: MergedSource) -> tuple[Scenario | None, list[KeyPath]]:
+    """Return the scenario and no paths, or None and the paths of the values that are invalid or missing."""
+    try:
+        return Scenario.model_validate(written.data), []
+    except ValidationError as error:
+        return None, [_complaint(written.data, found).path for found in error.errors(include_url=False, include_input=False)]
+
+
 def _format_fault(written: MergedSource) -> Diagnostic | None:
     """Return an error if the file has another format version, in which case nothing else can be validated."""
     found = written.data.get("format", FORMAT)

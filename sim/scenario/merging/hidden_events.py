@@ -1,0 +1,110 @@
+"""Add a hidden event for each outcome of a card whose effects need one (`sim.scenario.models.card_events`).
+
+An event cannot know who was asked, so there is one for each seat and, if the effects name `whom`, for each state it may be.
+"""
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from sim.scenario.merging.templates import Assembled, LayerMerger, TemplateLayer
+from sim.scenario.models.card_events import hidden_event_id, needs_event
+from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.merged_source import MergedSource
+from sim.vocab.cards import ALLIANCE, LEADER, ME, WHOM
+
+NAMING = ("state", "from", "on", "target", "aggressor", "by", "by_request_of", "organisation", "unless")
+"""The keys of these effects in which `me`, `whom`, `leader` and `alliance` can occur."""
+OPPOSED = (("from", "on"), ("aggressor", "target"))
+"""Pairs of keys that must name different states."""
+_WORD = re.compile(r"[A-Za-z][A-Za-z0-9_-]*")
+
+
+def add_hidden_events(written: MergedSource) -> None:
+    """Add the events in place. Adding them again changes nothing. Malformed cards are skipped, since validation reports them."""
+    data = written.data
+    if not isinstance(data.get("states"), dict) or not isinstance(data.get("events", {}), dict):
+        return
+    for name, card in _mapping(data.get("cards")).items():
+        for answer, way, path in _outcomes(name, _mapping(card)):
+            effects = written.value((*path, "do"))
+            chosen = [index for index, effect in enumerate(effects if isinstance(effects, list) else ()) if _needs_event(effect)]
+            for state, whom in _bindings(data, card, [effects[index] for index in chosen]) if chosen else ():
+                _add(written, hidden_event_id(name, answer, way, state, whom), path, chosen, _aliases(data, state, whom))
+
+
+def _mapping(node: Any) -> dict[str, Any]:
+    return node if isinstance(node, dict) else {}
+
+
+def _outcomes(name: str, card: dict[str, Any]) -> Iterator[tuple[str, str, KeyPath]]:
+    """Yield the answer, way and path of each outcome that a card may have."""
+    yield "", "works", ("cards", name, "leave")
+    for answer in _mapping(card.get("answers")):
+        for way in ("works", "fails"):
+            yield answer, way, ("cards", name, "answers", answer, way)
+
+
+def _needs_event(effect: Any) -> bool:
+    return any(needs_event(key, body) for key, body in _mapping(effect).items() if isinstance(body, dict))
+
+
+def _bindings(data: dict[str, Any], card: dict[str, Any], effects: list[dict[str, Any]]) -> Iterator[tuple[str, str]]:
+    """Yield the states that `me` and `whom` can be. `whom` is "" if the effects do not name it or the card is about no state."""
+    states = data["states"]
+    values = [str(_mapping(body).get(key)) for effect in effects for body in effect.values() for key in NAMING]
+    speaker = _mapping(card.get("speaker")).get("of")
+    about = card.get("whom") or (speaker if speaker not in (ME, WHOM) else None)
+    is_about = about or card.get("follows") or any(_mapping(one).get("order") for one in _mapping(card.get("answers")).values())
+    for state in card["seats"] if isinstance(card.get("seats"), list) else ():
+        if not isinstance(state, str) or state not in states:
+            continue
+        if not is_about or not any(WHOM in _WORD.findall(value) for value in values):
+            yield state, ""
+        else:
+            yield from ((state, whom) for whom in ([str(about)] if str(about) in states else states) if whom != state)
+
+
+def _aliases(data: dict[str, Any], state: str, whom: str) -> dict[str, str]:
+    """Return the ids that a card's words stand for, as `compile_cards.Deck.bind` does."""
+    focus, organisations = str(data.get("focus")), _mapping(data.get("organisations"))
+    leader = _mapping(organisations.get(focus)).get("leading") or state
+    words = {ME: state, WHOM: whom, LEADER: str(leader), ALLIANCE: focus}
+    return {word: id for word, id in words.items() if id and word not in (organisations if word == ALLIANCE else data["states"])}
+
+
+def _add(written: MergedSource, name: str, outcome: KeyPath, chosen: list[int], aliases: dict[str, str]) -> None:
+    """Add one event with some effects of an outcome. Their source locations stay those in the card."""
+    path: KeyPath = ("events", name)
+    merger, effects = LayerMerger(written, {}), []
+    for place in (path, (*path, "do")):
+        merger.note(place, (*outcome, "do"))
+    for index in chosen:
+        source = (*outcome, "do", index)
+        effect = merger.joined((*path, "do", len(effects)), [TemplateLayer(written.value(source), source)], False)
+        if all(_bind(_mapping(body), aliases) for body in effect.values()):
+            effects.append(effect)
+    if not effects:
+        return
+    event = {"when": "false", "do": effects}
+    is_ending = any("end_game" in effect for effect in effects)
+    title = (*outcome, "says") if is_ending else (*outcome[:2], "title")  # an ending is described by its event's title
+    if written.value(title) is not None:
+        event["title"] = merger.joined((*path, "title"), [TemplateLayer(written.value(title), title)], True)
+    merger.note((), (*outcome, "do"))
+    merger.note(("events",), (*outcome, "do"))
+    written.data.setdefault("events", {})[name] = event
+    written.origins[path] = (
+        Assembled({"events": {name: event}}, merger.places, (), merger.key_places, sources=merger.sources),
+        (),
+    )
+    written.never.add(name)
+
+
+def _bind(body: dict[str, Any], aliases: dict[str, str]) -> bool:
+    """Replace a card's words by ids in an effect. Return False if that makes a state act against itself."""
+    was_opposed = [(first, second) for first, second in OPPOSED if body.get(first) != body.get(second)]
+    for key in NAMING:
+        if isinstance(body.get(key), str):
+            body[key] = _WORD.sub(lambda word: aliases.get(word[0], word[0]), body[key])
+    return all(body.get(first) != body.get(second) for first, second in was_opposed)
