@@ -40,6 +40,7 @@ nav:
       - how-to/write-cards.md
       - how-to/write-goals.md
       - how-to/write-a-campaign.md
+      - how-to/make-a-mod.md
       - how-to/debug-a-scenario.md
       - how-to/screenshots.md
       - how-to/play-from-a-program.md

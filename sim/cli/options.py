@@ -65,9 +65,9 @@ def pinned(start: "Start", scenario: str, since: str | None, as_recorded: bool, 
 def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None, quiet: bool) -> "Start":
     """Return a scenario's initial state, printing its warnings unless quiet."""
     from sim.scenario.build import build
-    from sim.scenario.load import load
+    from sim.scenario.load import load_for_runs
 
-    loaded = load(scenario, tuple(overrides or ()))
+    loaded = load_for_runs(scenario, tuple(overrides or ()))
     for warning in () if quiet else loaded.warnings:
         print_notice(warning.render())
     return build(loaded, crises=crises.value, uncertain=uncertainty(uncertain))

@@ -19,7 +19,7 @@ from sim.experiments.options import ExecutionOptions, RunOptions, day_within, pa
 from sim.hindcast.questions import RECORD, history_with, read_occasions, record_beside, record_of
 from sim.history.replay_record import as_recorded, recorded_options
 from sim.scenario.build import Start
-from sim.scenario.load import LoadedScenario, load
+from sim.scenario.load import LoadedScenario, load_for_runs
 
 
 class PlannedBatch(NamedTuple):
@@ -31,7 +31,7 @@ class PlannedBatch(NamedTuple):
 
 def load_scenario(world: str | os.PathLike[str], overrides: Iterable[str], display: Display) -> LoadedScenario:
     """Load a scenario and show its warnings. Raises ScenarioError."""
-    loaded = load(world, overrides)
+    loaded = load_for_runs(world, overrides)
     for warning in loaded.warnings:
         display.warn(warning.render())
     return loaded

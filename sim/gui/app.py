@@ -106,7 +106,7 @@ class App:
         sys.setswitchinterval(TURN)
         self.headless = headless
         self.settings = settings if settings is not None else load_settings()
-        choose(self.settings.language)
+        choose(self.settings.language, self.settings.scenario_language)
         if headless:
             os.environ["SDL_VIDEODRIVER"] = "dummy"
             os.environ["SDL_AUDIODRIVER"] = "dummy"
@@ -140,7 +140,7 @@ class App:
 
     def apply(self) -> None:
         """Apply changed settings and save them."""
-        choose(self.settings.language)
+        choose(self.settings.language, self.settings.scenario_language)
         self.ui.theme = self.theme()
         self.ui.keymap = KeyMap(self.settings.keys, layout_labels())
         self.ui.cache.clear()

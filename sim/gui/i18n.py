@@ -18,7 +18,7 @@ from gettext import GNUTranslations, NullTranslations
 from pathlib import Path
 
 import yaml
-from babel import Locale
+from babel import Locale, UnknownLocaleError
 from babel.messages.catalog import Catalog
 from babel.messages.mofile import write_mo
 from babel.messages.pofile import read_po, write_po
@@ -34,7 +34,7 @@ from sim.world.parameters import PARAMETERS
 from sim.world.tables.quantities import REGISTER
 
 FOLDER = "texts"
-chosen = {"language": "en"}
+chosen = {"language": "en", "scenario": ""}
 
 
 def languages() -> tuple[str, ...]:
@@ -65,9 +65,22 @@ def catalogue(path: Path) -> Catalog:
     return found
 
 
-def choose(language: str) -> None:
-    """Select the interface language."""
-    chosen["language"] = language
+def choose(language: str, scenario_language: str = "") -> None:
+    """Select the interface language, and a further one that is preferred for a scenario's texts."""
+    chosen.update(language=language, scenario=scenario_language)
+
+
+def text_languages() -> str:
+    """Return the languages for a scenario's texts in order of preference, as `localised_text` takes them."""
+    return f"{chosen['scenario']}:{chosen['language']}" if chosen["scenario"] else chosen["language"]
+
+
+def language_name(code: str) -> str:
+    """Return what a language calls itself, or its code if Babel does not know it."""
+    try:
+        return (Locale.parse(code).get_language_name(code) or code).capitalize()
+    except UnknownLocaleError:
+        return code
 
 
 def translate(text: str, **values: object) -> str:

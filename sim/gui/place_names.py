@@ -17,12 +17,13 @@ def localised_name(text: Mapping[Any, str] | str | None) -> str:
     """Return the interface-language version of a scenario's multilingual name."""
     if text is None or isinstance(text, str):
         return translate_place(text or "")
-    return text.get(chosen["language"]) or translate_place(text.get("en") or next(iter(text.values()), ""))
+    own = text.get(chosen["scenario"]) or text.get(chosen["language"])
+    return own or translate_place(text.get("en") or next(iter(text.values()), ""))
 
 
 def translated(names: Names) -> Names:
     """Return a scenario's names in the interface language."""
-    return names.in_language(chosen["language"], names_in(chosen["language"]))
+    return names.in_language(chosen["language"], names_in(chosen["language"]), chosen["scenario"])
 
 
 def towns_in(scenario: Scenario) -> Mapping[str, str]:

@@ -42,6 +42,8 @@ class Settings(BaseModel):
     full_screen: bool = False
     tooltip_delay: float = Field(0.35, ge=0.0, le=2.0)
     language: str = "en"
+    scenario_language: str = ""
+    """A language without an interface translation, used for the texts of scenarios that have it."""
     keys: dict[str, str] = Field(default_factory=dict)
     policies: dict[str, Literal["log", "note", "pause"]] = Field(default_factory=dict)
     snoozed: list[str] = Field(default_factory=list)

@@ -25,6 +25,7 @@ from sim.scenario.merging.extends import (
     read_text_with_parents,
     read_with_parents,
 )
+from sim.scenario.merging.hidden_events import has_hidden_events
 from sim.scenario.merging.override import overridden
 from sim.scenario.merging.removals import blamed_on_removals
 from sim.scenario.merging.templates import expand_shorthand
@@ -81,6 +82,11 @@ def load(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ()) ->
         ScenarioError: The scenario is missing or invalid. The exception carries every diagnostic.
     """
     return _sound(examine(name_or_path, overrides))
+
+
+def load_for_runs(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ()) -> LoadedScenario:
+    """Like `load`, but without inherited cards where they cannot affect a run. Checking them is half of a variant's loading."""
+    return _sound(examine(name_or_path, overrides, is_played=False))
 
 
 class Outline(BaseModel):
@@ -147,16 +153,19 @@ def load_extension(name_or_path: str, file: Path, title: str, overrides: Iterabl
 
 
 @gc_paused()
-def examine(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ()) -> ExaminedScenario:
+def examine(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = (), is_played: bool = True) -> ExaminedScenario:
     """Load a scenario like `load`, but return its diagnostics instead of raising them.
 
-    The result is cached while the files are unchanged, so callers must not modify it.
+    The result is cached while the files are unchanged, so callers must not modify it. For `is_played`, see `load_for_runs`.
     """
     try:
         file, changes = find(name_or_path), tuple(overrides)
         written, layers = read_with_parents(file)
         documents = (document for layer in layers for document, _ in layer.written.origins.values())
-        return made_once((file, changes), documents, lambda: _examined(written, layers, file, changes))
+        is_own = "cards" in layers[-1].written.data or any(change.startswith("cards") for change in changes)
+        if not (is_played or is_own or has_hidden_events(written)):
+            written.drop(("cards",))
+        return made_once((file, changes, "cards" in written.data), documents, lambda: _examined(written, layers, file, changes))
     except ScenarioError as error:
         return ExaminedScenario(error.faults)
 

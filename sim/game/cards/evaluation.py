@@ -78,6 +78,8 @@ class Advisers:
         self.edges: dict[str, Spot] = {}
         """The map location of border cards, cached by state."""
         self.language = "en"
+        self.text_languages = ""
+        """The languages for the texts of cards in order of preference, if not just `language`."""
         """The display language of the cards."""
         self.say: Say = str
         """Translates the descriptions of effects and orders into that language."""
@@ -274,7 +276,7 @@ class Advisers:
 
     def dealt(self, name: str, whom: str) -> DealtCard:
         """Return a card of this month with its evaluated answers."""
-        now = (*self.stamp(), self.language)
+        now = (*self.stamp(), self.language, self.text_languages)
         if self._shown[0] != now:
             self._shown = (now, {})
         if (name, whom) not in self._shown[1]:

@@ -52,7 +52,7 @@ def presented(cabinet: AdvisersView, name: str, whom: str) -> DealtCard:
     spot = spot_of(game.scenario, card) or spot_in(cabinet, whom or cabinet.state, card.place)
     return DealtCard(
         name, card, spot, whom, placeholders(cabinet, name, card, whom), tuple(offers), changes(cabinet, left), left.treasury,
-        settled, cabinet.language, effects_of(cabinet, left),
+        settled, cabinet.text_languages or cabinet.language, effects_of(cabinet, left),
     )  # fmt: skip
 
 

@@ -23,6 +23,7 @@ class AdvisersView(Protocol):
     state: str
     place: int
     language: str
+    text_languages: str
     cards: dict[str, CardEntry]
     dealable: dict[str, CardEntry]
     aftermaths: list[str]

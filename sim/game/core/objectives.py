@@ -87,11 +87,14 @@ def objectives_of(scenario: Scenario, state: str, language: str = "en") -> tuple
 
 
 def localised_text(text: object, otherwise: str, language: str = "en") -> str:
-    """Return a scenario text in a language, falling back to its first language and then to `otherwise`."""
+    """Return a scenario text in a language, falling back to its first language and then to `otherwise`.
+
+    `language` may list several codes in order of preference, as gettext does: `pl:ru`.
+    """
     if isinstance(text, str):
         return text
     texts = dict(text or {})  # type: ignore[call-overload]
-    return texts.get(language) or next(iter(texts.values()), otherwise)
+    return next(filter(None, map(texts.get, language.split(":"))), None) or next(iter(texts.values()), otherwise)
 
 
 def general(read: Callable[[str], np.ndarray], credibility: np.ndarray) -> dict[str, np.ndarray]:

@@ -33,6 +33,13 @@ def add_hidden_events(written: MergedSource) -> None:
                 _add(written, hidden_event_id(name, answer, way, state, whom), path, chosen, _aliases(data, state, whom))
 
 
+def has_hidden_events(written: MergedSource) -> bool:
+    """Return whether a card has an effect that needs an event. Such cards add rows to the script of every run."""
+    cards = _mapping(written.data.get("cards")).items()
+    lists = (written.value((*path, "do")) for name, card in cards for _, _, path in _outcomes(name, _mapping(card)))
+    return any(_needs_event(effect) for effects in lists if isinstance(effects, list) for effect in effects)
+
+
 def _mapping(node: Any) -> dict[str, Any]:
     return node if isinstance(node, dict) else {}
 

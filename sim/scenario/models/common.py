@@ -17,11 +17,13 @@ from pydantic import (
     Discriminator,
     Field,
     Tag,
+    WithJsonSchema,
     model_validator,
 )
 from pydantic_core import PydanticCustomError
 
 from sim.scenario.errors import did_you_mean, quote
+from sim.scenario.models.languages import LANGUAGE_CODES
 from sim.vocab import kinds, law
 
 Identifier = Annotated[
@@ -153,26 +155,32 @@ Series = Annotated[
 """One number for the whole span, or numbers by year or date (`1992:` means 1 January 1992), interpolated linearly."""
 
 
+if TYPE_CHECKING:  # a type checker cannot evaluate these Literal values
+    Language = str
+else:
+    Language = Annotated[Literal[LANGUAGE_CODES], WithJsonSchema({"type": "string", "pattern": "^[a-z]{2}$"})]
+
+
 def _english(written: Any) -> Any:
     """Treat a plain string as English text."""
     return {"en": written} if isinstance(written, str) else written
 
 
 Text = Annotated[
-    dict[Literal["en", "ru"], str],
+    dict[Language, str],
     Field(min_length=1),
-    BeforeValidator(_english, json_schema_input_type=str | dict[Literal["en", "ru"], str]),
+    BeforeValidator(_english, json_schema_input_type=str | dict[Language, str]),
 ]
-"""A text by language, such as `{en: The Pact, ru: Пакт}`; a plain text is English."""
+"""A text by language, such as `{en: The Pact, ru: Пакт}`, with any codes of ISO 639-1; a plain text is English."""
 
 
 def _one_name(written: Any) -> Any:
     """Expand an undated name, in one or several languages, to a dated mapping that has always applied."""
-    is_one = isinstance(written, str) or (isinstance(written, dict) and set(written) <= {"en", "ru"})
+    is_one = isinstance(written, str) or (isinstance(written, dict) and set(written) <= {*LANGUAGE_CODES})
     return {"0001": written} if is_one else written
 
 
-Written = str | dict[Literal["en", "ru"], str]
+Written = str | dict[Language, str]
 """The input type of a text."""
 
 Called = Annotated[

@@ -114,11 +114,16 @@ class Names:
     def _versions(self) -> dict[int, "Names"]:
         return {}
 
-    def in_language(self, language: str, known: Mapping[str, str]) -> "Names":
-        """Return a copy with another default language. `known` supplies missing translations, keyed by the English text."""
+    def in_language(self, language: str, known: Mapping[str, str], preferred: str = "") -> "Names":
+        """Return a copy with another default language. `known` supplies missing translations, keyed by the English text.
+
+        A text that has the further language `preferred` is shown in that one.
+        """
 
         def with_it(text: Any) -> Any:
             if isinstance(text, Mapping):
+                if preferred in text:
+                    return {**text, language: text[preferred]}
                 if language not in text and text.get("en") in known:
                     return {**text, language: known[text["en"]]}
                 return {key: with_it(one) for key, one in text.items()} if any(isinstance(key, int) for key in text) else text

@@ -10,7 +10,7 @@ from sim.gui.date_format import format_with_pattern
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.common.card_text import story_text
 from sim.gui.view_state import View
 from sim.report.events import ChronicleEvent
 from sim.scenario.models.battlefields import attacker_of
@@ -67,7 +67,7 @@ def story_of(view: View, cabinet: Cabinet, card: DealtCard) -> str:
     """Return the bookmark's story for a decision in the first month, otherwise an empty string."""
     if not card.name.startswith(ASKED) or len(cabinet.ledger.past) > 1:
         return ""
-    return scenario_text(view.game.scenario.bookmarks[cabinet.bookmark].story, "")
+    return story_text(view.game.scenario.bookmarks[cabinet.bookmark])
 
 
 def draw_story(ui: Ui, story: str, box: Box) -> None:

@@ -14,7 +14,7 @@ from sim.game.cards.meters import unit
 from sim.game.core.goals import Goal
 from sim.gui.background import start_background_thread
 from sim.gui.date_format import month_name
-from sim.gui.i18n import chosen, translate, translate_term
+from sim.gui.i18n import chosen, text_languages, translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
@@ -92,8 +92,9 @@ class CardTable:
         """The cards on the table."""
         cabinet = self.cabinet
         cabinet.language, cabinet.say = chosen["language"], translate_term
+        cabinet.text_languages = text_languages()
         found: tuple[DealtCard, ...] = self.view.read(
-            ("hand", cabinet.language),
+            ("hand", cabinet.text_languages),
             lambda: cards_for_display(self.view, cabinet),
         )
         return found

@@ -9,7 +9,7 @@ from sim.game.cards.ledger import CardResult
 from sim.game.cards.subjects import is_ally
 from sim.game.core.objectives import localised_text
 from sim.gui.date_format import format_day
-from sim.gui.i18n import chosen, translate
+from sim.gui.i18n import chosen, text_languages, translate
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
 from sim.gui.number_format import format_number
@@ -17,6 +17,7 @@ from sim.gui.portrait_choice import flag_beside
 from sim.gui.screens.common.icons import dollars
 from sim.gui.view_state import View
 from sim.report.phrases import with_article
+from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.vocab.cards import asked_kind
 
 if TYPE_CHECKING:
@@ -35,7 +36,16 @@ SEASON_WORDS = {0: "winter", 1: "spring", 2: "summer", 3: "autumn"}
 
 def scenario_text(text: object, otherwise: str = "") -> str:
     """A text of the scenario in the language of the screens, in English where it is not translated."""
-    return localised_text(text, otherwise, chosen["language"])
+    return localised_text(text, otherwise, text_languages())
+
+
+def story_text(bookmark: BookmarkEntry) -> str:
+    """Return a bookmark's briefing, after a warning if it was written for a history that the scenario changes."""
+    story = scenario_text(bookmark.story)
+    if bookmark.differs_since is None:
+        return story
+    warning = translate("This scenario changes history from {year} on. In the original:", year=bookmark.differs_since.year)
+    return f"{warning} {story}"
 
 
 def past_card_text(names: "Names", text: object, whom: str = "") -> str:

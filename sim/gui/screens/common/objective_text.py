@@ -6,7 +6,7 @@ from sim.game.core.goals import Goal
 from sim.game.core.objectives import Objective, localised_text, objectives_of
 from sim.game.session import Game
 from sim.gui.date_format import format_day, short_day
-from sim.gui.i18n import chosen, translate, translate_term
+from sim.gui.i18n import chosen, text_languages, translate, translate_term
 from sim.gui.screens.common.card_text import LEVEL_WORDS
 from sim.scenario.models.schema import Scenario
 
@@ -46,7 +46,7 @@ def describe_objective(scenario: Scenario, state: str, aim: Objective) -> str:
 
 def goal_text(game: Game, goal: Goal, texts: object) -> str:
     """Return one of a goal's texts in the interface language, with `{rival}` replaced by its opponent's name; "" for None."""
-    words = localised_text(texts, "", chosen["language"])
+    words = localised_text(texts, "", text_languages())
     return words.replace("{rival}", game.names.text("states", game.names.state(goal.rival))) if goal.rival else words
 
 

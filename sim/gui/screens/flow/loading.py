@@ -21,7 +21,7 @@ from sim.gui.kit.widgets import button
 from sim.gui.map.render import scene_of
 from sim.gui.map.territory import projection_of
 from sim.gui.memory_tuning import freeze_gc, release_memory
-from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.common.card_text import scenario_text, story_text
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.settings import save_settings
@@ -44,7 +44,7 @@ def story(ui: Ui, mark: BookmarkEntry) -> None:
     ui.text(x, y, format_day(mark.day), 19, c.gold, "medium")
     title = scenario_text(mark.title)
     ui.text(x, y + 26, title, ui.fitting(title, 48, wide, "bold"), (250, 250, 244), "bold", most=wide)
-    ui.paragraph(Box(x, y + 96, wide, 200), scenario_text(mark.story), 19, c.text)
+    ui.paragraph(Box(x, y + 96, wide, 200), story_text(mark), 19, c.text)
 
 
 def compile_progress(seconds: float, ready: float) -> float:

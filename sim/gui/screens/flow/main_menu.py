@@ -23,6 +23,7 @@ from sim.gui.kit.lists import scroll
 from sim.gui.kit.scenes import draw_night, draw_scene
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
+from sim.gui.own_scenarios import own_folder, own_scenarios
 from sim.gui.save_slots import cards_seen
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.map_preview import Previews
@@ -32,7 +33,7 @@ from sim.gui.screens.flow.main_menu_entries import menu
 from sim.gui.screens.flow.routes import RunningGameScreen, game_screen
 from sim.gui.screens.flow.save_dialogs import draw_load, list_saves
 from sim.gui.screens.flow.scenario_loader import ScenarioList, ScenarioSummary, world_of
-from sim.gui.screens.flow.scenario_picker import FEATURED, WORLD, all_worlds, featured_worlds, world_map
+from sim.gui.screens.flow.scenario_picker import FEATURED, WORLD, all_worlds, featured_worlds, language_choice, world_map
 from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.settings import won_on
 from sim.history.recorded_decisions import RecordError
@@ -85,11 +86,14 @@ class OpeningScreen:
         """The index of the crisis mode in `CRISES_MODES`, and whether uncertain parameters are sampled."""
         self.dialog = ""
         self.saves: list[SaveInfo] = list_saves()
-        self.worlds = shipped()
+        self.own_folder = own_folder()
+        self.own = own_scenarios(self.own_folder)
+        """The paths of the user's own scenarios."""
+        self.worlds = (*self.own, *shipped())
         self.is_listing = False
         """Whether the list of all scenarios is shown instead of the selected one's starts."""
         self.listed: ScenarioList | None = None
-        self.named = (world,)
+        self.named = (*self.own, world)
         """The scenarios that head the list."""
         self.previews = Previews()
         self.closed = False
@@ -173,7 +177,7 @@ class OpeningScreen:
             details(ui, self, scenario, self.summaries[self.world], chosen)
         if self.is_listing:
             self.listed = self.listed or ScenarioList(self.named)
-            all_worlds(ui, self, self.listed, middle)
+            all_worlds(ui, self, self.listed, middle, self.own_folder)
         elif scenario is not None and scenario is self.scenario:
             self.bookmarks(ui, scenario, middle)
         else:
@@ -205,7 +209,8 @@ class OpeningScreen:
     def bookmarks(self, ui: Ui, scenario: Scenario, box: Box) -> None:
         """Draw the bookmarks and the game lengths."""
         c = ui.colours
-        ui.text(box.x, box.y + 6, translate("Where do you start?"), 25, c.text, "medium", most=box.w)
+        room = language_choice(ui, self, scenario, box._replace(y=box.y + 4, h=34))
+        ui.text(box.x, box.y + 6, translate("Where do you start?"), 25, c.text, "medium", most=room)
         marks = bookmarks_of(scenario)
         tiles = [*scenario.bookmarks.items()] or [*marks.items()]
         has_bar = len(tiles) < len(marks)

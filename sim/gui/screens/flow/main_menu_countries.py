@@ -17,7 +17,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, drop_down, explain, toggle
 from sim.gui.place_names import localised_name
 from sim.gui.portrait_choice import government_of
-from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.common.card_text import scenario_text, story_text
 from sim.gui.screens.flow.difficulty import HIGH, difficulty_selector
 from sim.gui.screens.flow.protocols import MenuState
 from sim.gui.screens.flow.scenario_loader import ScenarioSummary
@@ -50,7 +50,7 @@ def details(ui: Ui, opening: MenuState, written: Scenario, world: ScenarioSummar
     ui.text(inner.x, inner.y + 22, title, ui.fitting(title, 30, inner.w, "bold", 17), c.text, "bold", most=inner.w)
     credit = localised_name(scenario.credit)
     below = 24 + 42 * len(shown) + 44 + 48 + 74 + (ui.paragraph_height(inner.w, credit, 13) + 6 if credit else 0.0)
-    y = story(ui, scenario_text(mark.story, ""), Box(inner.x, inner.y + 68, inner.w, inner.h - 82 - below)) + 14
+    y = story(ui, story_text(mark), Box(inner.x, inner.y + 68, inner.w, inner.h - 82 - below)) + 14
     if credit:
         y += ui.paragraph(Box(inner.x, y - 6, inner.w, 80), credit, 13, c.third) + 6
     wide = 46.0 + ui.text_width(translate("Hot seat"), 14)

@@ -14,14 +14,14 @@ from sim.gui.place_names import localised_name
 from sim.gui.screens.common.map_preview import PreviewData, land_of
 from sim.report.names import sentence_case
 from sim.scenario.errors import ScenarioError
-from sim.scenario.load import load
+from sim.scenario.load import load_for_runs
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.start_dates import day_of_beginning
 from sim.scenario.reader.discovery import MAIN_FILE, scenario_folder, shipped
 from sim.vocab.calendar import DAYS_IN_YEAR
 
-FIRST = ("real-timeline", "tutorial")
+FIRST = ("real-timeline", "siberia", "preserved-ussr", "tutorial")
 """The shipped scenarios listed first. The others follow in id order."""
 
 
@@ -80,7 +80,7 @@ class ScenarioList:
     """Loads the named scenarios (ids or paths), then all shipped ones. Each is available as soon as it is loaded."""
 
     def __init__(self, named: tuple[str, ...] = ()) -> None:
-        every = (*named, *sorted(shipped(), key=lambda id: (id not in FIRST, id)))
+        every = (*named, *sorted(shipped(), key=lambda id: (FIRST.index(id) if id in FIRST else len(FIRST), id)))
         self.ids: tuple[str, ...] = tuple(dict.fromkeys(every))
         self.titles = {id: title_on(id) for id in shipped()}
         """Titles of the shipped scenarios, shown until they are loaded."""
@@ -96,7 +96,7 @@ class ScenarioList:
                 return
             known = (id, chosen["language"], edit)
             try:
-                world = _known.get(known) or world_of(id, load(id).scenario)
+                world = _known.get(known) or world_of(id, load_for_runs(id).scenario)
                 if id in of_ours:
                     _known[known] = world
                 self.loaded[id] = world

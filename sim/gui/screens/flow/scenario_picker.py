@@ -1,17 +1,22 @@
 """The choice of a world on the opening screen: a row of featured scenarios, the list of all, and a scenario's map."""
 
-from sim.gui.i18n import translate, translate_plural
+from pathlib import Path
+
+from sim.gui.i18n import choose, chosen, language_name, languages, translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
 from sim.gui.kit.scenes import draw_scene
-from sim.gui.kit.widgets import button
+from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import button, drop_down, explain
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.map_preview import Previews, draw_legend
 from sim.gui.screens.flow.protocols import MenuState
 from sim.gui.screens.flow.scenario_loader import ScenarioList, ScenarioSummary, scene_of
+from sim.gui.settings import save_settings
 from sim.report.names import sentence_case
+from sim.scenario.models.schema import Scenario
 
 WORLD = "real-timeline"
 """The default scenario of the opening screen."""
@@ -49,7 +54,9 @@ def featured_tile(ui: Ui, opening: MenuState, id: str, box: Box) -> None:
         elif scenario is not None and scenario.bookmarks:
             title = scenario_text(next(iter(scenario.bookmarks.values())).title, title)
     else:
-        scene, title = (scene_of(id, scenario), localised_name(scenario.title)) if scenario is not None else ("night", id)
+        scene, title = (
+            (scene_of(id, scenario), localised_name(scenario.title)) if scenario is not None else ("night", Path(id).stem)
+        )
     hit = ui.hit(f"opening.world.{id}", box, text=title, state="on" if on else "", group="opening.featured")
     ui.box(box, c.panel, 7, c.gold if on else c.edge if hit.hovered else c.line, 2.4 if on else 1.0)
     draw_scene(ui, scene, box.inset(2), 6, 0.0, c.panel, 0.66 if on or hit.hovered else 0.74)
@@ -63,16 +70,37 @@ def featured_tile(ui: Ui, opening: MenuState, id: str, box: Box) -> None:
         opening.choose_world(id)
 
 
+def language_choice(ui: Ui, opening: MenuState, scenario: Scenario, row: Box) -> float:
+    """Offer the further languages of a scenario's title at the right of a row, and return the width that is left."""
+    codes = ["", *(code for code in scenario.title if code not in languages())]
+    if len(codes) == 1:
+        return row.w
+    settings = opening.app.settings
+    current = codes.index(settings.scenario_language) if settings.scenario_language in codes else 0
+    names = [language_name(code or chosen["language"]) for code in codes]
+    picked = drop_down(ui, "opening.language", row._replace(x=row.right - 140, w=140), names, current)
+    if picked != current:
+        settings.scenario_language = codes[picked]
+        choose(settings.language, settings.scenario_language)
+        if not opening.app.headless:
+            save_settings(settings)
+    return row.w - 150
+
+
 def world_map(ui: Ui, previews: Previews, world: ScenarioSummary, box: Box) -> None:
     """Draw a scenario's map on its first day, with the legend below."""
     previews.draw(ui, box._replace(h=box.h - 46), world.id, world.land)
     draw_legend(ui, Box(box.x, box.bottom - 40, box.w, 40), world.land)
 
 
-def all_worlds(ui: Ui, opening: MenuState, worlds: ScenarioList, box: Box) -> None:
-    """Draw a scrolling list of every scenario."""
+def all_worlds(ui: Ui, opening: MenuState, worlds: ScenarioList, box: Box, folder: Path | None = None) -> None:
+    """Draw a scrolling list of every scenario, and below it the folder for the user's own."""
     ui.text(box.x, box.y, translate("Choose a scenario"), 25, ui.colours.text, "medium", most=box.w)
-    area, columns = Box(box.x, box.y + 42, box.w, box.h - 42), max(1, int(box.w // TILE_WIDE))
+    if folder is not None:
+        words = translate("Your own scenarios are listed first. Put them in {folder}", folder=folder)
+        ui.text(box.x, box.bottom - 20, words, 14, ui.colours.second, most=box.w)
+        explain(ui, "opening.folder", Box(box.x, box.bottom - 22, box.w, 22), lambda: Tip(str(folder)))
+    area, columns = Box(box.x, box.y + 42, box.w, box.h - 72), max(1, int(box.w // TILE_WIDE))
     wide = (area.w - 12 - GAP * (columns - 1)) / columns
     high, rows = CARD, -(-len(worlds.ids) // columns)
     with scroll(ui, "opening.all", area, (high + GAP) * rows) as top:
@@ -89,7 +117,7 @@ def world_tile(ui: Ui, opening: MenuState, worlds: ScenarioList, id: str, box: B
     """Draw one scenario tile."""
     c, world = ui.colours, worlds.loaded.get(id)
     on = id == opening.world
-    title = world.title if world else worlds.titles.get(id) or sentence_case(id.replace("-", " "))
+    title = world.title if world else worlds.titles.get(id) or sentence_case(Path(id).stem.replace("-", " "))
     hit = ui.hit(f"opening.all.{id}", box, text=title, state="on" if on else "", group="opening.all")
     ui.box(box, c.panel, 9, c.gold if on else c.edge if hit.hovered else c.line, 2.4 if on else 1.0)
     scene = Box(box.x + 2, box.y + 2, box.w - 4, PICTURE)
@@ -98,7 +126,9 @@ def world_tile(ui: Ui, opening: MenuState, worlds: ScenarioList, id: str, box: B
         fault = worlds.faults.get(id)
         ui.text(box.x + 16, y, title, ui.fitting(title, 17, box.w - 28, "bold", 13), c.second, "bold", most=box.w - 28)
         told = fault or translate("loading …")
-        ui.text(box.x + 16, y + 28, told, 13, c.bad if fault else c.third, most=box.w - 28)
+        told = told.replace(id, Path(id).name, 1)  # the whole path would leave no room for the cause
+        for place, line in enumerate(ui.lines_within(5, told, box.w - 28, 13)):
+            ui.text(box.x + 16, y + 28 + 18 * place, line, 13, c.bad if fault else c.third, most=box.w - 26)
         return
     draw_scene(ui, world.scene, scene, 8, 0.5)
     years = f"{world.first.year}" if world.first.year == world.last.year else f"{world.first.year}–{world.last.year}"

@@ -1,0 +1,55 @@
+"""The start screen lists the scenarios in the user's own folder, and offers their further languages."""
+
+from pathlib import Path
+from shutil import copytree
+
+import pytest
+from gui.stage import Stage
+
+from sim.game.session import Game
+from sim.gui import i18n
+from sim.gui.map import adapter
+from sim.gui.place_names import translated
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
+
+EXAMPLE = Path(__file__).parents[3] / "docs" / "examples" / "warsaw-pact"
+
+
+@pytest.fixture(autouse=True)
+def own_folder(tmp_path, monkeypatch):
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    yield tmp_path / "scenarios"
+    i18n.choose("en")
+
+
+def test_own_scenarios_head_the_list_and_a_broken_one_says_why(own_folder, monkeypatch):
+    monkeypatch.setattr("sim.gui.screens.flow.scenario_loader.shipped", lambda: ())
+    pact = copytree(EXAMPLE, own_folder / "pact")
+    (own_folder / "broken.yaml").write_text("format: 3\nid: [")
+    (own_folder / "notes.txt").write_text("not a scenario")
+    stage = Stage(lambda app: OpeningScreen(app, world="tutorial"))
+    stage.click("opening.worlds")
+    stage.step()
+    stage.app.top.listed.wait()
+    stage.step()
+    assert stage.app.top.listed.ids == (str(own_folder / "broken.yaml"), str(pact), "tutorial") and stage.has("broken.yaml:2")
+    stage.click(f"opening.all.{pact}")
+    stage.until(lambda: stage.has("The hot summer"), 60)
+    stage.click("opening.language")
+    stage.key("down")
+    stage.key("enter")
+    stage.step(count=2)
+    assert stage.has("Gorące lato") and stage.has("Polska") and stage.has("No general strike")
+    stage.app.close()
+
+
+def test_cards_and_names_use_the_further_language_and_bases_their_coordinates():
+    game = Game.start(str(EXAMPLE), 1, {"POL": "person"}, bookmark="hot-summer")
+    stage = Stage(lambda app: GameScreen(app, game), scenario_language="pl")
+    stage.until(lambda: stage.has("Okrągły stół"), 30)
+    assert translated(game.names).words("states", "POL") == "Polska"
+    ground = stage.app.top.ground
+    marks = adapter.marks(ground.view.snapshot, ground.territory, ground.seen(stage.ui)[0], ground.capitals, sites=ground.sites)
+    assert [base.at for base in marks.bases] == [(16.16, 51.21), (13.47, 52.17)]
+    stage.app.close()
