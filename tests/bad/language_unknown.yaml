@@ -1,7 +1,7 @@
-# expect: language_unknown.yaml:4:9: error: title has no key "de" [unknown-key]
+# expect: language_unknown.yaml:4:9: error: title has no key "ger" [unknown-key]
 format: 2
 id: broken
-title: {de: "Kaputt"}
+title: {ger: "Kaputt"}
 span: {from: 2000-01-01, to: 2001-12-31}
 focus: PACT
 states:

@@ -1,4 +1,4 @@
-# expect: text_in_an_unknown_language.yaml:39:18: error: measures.calm.title has no key "fr" [unknown-key]
+# expect: text_in_an_unknown_language.yaml:39:18: error: measures.calm.title has no key "french" [unknown-key]
 format: 2
 id: broken
 title: {en: "Broken"}
@@ -36,4 +36,4 @@ events:
     at: 2000-05-04
     crisis: {kind: unrest, target: BET}
 measures:
-  calm: {title: {fr: Calme}, unit: share, expression: stability(BET)}
+  calm: {title: {french: Calme}, unit: share, expression: stability(BET)}

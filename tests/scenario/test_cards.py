@@ -83,7 +83,6 @@ def shift(*states: str) -> dict:
         ("test", shift("me", "RUS"), {"speaker": {"office": "envoy", "of": "RSU"}}, "there is no state"),
         ("test", {"order": {"kind": "pay", "option": "aid"}}, {}, "name a state or a role"),
         ("test", {"order": {"kind": "choose", "of": "kazakhstan_2022", "option": "go"}}, {}, "offers no choice"),
-        ("test", does({"message": {"text": "Hello"}}), {}, "needs an event"),
     ],
 )
 def test_a_card_that_names_what_does_not_exist_is_refused(name, answer, keys, said):

@@ -79,7 +79,8 @@ def test_every_check_can_find_something():
             one(review)
             if review.faults:
                 silent.discard(one.__name__)
-    assert silent == {"check_numbers"}  # see test_ids_that_share_a_number_are_refused
+    # See test_ids_that_share_a_number_are_refused, and test_own_borders.py for the checks that need further files.
+    assert silent == {"check_numbers", "check_borders", "check_embedded_size"}
 
 
 def validated_text(text: str):
@@ -221,6 +222,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
         path for path in found if {"answered", "follows"} & {*path}
     }  # `sim.scenario.bytecode.compile_cards` looks these up
     defines |= {path for path in found if {"fallen", "stands"} & {*path}}  # these name places of crises: `place_errors`
+    defines |= {("map", "borders", "*", "owner"), ("record",)}  # a country of the map, and a shipped scenario
     defines |= {("bases", "*", "piece")}  # `check_bases` looks it up: tests/bad/base_on_undeclared_land.yaml
     # `check_history` (sim/scenario/validation/risks.py) only warns of unknown ids under `patrons`, `risk` and `explains`, and
     # those under `reference` are ignored. This is deliberate: a variant that removes a state must still load.

@@ -37,8 +37,6 @@ def mod(tmp_path):
     """Return a function that writes a mod of the manual's example. The mod's own lines begin with line 5."""
     parent = copytree(DOCS / "examples" / "warsaw-pact", tmp_path / "pact")
     (parent / "game.yaml").write_text((parent / "game.yaml").read_text("utf-8") + FOLLOWER, "utf-8")
-    story = (parent / "story.yaml").read_text("utf-8").replace("      - base: {base: wuensdorf, state: close}\n", "")
-    (parent / "story.yaml").write_text(story, "utf-8")
 
     def write(text: str) -> Path:
         (tmp_path / "mod.yaml").write_text(f"format: 3\nid: mod\ntitle: A mod\nextends: pact\n{text}\n", "utf-8")

@@ -174,3 +174,8 @@ def test_a_photograph_is_turned_upright_and_reduced(tmp_path):
     Image.new("CMYK", (2560, 1920)).save(out, "JPEG", exif=exif)
     (tmp_path / "art" / "photo.JPG").write_bytes(out.getvalue())
     assert scenes.picture(load(tmp_path).scenario.bookmarks["start"].scene).get_size() == (960, 1280)
+
+
+def test_more_than_a_save_can_hold_is_refused(tmp_path, monkeypatch):
+    monkeypatch.setattr("sim.scenario.validation.check_borders.MAX_EMBEDDED", 100_000)
+    assert errors(write(tmp_path)) == [("too-large", "scenario.yaml", 19)]

@@ -15,6 +15,7 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.models.start_dates import with_beginnings
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
+from sim.scenario.reader.text_files import MAX_FAULTS
 from sim.scenario.validation.check_borders import check_borders
 from sim.scenario.validation.check_events import check_dates
 from sim.scenario.validation.checks import consistency_errors
@@ -62,7 +63,7 @@ def _diagnose(written: MergedSource) -> Diagnosis:
     if scenario is None:
         # A card's error is repeated in its hidden events, under a name that the author has never seen.
         faults = [fault for fault in faults if not _is_hidden(fault.path)] or faults
-        return Diagnosis(faults + unknown + _errors_in_the_rest(written))
+        return Diagnosis(faults + unknown + (_errors_in_the_rest(written) if len(faults) < MAX_FAULTS else []))
     scenario = with_beginnings(scenario)
     names = Names.of(scenario)
     faults += unknown + consistency_errors(ValidationContext(scenario, written))

@@ -12,6 +12,7 @@ from pydantic import ValidationError
 from sim.scenario.errors import ID_RULE, Diagnostic, did_you_mean, nearest, quote
 from sim.scenario.models.common import UNKNOWN_WORD
 from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
+from sim.scenario.models.languages import LANGUAGE_CODES
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.suggestions import (
     id_called,
@@ -35,6 +36,8 @@ A_DAY = "a date is written"
 """The start of the message for a malformed date."""
 MISSING, EXTRA = "missing", "extra_forbidden"
 """Pydantic error types."""
+MAX_DESCRIBED = 10 * MAX_FAULTS
+"""Further errors are only counted, since finding a remedy for each of many thousands would take minutes."""
 
 
 class ValidationIssue(NamedTuple):
@@ -88,10 +91,12 @@ def _faults(written: MergedSource, error: ValidationError) -> list[Diagnostic]:
     complaints = [_complaint(written.data, found) for found in error.errors(include_url=False, include_input=False)]
     roots = _roots(complaints)
     faults = _mapping_faults(written, roots)
-    faults += [_fault(written, one) for one in roots if one.sort not in (MISSING, EXTRA)]
+    others = [one for one in roots if one.sort not in (MISSING, EXTRA)]
+    unseen = len(others[MAX_DESCRIBED:])
+    faults += [_fault(written, one) for one in others[:MAX_DESCRIBED]]
     faults.sort(key=lambda fault: _order(written, fault))
     if len(faults) > MAX_FAULTS:
-        message = f"{len(faults) - MAX_FAULTS} more errors are not shown"
+        message = f"{len(faults) + unseen - MAX_FAULTS} more errors are not shown"
         faults[MAX_FAULTS:] = [written.fault("too-many-faults", (), message)]
     return faults
 
@@ -209,6 +214,9 @@ def _bad_key(written: MergedSource, complaint: ValidationIssue, shape: Shape | N
     choices = shape.key_names() if shape else ()
     if complaint.sort == "string_pattern_mismatch":
         return written.fault("bad-id", path, f"{quote(key)} is not a valid id", ID_RULE, at_key=True)
+    if complaint.sort == "literal_error" and tuple(choices) == LANGUAGE_CODES:
+        suggestion = remedy_for_key(written, path, shape) or "a language is a two-letter code of ISO 639-1, such as en, ru or de"
+        return written.fault("unknown-key", path, f"{dotted(path[:-1])} has no key {quote(key)}", suggestion, at_key=True)
     if complaint.sort == "literal_error":
         suggestion = remedy_for_key(written, path, shape) or did_you_mean(key, choices) or f"one of {', '.join(choices)}"
         return written.fault("unknown-key", path, f"{dotted(path[:-1])} has no key {quote(key)}", suggestion, at_key=True)
