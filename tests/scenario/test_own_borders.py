@@ -119,6 +119,7 @@ def test_the_cut_atlas_has_each_border_once_with_the_right_sides(tmp_path):
         (feature([[6, 49], [9, 52], [9, 49], [6, 52]], id="BOW"), "bad-border", "self-intersection at 7.5 50.5"),
         (feature(box(-40, 30, -39, 31), id="SEA"), "bad-border", "encloses no land"),
         (feature(box(1e6, 6e6, 2e6, 7e6), id="METRES"), "bad-border", "WGS 84"),
+        (feature(box(6, 49, 7, 50), id="W", name="West\0"), "bad-border", "U+0000"),
         (feature(box(6, 49, 7, 50)), "bad-border", "no id"),
         (feature(box(6, 49, 7, 50), id="DDR"), "bad-border", "already used in line 2"),
         (feature(box(6, 49, 7, 50), id="W", within="DEUT"), "unknown-land", "DEU"),

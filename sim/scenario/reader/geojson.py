@@ -10,7 +10,7 @@ from typing import Any
 
 from sim.scenario.errors import ID_RULE, Diagnostic, ScenarioError, Source, quote
 from sim.scenario.reader.document import Document
-from sim.scenario.reader.text_files import MAX_FAULTS, decoded, source_of
+from sim.scenario.reader.text_files import FORBIDDEN, MAX_FAULTS, decoded, source_of
 
 WEST, EAST, POLE = -180, 191, 90
 """The limits of coordinates in degrees. Longitudes may continue past 180 to the Bering Strait, where the map is cut."""
@@ -99,6 +99,12 @@ def _entry(feature: Any) -> tuple[str, dict[str, Any]]:
         cause = "this feature has no id" if piece is None else f"{quote(piece)} is not an id: {ID_RULE}"
         raise InvalidFeature(cause, 'give it "properties": {"id": "DDR"}')
     entry = {key: properties[key] for key in ("name", "owner", "within") if key in properties}
+    name = entry.get("name")
+    for text in name.values() if isinstance(name, dict) else [name]:
+        if isinstance(text, str) and (odd := FORBIDDEN.search(text)):
+            raise InvalidFeature(
+                f"the name of {piece} contains the character U+{ord(odd[0]):04X}", "delete this invisible character"
+            )
     if isinstance(entry.get("within"), str):  # the attribute table of a GIS holds no lists
         entry["within"] = entry["within"].replace(",", " ").split()
     return piece, entry | {"outline": in_parts(_well_known_text(piece, feature.get("geometry")))}

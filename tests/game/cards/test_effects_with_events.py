@@ -88,9 +88,7 @@ def test_an_effect_expires_on_its_day(tmp_path):
 
 
 def test_a_crisis_is_fought_over_its_own_places(tmp_path):
-    game = answered(
-        tmp_path, "{crisis: {kind: unrest, target: me, intensity: 0.8, places: {pecs: {name: Pecs, kind: city, at: [18.2, 46.1]}}}}"
-    )
+    game = answered(tmp_path, "{crisis: {kind: unrest, target: me, places: {pecs: {name: Pecs, kind: city, at: [18.2, 46.1]}}}}")
     days_pass(game, 1)
     world = game.space.world
     (crisis,) = world.crises[(world.crises["stage"] == kinds.CRISIS_OPEN) & (world.crises["target"] == game.names.state("HUN"))]
