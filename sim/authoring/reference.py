@@ -27,6 +27,7 @@ from sim.scenario.bytecode.expressions import type_name
 from sim.scenario.models.common import Strict
 from sim.scenario.models.effects import EFFECTS, EffectBody
 from sim.scenario.models.introspection import Shape, fields_of
+from sim.scenario.models.languages import LANGUAGE_CODES
 from sim.scenario.models.short_text import MaxLength
 from sim.scenario.models.triggers import narrowed_by
 from sim.script.opcodes import A_NUMBER, OPCODES
@@ -136,6 +137,8 @@ def _choices_within(field: FieldInfo) -> str:
     item = shape.child(0)
     of_list = item.choices() if item is not None else ()
     keys = () if of_list or any(isinstance(way.annotation, type) for way in shape.alternatives()) else shape.key_names()
+    if keys == LANGUAGE_CODES:
+        return " by language"
     return f" of {', '.join(of_list)}" if of_list else f" by {', '.join(keys)}" if keys else ""
 
 
