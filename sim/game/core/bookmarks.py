@@ -70,7 +70,7 @@ def last_day(scenario: Scenario, bookmark: BookmarkEntry, length: str) -> date:
     """Return the last day of a game. Raises ValueError for an unknown length."""
     if length not in LENGTHS:
         raise ValueError(f"a game lasts {', '.join(LENGTHS)}, not {length!r}")
-    evening = date(min(bookmark.day.year + YEARS, date.max.year), 12, 31)
+    evening = bookmark.evening or date(min(bookmark.day.year + YEARS, date.max.year), 12, 31)
     if not bookmark.seats:  # the first day of a scenario, which may be shorter than any length
         evening = min(evening, scenario.span.last)
     return {HOUR: bookmark.until, EVENING: evening, CAMPAIGN: max(scenario.span.last, evening)}[length]

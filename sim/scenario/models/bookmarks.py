@@ -64,6 +64,9 @@ class BookmarkEntry(Strict):
 
     day: Day
     until: Day = Field(description="the last day of the shortest (one-hour) game")
+    evening: Day | None = Field(
+        None, description="the last day of an evening's game; by default the end of the fourth year after the bookmark's"
+    )
     title: Title
     line: Line = Field(description="summary shown below the picture")
     story: Story = Field(description="briefing shown to the player before the first day")
