@@ -22,7 +22,10 @@ REQUIRED = {
     GOAL: ("title", "won", "lost"),
 }
 """Keys that a new entry must have. One with at most half of them is taken as a change of an inherited entry."""
-SIMULATED = ("states", "pairs", "disputes", "organisations", "units", "bases", "hazards", "parameters", "history", "focus")
+SIMULATED = (
+    "states", "pairs", "disputes", "organisations", "units", "bases", "hazards", "parameters", "history", "focus", "routes",
+    "stocks", "supplies", "budgets", "garrisons",
+)  # fmt: skip
 """Sections in which a change alters history from the first day."""
 ONLY_SHOWN = ("name", "short", "flag", "at", "briefing", "playable", "difficulty", "objectives", "source", "note", "title")
 """Keys of their entries that no run reads."""
@@ -79,6 +82,9 @@ def first_difference(base: MergedSource, own: MergedSource, cut: Iterable[KeyPat
             days += dates or ([first_day] if base.value(path[:2]) is not None else [])
         elif path[0] in SIMULATED:
             days.append(first_day)
+    forced = own.data.get("choices")
+    dates = (base.value(("events", name, "at")) for name in (forced if isinstance(forced, dict) else ()))
+    days += [day for day in dates if isinstance(day, str)]
     start = own.value(("span", "from"))
     days += [min(start, first_day)] if isinstance(start, str) and start != first_day else []
     return min(days, default=None)
