@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pygame
 import pytest
-from gui.games import game_on
+from gui.games import game_on, under_consensus
 from gui.stage import Stage, presses
 
 import sim.gui
@@ -148,7 +148,7 @@ def test_enter_that_is_held_presses_once():
 @pytest.fixture
 def motion():
     """Kazakhstan's motion of January 2022 before the council."""
-    game = game_on("2022-01-05")
+    game = under_consensus(game_on("2022-01-05"))
     one = next(one for one in game.waiting("KAZ") if one.kind == "appeal")
     assert game.give(Order("KAZ", "appeal", "peacekeepers", one.subject, 0.0, None, str(one.organisation))) is None
     while not game.motions():
@@ -156,6 +156,7 @@ def motion():
     stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), reduced_motion=True)
     stage.app.top.show("council")
     stage.step(count=3)
+    stage.click("council.side.all")
     yield stage
     stage.app.close()
 
@@ -163,9 +164,12 @@ def motion():
 def test_a_lever_is_one_order_at_the_price_that_it_names_and_one_that_gains_nothing_is_none(motion):
     view, pressed, idle = motion.app.top.view, [], []
     for voter in [one for one in view.motion(view.shown).voters if one.state != "KAZ" and one.barred is None]:
-        motion.click(f"council.member.{voter.state}")
-        offers = [note for note in motion.ui.notes if note.text.startswith("lobby") and " 6 points" in note.text]
-        for lever in [note for note in offers if motion.ui.place_of(note.id)]:
+        if not motion.has(f"Why {view.state_name(voter.state)}"):
+            motion.click(f"council.member.{voter.state}")
+        id = f"council.lever.{voter.state}.lobby.do.6"
+        while motion.ui.place_of(id) and voter.state not in idle:  # until another call would gain nothing
+            lever = motion.note(id)
+            assert "6 influence" in lever.text
             before = len(view.game.course.entries)
             motion.click(lever.id)
             entries = [(entry["whom"], entry["value"]) for entry in view.game.course.entries[before:]]
@@ -232,7 +236,7 @@ def test_screens_hear_through_the_kit_alone():
 def test_what_was_ordered_is_gone_from_the_purse_at_once(motion):
     view = motion.app.top.view
     before = view.free()
-    lever = next(note for note in motion.ui.notes if note.text.startswith("lobby Armenia") and " 6 points" in note.text)
+    lever = next(note for note in motion.ui.notes if note.id.endswith(".lobby.do.6"))
     motion.click(lever.id)
     assert view.free() == (before[0] - 6.0, before[1])
     assert motion.note("top.influence").text == f"Influence {before[0] - 6.0:.0f}"

@@ -16,10 +16,11 @@ from sim.gui.screens.flow.dialogs import DIALOGS, draw_dialog
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
 from sim.orders.dispatch import ANSWERS
+from sim.orders.order import Order
 from sim.report.choices import scripted_choice
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.name_index import SORTS
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 
 PLACEHOLDER = re.compile(r"\b[Oo]ption[ _]?\d|^[Cc]hoose$|TODO|\w_\w|\{\w*\}|\bNone\b|\bnan\b")
 """What no sentence for a player holds: a numbered option, a name of the code, a value that was not filled in."""
@@ -123,6 +124,8 @@ def test_no_dialog_shows_a_placeholder_or_an_id(world):
     for clause in view.clauses(scenario.focus)[:: 1 if world == WITH_MUCH_OF_THEIR_OWN[0] else 9]:
         read.app.ui.memory["amend.clause"] = clause.clause
         seen["amend"] += read.words("amend", scenario.focus)
+    seen["contingents"] = read.words("contingents", 700_000)
+    seen["breach"] = read.words("breach", (Order(read.state, "vote", "no"), "You promised a yes vote."))
     for name in DIALOGS.keys() - seen.keys():
         seen[name] = read.words(name)
     assert game.day == game.first_day and seen.keys() == DIALOGS.keys()
@@ -143,12 +146,20 @@ def decisions(read: Read, kind: str) -> list[str]:
             row.kind, row.event, row.aggressor = sort, -1, (state + 1) % len(world.states) if sort <= 2 else -1
             found += read.words("decision", read.asked(number, crisis, focus, every if kind == "appeal" else 0b1110))
         return found
+    if kind in ("deal", "keep"):
+        deal, sides, other = world.deals[0], world.promises[0], (state + 1) % len(world.states)
+        deal.number, deal.stage, deal.giver, deal.proposer, deal.taker = 1, deals.OFFERED, other, other, state
+        deal.opened, deal.money = read.game.day, 5.0
+        sides["term"], sides["due"] = (deals.MONEY, deals.STAY), read.game.day + 7
+        return read.words("decision", read.asked(number, 1, focus))
     if kind == "vote":
         serial = motion(read)
         return read.words("decision", read.asked(number, serial, focus, 0b11110))
     if kind == "contribute":
         force = world.deployments[0]
         force.serial, force.stage, force.host, force.organisation = 700_000, kinds.MOBILISING, state, focus
+        world.contingents["asked"][0, state] = 400.0
+        world.contingents["unit"][0], world.contingents["lifter"][0] = -1, -1
         return read.words("decision", read.asked(number, 700_000, focus, value=400.0))
     if kind == "consent":
         found = read.words("decision", read.asked(number, crisis, focus))
