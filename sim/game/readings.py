@@ -24,6 +24,7 @@ from sim.orders.dispatch import OpenDecision, open_decisions
 from sim.orders.meter_readings import Meters, read_meters
 from sim.orders.troop_orders import theatre_of
 from sim.report.events import ChronicleEvent
+from sim.report.motions import describe_motion
 from sim.report.ruling_view import RulingView, decided
 from sim.report.theatres import TheatreView, place_names, seen_theatre
 from sim.scenario.models.name_index import Names
@@ -55,7 +56,9 @@ class GameReadings(Bargaining, GameClock):
         del told[self.seen_events :]
         if len(told) == self.seen_events:
             return told
-        ruled = {one.serial: one.motion for one in self.rulings}
+        motions = self.space.world.proposals
+        ruled = {int(row.serial): describe_motion(row, self.names) for row in motions[motions["stage"] == kinds.PROPOSAL_OPEN]}
+        ruled |= {one.serial: one.motion for one in self.rulings}
         for one in event_details.events_with_context(
             self.course.events[len(told) : self.seen_events], self.names, ruled, self.rulings, told
         ):

@@ -152,9 +152,11 @@ def after_fight(cabinet: AdvisersView) -> list[str]:
     if not (past.guests or past.sent):
         return []
     cards = {name: cabinet.cards[name] for name in cabinet.aftermaths}
-    returns = [name for name, card in cards.items() if card.past is not None and card.past.sent]
+    returns = {name: card.past.sent for name, card in cards.items() if card.past is not None and card.past.sent}
     guests = [name for name in cards if name not in returns]
-    due = [name for name in returns if name not in ledger.dealt and world.states["troops_abroad"][cabinet.place] == 0.0]
+    is_serving = (world.deployments["serial"] > 0) & (world.contingents["troops"][:, cabinet.place] > 0.0)
+    abroad = {cabinet.game.names.states[host] for host in world.deployments["host"][is_serving]}
+    due = [name for name, hosts in returns.items() if name not in ledger.dealt and abroad.isdisjoint(hosts)]
     is_fresh = all(ledger.month - ledger.dealt[name] >= RESTS for name in guests if name in ledger.dealt)
     return due + guests if past.guests and is_fresh and hottest(world, cabinet.place) == 0.0 else due
 

@@ -314,11 +314,11 @@ class Advisers:
             return season_price(float(parameters["mediation_cost"]))
         return season_price(float(parameters["postponement_cost"])) if order.get("option") == "postpone" else 0
 
-    def refusal(self, name: str, answer: str) -> str:
-        """Return why an answer is unavailable today, or "" if it is available."""
+    def refusal(self, name: str, answer: str, whom: str | None = None) -> str:
+        """Return why an answer is unavailable today, or "" if it is available. `whom` defaults to `whom_of`."""
         if name in self.ledger.settled:
             return Message("this card is settled")
-        whom = self.whom_of(name)
+        whom = self.whom_of(name) if whom is None else whom
         if not self.is_offered(name, answer, whom):
             return Message("events took another course in this game")
         return self.obstacle(name, answer, whom)

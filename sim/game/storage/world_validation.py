@@ -8,6 +8,7 @@ from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
 from sim.world.fields import Field
 from sim.world.layout import Setting
+from sim.world.tables.history import SPARE
 
 REFERENCES = {
     "states": """now.outcome_state states.heir organisations.leading organisations.chair organisations.secretary procedures.veto
@@ -62,7 +63,7 @@ class WorldValidator:
         return int(getattr(self._setting if table == "grounds" else self._space.world, table).shape[-1])
 
     def _bounds_of(self, table: str, field: Field) -> tuple[int, int]:
-        name = f"{table}.{field.name}"
+        name = f"{table.removeprefix(SPARE)}.{field.name}"
         if name in _TARGETS:
             low = -1 - self._length("organisations") if name in MAY_BE_ORGANISATIONS else -2 if table == "pieces" else -1
             return max(low, 0) if table == "fading" or name == "now.focus" else low, self._length(_TARGETS[name]) - 1

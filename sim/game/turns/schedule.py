@@ -158,6 +158,7 @@ class Schedule:
             world.theatres["crisis"],
             world.formations["men"] > 0.0,
             world.states["troops_abroad"] > 0.0,
+            world.deployments["serial"],
         )
         return tuple(part.tobytes() for part in parts)
 
