@@ -208,7 +208,7 @@ def test_most_weeks_are_told_without_an_exponential(u, rate):
 
 
 def test_tension_cools_to_its_floor_and_boldness_fades():
-    small = disputed()
+    small = disputed(usual_tension=0.4)
     small.world.states["boldness"][FOE] = -0.8
     for _ in range(12 * 80):
         call(disputes.cool, small.world, small.setting)

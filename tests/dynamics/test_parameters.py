@@ -7,7 +7,10 @@ import pytest
 import sim.dynamics
 from sim.world.params.dynamics import DYNAMICS_PARAMETERS
 
-SOURCES = "\n".join(path.read_text(encoding="utf-8") for path in sorted(Path(sim.dynamics.__file__).parent.glob("*.py")))
+FOLDER = Path(sim.dynamics.__file__).parent
+TRANSPORT = (FOLDER.parent / "world/journeys.py", FOLDER.parent / "world/routes.py")
+"""The rules of transport, which the dynamics share with forecasts."""
+SOURCES = "\n".join(path.read_text(encoding="utf-8") for path in (*sorted(FOLDER.glob("*.py")), *TRANSPORT))
 
 
 @pytest.mark.parametrize("parameter", DYNAMICS_PARAMETERS, ids=lambda parameter: parameter.name)

@@ -54,7 +54,7 @@ def test_a_reward_helps_and_is_paid_for():
     assert money > 500.0 and stability > 0.5 and price < 500.0 and affinity > 0.5
 
 
-def test_purses_fill_by_size_and_what_lies_idle_fades_so_that_no_ceiling_is_reached():
+def test_idle_money_fades_below_its_ceiling_and_influence_fills_to_a_cap_by_size():
     small = small_world()
     small.world.states["treasury"] = 0.0
     small.world.organisations["chair"][0] = -1
@@ -65,8 +65,9 @@ def test_purses_fill_by_size_and_what_lies_idle_fades_so_that_no_ceiling_is_reac
     assert states["treasury"][LEADER] > states["treasury"][SMALL] > 0.0
     ceiling = p.treasury_years * p.treasury_share * 50_000.0
     assert 0.6 * ceiling < states["treasury"][SMALL] < 0.9 * ceiling
-    assert states["influence"][SMALL] < states["influence"][LEADER] < p.influence_most
-    assert states["influence"][SMALL] < 0.9 * p.influence_small
+    caps = [call(economy.influence_cap, small.world, small.setting, state) for state in (SMALL, LEADER)]
+    assert [states["influence"][SMALL], states["influence"][LEADER]] == caps
+    assert p.influence_small <= caps[0] < caps[1] == p.influence_most
 
 
 def test_the_chair_is_listened_to():

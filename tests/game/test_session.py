@@ -32,9 +32,12 @@ def play(one: Game, end: date) -> None:
 def test_a_game_without_people_is_the_compiled_run():
     one = game()
     assert one.advance(one.last_day + 1).why == THE_END
-    run = Run(one.beginning.start, 3)
+    run, batch = Run(one.beginning, 3), Run(one.beginning.start, 3)
     run.finish()
+    batch.finish()
     assert one.digest() == run.space.digest()
+    for table in ("states", "seats", "pairs", "chronicle", "rulings"):  # a batch has no goals, which must change nothing else
+        assert getattr(one.space.world, table).tobytes() == getattr(batch.space.world, table).tobytes(), table
 
 
 def test_day_by_day_is_the_same_game_as_in_one_go():

@@ -12,7 +12,7 @@ import pytest
 
 import sim.dynamics.opinion
 import sim.game.cards.catalog
-import sim.game.cards.meters
+import sim.living.meters
 import sim.world.params.judgement
 import sim.world.tables.polity
 
@@ -25,10 +25,10 @@ CHANGES = (
     (sim.world.params.judgement.__file__, r'("vote_habit",\s+)0\.5,', r"\g<1>0.55,"),
     (sim.world.tables.polity.__file__, r'( +flag\("present", .*\n)', NEW_FIELD),
     (sim.world.tables.polity.__file__, r'( +flag\("peace", .*\n)', NEW_FIELD),  # this renumbers the later clauses
-    (sim.game.cards.meters.__file__, r"PULL = 0\.11", "PULL = 0.12"),
-    (sim.game.cards.catalog.FILE, r"(?m)^( +days: )7$", r"\g<1>10"),
-    (sim.game.cards.catalog.FILE, r"(?ms)^(the-generals-want-the-keys:.*?^    )sign:", r"\1decree:"),
-    (ROOT / "scenarios/real-timeline/bookmarks.yaml", r"income: (\d\.\d)\b", r"income: \g<1>5"),
+    (sim.living.meters.__file__, r"MIDDLE_RISK = 0\.05", "MIDDLE_RISK = 0.06"),
+    (sim.game.cards.catalog.DATA / "home.yaml", r"(?m)^( +days: )60$", r"\g<1>70"),
+    (sim.game.cards.catalog.DATA / "home.yaml", r"(?ms)^(loan:.*?^    )borrow:", r"\1owe:"),
+    (ROOT / "scenarios/real-timeline/bookmarks.yaml", r"until: 1994-08-31", "until: 1994-09-30"),
     (ROOT / "scenarios/real-timeline/scenario.yaml", r"(span:.*to: )2024-12-31", r"\g<1>2025-12-31"),
 )
 

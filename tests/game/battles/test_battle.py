@@ -11,6 +11,7 @@ from brief import python
 from sim.game.battles.battle import HANDED_OVER, Battle, fight, given, is_left, led_by, next_turn
 from sim.game.session import Game
 from sim.game.storage import saves
+from sim.orders.card_actions import POINT
 from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
 from sim.vocab import theatre as words
@@ -73,7 +74,7 @@ def test_an_attack_frees_a_contested_place(streets):
 
 def test_who_brings_people_out_saves_lives_and_holds_less(capital):
     guard, evacuate = (capital.task(task, 1, CAPITAL) for task in ("guard", "evacuate"))
-    assert capital.outlook((evacuate,)).dead < capital.outlook((guard,)).dead
+    assert capital.outlook((evacuate,), 3000).dead < capital.outlook((guard,), 3000).dead
     assert held(capital, CAPITAL, evacuate) < held(capital, CAPITAL, guard)
 
 
@@ -156,10 +157,12 @@ def test_who_leads_is_not_bound_to_the_recorded_end_and_a_third_order_costs_infl
     slot = theatre_of(game.space, battle.serial)
     assert game.space.world.theatres["until"][slot] < NEVER
     orders = (battle.task("guard", 1, AIRPORT), battle.task("guard", 2, AIRPORT), battle.order("reinforce", 100.0))
-    left = game.cabinet.ledger.left
+    two = january(1, date(2022, 1, 6))
+    assert fight(two, battle.serial, "KAZ", orders[:2]) is None
     assert battle.price(orders) == 1 and fight(game, battle.serial, "KAZ", orders) is None
-    assert game.cabinet.ledger.left == left - 1
-    game.advance(game.day + 1, answers=False)
+    for one in (game, two):
+        one.advance(one.day + 1, answers=False)
+    assert game.cabinet.ledger.influence == pytest.approx(two.cabinet.ledger.influence - 1.0 / POINT)
     assert game.space.world.theatres["until"][slot] == NEVER
 
 

@@ -89,9 +89,10 @@ def test_two_governments_share_a_game_each_with_its_own_cards_and_purse(tmp_path
     mine.deal()
     other.deal()
     assert {card.name for card in mine.hand} != {card.name for card in other.hand}
-    before = other.ledger.levels, other.ledger.left, other.ledger.money
+    before = other.ledger.influence, other.ledger.money
     played(mine, judgement)
-    assert (other.ledger.levels, other.ledger.left, other.ledger.money) == before and other.ledger.taken == 0
+    assert (other.ledger.influence, other.ledger.money) == before and other.ledger.taken == 0
+    assert other.ledger.levels == game.meters("RUS") != mine.ledger.levels
     mine.close()
     assert other.is_open and not mine.is_open
     played(other, judgement)
@@ -109,7 +110,7 @@ def test_the_cards_of_every_world_speak_of_somebody():
 
 
 def test_a_state_in_a_card_has_its_article():
-    cabinet = Game.start("siberia", 1, {"NIC": "person"}, bookmark="an-ocean-away").cabinet
-    card = cabinet.dealt("cool-ally", "DOM")
-    assert card.say(card.entry.title) == "The Dominican Republic keeps its distance"
-    assert card.say("Ask {whom}.") == "Ask the Dominican Republic."
+    cabinet = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january").cabinet
+    card = cabinet.dealt("cool-ally", "USA")
+    assert card.say(card.entry.title) == "The United States keeps its distance"
+    assert card.say("Ask {whom}.") == "Ask the United States."

@@ -18,11 +18,10 @@ def started(*seats: str) -> Game:
     return Game.start("real-timeline", 1, dict.fromkeys(seats, "person"), bookmark="bloody-january")
 
 
-def with_event(tmp_path, effect: str, *seats: str) -> Game:
-    path = tmp_path / "fall.yaml"
-    event = f"events:\n  change: {{at: 2022-02-10, do: [{{{effect}}}]}}\n"
-    path.write_text(f"format: 3\nid: fall\ntitle: Fall\nextends: real-timeline\n{event}", encoding="utf-8")
-    return Game.start(str(path), 1, dict.fromkeys(seats, "person"), bookmark="bloody-january")
+def with_event(effect: str, *seats: str) -> Game:
+    """Start a game in which an unimportant event is replaced, because a variant would not inherit the bookmark."""
+    event = f"events.arms_prices_2004={{at: 2022-02-10, do: [{{{effect}}}]}}"
+    return Game.start("real-timeline", 1, dict.fromkeys(seats, "person"), overrides=[event], bookmark="bloody-january")
 
 
 def test_a_person_starts_with_what_the_computer_would_have():
@@ -39,7 +38,7 @@ def test_cards_and_orders_are_paid_from_the_same_stocks():
     assert cabinet.act(Act("ARM", "", "", "spent", influence=2.0, million=cabinet.month_money)) is None
     assert (cabinet.ledger.money, cabinet.ledger.influence) == pytest.approx((money - 1.0, influence - 2.0))
     assert states["influence"][cabinet.place] == pytest.approx(POINT * (influence - 2.0))
-    assert game.give(Order("ARM", "budget", "do", -1, cabinet.month_money)) is None
+    assert game.give(Order("ARM", "budget", "do", value=cabinet.month_money)) is None
     assert cabinet.ledger.money == pytest.approx(money - 2.0)
 
 
@@ -63,8 +62,8 @@ def test_a_result_records_the_true_change_of_the_meters():
 
 
 @pytest.mark.parametrize(("how", "cause"), [("ousted", "overthrow"), ("deposed", "coup"), ("voted_out", "election")])
-def test_the_game_stops_on_the_day_after_a_fall_and_goes_on_with_the_successor(tmp_path, how, cause):
-    game = with_event(tmp_path, f"leader_exit: {{state: ARM, how: {how}}}", "ARM")
+def test_the_game_stops_on_the_day_after_a_fall_and_goes_on_with_the_successor(how, cause):
+    game = with_event(f"leader_exit: {{state: ARM, how: {how}}}", "ARM")
     game.pass_time(date(2022, 4, 1), answers=False)
     fall = (date(2022, 2, 10).toordinal(), cause)
     assert (game.today, game.is_over, game.cabinet.ledger.fallen) == (date(2022, 2, 11), True, fall)
@@ -76,14 +75,14 @@ def test_the_game_stops_on_the_day_after_a_fall_and_goes_on_with_the_successor(t
     assert (game.today, game.cabinet.ledger.fallen, game.cabinet.ledger.falls) == (date(2022, 4, 1), None, [fall])
 
 
-def test_a_regular_succession_keeps_the_player_in_office(tmp_path):
-    game = with_event(tmp_path, "leader_exit: {state: ARM, how: died}", "ARM")
+def test_a_regular_succession_keeps_the_player_in_office():
+    game = with_event("leader_exit: {state: ARM, how: died}", "ARM")
     game.pass_time(date(2022, 4, 1), answers=False)
     assert game.today == date(2022, 4, 1) and game.in_office("ARM")
 
 
 def test_a_fall_ends_only_its_own_seat_and_survives_saving(tmp_path):
-    game = with_event(tmp_path, "leader_exit: {state: ARM, how: ousted}", "ARM", "RUS")
+    game = with_event("leader_exit: {state: ARM, how: ousted}", "ARM", "RUS")
     game.pass_time(date(2022, 4, 1), answers=False)
     played = game.space.world.states["played"]
     assert (game.today, game.in_office("ARM"), game.in_office("RUS")) == (date(2022, 4, 1), False, True)

@@ -3,6 +3,7 @@
 import pytest
 from world_sizes import WITH_MUCH_OF_THEIR_OWN
 
+from sim.game.cards.dealing import HAND
 from sim.game.session import Game
 from sim.scenario.load import load
 from sim.vocab import kinds
@@ -23,5 +24,5 @@ def test_a_world_without_a_record_has_lived_by_its_governments_judgement(world):
             if (bookmark.day - game.scenario.span.first).days > A_YEAR:  # before, a treaty may not have been signed yet
                 assert game.space.world.seats["status"][focus, game.names.state(state)] == kinds.MEMBER
                 assert game.space.world.events["granted"].any(), "somebody has been answered in all these years"
-            assert len(game.cabinet.deal()) >= 3
+            assert 1 <= len(game.cabinet.deal()) <= HAND
             assert any(card.name in game.scenario.cards for card in game.cabinet.hand)

@@ -20,6 +20,9 @@ def game() -> Game:
 
 def test_every_kind_of_initiative_is_offered(game):
     offered = {action.order.kind for action in game.actions("BLR")} | {"amend" if game.clauses("BLR") else ""}
+    motion = game.motions()[0]
+    bargains = (*game.offers(motion, "BLR"), *game.offers(motion, "BLR", side="no"), *game.demands(motion, "BLR"))
+    offered |= {one.order.kind for one in (*game.proposals("BLR"), *bargains)}
     wanted = {kinds.DECISION_KINDS[kind] for kind in CHECKS}
     assert wanted - offered <= {"mediate", "command"}, "mediation needs a fight between two others, an order troops in a crisis"
 

@@ -3,6 +3,7 @@
 import numpy as np
 import pytest
 
+from sim.game.diplomacy.available_orders import answer_order
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import AN_ANSWER, Game
 from sim.orders.edits import Refusal
@@ -61,6 +62,9 @@ def test_the_probability_read_is_the_one_that_the_judgement_votes_with(game, mot
     fork = Game.start("real-timeline", seed=3, governors={"KAZ": "person"})
     fork.advance(game.day, answers=False)
     assert fork.digest() == game.digest()
+    for offer in fork.waiting():  # ministers might accept it, which the reading does not assume
+        if offer.kind == "deal":
+            assert fork.give(answer_order(offer, "no")) is None
     fork.advance(answers=False)
     voted = {reason.state: reason.probability for reason in fork.rulings[-1].votes}
     assert fork.rulings[-1].serial == motion
