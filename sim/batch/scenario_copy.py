@@ -9,8 +9,8 @@ from sim.scenario.load import LoadedScenario
 from sim.scenario.merging.resolve import Resolved
 from sim.utils.atomic_files import write_atomically
 
-GAME_ONLY = ("cards", "bookmarks", "record")
-"""Sections that no batch reads. They are four fifths of the real timeline."""
+GAME_ONLY = ("cards", "record")
+"""Sections that no batch reads. Bookmarks are kept, because their goals are part of the built scenario and its digest."""
 
 
 def flat_scenario(loaded: LoadedScenario) -> bytes:
