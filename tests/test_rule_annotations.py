@@ -89,7 +89,6 @@ NOT_YET_ANNOTATED = {
     "sim/theatre/lifecycle.py",
     "sim/theatre/allied_defaults.py",
     "sim/theatre/allied_forces.py",
-    "sim/theatre/entry_points.py",
     "sim/theatre/losses.py",
     "sim/theatre/marches.py",
     "sim/theatre/consequences.py",

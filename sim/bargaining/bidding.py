@@ -85,7 +85,7 @@ def campaign(world: WorldRows, setting: SettingRows, motion: int, buyer: int, te
             return
         chance = chance_of_adoption(world, setting, motion)
         is_safe = (chance if term == deals.YES else 1.0 - chance) >= p.deal_enough
-        seller, gain, price = cheapest_vote(world, setting, motion, buyer, term, is_safe)
+        seller, gain, price = cheapest_vote(world, setting, motion, buyer, term=term, is_safe=is_safe)
         if seller < 0 or u >= p.deal_will * wish * gain:
             return
         give, money = affordable_payment(world, setting, motion, buyer, seller, price=price, benefit=wish * gain)
@@ -156,7 +156,7 @@ def cheapest_vote(
         obstacle = request_obstacle(world, setting, proposal.organisation, buyer, seller, term=term, subject=proposal.serial)
         if obstacle != deals.NO_OBSTACLE or has_approached(world, buyer, seller, proposal.serial):
             continue
-        price = prices.reluctance(world, setting, proposal.organisation, seller, term, proposal.serial)
+        price = prices.reluctance(world, setting, proposal.organisation, seller, term=term, subject=proposal.serial)
         price += prices.leverage(world, setting, seller, term, proposal.serial) - prices.relations(world, setting, seller, buyer)
         price, gain = max(0.0, price), campaign_gain(world, setting, motion, seller, term)
         if price < WITHIN_REACH * p.deal_most_worth and gain > best * (price + p.deal_margin):

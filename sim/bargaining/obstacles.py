@@ -36,7 +36,7 @@ def request_obstacle(
     if refusals(world, buyer, seller, term, subject) >= MOST_REFUSALS:
         return deals.TALKS_OVER
     if is_vote(term):
-        return vote_obstacle(world, setting, proposal_slot(world, subject), buyer, seller, term)
+        return vote_obstacle(world, setting, proposal_slot(world, subject), buyer, seller=seller, term=term)
     if owes(world, seller, buyer, term):
         return deals.ALREADY_PROMISED
     if is_base(term):

@@ -61,7 +61,7 @@ def appraise(world: WorldRows, setting: SettingRows, deal: int) -> None:
     organisation, buyer, seller, motion = record.organisation, record.giver, record.taker, motion_of(world, get.term, get.subject)
     fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=give.term, motion=motion)
     worth = fixed + rate * record.money
-    get.compensated = prices.reluctance(world, setting, organisation, seller, get.term, get.subject)
+    get.compensated = prices.reluctance(world, setting, organisation, seller, term=get.term, subject=get.subject)
     rent = prices.leverage(world, setting, seller, get.term, get.subject)
     if record.proposer == buyer:
         record.motive_worth, record.motive_reluctance, record.motive_leverage = (

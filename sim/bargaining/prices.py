@@ -152,9 +152,9 @@ def promise_cost(
         return 0.0
     cost = p.deal_base_cost if is_base(term) else p.deal_promise_cost
     if term == deals.CLAUSE:
-        cost += max(0.0, -clause_interest(world, setting, organisation, state, subject, value))
-    for slot in range(world.interests.shape[1]):
-        goal = world.interests[state, slot]
+        cost += max(0.0, -clause_interest(world, setting, organisation, state, clause=subject, value=value))
+    for interest_slot in range(world.interests.shape[1]):
+        goal = world.interests[state, interest_slot]
         if is_base(term) and is_base(goal.kind) and goal.subject == subject:
             cost += -goal.weight if goal.kind == term else goal.weight
         elif term == deals.CLAUSE and goal.kind == term and goal.subject == subject:

@@ -48,7 +48,7 @@ def bid_for_contingent(world: WorldRows, setting: SettingRows, force: int, buyer
     if obstacle != deals.NO_OBSTACLE or pull_to_send(world, setting, seller, force) > 0.0:
         return
     gain = worth_of_contingent(world, setting, force, seller) * (1.0 - willingness(world, setting, force, seller))
-    price = prices.reluctance(world, setting, organisation, seller, deals.TROOPS, serial)
+    price = prices.reluctance(world, setting, organisation, seller, term=deals.TROOPS, subject=serial)
     price = max(0.0, price - prices.relations(world, setting, seller, buyer)) + p.deal_margin
     term = deals.MONEY
     can_pay, money, cost = payment_for(world, setting, organisation, buyer, seller, term=term, price=price)

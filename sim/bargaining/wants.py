@@ -35,13 +35,13 @@ def want(
     if term == deals.BASE_OPEN or term == deals.BASE_CLOSED:
         strength, base = base_wanted(world, setting, state, term, giver)
         return strength, base, 0.0
-    strength, subject = situation(world, setting, organisation, state, term, motion), 0
+    strength, subject = situation(world, setting, organisation, state, term=term, motion=motion), 0
     if term == deals.SHORTER_MANDATE and motion >= 0:
         subject = world.proposals[motion].serial
     if term != deals.OFFICE or strength > 0.0:
-        for slot in range(world.interests.shape[1]):
-            if world.interests[state, slot].kind == term:
-                strength += world.interests[state, slot].weight / MAIN_GOAL
+        for interest_slot in range(world.interests.shape[1]):
+            if world.interests[state, interest_slot].kind == term:
+                strength += world.interests[state, interest_slot].weight / MAIN_GOAL
     return clamp(strength, 0.0, STRONGEST), subject, 0.0
 
 
@@ -82,8 +82,8 @@ def clause_wanted(world: WorldRows, setting: SettingRows, organisation: int, sta
     """
     if not is_member(world, organisation, state):
         return 0.0, 0, 0.0
-    for slot in range(world.interests.shape[1]):
-        goal = world.interests[state, slot]
+    for interest_slot in range(world.interests.shape[1]):
+        goal = world.interests[state, interest_slot]
         if goal.kind == deals.CLAUSE and goal.weight > 0.0 and value_of_clause(world, organisation, goal.subject) != goal.value:
             return min(STRONGEST, goal.weight / MAIN_GOAL), goal.subject, goal.value
     procedure, seat = world.procedures[organisation, kinds.USE_OF_FORCE], world.seats[organisation, state]
@@ -126,9 +126,9 @@ def base_wanted(world: WorldRows, setting: SettingRows, state: int, term: int, g
                 and not is_member(world, focus, record.holder)
             ):
                 strength = share(setting.parameters[0].welcome_affinity - world.pairs[state, record.holder].affinity)
-            for slot in range(world.interests.shape[1]):
-                if world.interests[state, slot].kind == term and world.interests[state, slot].subject == base:
-                    strength += world.interests[state, slot].weight / MAIN_GOAL
+            for interest_slot in range(world.interests.shape[1]):
+                if world.interests[state, interest_slot].kind == term and world.interests[state, interest_slot].subject == base:
+                    strength += world.interests[state, interest_slot].weight / MAIN_GOAL
             if strength > best:
                 best, found = strength, base
     return min(STRONGEST, best), found

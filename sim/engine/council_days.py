@@ -9,8 +9,7 @@ from sim.judgement.answers import answer_due
 from sim.judgement.arrangements import arrange_new_forces
 from sim.theatre.briefing import brief
 from sim.vocab import kinds
-from sim.world.layout import Setting, World
-from sim.world.row_types import WorldRows
+from sim.world.row_types import SettingRows, WorldRows
 
 LONGEST = 120
 """Days after which an answer that is still pending is left out of a forecast."""
@@ -35,7 +34,7 @@ def is_pending(world: WorldRows, serial: int) -> bool:
 
 
 @entry
-def answer_ahead(world: World, setting: Setting, crisis: int) -> None:
+def answer_ahead(world: WorldRows, setting: SettingRows, crisis: int) -> None:
     """Decide everything that is pending in a crisis on its due day, tell the theatre, and turn the clock back to today.
 
     The theatre then holds the future dates of the answer and of each arrival. Call this on a copy of the world.

@@ -55,7 +55,7 @@ def read_price(
     motion = motion_of(world, get, subject)
     if payment_obstacle(world, setting, organisation, buyer, seller, term=give, motion=motion) != deals.NO_OBSTACLE:
         return -1.0
-    price = prices.reluctance(world, setting, organisation, seller, get, subject) + prices.leverage(
+    price = prices.reluctance(world, setting, organisation, seller, term=get, subject=subject) + prices.leverage(
         world, setting, seller, get, subject
     )
     price = max(0.0, price - prices.relations(world, setting, seller, buyer)) + margin

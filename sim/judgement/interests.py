@@ -16,8 +16,8 @@ NO_EXIT = charter_clause("no_exit")
 def interest(world: WorldRows, setting: SettingRows, motion: int, voter: int, served: float) -> float:
     """The government's own goals and, in routine business, its share of the bill, its veto and its turn in office."""
     total = 0.0
-    for slot in range(world.interests.shape[1]):
-        goal = world.interests[voter, slot]
+    for interest_slot in range(world.interests.shape[1]):
+        goal = world.interests[voter, interest_slot]
         if goal.kind == deals.NOTHING:
             break
         total += goal.weight * bearing(world, motion, voter, goal, served)
@@ -26,7 +26,9 @@ def interest(world: WorldRows, setting: SettingRows, motion: int, voter: int, se
         return total
     p = setting.parameters[0]
     if proposal.business == deals.AMENDMENT:
-        return total + clause_interest(world, setting, proposal.organisation, voter, proposal.subject, proposal.value)
+        return total + clause_interest(
+            world, setting, proposal.organisation, voter, clause=proposal.subject, value=proposal.value
+        )
     if proposal.business == deals.SECRETARY:
         return total - p.interest_status_quo
     part = ratio(bill_of(world, setting, motion, voter), usual_bill(world, setting, voter))

@@ -42,8 +42,8 @@ def wanted_clause(world: WorldRows, want: GoalWantRow) -> tuple[int, float]:
 @rule
 def add_interest(world: WorldRows, state: int, kind: int, subject: int, value: float, weight: float) -> None:
     """Add an interest, or strengthen the same one. When all rows are taken, the earlier goals have priority."""
-    for slot in range(world.interests.shape[1]):
-        interest = world.interests[state, slot]
+    for interest_slot in range(world.interests.shape[1]):
+        interest = world.interests[state, interest_slot]
         if interest.kind == deals.NOTHING or (interest.kind == kind and interest.subject == subject and interest.value == value):
             interest.kind, interest.subject, interest.value = kind, subject, value
             interest.weight = max(-STRONGEST, min(STRONGEST, interest.weight + weight))
@@ -68,12 +68,12 @@ def add_want(world: WorldRows, state: int, want: GoalWantRow, weight: float) -> 
     else:
         kind = deals.OFFICE if want.kind == goals.OFFICE else deals.MONEY if want.kind == goals.MONEY else deals.DEBT_RELIEF
         subject = 0
-    add_interest(world, state, kind, subject, value, logits)
+    add_interest(world, state, kind, subject, value=value, weight=logits)
 
 
 @rule
 def clear_interests(world: WorldRows, state: int) -> None:
     """Remove all of a government's interests."""
-    for slot in range(world.interests.shape[1]):
-        interest = world.interests[state, slot]
+    for interest_slot in range(world.interests.shape[1]):
+        interest = world.interests[state, interest_slot]
         interest.kind, interest.subject, interest.value, interest.weight = deals.NOTHING, 0, 0.0, 0.0

@@ -7,7 +7,6 @@ from sim.script.interpreter import value
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER, is_week_start, next_week_start
 from sim.vocab.goals import ALWAYS, BY_THE_DAY, LOST, NO_GOAL, ON_THE_DAY, OPEN, THEMES, WON
-from sim.world.layout import Setting, World
 from sim.world.row_types import SettingRows, WorldRows
 
 SHORTEST_ROUND = 180
@@ -18,9 +17,9 @@ THEME_COUNT = len(THEMES)
 
 
 @rule
-def definition_of(world: WorldRows, setting: SettingRows, state: int, slot: int) -> int:
+def definition_of(world: WorldRows, setting: SettingRows, state: int, goal_slot: int) -> int:
     """Return the row of `goal_definitions` for a state's goal, or -1. The row may have moved since a game was saved."""
-    goal, count = world.goals[state, slot], setting.goal_definitions.shape[0]
+    goal, count = world.goals[state, goal_slot], setting.goal_definitions.shape[0]
     if 0 <= goal.definition < count and setting.goal_definitions[goal.definition].number == goal.number:
         return goal.definition
     for row in range(count):
@@ -40,23 +39,23 @@ def value_for(world: WorldRows, setting: SettingRows, first: int, state: int, ri
 
 
 @rule
-def present_value(world: WorldRows, setting: SettingRows, state: int, slot: int) -> float:
+def present_value(world: WorldRows, setting: SettingRows, state: int, goal_slot: int) -> float:
     """Return how far a goal's condition holds today, from 0 to 1. A state that has ended achieves nothing."""
-    goal = world.goals[state, slot]
-    definition = definition_of(world, setting, state, slot)
+    goal = world.goals[state, goal_slot]
+    definition = definition_of(world, setting, state, goal_slot)
     if definition < 0 or world.states[state].ended == 1:
         return 0.0
     return share(value_for(world, setting, setting.goal_definitions[definition].first, state, goal.rival))
 
 
 @rule
-def judge_goal(world: WorldRows, setting: SettingRows, state: int, slot: int) -> int:
+def judge_goal(world: WorldRows, setting: SettingRows, state: int, goal_slot: int) -> int:
     """Decide an open goal if today settles it. Return the next day on which it must be checked."""
-    goal, today = world.goals[state, slot], world.now[0].day
-    definition = definition_of(world, setting, state, slot)
+    goal, today = world.goals[state, goal_slot], world.now[0].day
+    definition = definition_of(world, setting, state, goal_slot)
     way = setting.goal_definitions[definition].way if definition >= 0 else ON_THE_DAY
     if today >= goal.due or (way != ON_THE_DAY and is_week_start(today)):
-        found = present_value(world, setting, state, slot)
+        found = present_value(world, setting, state, goal_slot)
         if today >= goal.due or (way == BY_THE_DAY and found > 0.0) or (way == ALWAYS and found == 0.0):
             goal.result, goal.decided, goal.value = WON if found >= ENOUGH else LOST, today, found
             return NEVER
@@ -67,9 +66,9 @@ def judge_goal(world: WorldRows, setting: SettingRows, state: int, slot: int) ->
 def renew_interests(world: WorldRows, setting: SettingRows, state: int) -> bool:
     """Replace the interests of a state whose goals make any by those of its open goals. Return whether it has some left."""
     is_cleared, has_some = False, False
-    for slot in range(world.goals.shape[1]):
-        result = world.goals[state, slot].result
-        row = definition_of(world, setting, state, slot) if result != NO_GOAL else -1
+    for goal_slot in range(world.goals.shape[1]):
+        result = world.goals[state, goal_slot].result
+        row = definition_of(world, setting, state, goal_slot) if result != NO_GOAL else -1
         if row >= 0 and setting.goal_definitions[row].last_want > setting.goal_definitions[row].first_want:
             definition = setting.goal_definitions[row]
             if not is_cleared:
@@ -87,9 +86,9 @@ def judge_goals(world: WorldRows, setting: SettingRows) -> int:
     if clock.began == 0:
         return NEVER
     for state in range(world.goals.shape[0]):
-        for slot in range(world.goals.shape[1]):
-            if world.goals[state, slot].result == OPEN:
-                following = min(following, judge_goal(world, setting, state, slot))
+        for goal_slot in range(world.goals.shape[1]):
+            if world.goals[state, goal_slot].result == OPEN:
+                following = min(following, judge_goal(world, setting, state, goal_slot))
         if renew_interests(world, setting, state):  # what a goal needs changes with the charter
             following = min(following, next_week_start(now.day))
     if clock.round_ends <= now.day:
@@ -119,8 +118,8 @@ def rival_of(world: WorldRows, state: int) -> int:
 def times_set(world: WorldRows, state: int, number: int) -> int:
     """Return how often a state has had a goal."""
     count = 0
-    for slot in range(world.goals.shape[1]):
-        if world.goals[state, slot].result != NO_GOAL and world.goals[state, slot].number == number:
+    for goal_slot in range(world.goals.shape[1]):
+        if world.goals[state, goal_slot].result != NO_GOAL and world.goals[state, goal_slot].number == number:
             count += 1
     return count
 
@@ -143,9 +142,9 @@ def set_generic_goals(world: WorldRows, setting: SettingRows) -> None:
     """Give each state without an open goal one generic goal of every theme, due when the present period ends."""
     for state in range(world.goals.shape[0]):
         used, is_idle = 0, world.states[state].ended == 0
-        for slot in range(world.goals.shape[1]):
-            used += 1 if world.goals[state, slot].result != NO_GOAL else 0
-            is_idle = is_idle and world.goals[state, slot].result != OPEN
+        for goal_slot in range(world.goals.shape[1]):
+            used += 1 if world.goals[state, goal_slot].result != NO_GOAL else 0
+            is_idle = is_idle and world.goals[state, goal_slot].result != OPEN
         rival = rival_of(world, state) if is_idle else -1
         for theme in range(1, THEME_COUNT):
             row = fitting_goal(world, setting, state, theme, rival) if is_idle and used < world.goals.shape[1] else -1
@@ -157,7 +156,7 @@ def set_generic_goals(world: WorldRows, setting: SettingRows) -> None:
 
 
 @entry
-def begin_goals(world: World, setting: Setting) -> None:
+def begin_goals(world: WorldRows, setting: SettingRows) -> None:
     """Set the generic goals of a game's first period, once its written goals are in place, and schedule the first check."""
     now = world.now[0]
     set_generic_goals(world, setting)
@@ -168,7 +167,9 @@ def begin_goals(world: World, setting: Setting) -> None:
 
 
 @entry
-def goal_values(world: World, setting: Setting, state: int, into: Reals) -> None:
+def goal_values(world: WorldRows, setting: SettingRows, state: int, into: Reals) -> None:
     """Write into `into`, for each slot of a state's goals, how far its condition holds today."""
-    for slot in range(world.goals.shape[1]):
-        into[slot] = present_value(world, setting, state, slot) if world.goals[state, slot].result != NO_GOAL else 0.0
+    for goal_slot in range(world.goals.shape[1]):
+        into[goal_slot] = (
+            present_value(world, setting, state, goal_slot) if world.goals[state, goal_slot].result != NO_GOAL else 0.0
+        )

@@ -8,7 +8,6 @@ from sim.theatre.setup import clear_formation
 from sim.theatre.turn import days_of
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.world.layout import Setting, World
 from sim.world.row_types import SettingRows, WorldRows
 
 WATCHED = 0.5
@@ -16,7 +15,7 @@ WATCHED = 0.5
 
 
 @entry
-def brief(world: World, setting: Setting, theatre: int, crisis: int) -> None:
+def brief(world: WorldRows, setting: SettingRows, theatre: int, crisis: int) -> None:
     """Update a theatre with the alliance's credibility, answer, aid, mission and contingents as they are today."""
     contest, record = world.theatres[theatre], world.crises[crisis]
     if record.organisation >= 0:

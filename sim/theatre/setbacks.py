@@ -13,9 +13,9 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
     """Record the places, land and government that the holder has lost when a theatre closes."""
     contest, holder = world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER].state
     for index in range(words.PLACES):
-        for place in range(world.places.shape[0]):
-            if is_same_place(world, place, theatre, index):
-                world.places[place].lost = 1 if final_status(world, theatre, index) != words.HELD else 0
+        for location in range(world.places.shape[0]):
+            if is_same_place(world, location, theatre, index):
+                world.places[location].lost = 1 if final_status(world, theatre, index) != words.HELD else 0
     if holder < 0:
         return
     has_gained = contest.outcome == words.FROZEN_LINE and ratio(contest.taken, contest.wanted) > contest.begun

@@ -74,8 +74,8 @@ def departures(world: WorldRows, organisation: int) -> int:
 def interest_in(world: WorldRows, state: int, kind: int, subject: int) -> float:
     """Return the logits that a government's interests give to one subject of a kind (`sim.vocab.deals.TERMS`)."""
     total = 0.0
-    for slot in range(world.interests.shape[1]):
-        interest = world.interests[state, slot]
+    for interest_slot in range(world.interests.shape[1]):
+        interest = world.interests[state, interest_slot]
         if interest.kind == deals.NOTHING:
             break
         total += interest.weight if interest.kind == kind and interest.subject == subject else 0.0
@@ -83,21 +83,21 @@ def interest_in(world: WorldRows, state: int, kind: int, subject: int) -> float:
 
 
 @rule
-def is_same_place(world: WorldRows, place: int, theatre: int, index: int) -> bool:
+def is_same_place(world: WorldRows, location: int, theatre: int, index: int) -> bool:
     """Return whether a location of a theatre is a named place: it has its id, or is the town at its coordinates."""
-    named, site = world.places[place], world.theatre_places[theatre, index]
+    named, site = world.places[location], world.theatre_places[theatre, index]
     is_town = named.is_town == 1 and words.CAPITAL <= site.kind <= words.TOWN
     is_there = is_town and site.longitude == named.longitude and site.latitude == named.latitude
     return site.number != 0 and (is_there or site.number == named.number)
 
 
 @rule
-def place_held(world: WorldRows, place: int) -> bool:
+def place_held(world: WorldRows, location: int) -> bool:
     """Return False if a challenger holds or contests a named place today, during a fight or since its end."""
-    is_lost = world.places[place].lost == 1
+    is_lost = world.places[location].lost == 1
     for theatre in range(world.theatres.shape[0]):
         if world.theatres[theatre].crisis > 0:
             for index in range(words.PLACES):
-                if is_same_place(world, place, theatre, index):
+                if is_same_place(world, location, theatre, index):
                     is_lost = world.theatre_places[theatre, index].status != words.HELD
     return not is_lost
