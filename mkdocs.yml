@@ -42,6 +42,7 @@ nav:
       - how-to/write-a-campaign.md
       - how-to/make-a-mod.md
       - how-to/debug-a-scenario.md
+      - how-to/article.md
       - how-to/screenshots.md
       - how-to/play-from-a-program.md
   - Reference:

@@ -11,9 +11,9 @@ from typing import Any
 
 import typer
 
-from sim.cli.exit_codes import INTERRUPTED
 from sim.cli.output import print_notice
 from sim.experiments.options import OptionError
+from sim.utils.exit_codes import INTERRUPTED
 from sim.utils.input_warnings import showing_input_warnings
 
 DONE, FAULT, USAGE = 0, 1, 2

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple, Protocol, TypeVar
 import numpy as np
 
 from sim.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE_ANSWERED, begin_if_new, simulate_until
-from sim.engine.run import drain
+from sim.engine.run import Ruling, drain
 from sim.history.record_reader import report
 from sim.history.record_references import unknown_state_diagnostics, with_state_ids
 from sim.history.recorded_decisions import AID, MISSION, NONE, TROOPS, WORDS, Occasion, RecordError, crises_of
@@ -97,6 +97,8 @@ class HistoryReplay:
         begin_if_new(self.space.world, start.setting)
         self.events: list[np.record] = []
         """The chronicle of the days replayed so far."""
+        self.rulings: list[Ruling] = []
+        """Their rulings. The record fixes each result, but not every ballot."""
         self._states: tuple[str, ...] = names.states
         self._crises = {names.event(one.event): one for one in crises_of(every) if names.knows("events", one.event)}
         self._seats = sorted(seat_changes(every, names))
@@ -138,7 +140,9 @@ class HistoryReplay:
                 self._decide()
                 why = int(simulate_until(world, self._setting, self.day + 1, OF_NOBODY))
                 why = TO_BE_ANSWERED if why == AT_THE_DAY else why
-            self.events.extend(drain(self.space)[0])
+            events, rulings = drain(self.space)
+            self.events.extend(events)
+            self.rulings.extend(rulings)
             if why == AT_AN_ERROR:
                 fault = kinds.FAULTS[int(world.now["fault"][0])]
                 raise RecordError(f"history cannot be replayed as recorded: {fault} on {date.fromordinal(self.day)}")

@@ -59,3 +59,27 @@ def test_the_goals_reached_are_remembered_for_the_first_screen(stage):
     won = sum(goal.is_won for goal in game.goals("ARM"))
     remember(stage.app, game.cabinet)
     assert stage.app.settings.won.get("real-timeline/bloody-january/ARM", 0) == won
+
+
+def test_the_ending_writes_the_article_beside_the_saves(stage, tmp_path, monkeypatch):
+    opened = []
+    monkeypatch.setattr("webbrowser.open", opened.append)
+    monkeypatch.setattr(Epilogue, "_compare", lambda self: None)
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    ending = Epilogue(stage.app, stage.app.top.view.game)
+    stage.app.push(ending)
+    stage.step(count=2)
+    stage.click("epilogue.article")
+    ending.wait()
+    (page,) = (tmp_path / "saves").glob("*.html")
+    assert ending.told == f"Saved as {page}" and not opened
+    assert "gives notice of withdrawal from the CSTO" in page.read_text(encoding="utf-8")
+    with monkeypatch.context() as windowed:
+        windowed.setattr(stage.app, "headless", False)
+        ending.open_article()
+        ending.wait()
+    assert opened == [page.as_uri()]
+    monkeypatch.setenv("ARTICLE4_HOME", str(page))
+    stage.click("epilogue.article")
+    ending.wait()
+    assert ending.told.startswith("The article could not be saved: ")

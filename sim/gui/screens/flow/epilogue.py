@@ -1,15 +1,19 @@
 """The ending: the goals, and the history that the player made beside its alternatives, with the decisions that caused it."""
 
+import webbrowser
 from datetime import date
+from threading import Thread
 from typing import TYPE_CHECKING
 
 import pygame
 
+from sim.game.article.timeline import timeline_of_game
 from sim.game.cards.cabinet import Cabinet
 from sim.game.core.bookmarks import FIRST_DAY
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import GOAL, Alternatives, DecisionPoint, Outcome, play_on_from
 from sim.game.session import Game
+from sim.gui.article_file import write_article
 from sim.gui.background import start_background_thread
 from sim.gui.date_format import format_month, short_day
 from sim.gui.game_reader import GameQueries
@@ -70,6 +74,8 @@ class Epilogue:
         self.causes: dict[Key, DecisionPoint | None] = {}
         self.maps: AllianceMaps | None = None
         self.told, self.is_closed = "", False
+        self.writer: Thread | None = None
+        """The thread that writes the article."""
         self.thread = start_background_thread(self._compare, "alternatives")
 
     def _compare(self) -> None:
@@ -88,6 +94,8 @@ class Epilogue:
     def wait(self) -> None:
         """Wait for the other histories, the causes and the requested maps."""
         self.thread.join()
+        if self.writer is not None:
+            self.writer.join()
         if self.maps is not None:
             self.maps.wait()
 
@@ -100,7 +108,7 @@ class Epilogue:
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
         c, screen = ui.colours, ui.screen
-        if self.thread.is_alive():
+        if self.thread.is_alive() or self.is_writing:
             ui.beat(WAIT)
         draw_night(ui)
         edge, buttons = min(60.0, screen.w * 0.025), 54.0
@@ -260,9 +268,14 @@ class Epilogue:
     def buttons(self, ui: Ui, box: Box) -> None:
         """Draw as many navigation buttons as fit."""
         x = box.x
+        words = translate("Read your history")
+        wide = ui.text_width(words, 17, "bold") + 66
+        right = box.right - 192 - wide
+        if button(ui, "epilogue.article", Box(right, box.y, wide, box.h), words, "book-open", primary=True, size=17):
+            self.open_article()
         for place, (id, words, icon) in enumerate(self.doors()):
             wide = ui.text_width(words, 17, "bold") + 66
-            if x + wide > box.right - 190:
+            if x + wide > right - 10:
                 break
             spot, is_first = Box(x, box.y, wide, box.h), place == 0
             if button(ui, f"epilogue.{id}", spot, words, icon, primary=is_first, default=is_first, size=17):
@@ -297,6 +310,33 @@ class Epilogue:
 
         world = {"world": self.game.setup.scenario} if bookmark else {}
         self.app.home(OpeningScreen(self.app, bookmark, seat, **world))
+
+    @property
+    def is_writing(self) -> bool:
+        """Whether the article is being written."""
+        return self.writer is not None and self.writer.is_alive()
+
+    def open_article(self) -> None:
+        """Write the encyclopedia article beside the saves, and show it in the browser."""
+        if self.is_writing:
+            return
+        # The game is read here, because the player may go on with it while the page is written.
+        timeline, setup = timeline_of_game(self.game), self.game.setup
+        name = f"article-4-{setup.bookmark or self.game.scenario.id}-{setup.seed}-{self.game.today}.html"
+
+        def write() -> None:
+            try:
+                path = save_folder() / name
+                write_article(timeline, path, self.app.settings.language)
+            except OSError as error:
+                self.told = translate("The article could not be saved: {reason}", reason=error)
+                return
+            self.told = translate("Saved as {file}", file=path)
+            if not self.app.headless:
+                webbrowser.open(path.resolve().as_uri())
+
+        self.told = translate("Writing the article …")
+        self.writer = start_background_thread(write, "article")
 
     def save_screenshot(self) -> None:
         """Save a screenshot in the save folder."""

@@ -1,0 +1,186 @@
+"""Compose the article of a timeline: its lead, infobox, sections and sources."""
+
+from collections.abc import Iterable, Iterator
+
+import numpy as np
+
+from sim.game.article import tables
+from sim.game.article.document import Article, Claim, Paragraph, serials
+from sim.game.article.periods import history
+from sim.game.article.prose import closed
+from sim.game.article.roster import Roster
+from sim.game.article.stories import Stories
+from sim.game.article.timeline import Timeline
+from sim.game.article.words import in_language, long_date, number, say, table_date, year_of, years
+from sim.report.names import sentence_case
+from sim.report.phrases import listed
+from sim.vocab import kinds
+
+MOST_NAMED = 12
+"""The most members that the first sentence names."""
+
+
+def compose(timeline: Timeline) -> Article:
+    """Return the article about the organisation in focus, in the language of the timeline."""
+    roster, language = Roster(timeline), timeline.language
+    stories, members = Stories(timeline, roster), tables.membership(timeline, roster)
+    sections = (history(stories), tables.operations(stories), tables.charter(stories), members, tables.secretaries(timeline))
+    kept = tuple(one for one in sections if one.paragraphs or one.rows or one.sections)
+    listed_states = {row.anchor for table in members.sections for row in table.rows}
+    anchors = {
+        timeline.state(state, day): f"state-{state}" if f"state-{state}" in listed_states else ""
+        for state in range(len(timeline.names.states))
+        for day in (0, timeline.last_day)
+    }
+    lead = (Paragraph([*_identity(timeline, roster)]), Paragraph([*_record(stories)]), Paragraph([*_ending(timeline)]))
+    return Article(
+        language, _title(timeline), say(language, "subtitle", title=in_language(timeline.scenario.title, language)),
+        tuple(one for one in lead if one.claims), tuple(_infobox(timeline, roster, {one.anchor for one in kept})), kept,
+        tuple(_notes(timeline)), anchors,
+    )  # fmt: skip
+
+
+def _title(timeline: Timeline) -> str:
+    """Return the organisation's full name or, if it is yet to get that name, what it is called on the last day."""
+    is_early = any(since > timeline.last_day for since in timeline.names.texts.get(("shorts", timeline.scenario.focus), {}))
+    name = timeline.called(timeline.last_day) if is_early else timeline.names.text("organisations", timeline.focus)
+    return sentence_case(name.removeprefix("the ").removeprefix("The "))
+
+
+def _states(timeline: Timeline, states: Iterable[int], day: int | None = None) -> str:
+    ordered = sorted(states, key=lambda state: timeline.state(state, day))
+    return listed([timeline.the_state(state, day) for state in ordered], timeline.language)
+
+
+def _identity(timeline: Timeline, roster: Roster) -> Iterator[Claim]:
+    """Yield what the organisation is, and how it began."""
+    language, members, name = timeline.language, roster.members, _title(timeline)
+    short = timeline.called(timeline.last_day).removeprefix("the ")
+    full = timeline.names.text("organisations", timeline.focus)
+    name = f"The {name}" if language == "en" and " " in full else name
+    name += f" ({short})" if short.casefold() not in name.casefold() else ""
+    kind = say(language, timeline.entry.kind if timeline.entry.kind in ("alliance", "union") else "organisation")
+    key = {0: "was", 1: "is rump"}.get(len(members), "is" if len(members) <= MOST_NAMED else "is large")
+    last = long_date(language, timeline.last_day)
+    fields = {"name": name, "kind": kind, "n": len(members), "states": _states(timeline, members), "date": last}
+    yield Claim(say(language, key if roster.is_founded else "proposed", **fields))
+    if first := _founders(timeline, roster):
+        day = int(first[0]["day"])
+        states = _states(timeline, (int(row["who"]) for row in first), day)
+        yield Claim(say(language, "signed", date=long_date(language, day), states=states), serials(first))
+    if _knows_founding(timeline, roster):
+        yield Claim(
+            say(language, "took effect", date=long_date(language, roster.in_force)), serials(timeline.own(kinds.E_IN_FORCE))
+        )
+    for key, status in (("is frozen", kinds.FROZEN), ("is suspended", kinds.SUSPENDED)):
+        if inactive := [state for state in roster.inactive if roster.statuses[state] == status]:
+            yield Claim(closed(say(language, key, n=len(inactive), states=_states(timeline, inactive))))
+    if former := roster.former:
+        ends = serials(one.ended for one in roster.spells if one.ended is not None and one.state in former)
+        yield Claim(closed(say(language, "has left", n=len(former), states=_states(timeline, former))), ends)
+
+
+def _founders(timeline: Timeline, roster: Roster) -> list[np.record]:
+    """Return the rows of the first day's signatures, if the history includes that day."""
+    signed = [row for row in timeline.own(kinds.E_SIGNED) if row["day"] < roster.in_force]
+    earlier = any(seat.status != "outside" for seat in timeline.entry.members.values())
+    is_whole = timeline.first_day == timeline.scenario.span.first.toordinal()
+    return [row for row in signed if row["day"] == signed[0]["day"] and is_whole and not earlier]
+
+
+def _knows_founding(timeline: Timeline, roster: Roster) -> bool:
+    """Return whether the day on which the treaty took effect is known. Without one, the engine takes the first day."""
+    is_default = roster.in_force == timeline.scenario.span.first.toordinal() and timeline.entry.in_force is None
+    return roster.is_founded and (not is_default or bool(timeline.own(kinds.E_IN_FORCE)))
+
+
+def _record(stories: Stories) -> Iterator[Claim]:
+    """Yield what the organisation was asked to do, and what it did."""
+    timeline, roster, language = stories.timeline, stories.roster, stories.timeline.language
+    if not roster.is_founded:
+        return
+    appeals = [row for row in timeline.own(kinds.E_APPEAL) if row["detail"] > kinds.CONSULTATION]
+    since = year_of(min([max(timeline.first_day, roster.in_force), *(int(row["day"]) for row in appeals)]))
+    crises = len({int(row["subject"]) for row in appeals})
+    yield Claim(say(language, "appeals" if appeals else "no appeals", year=since, n=crises), serials(appeals))
+    if forces := roster.operations:
+        largest = max(forces, key=lambda force: force.troops)
+        day = int(largest.raised["day"])
+        text = say(
+            language, "one force" if len(forces) == 1 else "forces", n=len(forces), troops=number(language, largest.troops),
+            state=timeline.the_state(largest.raised["who"], day), year=year_of(day),
+        )  # fmt: skip
+        yield Claim(text, serials([*(force.raised for force in forces), *largest.arrivals]))
+    else:
+        yield Claim(say(language, "no troops"))
+    fights = [one for one in stories.told if one.dead >= 1.0 and roster.is_member(int(one.opened["who"]), one.day)]
+    if (worst := max(fights, key=lambda one: one.dead, default=None)) is not None and worst.outcome is not None:
+        state, span = timeline.the_state(worst.opened["who"], worst.day), years(worst.day, int(worst.outcome["day"]))
+        text = say(language, "deadliest", state=state, years=span, dead=number(language, worst.dead))
+        yield Claim(text, serials([worst.opened, worst.outcome]), worst.anchor, span)
+
+
+def _ending(timeline: Timeline) -> Iterator[Claim]:
+    """Yield the named ending."""
+    if (ending := timeline.ending) is not None:
+        yield Claim(say(timeline.language, "outcome", title=in_language(ending.title, timeline.language)))
+        if ending.text:
+            yield Claim(closed(in_language(ending.text, timeline.language)))
+
+
+def _infobox(timeline: Timeline, roster: Roster, sections: set[str]) -> Iterator[tuple[str, Claim]]:
+    language, state = timeline.language, timeline.world.organisations[timeline.focus]
+
+    def line(key: str, text: str, link: str = "", events: tuple[int, ...] = ()) -> tuple[str, Claim]:
+        return say(language, key), Claim(text, events, link if link in sections else "")
+
+    def names(states: list[int]) -> str:
+        return ", ".join(sorted(map(timeline.state, states)))
+
+    if first := _founders(timeline, roster):
+        yield line("treaty signed", table_date(language, first[0]["day"]), events=serials(first))
+    if _knows_founding(timeline, roster):
+        yield line("founded", table_date(language, roster.in_force), events=serials(timeline.own(kinds.E_IN_FORCE)))
+    elif roster.is_founded:
+        yield line("founded", say(language, "by", year=year_of(roster.in_force)))
+    else:
+        yield line("status", say(language, "not founded"))
+    if roster.members and timeline.entry.headquarters:
+        yield line("seat", in_language(timeline.entry.headquarters, language))
+    if roster.is_founded:
+        yield line("members", f"{len(roster.members)}: {names(roster.members)}" if roster.members else say(language, "none"))
+    associates = roster.having(kinds.OBSERVER, kinds.PARTNER)
+    suspended = [one for one in roster.inactive if one not in roster.members]
+    groups = {"status suspended": suspended, "former": roster.former, "signatories": roster.signatories, "associates": associates}
+    for key, states in groups.items():
+        if states:
+            yield line(key, names(states))
+    if state["leading"] in roster.members:
+        yield line("leading", timeline.state(state["leading"]))
+    if state["secretary"] >= 0 and roster.members and ("secretaries" in sections or not _gets_office_later(timeline)):
+        yield line("secretary", say(language, "from state", state=timeline.the_state(state["secretary"])), "secretaries")
+    if roster.is_founded:
+        yield line("operations", str(len(roster.operations) or say(language, "none")), "operations")
+    if timeline.ending is not None:
+        yield line("ending", in_language(timeline.ending.title, language))
+    yield line("as of", table_date(language, timeline.last_day))
+
+
+def _gets_office_later(timeline: Timeline) -> bool:
+    """Return whether the office is yet to be filled for the first time, by the state that the scenario starts with."""
+    first = timeline.names.state(timeline.entry.secretary)
+    return any(tables.appointee(timeline, event) == first for event in range(len(timeline.names.events)))
+
+
+def _notes(timeline: Timeline) -> Iterator[str]:
+    language, scenario = timeline.language, timeline.scenario
+    yield say(language, "simulated", title=in_language(scenario.title, language), seed=timeline.seed)
+    if timeline.replayed_until:
+        yield say(language, "replayed", date=long_date(language, timeline.replayed_until))
+    if timeline.first_day > scenario.span.first.toordinal():
+        yield say(language, "begins late", date=long_date(language, timeline.first_day))
+    if timeline.players:
+        states = _states(timeline, map(timeline.names.state, timeline.players))
+        yield say(language, "played", date=long_date(language, timeline.replayed_until or timeline.first_day), states=states)
+    if scenario.credit:
+        yield in_language(scenario.credit, language)

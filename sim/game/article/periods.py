@@ -1,0 +1,116 @@
+"""The history section: periods of a few years, each named after what happened in it."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+
+from sim.game.article.document import Claim, Paragraph, Section, serials
+from sim.game.article.prose import Writer
+from sim.game.article.stories import AUTHORED, Item, Stories
+from sim.game.article.words import number, say, year_of, years
+from sim.report.names import sentence_case
+from sim.vocab import kinds
+
+MOST_PERIODS, FEWEST_YEARS = 7, 2
+PARAGRAPH = 7
+"""The most items in a paragraph."""
+PAUSE = 550
+"""Days without an item after which a new paragraph begins."""
+NAMED_CONFLICT = 100.0
+"""Deaths from which a conflict can give a period its name."""
+
+
+def history(stories: Stories) -> Section:
+    """Return the history, with a subsection for each period in which something happened."""
+    timeline, writer = stories.timeline, Writer(stories)
+    first, last = year_of(timeline.first_day), year_of(timeline.last_day)
+    count = max(1, min(MOST_PERIODS, (last - first + 1) // FEWEST_YEARS))
+    starts = [date(first + round(place * (last - first + 1) / count), 1, 1).toordinal() for place in range(count)]
+    periods = []
+    for since, until in zip(starts, [*starts[1:], timeline.last_day + 1], strict=True):
+        days = range(since, until)
+        if paragraphs := tuple(_paragraphs(writer, days)):
+            span, theme = years(since, until - 1), _theme(stories, days)
+            periods.append(Section(f"period-{year_of(since)}", f"{span}: {theme}" if theme else span, paragraphs))
+    nothing = () if periods else (Paragraph([Claim(say(timeline.language, "uneventful"))]),)
+    return Section("history", say(timeline.language, "history"), nothing, sections=tuple(periods))
+
+
+def _paragraphs(writer: Writer, days: range) -> Iterator[Paragraph]:
+    """Yield the crises and the organisation's affairs by date, then the background."""
+    stories, language = writer.stories, writer.language
+    dated = [(story.day, writer.story(story)) for story in stories.told if story.day in days]
+    dated += [(group[0].day, writer.paragraph(group)) for group in _groups(_within(stories.affairs, days))]
+    yield from (paragraph for _, paragraph in sorted(dated, key=lambda one: one[0]))
+    if held := [row for row in stories.timeline.own(kinds.E_EXERCISE) if row["day"] in days]:
+        largest = max(held, key=lambda row: row["value"])
+        text = say(
+            language, "exercise" if len(held) == 1 else "exercises", n=len(held), year=year_of(largest["day"]),
+            state=stories.timeline.the_state(largest["who"], int(largest["day"])), troops=number(language, largest["value"]),
+        )  # fmt: skip
+        yield Paragraph([Claim(text, serials(held))])
+    background = [("at home", stories.at_home), ("elsewhere", stories.elsewhere)]
+    if not stories.roster.is_founded:
+        background = [("elsewhere", sorted((*stories.at_home, *stories.elsewhere), key=lambda item: int(item.first["serial"])))]
+    for key, items in background:
+        for place, group in enumerate(_even(_within(items, days))):
+            yield writer.paragraph(group, "" if place else say(language, key))
+
+
+def _within(items: list[Item], days: range) -> list[Item]:
+    """Return the items of a period, with each day's amendments as one and without repetitions of an author's text."""
+    found: list[Item] = []
+    for item in items:
+        if item.day not in days:
+            continue
+        if found and item.kind == found[-1].kind == kinds.E_AMENDED and item.day == found[-1].day:
+            found[-1] = replace(found[-1], rows=[*found[-1].rows, *item.rows])
+        elif item.kind not in AUTHORED or all(item.text != one.text for one in found):
+            found.append(item)
+    return found
+
+
+def _groups(items: list[Item]) -> Iterator[list[Item]]:
+    """Split items into paragraphs, at long pauses and where there are too many."""
+    start = 0
+    for place in range(1, len(items) + 1):
+        if place == len(items) or items[place].day - items[place - 1].day > PAUSE:
+            yield from _even(items[start:place])
+            start = place
+
+
+def _even(items: list[Item]) -> Iterator[list[Item]]:
+    """Split items at their longest pauses until no paragraph is too long."""
+    if len(items) > PARAGRAPH:
+        place = max(range(2, len(items) - 1), key=lambda at: (items[at].day - items[at - 1].day, -abs(2 * at - len(items))))
+        yield from (*_even(items[:place]), *_even(items[place:]))
+    elif items:
+        yield items
+
+
+def _theme(stories: Stories, days: range) -> str:
+    """Name the two most important things that happened in a period, or return ""."""
+    timeline, roster, language = stories.timeline, stories.roster, stories.timeline.language
+    themes = []
+    if roster.is_founded and roster.in_force in days and (timeline.own(kinds.E_IN_FORCE) or roster.in_force > timeline.first_day):
+        themes.append(say(language, "foundation"))
+    gone = [one for one in roster.spells if one.ended is not None and one.ended["day"] in days and roster.is_founded]
+    if gone:
+        themes.append(
+            say(language, "departure" if len(gone) == 1 else "departures", state=timeline.the_state(gone[0].state, days[0]))
+        )
+    forces = [force for force in roster.operations if force.raised["day"] in days]
+    host = max(forces, key=lambda force: force.troops).raised["who"] if forces else -1
+    if forces:
+        themes.append(say(language, "operation", state=timeline.the_state(host, days[0])))
+    fights = [one for one in stories.told if one.day in days and one.dead >= NAMED_CONFLICT and host not in one.parties]
+    if fights := [one for one in fights if any(roster.concerns(state, one.day) for state in one.parties)]:
+        row = max(fights, key=lambda one: one.dead).opened
+        state, other = (timeline.the_state(row[side], int(row["day"])) for side in ("who", "whom"))
+        is_between = other and row["detail"] in (kinds.AGGRESSION, kinds.BORDER_CLASH)
+        themes.append(say(language, "war" if is_between else "conflict", state=state, other=other))
+    if any(one.began is not None and one.began["day"] in days and one.began["day"] > roster.in_force for one in roster.spells):
+        themes.append(say(language, "enlargement"))
+    if any(row["who"] < 0 and row["day"] in days for row in timeline.own(kinds.E_AMENDED)):
+        themes.append(say(language, "reform"))
+    return sentence_case(", ".join(themes[:2]))

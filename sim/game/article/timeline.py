@@ -1,0 +1,149 @@
+"""Everything that an article may draw on: the chronicle of one history from the scenario's first day, and its final state."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from sim.engine.run import Ruling, Run
+from sim.game.core.bookmarks import past_of
+from sim.game.core.setup import GameStart
+from sim.game.session import Game
+from sim.history.recorded_decisions import RecordError
+from sim.history.replay_record import HistoryReplay
+from sim.report.appeals import ADOPTED
+from sim.report.phrases import with_article
+from sim.scenario.build import Start
+from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import OrganisationEntry, Scenario
+from sim.world.buffer import StateBuffer
+from sim.world.layout import World
+
+
+class TimelineError(ValueError):
+    """The run failed, so there is no history to describe."""
+
+
+class Ending(NamedTuple):
+    """The title and text of a named ending, by language."""
+
+    title: Mapping[Any, str]
+    text: Mapping[Any, str] | None
+
+
+@dataclass(frozen=True)
+class Timeline:
+    """One history. Days are ordinals, and `last_day` is the last one described."""
+
+    scenario: Scenario
+    names: Names
+    """The names on `first_day`. Their language is that of the article."""
+    rows: list[np.record]
+    rulings: list[Ruling]
+    space: StateBuffer
+    first_day: int
+    last_day: int
+    seed: int
+    replayed_until: int = 0
+    """The bookmark's day if the time before it was replayed, otherwise 0."""
+    players: tuple[str, ...] = ()
+    ending: Ending | None = None
+    """The named ending, if the history is complete and the scenario has one for it."""
+
+    @property
+    def world(self) -> World:
+        """The tables at the end."""
+        return self.space.world
+
+    @property
+    def language(self) -> str:
+        """The language of the article."""
+        return self.names.language
+
+    @cached_property
+    def focus(self) -> int:
+        """The index of the organisation that the article is about."""
+        return int(self.world.now["focus"][0])
+
+    @property
+    def entry(self) -> OrganisationEntry:
+        """The scenario's entry for that organisation."""
+        return self.scenario.organisations[self.names.organisations[self.focus]]
+
+    @cached_property
+    def last_names(self) -> Names:
+        """The names at the end; `on` gives those of earlier days."""
+        return self.names.with_renames(self.rows)
+
+    def state(self, place: int, day: int | None = None) -> str:
+        """Return a state's name on a day, by default the last, as a table shows it."""
+        return (self.last_names if day is None else self.last_names.on(day + 1)).text("states", int(place))
+
+    def the_state(self, place: int, day: int | None = None) -> str:
+        """Like `state`, with the English article where a sentence needs it."""
+        return with_article(self.state(place, day)) if self.language == "en" else self.state(place, day)
+
+    def called(self, day: int) -> str:
+        """Return the organisation's name on a day, for use in a sentence."""
+        return self.names.called(self.focus, day)
+
+    def own(self, *wanted: int) -> list[np.record]:
+        """Return the organisation's rows of some kinds."""
+        return [row for row in self.rows if row["kind"] in wanted and row["organisation"] == self.focus]
+
+    def in_language(self, language: str, known: dict[str, str]) -> "Timeline":
+        """Return the same history with names in a language. `known` translates those that the scenario does not."""
+        return replace(self, names=self.names.in_language(language, known))
+
+
+def timeline_of_run(start: Start, seed: int) -> Timeline:
+    """Simulate a scenario to its end, as `article4 run` does. Raises TimelineError if the run fails."""
+    run, rows, rulings = Run(start, seed), list[np.record](), list[Ruling]()
+    first = run.day
+    for part in run.live(run.last_day + 1):
+        rows.extend(part.events)
+        rulings.extend(part.rulings)
+    if run.fault is not None:
+        raise TimelineError(f"the run failed: {run.fault}; increase the limit under `capacity:` in the scenario, or report it")
+    return Timeline(start.scenario, start.names, rows, rulings, run.space, first, run.last_day, seed)
+
+
+def timeline_of_game(game: Game) -> Timeline:
+    """Return the history of a game's current branch up to today, preceded by the replayed time before its bookmark.
+
+    If today's rules do not reproduce the state in which the game began, the history begins at the bookmark.
+    """
+    rows, rulings = game.course.events[: game.seen_events], game.course.rulings[: game.seen_rulings]
+    last = game.day - 1 if game.day > game.last_day else game.day
+    played = Timeline(
+        game.scenario, game.beginning.names, rows, rulings, game.space.fork(), game.first_day, last, game.setup.seed,
+        players=tuple(game.seats.people),
+    )  # fmt: skip
+    first = game.scenario.span.first.toordinal()
+    if game.first_day <= first:
+        return played
+    start = GameStart(replace(game.setup, bookmark="", world=game.beginning.scenario_text)).start
+    past = HistoryReplay(start, past_of(game.setup.scenario))
+    try:
+        past.live_to(game.first_day)
+    except RecordError:
+        return played
+    if not _same_history(past.space.world, game.beginning.start.space.world):
+        return played
+    # The replay makes up the ballots that defeat a measure. Only its results, and what the charter rules out, are facts.
+    known = [one for one in past.rulings if one.ruling.verdict in ADOPTED or one.ruling.reason > 0]
+    return replace(
+        played, names=start.names, rows=[*past.events, *rows], rulings=[*known, *rulings], first_day=first,
+        replayed_until=game.first_day,
+    )  # fmt: skip
+
+
+def _same_history(replayed: World, saved: World) -> bool:
+    """Return whether the serials and seats of a replay fit those with which a game began."""
+    return (
+        replayed.now["chronicle_written"][0] == saved.now["chronicle_written"][0]
+        and np.array_equal(replayed.seats["status"], saved.seats["status"])
+        and np.array_equal(replayed.crises["serial"], saved.crises["serial"])
+    )

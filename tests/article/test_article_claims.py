@@ -1,0 +1,143 @@
+"""Every claim of an article can be traced to the events, the final state or the texts of its run."""
+
+import re
+from collections import Counter
+from dataclasses import replace
+from datetime import date
+from functools import cache
+
+import pytest
+
+from sim.game.article.compose import compose
+from sim.game.article.timeline import Ending, timeline_of_game, timeline_of_run
+from sim.game.article.words import MONTHS, TEXTS, say
+from sim.game.core.setup import start_of
+from sim.game.review.alternatives import leave_to_ministers
+from sim.game.session import Game
+from sim.gui.article_file import article_page
+from sim.gui.i18n import names_in
+from sim.report.sentences import script_text
+from sim.vocab import kinds
+
+RUNS = [("real-timeline", 3), ("siberia", 3), ("preserved-ussr", 2)]
+DATE = re.compile(rf"\b(?:(\d\d?) )?({MONTHS['en'].replace(' ', '|')})(?: (\d{{4}}))?\b")
+
+
+@cache
+def timeline_of(world, seed, language="en"):
+    timeline = timeline_of_run(start_of(world, (), "scripted", False), seed)
+    return timeline.in_language(language, dict(names_in(language)))
+
+
+def section(article, anchor):
+    every = [one for top in article.sections for one in (top, *top.sections)]
+    return next((one for one in every if one.anchor == anchor), None)
+
+
+def paragraphs(article):
+    return [paragraph for period in section(article, "history").sections for paragraph in period.paragraphs]
+
+
+def without_authors_words(text, rows, timeline):
+    """Remove the titles, messages and options of the cited events, which the scenario's author vouches for."""
+    names = timeline.names
+    for row in rows:
+        event, number = int(row.subject), int(row.detail)
+        written = {
+            kinds.E_HAPPENED: script_text(names, "events", event),
+            kinds.E_MESSAGE: names.message(event, number),
+            kinds.E_CHOSEN: script_text(names, "options", event, number),
+        }.get(int(row.kind), "")
+        for part in filter(None, re.split(r"\. |\.$", written)):
+            assert part.casefold() in text.casefold()
+            text = re.sub(re.escape(part), "", text, count=1, flags=re.I)
+    return text
+
+
+@pytest.mark.parametrize(("world", "seed"), RUNS)
+def test_the_dates_states_and_numbers_of_each_sentence_are_those_of_its_events(world, seed):
+    timeline = timeline_of(world, seed)
+    by_serial, checked = {int(row.serial): row for row in timeline.rows}, Counter()
+    opened = {int(row.subject): row for row in timeline.rows if row.kind == kinds.E_CRISIS_OPENED}
+    for claim in (claim for paragraph in paragraphs(compose(timeline)) for claim in paragraph.claims):
+        assert claim.events, claim.text
+        rows = [by_serial[serial] for serial in claim.events]
+        text, first = without_authors_words(claim.text, rows, timeline), rows[0]
+        when = date.fromordinal(timeline.last_day if "is not over" in text else int(first.day))
+        for day, month, year in DATE.findall(text):
+            assert (int(day or when.day), month, int(year or when.year)) == (when.day, f"{when:%B}", when.year), claim.text
+            checked["dates"] += 1
+        if first.kind in (kinds.E_OUTCOME, kinds.E_MOBILISED, kinds.E_EXERCISE):
+            allowed = {round(float(row.value)) for row in rows} | {date.fromordinal(int(row.day)).year for row in rows}
+            allowed |= {len(rows), round(sum(float(row.value) for row in rows if row.kind == kinds.E_ARRIVED))}
+            for figure in re.findall(r"\d[\d,]*\d|\d", DATE.sub("", text)):
+                assert int(figure.replace(",", "")) in allowed, claim.text
+                checked["numbers"] += 1
+        if first.kind in (kinds.E_OUTCOME, kinds.E_MOBILISED, kinds.E_DEAL, kinds.E_LEFT, kinds.E_JOINED, kinds.E_NO_APPEAL):
+            about = [*rows, *([opened[int(first.subject)]] if first.kind == kinds.E_OUTCOME else [])]
+            own = {timeline.state(row[side], int(first.day)) for row in about for side in ("who", "whom") if row[side] >= 0}
+            own |= {timeline.names.called(int(first.organisation), int(first.day))} if first.organisation >= 0 else set()
+            for name in sorted(own, key=len, reverse=True):
+                text = re.sub(re.escape(name.removeprefix("The ")), "", text, flags=re.I)
+            assert not [state for state in range(len(timeline.names.states)) if timeline.state(state) in text], claim.text
+            checked["states"] += 1
+    assert checked["dates"] > 10 and checked["numbers"] and checked["states"]
+
+
+@pytest.mark.parametrize(("world", "seed"), RUNS)
+def test_nothing_important_is_missing_and_nothing_routine_is_told(world, seed):
+    timeline = timeline_of(world, seed)
+    article = compose(timeline)
+    cited = {serial for paragraph in paragraphs(article) for claim in paragraph.claims for serial in claim.events}
+    assert {int(row.serial) for row in timeline.own(kinds.E_APPEAL, kinds.E_ARRIVED)} <= cited
+    assert not cited & {int(row.serial) for row in timeline.rows if row.kind in (kinds.E_POLL, kinds.E_SESSION, kinds.E_CHAIR)}
+    statuses = timeline.world.seats["status"][timeline.focus]
+    seated = {timeline.state(state) for state, status in enumerate(statuses) if status in (*kinds.IN, kinds.SUSPENDED)}
+    if timeline.world.organisations["in_force"][timeline.focus] <= timeline.last_day and seated:
+        assert {row.cells[0].text for row in section(article, "members").rows} == seated
+    forces = {int(row.subject) for row in timeline.own(kinds.E_ARRIVED) if row.value >= 1}
+    assert len(section(article, "operations").rows if forces else ()) == len(forces)
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+@pytest.mark.parametrize(("world", "seed"), RUNS)
+def test_every_link_has_its_target_and_no_template_shows(world, seed, language):
+    page = article_page(timeline_of(world, seed), language)
+    ids = re.findall(r' id="([^"]+)"', page)
+    assert len(ids) == len(set(ids)) and set(re.findall(r'href="#?([^"]+)"', page)) <= set(ids)
+    assert not re.search(r"[{}|]|\.\.|&lt;|None\b\.", re.sub(r"<style.*</style>|<[^>]+>", "", page, flags=re.S))
+    assert f'<html lang="{language}">' in page and "<svg" in page
+
+
+def test_both_languages_use_the_same_fields_and_russian_counts_agree():
+    for key, (english, russian) in TEXTS.items():
+        assert set(re.findall(r"{(\w+)}", english)) == set(re.findall(r"{(\w+)}", russian)), key
+    forms = [say("ru", "forces", state="", year=0, troops=0, n=n).split()[3].rstrip(";") for n in (21, 22, 14)]
+    assert forms == ["раз", "раза", "раз"]
+
+
+def test_a_named_ending_is_in_the_lead_and_the_infobox():
+    article = compose(replace(timeline_of(*RUNS[0]), ending=Ending({"en": "The long watch"}, {"en": "It holds"})))
+    assert [claim.text for claim in article.lead[-1].claims] == ["This history ends as “The long watch”.", "It holds."]
+    assert dict(article.infobox)["Outcome"].text == "The long watch"
+
+
+def test_a_game_from_a_bookmark_has_the_record_as_its_past_without_invented_ballots():
+    game = Game.start("real-timeline", 3, {"ARM": "person"}, bookmark="bloody-january")
+    leave_to_ministers(game, date(2022, 3, 1))
+    digest, timeline = game.digest(), timeline_of_game(game)
+    article = compose(timeline)
+    assert game.digest() == digest and [int(row.serial) for row in timeline.rows] == list(range(1, len(timeline.rows) + 1))
+    assert dict(article.infobox)["Founded"].text == "20 April 1994"
+    assert dict(article.infobox)["Former members"].text == "Azerbaijan, Georgia"
+    assert dict(article.infobox)["Suspended"].text == "Uzbekistan" and dict(article.infobox)["Members"].text.startswith("6: ")
+    assert "Bordyuzha" in section(article, "secretaries").rows[0].cells[-1].text
+    days = {int(row.serial): int(row.day) for row in timeline.rows}
+    past = [claim.text for one in paragraphs(article) for claim in one.claims if days[claim.events[0]] < game.first_day]
+    assert len(past) > 50 and not [text for text in past if re.search(r"objects?\b|vote against|The vote is", text)]
+    assert any("replayed" in note for note in article.notes)
+
+    game.beginning.start = replace(game.beginning.start, space=game.beginning.start.space.fork())
+    game.beginning.start.space.world.now["chronicle_written"] += 1  # as if it had been saved under other rules
+    late = timeline_of_game(game)
+    assert late.first_day == game.first_day and any("does not reproduce" in note for note in compose(late).notes)
