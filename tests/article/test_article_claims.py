@@ -9,7 +9,7 @@ from functools import cache
 import pytest
 
 from sim.game.article.compose import compose
-from sim.game.article.timeline import Ending, timeline_of_game, timeline_of_run
+from sim.game.article.timeline import timeline_of_game, timeline_of_run
 from sim.game.article.words import MONTHS, TEXTS, say
 from sim.game.core.setup import start_of
 from sim.game.review.alternatives import leave_to_ministers
@@ -17,6 +17,7 @@ from sim.game.session import Game
 from sim.gui.article_file import article_page
 from sim.gui.i18n import names_in
 from sim.report.sentences import script_text
+from sim.scenario.evaluate import read_out
 from sim.vocab import kinds
 
 RUNS = [("real-timeline", 3), ("siberia", 3), ("preserved-ussr", 2)]
@@ -117,9 +118,14 @@ def test_both_languages_use_the_same_fields_and_russian_counts_agree():
 
 
 def test_a_named_ending_is_in_the_lead_and_the_infobox():
-    article = compose(replace(timeline_of(*RUNS[0]), ending=Ending({"en": "The long watch"}, {"en": "It holds"})))
-    assert [claim.text for claim in article.lead[-1].claims] == ["This history ends as “The long watch”.", "It holds."]
-    assert dict(article.infobox)["Outcome"].text == "The long watch"
+    timeline = timeline_of(*RUNS[0])
+    ending = timeline.scenario.endings[read_out(start_of(RUNS[0][0], (), "scripted", False), timeline.world).ending]
+    article = compose(timeline)
+    assert [claim.text for claim in article.lead[-1].claims] == [
+        f"This history ends as “{ending.title['en']}”.",
+        ending.text["en"],
+    ]
+    assert dict(article.infobox)["Outcome"].text == ending.title["en"]
 
 
 def test_a_game_from_a_bookmark_has_the_record_as_its_past_without_invented_ballots():
@@ -135,7 +141,7 @@ def test_a_game_from_a_bookmark_has_the_record_as_its_past_without_invented_ball
     days = {int(row.serial): int(row.day) for row in timeline.rows}
     past = [claim.text for one in paragraphs(article) for claim in one.claims if days[claim.events[0]] < game.first_day]
     assert len(past) > 50 and not [text for text in past if re.search(r"objects?\b|vote against|The vote is", text)]
-    assert any("replayed" in note for note in article.notes)
+    assert any("replayed" in note for note in article.notes) and "Outcome" not in dict(article.infobox)
 
     game.beginning.start = replace(game.beginning.start, space=game.beginning.start.space.fork())
     game.beginning.start.space.world.now["chronicle_written"] += 1  # as if it had been saved under other rules

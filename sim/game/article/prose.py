@@ -78,8 +78,10 @@ class Writer:
         texts = self.timeline.names.texts
         sorts = ("states", "renames", "organisations", "pieces", "shorts")
         found = [one for (sort, _), text in texts.items() if sort in sorts for one in text.values()]
-        found = [name for one in found for name in (one.values() if isinstance(one, dict) else (one,))]
-        self.proper = tuple(sorted({name for name in found if not name.lower().startswith("the ")}, key=len, reverse=True))
+        names: list[str] = [name for one in found for name in (one.values() if isinstance(one, dict) else (one,))]
+        self.proper: tuple[str, ...] = tuple(
+            sorted({name for name in names if not name.lower().startswith("the ")}, key=lambda name: -len(name))
+        )
         """Names that keep their capital inside a sentence."""
         self.previous: int | None = None
         """The last date given in the paragraph."""

@@ -1,15 +1,15 @@
 """Everything that an article may draw on: the chronicle of one history from the scenario's first day, and its final state."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from datetime import date
 from functools import cached_property
-from typing import Any, NamedTuple
 
 import numpy as np
 
 from sim.engine.run import Ruling, Run
 from sim.game.core.bookmarks import past_of
 from sim.game.core.setup import GameStart
+from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
 from sim.history.recorded_decisions import RecordError
 from sim.history.replay_record import HistoryReplay
@@ -24,13 +24,6 @@ from sim.world.layout import World
 
 class TimelineError(ValueError):
     """The run failed, so there is no history to describe."""
-
-
-class Ending(NamedTuple):
-    """The title and text of a named ending, by language."""
-
-    title: Mapping[Any, str]
-    text: Mapping[Any, str] | None
 
 
 @dataclass(frozen=True)
@@ -49,7 +42,7 @@ class Timeline:
     replayed_until: int = 0
     """The bookmark's day if the time before it was replayed, otherwise 0."""
     players: tuple[str, ...] = ()
-    ending: Ending | None = None
+    ending: NamedEnding | None = None
     """The named ending, if the history is complete and the scenario has one for it."""
 
     @property
@@ -107,7 +100,8 @@ def timeline_of_run(start: Start, seed: int) -> Timeline:
         rulings.extend(part.rulings)
     if run.fault is not None:
         raise TimelineError(f"the run failed: {run.fault}; increase the limit under `capacity:` in the scenario, or report it")
-    return Timeline(start.scenario, start.names, rows, rulings, run.space, first, run.last_day, seed)
+    ending = named_ending_of(start, run.space.world, date.fromordinal(run.last_day))
+    return Timeline(start.scenario, start.names, rows, rulings, run.space, first, run.last_day, seed, ending=ending)
 
 
 def timeline_of_game(game: Game) -> Timeline:
@@ -119,7 +113,7 @@ def timeline_of_game(game: Game) -> Timeline:
     last = game.day - 1 if game.day > game.last_day else game.day
     played = Timeline(
         game.scenario, game.beginning.names, rows, rulings, game.space.fork(), game.first_day, last, game.setup.seed,
-        players=tuple(game.seats.people),
+        players=tuple(game.seats.people), ending=game.named_ending,
     )  # fmt: skip
     first = game.scenario.span.first.toordinal()
     if game.first_day <= first:

@@ -268,19 +268,19 @@ class Epilogue:
     def buttons(self, ui: Ui, box: Box) -> None:
         """Draw as many navigation buttons as fit."""
         x = box.x
-        words = translate("Read your history")
-        wide = ui.text_width(words, 17, "bold") + 66
-        right = box.right - 192 - wide
-        if button(ui, "epilogue.article", Box(right, box.y, wide, box.h), words, "book-open", primary=True, size=17):
-            self.open_article()
+        read = translate("Read your history")
+        article = Box(0, box.y, ui.text_width(read, 17, "bold") + 66, box.h)
+        article = article._replace(x=box.right - 192 - article.w)
         for place, (id, words, icon) in enumerate(self.doors()):
             wide = ui.text_width(words, 17, "bold") + 66
-            if x + wide > right - 10:
+            if x + wide > article.x - 10:
                 break
             spot, is_first = Box(x, box.y, wide, box.h), place == 0
             if button(ui, f"epilogue.{id}", spot, words, icon, primary=is_first, default=is_first, size=17):
                 self.go(id)
             x += wide + 12
+        if button(ui, "epilogue.article", article, read, "book-open", primary=True, size=17):
+            self.open_article()
         if button(ui, "epilogue.menu", Box(box.right - 180, box.y, 180, box.h), translate("Main menu"), "home", size=17):
             self.home("", "")
 
