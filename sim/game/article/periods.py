@@ -16,6 +16,7 @@ PARAGRAPH = 7
 """The most items in a paragraph."""
 PAUSE = 550
 """Days without an item after which a new paragraph begins."""
+MERGED = (kinds.E_AMENDED, kinds.E_GARRISON_CHANGED)
 NAMED_CONFLICT = 100.0
 """Deaths from which a conflict can give a period its name."""
 
@@ -49,25 +50,28 @@ def _paragraphs(writer: Writer, days: range) -> Iterator[Paragraph]:
             state=stories.timeline.the_state(largest["who"], int(largest["day"])), troops=number(language, largest["value"]),
         )  # fmt: skip
         yield Paragraph([Claim(text, serials(held))])
-    background = [("at home", stories.at_home), ("elsewhere", stories.elsewhere)]
-    if not stories.roster.is_founded:
-        background = [("elsewhere", sorted((*stories.at_home, *stories.elsewhere), key=lambda item: int(item.first["serial"])))]
-    for key, items in background:
-        for place, group in enumerate(_even(_within(items, days))):
-            yield writer.paragraph(group, "" if place else say(language, key))
+    for place, group in enumerate(_even(_within(stories.background, days))):
+        yield writer.paragraph(group, "" if place else say(language, "background"))
 
 
 def _within(items: list[Item], days: range) -> list[Item]:
-    """Return the items of a period, with each day's amendments as one and without repetitions of an author's text."""
-    found: list[Item] = []
+    """Return the items of a period. Like changes of one day are one item, and a recurring event is told only the first time."""
+    found, said = list[Item](), set[tuple[str, int]]()
     for item in items:
-        if item.day not in days:
+        key = (item.text, -1 if item.choice is None else int(item.choice["detail"]))
+        is_repeated = item.kind in AUTHORED and key in said
+        said.add(key)
+        if item.day not in days or is_repeated:
             continue
-        if found and item.kind == found[-1].kind == kinds.E_AMENDED and item.day == found[-1].day:
+        if found and item.kind in MERGED and _change(item) == _change(found[-1]):
             found[-1] = replace(found[-1], rows=[*found[-1].rows, *item.rows])
-        elif item.kind not in AUTHORED or all(item.text != one.text for one in found):
+        else:
             found.append(item)
     return found
+
+
+def _change(item: Item) -> tuple[int, ...]:
+    return item.kind, item.day, int(item.first["whom"])
 
 
 def _groups(items: list[Item]) -> Iterator[list[Item]]:

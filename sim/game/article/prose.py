@@ -24,6 +24,8 @@ ARTICLES = ("The ", "A ", "An ")
 NOT_A_VERB = frozenset({"in", "on", "at", "of", "under", "after", "before", "against", "without", "with", "and", "в", "на", "и"})
 """Words after a leading name that suggest a heading rather than a sentence."""
 A_MONTH = 31
+VERB = re.compile("[a-z]*[a-rt-z]s")
+"""A verb in the third person, or a plural that is likely to have a verb after it."""
 LONG_TITLE = 6
 """Words from which a title is taken for a sentence, if it begins like one."""
 ORDER = {kinds.E_APPEAL: -2, kinds.E_DEAL: -1, kinds.E_OUTCOME: 1, kinds.E_GONE: 3} | dict.fromkeys(AFTERMATH, 2)
@@ -135,7 +137,8 @@ class Writer:
         if (row := item.choice) is not None:
             option = script_text(self.timeline.names, "options", int(row["subject"]), int(row["detail"]), self.language)
             state = self.timeline.the_state(row["who"], item.day)
-            yield Claim(closed(say(self.language, "chooses", state=state, option=option.rstrip("."))), serials([row]))
+            key = "decision" if item.text.casefold().startswith(f"{state} ".casefold()) else "chooses"
+            yield Claim(closed(say(self.language, key, state=state, option=option.rstrip("."))), serials([row]))
 
     def _sentences(self, item: Item, story: Story | None) -> list[str]:
         """Return the sentences of an item that the engine reported, without its date."""
@@ -152,6 +155,10 @@ class Writer:
             return [say(language, "widens")]
         if item.kind == kinds.E_GONE:
             return [say(language, "withdraws", whose=whose, state=who)]
+        if item.kind == kinds.E_GARRISON_CHANGED and len(item.rows) > 1:
+            states = listed([*dict.fromkeys(timeline.the_state(one["who"], item.day) for one in item.rows)], language)
+            former, troops = timeline.the_state(row["whom"], item.day), number(language, sum(one["value"] for one in item.rows))
+            return [say(language, "garrisons", former=former, n=len(item.rows), troops=troops, states=states)]
         if item.kind == kinds.E_AMENDED:
             clauses = (describe_clause(int(one["detail"]), float(one["value"]), timeline.names, language) for one in item.rows)
             return [say(language, "amends", whose=whose, clauses="; ".join(dict.fromkeys(clauses)))]
@@ -215,7 +222,8 @@ class Writer:
         is_state = bool(after_name) and after_name[0].islower() and (after_name[0] not in NOT_A_VERB)
         is_person = is_long and words[1].istitle() and bool(self._effects(item) & {"leader", "leader_exit", "office"})
         is_person = is_person and words[0].casefold() not in (*NOT_A_VERB, "the", "после")
-        is_sentence = is_state or is_person or (is_long and text.startswith(ARTICLES) and ":" not in item.matter.text)
+        has_verb = is_long and any(VERB.fullmatch(word) for word in words[1:-1])
+        is_sentence = is_state or is_person or (has_verb and text.startswith(ARTICLES) and ":" not in item.matter.text)
         if not is_sentence or item.kind == kinds.E_MESSAGE:
             return self._date_after(text, item.day, is_exact)
         text = text[0].lower() + text[1:] if text.startswith(ARTICLES) else text

@@ -144,8 +144,8 @@ class Stories:
         self.crises = self._crises()
         self.affairs: list[Item] = []
         """What happened to the organisation itself."""
-        self.at_home: list[Item] = []
-        self.elsewhere: list[Item] = []
+        self.background: list[Item] = []
+        """What else happened to its members, or to the world."""
         for item in self.collector.items:
             self._sort(item)
         self.told = [story for story in self.crises.values() if self._is_notable(story)]
@@ -154,7 +154,7 @@ class Stories:
                 for item in (story.opening, *story.items):
                     if item is not None and item.kind in AUTHORED:
                         self._file(item)
-        for items in (self.affairs, self.at_home, self.elsewhere):
+        for items in (self.affairs, self.background):
             items.sort(key=lambda item: int(item.first["serial"]))
 
     def _crises(self) -> dict[int, Story]:
@@ -283,10 +283,11 @@ class Stories:
             self.affairs.append(item)
         elif row["organisation"] >= 0 and item.kind not in (kinds.E_JOINED, kinds.E_LEFT):
             return
-        elif any(self.roster.concerns(int(one[side]), item.day) for one in item.rows for side in ("who", "whom")):
-            self.at_home.append(item)
-        elif item.kind in NEW_MAP:
-            self.elsewhere.append(item)
+        elif item.kind in NEW_MAP or self._concerns(item, (int(one[side]) for one in item.rows for side in ("who", "whom"))):
+            self.background.append(item)
+
+    def _concerns(self, item: Item, states: Iterable[int]) -> bool:
+        return any(self.roster.concerns(state, item.day) for state in states)
 
     def _is_routine(self, item: Item) -> bool:
         row = item.first
@@ -313,17 +314,12 @@ class Stories:
         elif is_about_others and effects <= {"observer", "partner", "lapse"}:
             return
         elif is_about_leader:
-            if any(self.roster.concerns(state, item.day) for state in self._changing_leader(event)):
-                self.at_home.append(item)
-        elif any(self.roster.concerns(state, item.day) for state in mentioned):
-            self.at_home.append(item)
-        elif (
-            item.choice is not None
-            or any(self.roster.concerns(state, item.day) for state in states)
-            or effects & {"split", "merge", "dissolve"}
-            or not (mentioned or is_about_others)
-        ):
-            self.elsewhere.append(item)
+            if self._concerns(item, self._changing_leader(event)):
+                self.background.append(item)
+        else:
+            is_decisive = item.choice is not None or bool(effects & {"split", "merge", "dissolve"})
+            if is_decisive or self._concerns(item, (*mentioned, *states)) or not (mentioned or is_about_others):
+                self.background.append(item)
 
     def _changing_leader(self, event: int) -> list[int]:
         names = self.timeline.names

@@ -37,7 +37,7 @@ TEXTS = {
     "map": ("The organisation on {date}", "Организация на {date}"), "not founded": ("Not founded", "Не основана"),
     "from state": ("From {state}", "{state}"),
     "by": ("{year} or earlier", "{year} или ранее"), "present": ("present", "наст. время"),
-    "at home": ("The members' own affairs", "Дела участников"), "elsewhere": ("Other events", "Другие события"),
+    "background": ("Other events", "Другие события"),
     "council vote": ("Vote of the council, {yes} to {no}", "Голосование совета: {yes} за, {no} против"),
     "status member": ("Member", "Член"), "status leaving": ("Has given notice", "Заявлено о выходе"),
     "status frozen": ("Participation frozen", "Участие заморожено"), "status suspended": ("Suspended", "Членство приостановлено"),
@@ -89,6 +89,11 @@ TEXTS = {
     "on": ("On {date}", "{date}"), "in": ("In {date}", "В {date}"), "same day": ("The same day", "В тот же день"),
     "next day": ("The next day", "На следующий день"), "same month": ("That month", "В том же месяце"),
     "chooses": ("{state} decides: “{option}”.", "{state} решает: «{option}»."),
+    "decision": ("Its decision is: “{option}”.", "Решение: «{option}»."),
+    "garrisons": (
+        "{former} loses command of {n} garrisons with {troops} troops to {states}",
+        "{former} теряет командование гарнизонами ({n}, всего {troops} чел.), теперь ими распоряжаются: {states}",
+    ),
     "no appeal": ("{state} does not ask for help.", "{state} за помощью не обращается."),
     "tally": ("The vote is {yes} to {no}.", "Итог голосования: {yes} за, {no} против."),
     "tally abstaining": (
