@@ -53,6 +53,12 @@ garrisons:
   north: {name: Northern Army, location: BIG, commander: UNI, troops: 90000, pay: 50}
   south: {name: Southern Army, location: ISL, commander: UNI, troops: 40000, pay: 30, patience: 3}
 """
+RESOURCE_SUBJECTS = {
+    "lift": "BIG", "supply": "cay-oil", "route_days": "cape", "stock": "cay-fuel", "stock_use": "cay-fuel",
+    "stock_capacity": "cay-fuel", "balance": "union", "revenue": "union", "spending": "union", "contribution": "CAY, union",
+    "withheld": "CAY, union", "transfer": "ISL, union", "back_pay": "south",
+}  # fmt: skip
+"""The arguments with which each writable quantity of the resources is tried."""
 
 
 class Run:

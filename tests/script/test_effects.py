@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from resource_world import RESOURCE_SUBJECTS
 from script_world import FIRST, Play, do, faults
 
 from sim.scenario.models.effects import EFFECTS, KEYS, messages
@@ -287,7 +288,7 @@ SUBJECTS = {
 
 
 def test_every_quantity_is_tried():
-    assert {*SUBJECTS, "flag"} == {row.name for row in OPCODES if row.group == "quantity"}
+    assert {*SUBJECTS, *RESOURCE_SUBJECTS, "flag"} == {row.name for row in OPCODES if row.group == "quantity"}
 
 
 @pytest.mark.parametrize("name", SUBJECTS)

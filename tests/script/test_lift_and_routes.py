@@ -1,7 +1,7 @@
 """Lift is shared between supply lines and forces, over routes that can close."""
 
 import pytest
-from resource_world import SEA, Run
+from resource_world import ARMY, RESOURCE_SUBJECTS, SEA, Run
 
 from sim.compiler import call
 from sim.vocab import contingents, kinds
@@ -62,6 +62,14 @@ def test_effects_change_lift_supplies_and_stocks_at_once():
     run = Run(SEA, "{set: {lift: BIG, to: 2.5}}, {shift: {stock: isla-fuel, by: 9}}").until("2000-01-11")
     assert (run["lift_used(BIG)"], run["supplied(cay-oil)"], run["stock(isla-fuel)"]) == (2.5, 0.5, 4)
     assert Run(SEA, "{set: {supply: isla-oil, to: 0}}").until("2000-01-11")["lift_free(BIG)"] == 3
+
+
+@pytest.mark.parametrize(("name", "subject"), RESOURCE_SUBJECTS.items())
+def test_every_resource_can_be_set_and_shifted(name, subject):
+    key = f"{name}: [{subject}]" if "," in subject else f"{name}: {subject}"
+    first, last = (1.0, 0.75) if name == "withheld" else (3.0, 2.75)
+    run = Run(SEA + ARMY, f"{{set: {{{key}, to: {first}}}}}, {{shift: {{{key}, by: -0.25}}}}").until("2000-01-11")
+    assert run[f"{name}({subject})"] == last
 
 
 def test_a_force_shrinks_to_the_free_lift_and_frees_it_when_it_is_home():

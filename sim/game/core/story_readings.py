@@ -1,13 +1,13 @@
 """A scenario's named ending and indicators, as a game reads them."""
 
 import re
-from collections.abc import Mapping
 from datetime import date
 from typing import NamedTuple
 
 from sim.scenario.build import Start
 from sim.scenario.bytecode.expressions import is_condition
 from sim.scenario.evaluate import Expression, read_out
+from sim.scenario.models.common import Text
 from sim.scenario.models.encoder import Lookup
 from sim.scenario.models.endings import IndicatorEntry
 from sim.world.layout import World
@@ -17,8 +17,8 @@ class NamedEnding(NamedTuple):
     """One of a scenario's `endings`. Texts are by language."""
 
     name: str
-    title: Mapping[str, str]
-    text: Mapping[str, str] | None
+    title: Text
+    text: Text | None
 
 
 class Indicator(NamedTuple):
