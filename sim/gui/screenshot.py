@@ -199,18 +199,21 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
             raise ValueError(f"{about} is never dealt: between its `since` and `until` lies no first of a month")
         if day > game.today:
             advance_to(game, day)
+    is_named = name == "card" and (card is not None or is_general)
+    if is_named:  # before the first frame, which would start a month that has no cards
+        game.cabinet.deal_cards()
+        game.cabinet.put(about)
+        if about not in game.cabinet.ledger.hand:
+            raise ValueError(f"{about} has no state to be about for {game.cabinet.state} on {game.today}; try --day or --as")
     screen = GameScreen(app, game)
     app.push(screen)
     if name == "operations":
         return with_a_fight(app, screen)
     if name == "aftermath":
         return after_a_fight(app, screen)
-    app.settle(4)
-    if name == "card" and (card is not None or is_general):
-        game.cabinet.put(about)
-        if game.cabinet.cards[about].is_called:
-            screen.view.asked_card = about
-        app.settle(2)
+    if is_named and (game.cabinet.cards[about].is_called or not game.cabinet.is_open):
+        screen.view.asked_card = about
+    app.settle(6)
     if name == "card" and screen.table is not None and screen.table.hand():
         on_table = screen.table.hand()
         taken = next((one for one in on_table if one.name == about), on_table[0])

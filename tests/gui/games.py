@@ -16,6 +16,7 @@ from sim.report.ruling_view import RulingView
 from sim.vocab import deals, kinds
 
 SIX = str(Path(__file__).parents[1] / "worlds" / "six.yaml")
+THREE_CARDS = str(Path(__file__).with_name("three-cards.yaml"))
 
 
 @cache

@@ -54,7 +54,7 @@ def decisions(entries: Sequence[dict[str, Any]], moments: Sequence[float], peopl
         day, state = date.fromisoformat(entry["day"]), str(entry["state"])
         if is_card:
             came = next((one for one in after if is_about(one, entry) and one["part"] in (*CAME, "taken")), None)
-            moves = (0.0, 0.0, 0.0) if came is None or came["part"] == "taken" else (came["threat"], came["home"], came["trust"])
+            moves = (0.0, 0.0, 0.0) if came is None or came["part"] == "taken" else card_actions.Act.of(came).changes
             found.append(Decision(day, state, between, entry["card"], entry["answer"], entry["before"], entry["after"], moves))
         else:
             what = " ".join(filter(None, (entry["kind"], entry.get("whom"))))

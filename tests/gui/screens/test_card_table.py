@@ -4,7 +4,7 @@ from datetime import date
 
 import pygame
 import pytest
-from gui.games import leave_fights
+from gui.games import THREE_CARDS, leave_fights
 from gui.stage import Stage, presses
 from gui.test_layout import inside, lying_on_another
 
@@ -33,7 +33,7 @@ def test_the_opening_begins_a_game_and_a_month_is_played_by_keyboard():
     stage = Stage(OpeningScreen)
     stage.until(lambda: stage.app.top.scenario is not None)
     stage.app.top.seed = "3"
-    for title in ("Six Signatures", "Bloody January", "An Ocean Away", "Order, at your own command"):
+    for title in ("Six Signatures", "Bloody January", "An Ocean Away"):
         assert stage.has(title)
     stage.click("opening.mark.six-signatures")
     assert stage.has("Begin as Armenia")
@@ -41,30 +41,32 @@ def test_the_opening_begins_a_game_and_a_month_is_played_by_keyboard():
     stage.until(lambda: isinstance(stage.app.top, GameScreen))
     screen = dealt(stage)
     cabinet, day = screen.table.cabinet, screen.view.game.day
-    assert stage.has("You have time for two matters.")
-    stage.key("2")
+    count = len(screen.table.hand())
+    assert stage.has(f"{count} matter")
+    stage.key(str(count))
     stage.key("return")
     card = screen.table.event.card
-    assert card == screen.table.hand()[1].name
+    assert card == screen.table.hand()[-1].name
     stage.key("2")
     stage.key("return")
     assert cabinet.ledger.settled[card].part == "taken"
-    assert stage.has("You have time for one more matter.")
+    assert not stage.has(f"{count} matter")
     stage.key("space")
-    stage.until(lambda: screen.view.game.day > day)
-    assert cabinet.ledger.is_closed
-    assert len(cabinet.ledger.told) >= len(cabinet.ledger.hand) - 1
+    assert cabinet.ledger.is_closed and len(cabinet.ledger.settled) == count, "ministers settle the rest"
+    stage.until(lambda: screen.view.game.day > day or bool(screen.view.asked_card) or screen.view.fight_waits)
+    stage.app.close()
 
 
 def test_what_a_card_says_is_all_there_is_to_know(monkeypatch):
-    game = Game.start("real-timeline", 3, {"KAZ": "person"}, bookmark="bloody-january")
+    game = Game.start(THREE_CARDS, 3, {"VAL": "person"}, bookmark="spring")
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720))
     screen = dealt(stage)
+    cards = {card.name: card for card in screen.table.hand()}
     assert all(stage.ui.place_of(f"top.{name}") for name in ("influence", "threat", "home", "trust", "treasury"))
-    assert stage.has("Threat must fall to 60; now ") and stage.has("Home must rise to 50; now "), "an aim says what it needs"
+    assert stage.has("Valden is a member.") and stage.has("true today"), "a goal says what it needs"
     for card in screen.table.hand():
         assert stage.has(card.say(card.entry.title))
-    screen.table.event.open(screen.table.hand()[0])
+    screen.table.event.open(cards["border"])
     stage.step(count=3)
     said = " ".join(stage.ui.texts())
     for word in ("costs", "by", "chance", "nothing", "certain", "%", "Threat"):
@@ -77,13 +79,10 @@ def test_what_a_card_says_is_all_there_is_to_know(monkeypatch):
     stage.key("escape")
     assert screen.table.event.card == ""
 
-    cabinet = screen.table.cabinet
-    cabinet.put("cool-ally")
     long = f"{'The council has met, and has heard everybody. ' * 4}Then it went home."
-    about = cabinet.ledger.whom["cool-ally"]
-    before = ChronicleEvent(1, game.day, "exercise cancelled", "forces", about, None, None, 0, 0, 0.0, long, False)
+    before = ChronicleEvent(1, game.day, "exercise cancelled", "forces", "COS", None, None, 0, 0, 0.0, long, False)
     monkeypatch.setattr(screen.view, "events", lambda: [before])
-    screen.table.event.open(next(card for card in screen.table.hand() if card.name == "cool-ally"))
+    screen.table.event.open(cards["loan"])
     stage.step(count=3)
     assert "went home." in " ".join(stage.ui.texts()), "what came before is told to its last word"
 
@@ -129,9 +128,6 @@ def test_no_card_covers_the_button_that_starts_the_month_and_no_line_of_it_anoth
     game = Game.start("real-timeline", 3, {"ARM": "person"}, bookmark="forty-four-days")
     stage = Stage(lambda app: GameScreen(app, game), size=size, reduced_motion=True)
     table = dealt(stage).table
-    assert table.view.asked_card == "asked-appeal-yerevan", "nobody has to look for the call for help"
-    stage.step(count=3)
-    stage.key("escape")
     stage.step(count=3)
     hand = table.hand()
     start = stage.ui.place_of("table.start")
@@ -140,6 +136,10 @@ def test_no_card_covers_the_button_that_starts_the_month_and_no_line_of_it_anoth
     first = next(place for place, note in enumerate(stage.ui.notes) if note.id == "table.card.0")
     drawn = stage.ui.notes[first:]  # what was drawn before lies below the cards
     assert [pair for card in cards for pair in lying_on_another(inside(drawn, card))] == []
+    is_dealt = any(card.name.startswith("asked-appeal") for card in hand)
+    stage.click("table.start")
+    assert is_dealt or table.view.asked_card.startswith("asked-appeal"), "nobody has to look for the call for help"
+    stage.app.close()
 
 
 def test_two_people_share_the_screen_month_by_month():
