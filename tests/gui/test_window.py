@@ -38,16 +38,17 @@ def test_the_first_month_in_a_real_window(player):
     """From the first screen to the second month: a day, a card, an answer."""
     player.wait("Begin as ")
     player.click("opening.mark.bloody-january", until="Begin as Kazakhstan")
-    player.key("Return", until="You have time for two matters.")
+    player.key("Return", until="#table.start [")
     player.click("table.card.0", until="#event.give [")
     player.click("event.answer.1")
     player.click("event.give", until="#table.start [")
-    player.click("table.start", until="#operations.begin [")  # the first night
-    player.click("operations.staff")
+    player.click("table.start", until="#top.pause [")
     until = time.monotonic() + PATIENCE
-    while "Start February" not in (said := player.screen()):
+    while " February 2022" not in (said := player.screen()):
         assert time.monotonic() < until, said[:4000]
-        if "choose an answer first" in said:
+        if "#operations.staff [" in said:
+            player.click("operations.staff")
+        elif "choose an answer first" in said:
             player.key("1")
         elif any(one in said for one in TO_GO_ON):  # a vote, its count, the end of a fight, what was answered
             player.key("Return")

@@ -33,7 +33,7 @@ def own_home(tmp_path, monkeypatch):
 def council():
     """The tutorial's world with a motion before the council, seen by Valden."""
     game = Game.start("tutorial", 1, {"VAL": "person"})
-    while not game.motions():
+    while not (game.motions() and game.rulings):
         game.advance(game.day + 1, answers=False)
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
     stage.app.top.ground.wait()
@@ -54,7 +54,7 @@ def beneath(stage) -> tuple:
     )  # fmt: skip
 
 
-@pytest.mark.parametrize("name", [*DIALOGS, "count", "handover"])
+@pytest.mark.parametrize("name", [*(name for name in DIALOGS if name != "contingents"), "count", "handover"])
 def test_below_a_dialog_nothing_hears_anything(council, name):
     stage, view = council, council.app.top.view
     open_over(stage, name)
@@ -81,6 +81,8 @@ def open_over(stage, name: str) -> None:
     view = stage.app.top.view
     if name in ("amount", "sure"):
         view.dialog = (name, next(one for one in view.actions("VAL") if (one.value_span is None) == (name == "sure")))
+    elif name == "breach":
+        view.dialog = (name, (Order("VAL", "vote", "no", view.motions()[0], organisation="COMPACT"), "You promised."))
     elif name == "cut":
         view.dialog = (name, view.motions()[0])
     elif name == "handover":
@@ -94,7 +96,7 @@ def open_over(stage, name: str) -> None:
 
 def test_enter_presses_what_is_on_top_and_never_the_button_below(council):
     view = council.app.top.view
-    assert any("Call the vote" in note.text for note in council.ui.notes), "the council has a button that Enter presses"
+    assert not council.note("council.call").state, "the council has a button that Enter presses"
     for name in ("settings", "load", "amend"):
         view.dialog = (name, "COMPACT")
         council.step(count=2)
@@ -178,7 +180,10 @@ def test_a_lever_is_one_order_at_the_price_that_it_names_and_one_that_gains_noth
     assert pressed and len(pressed) + len(idle) > 1, "nothing was to be lobbied"
 
 
-STANDING = [*OPENINGS, *((panel, "", panel, "") for panel in ("ledger", "charts", "handbook"))]
+STANDING = [
+    *(one for one in OPENINGS if one[0] != "agenda"),
+    *((panel, "", panel, "") for panel in ("ledger", "charts", "handbook")),
+]
 
 
 @pytest.mark.parametrize(("panel", "action"), [(panel, action) for panel, _, action, _ in STANDING])

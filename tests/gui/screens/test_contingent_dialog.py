@@ -23,6 +23,18 @@ def stage():
     return opened()
 
 
+def test_nothing_below_the_dialog_hears_a_key_and_escape_closes_it(stage):
+    view = stage.app.top.view
+    view.dialog = ("contingents", request_of(view.game).subject)
+    stage.step(count=2)
+    before = view.game.day, view.panel, view.speed, view.paused
+    for key in ("c", "5", ".", "space"):
+        stage.key(key)
+    assert view.dialog is not None and (view.game.day, view.panel, view.speed, view.paused) == before
+    stage.key("escape")
+    assert view.dialog is None
+
+
 def test_a_caveat_and_an_offer_of_lift_are_orders_and_the_answer_closes_the_dialog(stage):
     view = stage.app.top.view
     force = request_of(view.game).subject

@@ -16,18 +16,15 @@ from sim.gui.screens.flow.loading import compile_progress
 
 @pytest.mark.parametrize("size", [(1280, 800), (1920, 1080)])
 def test_the_places_of_cards_have_one_name_each(size):
-    """In September 2020 two towns lie seven kilometres apart, and a card lies in the capital, which the map would name too."""
+    """In September 2020 a card lies in the capital, which the map would name too."""
     game = Game.start("real-timeline", 1, {"ARM": "person"}, bookmark="forty-four-days")
     stage = Stage(lambda app: GameScreen(app, game), size, reduced_motion=True)
     screen = stage.app.top
     stage.until(lambda: bool(screen.table.hand()))
-    while stage.ui.place_of("event.back") is not None:  # the call for help, which has opened by itself
-        stage.step(seconds=0.6)
-        stage.click("event.back")
     screen.ground.wait()
     stage.step(count=4)
     named = screen.ground.map.layer.named
-    assert {"Shusha", "Stepanakert", "Yerevan"} <= set(named)
+    assert {card.spot.name for card in screen.table.hand()} <= set(named)
     assert all(shared(one, other) == 0.0 for one, other in combinations(named.values(), 2)), named
     assert stage.ui.texts().count("Yerevan") <= 1
     stage.app.close()

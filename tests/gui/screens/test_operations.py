@@ -9,24 +9,24 @@ from gui.stage import Stage, presses
 
 from sim.game.battles.battle import given, is_left, led_by
 from sim.game.session import Game
+from sim.game.turns.questions import FIGHT
 from sim.gui.screens.battle.screen import PANEL
 from sim.gui.screens.common.battle_text import ORDERS
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
 
 
-def leading(bookmark="bloody-january", seat="KAZ", size=(1600, 900), votes=False, **settings):
-    """A game at a bookmark whose month has begun, at the first turn of its fight; `votes`: before the council on it is shown."""
+def leading(bookmark="bloody-january", seat="KAZ", size=(1600, 900), **settings):
+    """A game at a bookmark whose month has begun, at the first turn of its fight."""
     game = Game.start("real-timeline", 1, {seat: "person"}, bookmark=bookmark)
     game.cabinet.deal()
     game.cabinet.close()
     stage = Stage(lambda app: GameScreen(app, game), size, **settings)
     view = stage.app.top.view
-    if not votes:
-        stage.app.top.operations.before_the_council = lambda _front: None
+    for turn in [turn for turn in view.schedule.waiting() if turn.kind != FIGHT]:
+        view.schedule.close(turn)  # ministers decide on the appeal
     view.paused = False
-    if votes:
-        return stage, view
     stage.until(lambda: view.panel == PANEL and stage.ui.place_of("operations.begin") is not None)
     return stage, view
 
@@ -168,10 +168,19 @@ def test_a_turn_that_is_left_open_waits_and_space_goes_back_to_it():
 
 
 def test_the_council_votes_before_the_night_and_its_ballots_are_counted():
-    stage, view = leading(votes=True)
-    stage.until(lambda: stage.ui.place_of("operations.begin") is not None)  # the first night is shown in any case
-    stage.click("operations.begin")
-    stage.until(lambda: view.panel == "council")
+    stage, view = leading()
+    appeal = next(one for one in view.waiting() if one.kind == "appeal")
+    assert view.give(Order("KAZ", "appeal", "peacekeepers", appeal.subject, organisation=str(appeal.organisation)))
+    while view.panel != "council":
+        assert view.game.day < view.game.first_day + 10
+        if view.panel == PANEL and stage.ui.place_of("operations.begin") is not None:
+            stage.click("operations.begin")
+        elif view.asked_card:
+            stage.key("escape")
+        else:
+            view.paused = False
+            stage.step(seconds=0.1)
+    stage.step(count=4)
     assert view.has_fight()
     stage.click("council.vote.yes")
     stage.click("council.call")

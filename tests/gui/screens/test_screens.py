@@ -79,7 +79,7 @@ def test_every_panel_draws_and_closes(calm, panel):
     assert view_of(calm).panel == ""
 
 
-@pytest.mark.parametrize("name", sorted(set(DIALOGS) - {"decision", "cut", "amount", "sure"}))
+@pytest.mark.parametrize("name", sorted(set(DIALOGS) - {"decision", "cut", "amount", "sure", "contingents", "breach"}))
 def test_every_dialog_draws_and_closes_by_escape(calm, name):
     screenshot.open_place(calm.app.top, name, "")
     calm.step(count=3)
@@ -92,7 +92,7 @@ def test_every_dialog_draws_and_closes_by_escape(calm, name):
 @pytest.mark.parametrize("panel,action", [(panel, action) for panel, _, action, _ in OPENINGS])
 def test_standing_panels_open_by_their_keys(calm, panel, action):
     calm.key(calm.ui.keymap.key(action))
-    assert view_of(calm).panel == panel
+    assert view_of(calm).panel == {"agenda": "actions"}.get(panel, panel), "without cards, the agenda's key opens the orders"
     calm.key("escape")
     assert view_of(calm).panel == ""
 
@@ -284,6 +284,8 @@ def test_time_passes_stops_and_speeds(stage):
     stage.step(count=40, seconds=0.1)
     assert view.game.day > start and view.paused, "it stops at the player's own decision"
     view.dialog = None
+    while view.turn is not None:  # each would stop the clock again
+        view.schedule.close(view.turn)
     stage.key("space")
     assert not view.paused
     stage.key("space")
@@ -333,7 +335,7 @@ def test_everything_can_be_reached_by_keyboard(calm):
         if calm.ui.focus in seen:
             break
         seen.add(calm.ui.focus)
-    for id in ("top.pause", "top.speed.3", "top.menu", "outliner.members", "log.filter.1", "open.council", "alert.agenda"):
+    for id in ("top.pause", "top.speed.3", "top.menu", "outliner.members", "log.filter.1", "open.council", "open.actions"):
         assert id in seen, id
     assert view.panel == ""
 
