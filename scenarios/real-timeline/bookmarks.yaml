@@ -3,7 +3,7 @@
 
 bookmarks:
   six-signatures:
-    day: 1992-09-01
+    day: 1992-09-08  # the day after Tajikistan's president was forced out, which would end that seat
     until: 1994-08-31
     title: {en: "Six Signatures", ru: "Шесть подписей"}
     line: {en: "A treaty, an empty till, and a war in the valley.", ru: "Договор, пустая касса и война в долине."}

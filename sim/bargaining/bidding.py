@@ -55,12 +55,15 @@ def is_being_withdrawn(world: WorldRows, serial: int) -> bool:
 def opponent_of(world: WorldRows, motion: int) -> int:
     """Return the state that would pay to defeat a motion, or -1: the one that it accuses, else the member most against it.
 
-    A member with a veto has no need to pay.
+    A member with a veto has no need to pay. An attacker pays only to stop arms and troops: words and observers do not hinder it,
+    and its standing influence on the members is already in their votes (`ties_to_aggressor`).
     """
     proposal = world.proposals[motion]
     crisis, found, lowest = crisis_slot(world, proposal.crisis), -1, 0.0
     if crisis >= 0:
-        found = world.crises[crisis].aggressor if is_war(world.crises[crisis].kind) else -1  # a covert sponsor stays covert
+        is_hindered = kinds.MATERIAL_AID <= proposal.instrument <= kinds.COLLECTIVE_DEFENCE
+        if is_hindered and is_war(world.crises[crisis].kind):  # a covert sponsor stays covert
+            found = world.crises[crisis].aggressor
     elif proposal.matter == kinds.DECLARATION:
         found = proposal.subject
     if found < 0:

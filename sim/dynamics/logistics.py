@@ -82,13 +82,25 @@ def set_out(world, setting, force):
 
 
 @rule
-def receive(world, force):
-    """Log the contingents that arrive today. The force counts as in place from the first arrival."""
+def troops_arriving(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
+    """Return the troops of a contingent that arrive today. A large one comes as a first echelon and a main body."""
+    contingent, today = world.contingents[force, state], world.now[0].day
+    first = contingent.troops
+    if contingent.complete > contingent.arrives:
+        first = min(first, setting.parameters[0].first_echelon)
+    if contingent.arrives == today:
+        return first
+    return contingent.troops - first if contingent.complete == today else 0.0
+
+
+@rule
+def receive(world: WorldRows, setting: SettingRows, force: int) -> None:
+    """Log the troops that arrive today. The force counts as in place from the first arrival."""
     deployment = world.deployments[force]
     today = world.now[0].day
     for state in range(world.states.shape[0]):
-        contingent = world.contingents[force, state]
-        if contingent.answer == 1 and contingent.arrives == today:
+        troops = troops_arriving(world, setting, force, state) if world.contingents[force, state].answer == 1 else 0.0
+        if troops > 0.0:
             organisation, serial, instrument = deployment.organisation, deployment.serial, deployment.instrument
             log_event(
                 world,
@@ -98,7 +110,7 @@ def receive(world, force):
                 organisation=organisation,
                 subject=serial,
                 detail=instrument,
-                value=contingent.troops,
+                value=troops,
             )
     if deployment.stage == kinds.MOVING and deployment.arrives <= today:
         deployment.stage = kinds.IN_PLACE
@@ -135,7 +147,7 @@ def move_force(world, setting, force):
     elif deployment.stage == kinds.MOVING and deployment.arrives == NEVER:
         set_out(world, setting, force)
     if deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE:
-        receive(world, force)
+        receive(world, setting, force)
     if deployment.stage == kinds.IN_PLACE and deployment.leaves <= today:
         order_home(world, force)
     if deployment.stage == kinds.WITHDRAWING and deployment.gone == NEVER:
@@ -191,7 +203,8 @@ def next_due(world):
         if deployment.serial > 0:
             if deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE:
                 for state in range(world.states.shape[0]):
-                    arrives = world.contingents[force, state].arrives
+                    contingent = world.contingents[force, state]
+                    arrives = contingent.arrives if today <= contingent.arrives else contingent.complete
                     if today <= arrives < due:
                         due = arrives
             if today <= deployment.leaves < due:

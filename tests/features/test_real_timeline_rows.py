@@ -453,12 +453,16 @@ def test_r8_belarus_reserves_each_use_and_uzbekistan_comes_ad_hoc() -> None:
         if lives()[seed - 1].is_in("UZB", 2009):
             assert june["case_by_case"][state("UZB")] == 1
 
+    def unpaid(world, setting) -> None:
+        setting.parameters["bargaining"] = 0.0  # the leading power would pay for a doubtful contingent
+
     def without_reserve(world, setting) -> None:
+        unpaid(world, setting)
         world.seats["case_by_case"][CSTO] = 0
 
     stem = trunk(like_the_record(), "2021-07-06")
     chances = []
-    for edit in (as_it_was, without_reserve):
+    for edit in (unpaid, without_reserve):
         world = force_used(stem, edit, until="2021-07-12").world
         slot = int(np.flatnonzero(world.deployments["serial"] > 0)[0])
         chances.append(float(world.contingents["probability"][slot, state("BLR")]))
