@@ -3,13 +3,15 @@
 from sim.compiler import rule
 from sim.judgement.terms import outside_fear
 from sim.vocab import deals, kinds
-from sim.vocab.arithmetic import ratio
+from sim.vocab.arithmetic import clamp, ratio
 from sim.world.business import RULE_CLAUSES, bill_of, usual_bill
 from sim.world.law import charter_clause, value_of_clause
 from sim.world.promises import pull_on_vote
 from sim.world.row_types import InterestRow, SettingRows, WorldRows
 
 NO_EXIT = charter_clause("no_exit")
+OTHER_ALLIANCES, BASE_CONSENT = charter_clause("other_alliances"), charter_clause("base_consent")
+"""The clauses that limit members' ties with outside powers. Higher values are stricter."""
 
 
 @rule
@@ -77,11 +79,15 @@ def clause_interest(world: WorldRows, setting: SettingRows, organisation: int, v
     """Return a member's interest in giving a clause a new value, in logits.
 
     The leading power gains from majority voting and from a ban on leaving. Another member loses its veto or its way out, which
-    matters less the more it expects to ask for help itself. Any other change meets a preference for the status quo.
+    matters less the more it expects to ask for help itself. The leading power also gains from limits on outside ties, which cost
+    the others as much as they have such ties. Any other change meets a preference for the status quo.
     """
     p, present, direction = setting.parameters[0], value_of_clause(world, organisation, clause), 0.0
+    loss = 1.0 - need_for_help(world, organisation, voter)
     if clause == NO_EXIT:
         direction = value - present
+    if clause in (OTHER_ALLIANCES, BASE_CONSENT):
+        direction, loss = clamp(value - present, -1.0, 1.0), world.states[voter].outside_patron
     for rule_clause in RULE_CLAUSES:
         if clause == rule_clause:
             direction = (1.0 if value > kinds.UNANIMITY else 0.0) - (1.0 if present > kinds.UNANIMITY else 0.0)
@@ -91,4 +97,4 @@ def clause_interest(world: WorldRows, setting: SettingRows, organisation: int, v
         return -p.interest_status_quo
     if world.organisations[organisation].leading == voter:
         return direction * p.interest_status_quo
-    return -p.interest_status_quo - direction * p.interest_veto * (1.0 - need_for_help(world, organisation, voter))
+    return -p.interest_status_quo - direction * p.interest_veto * loss

@@ -20,7 +20,6 @@ def disputed(seed=1, rate=0.5, **changes):
     dispute = small.world.disputes[0]
     dispute.number, dispute.first, dispute.second, dispute.until = hash_id("FOE-VICTIM"), FOE, VICTIM, NEVER
     dispute.severity, dispute.tension, dispute.delimited = 1.0, 0.5, 1
-    dispute.usual_tension = dispute.tension
     row = small.setting.hazards[0]
     row.number, row.kind, row.by_dispute, row.rate, row.until = hash_id("clash"), kinds.BORDER_CLASH, 1, rate, NEVER
     row.low, row.high, row.intensity, row.state, row.aggressor = rate / 2, rate * 2, 0.5, -1, -1
