@@ -2,17 +2,20 @@
 
     python tests/bench/bench_game.py strategies [--seeds 2] [--first 7001] [--keep FILE] [--only START ...]
     python tests/bench/bench_game.py cards [--games 100]
+    python tests/bench/bench_game.py speed [--seeds 2]
 
 `strategies` plays every start (a shipped bookmark with one of its seats, in turn by seed) by five strategies of `habits.py` with
 the same seeds. "Best" play looks ahead to raise its score and "worst" to lower it. Ballots are compared on motions that come to a
 vote in both games. `--keep` appends each game to a file and skips those that it has.
 
-`cards` plays at random and audits each game for cards that contradict the world.
+`cards` plays at random and audits each game for cards that contradict the world. `speed` counts random moves per CPU second,
+including the start of each game.
 """
 
 import argparse
 import json
 import sys
+import time
 from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
@@ -27,7 +30,7 @@ from bench.habits import WITHOUT_FIGHTS, lived
 from sim.game.review.alternatives import outcome_of
 from sim.game.review.card_contradictions import contradictions
 from sim.game.session import Game
-from sim.game.turns.questions import ALLIANCE, PASS
+from sim.game.turns.questions import ALLIANCE, KINDS, PASS
 from sim.game.turns.table import Table
 from sim.report import facts
 from sim.scenario.load import load
@@ -134,9 +137,31 @@ def cards(given: argparse.Namespace) -> None:
     print(f"{counts['real'] / counts['answers']:.0%} of the answers dealt give an order or have an effect beyond the meters")
 
 
+def speed(given: argparse.Namespace) -> None:
+    def play(seeds: range, ask: tuple[str, ...], group: str) -> int:
+        count = 0
+        for seed in seeds:
+            for seat in ("KAZ", "RUS", "ARM"):
+                table, random = Table.start("real-timeline", seat, "bloody-january", seed, ask), Random(seed)
+                while (question := table.question) is not None:
+                    table.play(random.choice(getattr(question, group)))
+                    count += 1
+        return count
+
+    play(range(1), WITHOUT_FIGHTS, "answers")  # load the scenario and compile its cards
+    for name, ask, group in (
+        ("cards, decisions and votes", WITHOUT_FIGHTS, "answers"),
+        ("with offers", WITHOUT_FIGHTS, "moves"),
+        ("with offers and fights", KINDS, "moves"),
+    ):
+        began = time.process_time()
+        count = play(range(given.first, given.first + given.seeds), ask, group)
+        print(f"{name}: {count / (time.process_time() - began):.0f} moves a CPU second")
+
+
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("what", choices=("strategies", "cards"))
+    parser.add_argument("what", choices=("strategies", "cards", "speed"))
     parser.add_argument("--seeds", type=int, default=2)
     parser.add_argument("--first", type=int, default=7001, help="the first seed")
     parser.add_argument("--games", type=int, default=100)
@@ -145,4 +170,4 @@ if __name__ == "__main__":
     parser.add_argument("--only", nargs="*", help="ids of bookmarks")
     parser.add_argument("--worlds", nargs="*", default=WORLDS)
     options = parser.parse_args()
-    {"strategies": strategies, "cards": cards}[options.what](options)
+    {"strategies": strategies, "cards": cards, "speed": speed}[options.what](options)
