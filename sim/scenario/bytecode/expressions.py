@@ -357,6 +357,8 @@ class _Compiler(Quantifiers):
         options = self.lookup.options(event)
         if name in options:
             return 1.0 + options.index(name)
+        if not options and getattr(self.lookup.scenario.events.get(event), "when", None) == "false":
+            return -1.0  # the placeholder of a removed event, in which no option is ever chosen
         if self.lookup.number("event", event) >= 0:
             hint = did_you_mean(name, options) or (f"one of {', '.join(options)}" if options else None)
             self.tell("unknown-name", at, f"the choice of {event} has no option {quote(name)}", hint)

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
 from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
+from sim.scenario.merging.retired_entries import stand_in_for_retired, undo_changes_to_retired
 from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import MAIN_FILE, find_beside, find_shipped, shipped_id, unknown
@@ -164,6 +165,8 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
         if isinstance(text, str)
     ]
     differs = first_difference(base, own, taken, str(base.value(("span", "from"))))
+    placeholders = set(base.never)
+    own.warnings += tuple(stand_in_for_retired(base, own, (layer.written for layer in layers)))
     cuts = _cut(own, base)
     if ("events",) in taken:
         _without_game(base, own)
@@ -178,6 +181,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     for name in gone:
         base.drop(("events", name))
     merge_over(base, own)
+    undo_changes_to_retired(base, own, base.never - placeholders)
     if type(base.data.get("format")) is int and FORMAT <= base.data["format"] < NEWEST_FORMAT:
         # The merged scenario has its parents' keys, so it needs their format.
         base.data["format"] = NEWEST_FORMAT if NEWEST_FORMAT in formats else base.data["format"]

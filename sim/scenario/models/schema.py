@@ -318,6 +318,11 @@ class Scenario(Strict):
     replace: list[Dotted] = Field(
         default_factory=list, description="entries that replace the inherited ones instead of merging with them"
     )
+    retired: dict[Literal["events", "variables", "flags"], list[Identifier]] = Field(
+        default_factory=dict,
+        exclude=True,
+        description="entries that earlier versions had; a scenario that extends this one and names one gets a warning",
+    )
     include: list[str] = Field(default_factory=list, description="additional files in the same folder")
     span: Span
     focus: Identifier = Field(description="the organisation in focus")

@@ -47,7 +47,7 @@ NOT_INCLUDED = {
 }
 SPREAD = ("objectives", "members")
 """Keys of an entry whose own entries may also be spread over several files."""
-OWN_KEYS = ("format", "id", "title", "extends", "include", "remove", "replace")
+OWN_KEYS = ("format", "id", "title", "extends", "include", "remove", "replace", "retired")
 """Keys that describe the file itself, and are therefore not inherited."""
 MAX_FILES = 40
 MAX_NODES_IN_ALL = 400_000
