@@ -1,21 +1,95 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The other preserved Union: a federation of nine, signed in August 1991 because no coup came. Its alliance is with outsiders.
+# The second start of the preserved Union: no coup comes, and the tighter treaty of August 1991 is signed by nine.
 format: 3
 id: preserved-ussr-federation
 title: {en: "The preserved Union as a federation of nine, 1991 to 2024", ru: "Сохранённый Союз: федерация девяти, 1991-2024"}
-summary:
-  en: "No coup, and on 20 August 1991 the treaty is signed: nine republics, one army, one seat. The alliance of 1992 is the Union and Armenia, with Georgia and Mongolia at the door."
-  ru: "Путча не было, и 20 августа 1991 года договор подписан: девять республик, одна армия, одно место в ООН. Союз 1992 года составляют СССР и Армения, а у двери стоят Грузия и Монголия."
-briefing:
-  en: "There is one army and it answers to the Union. Nine republics fill its parliament and its streets. Outside stand six that did not sign; one of them, Armenia, has a treaty with the Union and a war with a republic of it."
-  ru: "Армия одна, и подчиняется она Союзу. Девять республик заполняют его парламент и его улицы. Снаружи шесть, которые не подписали; у одной из них, Армении, договор с Союзом и война с одной из его республик."
+summary: {en: "No coup comes, and the treaty of 20 August 1991 is signed: nine republics, a Union tax, one army and five years' notice to leave. Russia and Ukraine already regret it.", ru: "Путча не было, и договор 20 августа 1991 года подписан: девять республик, союзный налог, единая армия и пять лет на выход. Россия и Украина уже жалеют."}
+briefing: {en: "The Union has its own tax and one army, and Ukraine is inside it. The republics signed under the eyes of that army, and each clause can still be taken back.", ru: "У Союза свой налог и единая армия, и Украина в его составе. Республики подписывали на глазах у этой армии, и любую статью ещё можно забрать назад."}
 extends: preserved-ussr
-replace: [reference, organisations.CSTO.members, states.RUS.population, states.RUS.active_military, states.RUS.gdp, states.RUS.opinion, events.treaty_signed_1992, events.rapid_reaction_1996, units, expect]
-remove: [events.initialled_1991, events.ukraine_votes_1991, events.belarus_invited_1993, events.uzbekistan_invited_2006, events.black_sea_war, events.black_sea_peace, events.manas_2001, events.manas_closes_2014, disputes.black-sea, bases.manas, events.shield_1996, events.shield_1998, events.shield_2000, events.shield_2001, events.shield_2002, events.shield_2004, events.shield_2006, events.shield_2007, events.shield_2009, events.shield_2013, events.shield_2014, events.shield_2016, events.shield_2017, events.shield_2018, events.shield_2019, events.shield_2021, events.shield_2022, events.shield_2023, events.shield_2024]
-include:
-  - union.yaml
-  - republics.yaml
-  - events.yaml
-  - story.yaml
-  - reference.yaml  # its own, because it starts on another day than the confederation
-span: {from: 1991-08-19, to: 2024-12-31}
+replace: [reference, expect]
+include: [reference.yaml]
+remove: [disputes.black-sea]
+span: {from: 1991-08-20, to: 2024-12-31}
+
+organisations:
+  USS:
+    name: {en: "Union of Soviet Sovereign Republics", ru: "Союз Советских Суверенных Республик"}
+    in_force: 1991-08-20
+    members: {UKR: {status: member}}
+
+variables:
+  tax-clause: 2
+  army-clause: 2
+  goodwill: -0.06   # the price of a treaty that the republics' parliaments did not write
+
+events:
+  union_signed_1991:
+    title: {en: "No coup comes. Nine republics sign the treaty of the Union of Soviet Sovereign Republics", ru: "Путча нет. Девять республик подписывают договор о Союзе Советских Суверенных Республик"}
+    at: 1991-08-20
+    do:
+      - shift: {grievance: [RUS, UNI], by: 0.15}
+      - amend: {organisation: USS, set: {votes: {use_of_force: majority}, exit_months: 60}}
+  taxes:
+    title: {en: "Russia's parliament challenges the Union tax", ru: "Парламент России оспаривает союзный налог"}
+    do:
+      - choice:
+          state: RUS
+          title: {en: "The Union tax", ru: "Союзный налог"}
+          text: {en: "The treaty lets the Union tax your citizens. Your deputies never ratified that clause, and the tax offices are in Russian buildings.", ru: "Договор позволяет Союзу облагать ваших граждан. Ваши депутаты эту статью не ратифицировали, а налоговые инспекции сидят в российских зданиях."}
+          days: 14
+          recorded: concede
+          options:
+            concede:
+              title: {en: "Honour the clause", ru: "Соблюдать статью"}
+              text: {en: "The Union collects for itself.", ru: "Союз собирает сам."}
+              weight: "2.5 + affinity(RUS, UNI)"
+              do:
+                - shift: {legitimacy: RUS, by: -0.06}
+                - shift: {affinity: [RUS, UNI], by: 0.15, lasting: true}
+            contribute:
+              title: {en: "Collect it yourself, and forward it", ru: "Собирать самим и перечислять"}
+              text: {en: "The money passes through your hands every year.", ru: "Деньги каждый год проходят через ваши руки."}
+              weight: 1.0
+              do:
+                - set: {variable: tax-clause, to: 1}
+                - shift: {grievance: [UNI, RUS], by: 0.2}
+            stop:
+              title: {en: "Seize the tax offices", ru: "Занять налоговые инспекции"}
+              text: {en: "The Union gets nothing, and it commands the army.", ru: "Союз не получает ничего, а армией командует он."}
+              weight: "0.4 + grievance(RUS, UNI)"
+              do:
+                - set: {variable: tax-clause, to: 1}
+                - set: {withheld: [RUS, union], to: 1}
+                - shift: {legitimacy: RUS, by: 0.05}
+                - shift: {opinion: [RUS, USS], by: -0.05}
+
+bookmarks:
+  the-union-that-stayed:
+    day: 1991-08-20
+    title: {en: "The Treaty of August", ru: "Августовский договор"}
+    line: {en: "No coup. Nine republics, one tax, one army.", ru: "Путча не было. Девять республик, один налог, одна армия."}
+    story: {en: "The radio plays no ballet this morning. Nine republics sign a federation with its own tax, one army and five years' notice to leave. Russia's deputies have not read the tax clause yet. Ukraine's have read the one about leaving.", ru: "Этим утром по радио не передают балет. Девять республик подписывают федерацию со своим налогом, единой армией и пятью годами на выход. Российские депутаты ещё не прочли статью о налоге. Украинские уже прочли статью о выходе."}
+    seats:
+      UKR: {line: {en: "You signed. Half of your country did not.", ru: "Вы подписали. Половина вашей страны нет."}}
+
+expect:
+  it-mostly-holds: {share: "flag(union-ended)", at_most: 0.3}
+  federation-is-likelier: {share: "ending(renewed-federation)", at_least: 0.1, at_most: 0.4}
+  ukraine-is-the-weak-link: {share: "member(UKR, USS)", at_least: 0.1, at_most: 0.6}
+# What earlier versions had. A scenario that extends this one and names any of them gets a warning.
+retired:
+  events: [
+    claim_UKR, centre_tightens_UKR, unrest_over_room_UKR, votes_itself_out_UKR, parts_in_peace_UKR,
+    seat_for_BLR_after_it_voted, seat_for_BLR_after_it_parted, seat_for_KAZ_after_it_voted, seat_for_KAZ_after_it_parted,
+    seat_for_KGZ_after_it_voted, seat_for_KGZ_after_it_parted, seat_for_TJK_after_it_voted, seat_for_TJK_after_it_parted,
+    seat_for_UZB_after_it_voted, seat_for_UZB_after_it_parted, seat_for_TKM_after_it_voted, seat_for_TKM_after_it_parted,
+    seat_for_AZE_after_it_voted, seat_for_AZE_after_it_parted, seat_for_UKR_after_it_voted, seat_for_UKR_after_it_parted,
+    no_coup_1991, union_signed_september_1991, union_signed_october_1991, mongolia_invited_1993, mongolia_invited_2001,
+    georgia_invited_1993, door_opens, door_closes
+  ]
+  variables: [
+    own_UKR
+  ]
+  flags: [
+    door_open
+  ]

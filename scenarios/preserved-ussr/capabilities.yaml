@@ -49,7 +49,7 @@ events:
     source: "decisions.yaml csto_created_2002, procedures_2004"
 
   widen_scope_2005:
-    title: {en: "After Bishkek and Andijan Moscow proposes that the alliance answer threats from within", ru: "После Бишкека и Андижана Москва предлагает, чтобы союз отвечал и на угрозы изнутри"}
+    title: {en: "Russia proposes that the alliance also answer threats from within", ru: "Россия предлагает, чтобы договор отвечал и на внутренние угрозы"}
     at: 2005-06-23
     requires: "member(RUS, CSTO) and in_force(CSTO)"
     do:
@@ -65,9 +65,9 @@ events:
     source: "decisions.yaml amendments_2010; the council decides"
 
   widen_scope_2010:
-    title: {en: "After Osh the question is put again", ru: "После Оша вопрос ставят снова"}
+    title: {en: "Russia asks again for troops against threats from within", ru: "Россия снова предлагает разрешить войска против внутренних угроз"}
     at: 2010-12-10
-    requires: "member(RUS, CSTO) and in_force(CSTO)"
+    requires: "member(RUS, CSTO) and in_force(CSTO) and not troops_allowed(CSTO, revolt)"
     do:
       - propose_amendment: {organisation: CSTO, by: RUS, set: {in_case_of: {revolt: force}}}
     source: "decisions.yaml amendments_2010"
@@ -127,7 +127,7 @@ events:
     source: "ksor.yaml history 2013-12-26"
 
   home_prices_1994:
-    title: {en: "The Union sells its allies arms at its own prices", ru: "Союз продаёт союзникам оружие по своим внутренним ценам"}
+    title: {en: "Russia sells its allies arms at its own prices", ru: "Россия продаёт союзникам оружие по своим внутренним ценам"}
     at: 1994-01-01
     requires: "in_force(CSTO)"
     do:

@@ -15,5 +15,5 @@ units:
   guard-armenia: {organisation: CSTO, owner: ARM, name: "peacekeeping battalion", force: peacekeepers, personnel: 250, since: 2001-01-01, readiness: 0.60, source: "ksor.yaml: 100 in 2022; the rest is a judgement"}
   guard-kyrgyzstan: {organisation: CSTO, owner: KGZ, name: "peacekeeping company", force: peacekeepers, personnel: 250, since: 1993-09-24, readiness: 0.45, source: "ksor.yaml: 150 in 2022; the rest is a judgement"}
   guard-tajikistan: {organisation: CSTO, owner: TJK, name: "peacekeeping battalion", force: peacekeepers, personnel: 300, since: 1999-01-01, readiness: 0.50, source: "ksor.yaml: 200 in 2022; the rest is a judgement"}
-  guard-uss-russia: {organisation: USS, owner: RUS, name: "Union interior troops", force: peacekeepers, personnel: 5000, since: 1991-12-09, readiness: 0.60, source: "judgement: a division of the troops that were the Soviet interior ministry's"}
+  guard-uss-russia: {organisation: USS, owner: UNI, name: "Union interior troops", force: peacekeepers, personnel: 5000, since: 1991-12-09, readiness: 0.60, source: "judgement: a division of the troops that were the Soviet interior ministry's"}
   guard-uss-kazakhstan: {organisation: USS, owner: KAZ, name: "Kazakh interior brigade", force: peacekeepers, personnel: 600, since: 1991-12-09, readiness: 0.50, source: "judgement"}

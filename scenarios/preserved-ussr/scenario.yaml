@@ -1,35 +1,93 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A Union that was signed after all: the confederation of 1991 and its alliance, to 2024. README.md describes the setting and the sources.
+# The Union that was signed after all. README.md describes the setting, the files and the sources.
 format: 3
 id: preserved-ussr
 title: {en: "The preserved Union, 1991 to 2024", ru: "Сохранённый Союз, 1991-2024"}
-summary:
-  en: "In December 1991 eight republics sign a Union of Sovereign States instead of ending one. Its alliance is the treaty of Tashkent. How much each republic decides for itself, and who comes when one calls, is played."
-  ru: "В декабре 1991 года восемь республик подписывают Союз Суверенных Государств, вместо того чтобы покончить с прежним. Его военный союз держится на договоре, подписанном в Ташкенте. Сколько каждая республика решает сама и кто приходит, когда зовут, покажет игра."
-briefing:
-  en: "The Union stands, loosely: eight republics, one currency of favours, one sky to defend, and a treaty of 1992 that says an attack on one is an attack on all. Moscow carries most of the weight and half of the bills. The republics want room; Beijing and Ankara offer some; NATO grows in the west. Whoever asks for help asks his neighbours into his house."
-  ru: "Союз стоит, не слишком крепко: восемь республик, одна валюта услуг, одно небо на всех и договор 1992 года, по которому нападение на одного есть нападение на всех. Москва несёт почти всю тяжесть и платит по половине счетов. Республики хотят простора; Пекин и Анкара готовы его предложить; на западе растёт НАТО. Кто просит о помощи, тот зовёт соседей к себе в дом."
+summary: {en: "In December 1991 eight republics sign a Union instead of ending one. It has a president, an army and no taxes. Who pays the army, and whom does it obey?", ru: "В декабре 1991 года восемь республик подписывают Союз, вместо того чтобы покончить с прежним. У него есть президент и армия, но нет налогов. Кто платит армии и кому она подчиняется?"}
+briefing: {en: "There are two presidents in Moscow. The Union's commands the army; Russia's collects the money. Tax, army, currency, resources and exit are shared for now, and each can move to the Union or to the republics. A garrison that goes unpaid will obey whoever feeds it.", ru: "В Москве два президента. Союзный командует армией, российский собирает деньги. Налоги, армия, валюта, недра и выход пока в совместном ведении, и каждая статья может отойти Союзу или республикам. Гарнизон без жалованья подчинится тому, кто его накормит."}
 extends: real-timeline
-replace: [reference, events, units, measures, expect, states.RUS.objectives, states.ARM.objectives, states.KAZ.objectives, states.KGZ.objectives, states.BLR.objectives]
-remove: [states.TJK.objectives, states.SRB, pairs.RUS-SRB, pairs.SRB-USA, pairs.BLR-SRB, organisations.UN.members.SRB, disputes.crimea-donbas, disputes.belarus-ukraine, bases.sevastopol, bases.belarus-staging, bases.karabakh-peacekeepers, bases.transit-2021, bases.k2, bases.georgian-bases.until, bases.gabala.until, organisations.UNION_STATE, organisations.CIS, organisations.GUAM]
+replace: [reference, events, units, measures, expect, endings, states.RUS.objectives, states.RUS.active_military, pairs.RUS-UKR, pairs.RUS-USA]
+remove:
+  - states.ARM.objectives
+  - states.KAZ.objectives
+  - states.KGZ.objectives
+  - states.BLR.objectives
+  - states.TJK.objectives
+  - states.SRB
+  - pairs.RUS-SRB
+  - pairs.SRB-USA
+  - pairs.BLR-SRB
+  - organisations.UN.members.SRB
+  - organisations.UNION_STATE
+  - organisations.CIS
+  - organisations.GUAM
+  # Disputes that came of the dissolution, and bases that are Union garrisons here.
+  - disputes.crimea-donbas
+  - disputes.belarus-ukraine
+  - disputes.vorukh
+  - disputes.fergana-kyrgyz-uzbek
+  - disputes.fergana-tajik-uzbek
+  - disputes.caspian-field
+  - disputes.uzbek-turkmen-border
+  - disputes.kazakh-chinese-border
+  - disputes.kyrgyz-chinese-border
+  - disputes.pamir-border
+  - bases.sevastopol
+  - bases.hantsavichy
+  - bases.gyumri-before
+  - bases.belarus-staging
+  - bases.karabakh-peacekeepers
+  - bases.transit-2021
+  - bases.k2
+  - bases.kant
+  - bases.manas
+  - bases.georgian-bases.until
+  - bases.gabala.until
 include:
   - union.yaml
   - founding.yaml
+  - clauses.yaml
+  - turning_points.yaml
   - republics.yaml
-  - balance.yaml
+  - borderlands.yaml
+  - crises.yaml
+  - powers.yaml
   - capabilities.yaml
   - forces.yaml
-  - crises.yaml
   - story.yaml
   - bookmarks.yaml
-  - cards.yaml
-  - causes.yaml
+  - cards_moscow.yaml
+  - cards_republics.yaml
+  - cards_outside.yaml
   - reference.yaml
 history: living
-span: {from: 1991-08-24, to: 2024-12-31}
+span: {from: 1991-12-09, to: 2024-12-31}
 focus: CSTO
 capacity: {crises: 64, proposals: 32, decisions: 384, deployments: 12}
 parameters:
-  # The record of the real years says where ties would have gone without a Union: it pulls weakly here.
-  affinity_pull: {value: 0.10, range: [0.05, 0.25], source: "judgement: what happens in this world lasts some seven years; the real course is a weak guide"}
+  affinity_pull: {value: 0.10, range: [0.05, 0.25], source: "judgement: the real course of relations is a weak guide to this world"}
   stability_pull: {value: 0.30, range: [0.15, 0.50], source: "judgement: as above; wealth and habit still draw governments back"}
+  routine_business: 0   # the councils meet only when something is at stake, so that 33 years fit into an evening
+  election_share: 0.05  # the least allowed: a seat is the government of the day, and should outlast its elections
+# What earlier versions had. A scenario that extends this one and names any of them gets a warning.
+retired:
+  events: [
+    baltic_exit_1991, initialled_1991, ukraine_votes_1991, uzbekistan_invited_2006, claim_BLR, centre_tightens_BLR,
+    unrest_over_room_BLR, votes_itself_out_BLR, parts_in_peace_BLR, claim_KAZ, centre_tightens_KAZ, unrest_over_room_KAZ,
+    votes_itself_out_KAZ, parts_in_peace_KAZ, claim_KGZ, centre_tightens_KGZ, unrest_over_room_KGZ, votes_itself_out_KGZ,
+    parts_in_peace_KGZ, claim_TJK, centre_tightens_TJK, unrest_over_room_TJK, votes_itself_out_TJK, parts_in_peace_TJK,
+    claim_UZB, centre_tightens_UZB, unrest_over_room_UZB, votes_itself_out_UZB, parts_in_peace_UZB, claim_TKM,
+    centre_tightens_TKM, unrest_over_room_TKM, votes_itself_out_TKM, parts_in_peace_TKM, claim_AZE, centre_tightens_AZE,
+    unrest_over_room_AZE, votes_itself_out_AZE, parts_in_peace_AZE, nato_2017, kosovo_1999, bucharest_2008, black_sea_war,
+    black_sea_peace, turkic_council_2019, china_offers_KAZ, china_offers_KGZ, china_offers_TJK, china_offers_UZB,
+    china_offers_BLR, china_offers_TKM, china_offers_ARM, turkey_offers_KAZ, turkey_offers_KGZ, turkey_offers_UZB,
+    turkey_offers_AZE, turkey_offers_TKM, turkey_over_karabakh, karabakh_1992, karabakh_peacekeepers_1994, karabakh_calm_1994,
+    karabakh_spills_over, tajik_war_1992, tajik_peacekeepers_1993, panj_1993, abkhazia_1992, chechnya_1994,
+    chechnya_ends_1996, taliban_1996, batken_1999, batken_lighter_1999, panj_2000, kabul_2001, manas_2001, manas_closes_2014,
+    taliban_2021, tajik_border_2021, vorukh_2021, traffic_1995, traffic_2005, mailuu_suu_1998, floods_2024, bishkek_2005,
+    andijan_2005, osh_2010, zhanaozen_2011, minsk_2020, almaty_2022, rights_after_bishkek_2005, rights_after_osh_2010,
+    rights_after_zhanaozen_2011, rights_after_minsk_2020, rights_after_almaty_2022, rights_after_andijan_2005
+  ]
+  variables: [
+    own_BLR, own_KAZ, own_KGZ, own_TJK, own_UZB, own_TKM, own_AZE
+  ]

@@ -1,111 +1,286 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The Union of Sovereign States and its alliance on the first day: who is tied to whom, and by what law.
+# The first day: the presidency, the Union's charter, its budget and garrisons, and the numbers that events read.
+# Amounts are invented unless a source is named. Money is million USD a month.
+
+groups:
+  republics: [RUS, BLR, KAZ, KGZ, TJK, UZB, TKM, AZE]
+
+states:
+  UNI:
+    name: {en: "The Union presidency", ru: "Союзный центр"}
+    territory: false
+    capital: {name: {en: "The Kremlin", ru: "Кремль"}, latitude: 55.752, longitude: 37.617}
+    flag: {picture: '<svg viewBox="0 0 4 3"><rect width="4" height="3" fill="#c8102e"/><polygon points="1,0.35 1.12,0.73 1.52,0.73 1.2,0.97 1.32,1.35 1,1.11 0.68,1.35 0.8,0.97 0.48,0.73 0.88,0.73" fill="#ffd100"/></svg>'}
+    population: 60000   # its officials; conditions count the republics as the members with more than a million people
+    gdp: 60000000000    # sets only the president's own funds
+    active_military: 0
+    democracy: 0.45
+    stability: 0.50
+    government: {regime: party, born: 1931, orientation: -0.3}
+  TAT:
+    name: {en: "Tatarstan", ru: "Татарстан"}
+    capital: {name: {en: "Kazan", ru: "Казань"}, latitude: 55.79, longitude: 49.12}
+    flag: {bands: [green, green, green, white, red, red, red]}
+    neighbours: [RUS]
+    population: 3700000
+    gdp: 14000000000
+    active_military: 8000
+    appears: 1992-06-01
+  # Forces outside the garrisons below: guards, police troops and whatever a republic raises for itself.
+  RUS: {active_military: 350000, neighbours: [BLR, KAZ, AZE, GEO, UKR, CHN, TAT]}
+  BLR: {active_military: 12000}
+  KAZ: {active_military: 12000}
+  KGZ: {active_military: 4000}
+  TJK: {active_military: 4000, government: {regime: party, born: 1930}}
+  UZB: {active_military: 15000}
+  TKM: {active_military: 5000}
 
 organisations:
-
   CSTO:
-    credibility: 0.50      # judgement: one army until that year, and a Union that still pays for it
-    cohesion: 0.50         # judgement
-    interoperability: 0.65 # judgement: republic armies cut from one; real-timeline has 0.55 for those that were divided in haste
-    air_defence: 0.40      # judgement: the joint sky was never cut up
+    credibility: 0.50
+    cohesion: 0.50
+    interoperability: 0.65   # armies cut from one; real-timeline has 0.55 for those that were divided in haste
+    air_defence: 0.40
     next_renewal: 1997-05-15
-
   USS:
     name: {en: "Union of Sovereign States", ru: "Союз Суверенных Государств"}
     short: {en: "the Union", ru: "Союз"}
-    one_army: true   # record/preserved_ussr.yaml option_b: a union army above the rapid reaction force
     kind: union
-    leading: RUS
-    in_force: 1991-12-09   # members join through events in founding.yaml
-    credibility: 0.45   # judgement
-    cohesion: 0.45      # judgement: the referendum of March 1991 gave 76 percent for a Union, the republics' parliaments less
+    leading: UNI
+    in_force: 1991-12-09
+    credibility: 0.45
+    cohesion: 0.45
     interoperability: 0.65
-    members: {RUS: {status: outside, weight: 5.0}, BLR: {status: outside}, KAZ: {status: outside}, KGZ: {status: outside}, TJK: {status: outside}, UZB: {status: outside}, TKM: {status: outside}, AZE: {status: outside}}
+    members:   # opinion: the yes vote of March 1991 (model-labelled from memory), less 20 points
+      UNI: {opinion: 0.95}
+      RUS: {opinion: 0.51, weight: 5.0}
+      BLR: {opinion: 0.63}
+      KAZ: {opinion: 0.74}
+      KGZ: {opinion: 0.76}
+      TJK: {opinion: 0.76}
+      UZB: {opinion: 0.74}
+      TKM: {opinion: 0.78}
+      AZE: {opinion: 0.73}
+      UKR: {status: outside, opinion: 0.50}
     charter:
-      # The draft of November 1991: a confederation in which Union and republics settle defence and foreign policy together.
       peace: true
-      ladder: [consultation, statement, mission, aid, peacekeepers, suspension, expulsion]
-      in_case_of:
-        attack: peacekeepers
-        border: aid
-        quarrel: mission
-        revolt: [consultation, statement, aid, peacekeepers]
-        abroad: {may: [peacekeepers], needs: [consent, mandate]}
-        breach: [suspension, expulsion]
-        otherwise: aid
+      ladder: [consultation, statement, mission, aid, peacekeepers]
+      in_case_of: {attack: peacekeepers, border: aid, quarrel: mission, revolt: [consultation, statement, aid, peacekeepers], otherwise: aid}
       needs: request
       arbiter: UN
       evidence: 0.3
-      votes: {use_of_force: {binds: willing}}
-      open_to: everyone
-      friends: {observer: mission}
-      exit_months: 12   # judgement: the draft let every republic leave freely
-      arrears_years: 2
-      days: 7   # judgement
-      mandate_days: 90   # judgement
-      leader_pays: 0.6   # judgement
-    source: "record/preserved_ussr.yaml real_record and option_b; the months and days are judgements"
-
+      votes:   # changes need Russia and two thirds of the council
+        amendment: {rule: 2/3, veto: [RUS], against: [abstaining]}
+        statement: {rule: 2/3, veto: [RUS], against: [abstaining]}
+        use_of_force: {rule: consensus, binds: willing}
+      organs: {chair: {months: 0}}
+      open_to: nobody
+      exit_months: 12
+      days: 14
+      mandate_days: 90
+      leader_pays: 0.6
+    chair: UNI
   TURKIC:
     name: {en: "Turkic Council", ru: "Тюркский совет"}
     kind: forum
     leading: TUR
     appears: 2009-10-03
     in_force: 2009-10-03
-    credibility: 0.30   # judgement
-    cohesion: 0.50      # judgement
+    credibility: 0.30
+    cohesion: 0.50
     charter: {peace: true, ladder: [consultation, statement, suspension, expulsion], in_case_of: {breach: [suspension, expulsion], otherwise: statement}, needs: request, votes: {default: consensus}, open_to: everyone, friends: {observer: statement}, exit_months: 6, ratification: {months: 6}, arrears_years: 2}
-    source: "background, confidence high: agreement of Nakhchivan, 3 October 2009"
 
-# Ties to the centre. Affinity: the coded value of May 1992 (real-timeline/pairs.yaml) with the coding rule's term for a union state, +0.30,
-# in place of the Commonwealth's +0.05; Armenia, outside the Union, keeps the coded value and the treaty of mutual help, +0.05.
-# Dependence at the start: four fifths of the share of trade inside the Union in 1990 that went through Russia (some 60 to 70 percent,
-# background), with the coded terms for gas and arms; by 2024 halfway to the real value of 2016.
+# Affinity with Russia: the coded value of May 1992 with the coding rule's term for a union state. Dependence: four fifths of the share of
+# trade that went through Russia in 1990, falling by 2024. The poorer a republic, the more it depends on the presidency and likes it.
 pairs:
-  RUS-BLR: {affinity: 0.52, dependence_back: {1991-08-24: 0.80, 2024-12-31: 0.75}, source: "rule above; judgement"}
-  RUS-KAZ: {affinity: 0.44, dependence_back: {1991-08-24: 0.60, 2024-12-31: 0.45}, source: "rule above; judgement"}
-  RUS-KGZ: {affinity: 0.51, dependence_back: {1991-08-24: 0.60, 2024-12-31: 0.50}, source: "rule above; judgement"}
-  RUS-TJK: {affinity: 0.54, dependence_back: {1991-08-24: 0.60, 2024-12-31: 0.50}, source: "rule above; judgement"}
-  RUS-UZB: {affinity: 0.30, dependence_back: {1991-08-24: 0.45, 2024-12-31: 0.25}, source: "rule above; judgement"}
-  RUS-AZE: {affinity: 0.43, dependence_back: {1991-08-24: 0.50, 2024-12-31: 0.25}, source: "rule above; judgement"}
-  RUS-TKM: {affinity: 0.40, dependence_back: {1991-08-24: 0.50, 2024-12-31: 0.20}, source: "rule above; judgement"}
-  RUS-ARM: {affinity: 0.35, dependence_back: {1991-08-24: 0.55, 2024-12-31: 0.52}, source: "rule above; judgement"}
+  RUS-BLR: {affinity: 0.52, dependence_back: {1991-08-20: 0.80, 2024-12-31: 0.75}}
+  RUS-KAZ: {affinity: 0.44, dependence_back: {1991-08-20: 0.60, 2024-12-31: 0.45}}
+  RUS-KGZ: {affinity: 0.51, dependence_back: {1991-08-20: 0.60, 2024-12-31: 0.50}}
+  RUS-TJK: {affinity: 0.54, dependence_back: {1991-08-20: 0.60, 2024-12-31: 0.50}}
+  RUS-UZB: {affinity: 0.30, dependence_back: {1991-08-20: 0.45, 2024-12-31: 0.25}}
+  RUS-AZE: {affinity: 0.23, dependence_back: {1991-08-20: 0.50, 2024-12-31: 0.25}}
+  RUS-TKM: {affinity: 0.30, dependence_back: {1991-08-20: 0.50, 2024-12-31: 0.20}}
+  RUS-ARM: {affinity: 0.35, dependence_back: {1991-08-20: 0.55, 2024-12-31: 0.52}}
+  RUS-UKR: {affinity: 0.15, dependence_back: {1991-08-20: 0.55, 2024-12-31: 0.40}}
+  RUS-USA: {affinity: 0.0}
+  UNI-RUS: {affinity: 0.0, dependence: 0.60}
+  UNI-BLR: {affinity: 0.35, dependence_back: 0.15}
+  UNI-KAZ: {affinity: 0.45, dependence_back: 0.15}
+  UNI-KGZ: {affinity: 0.45, dependence_back: 0.40}
+  UNI-TJK: {affinity: 0.45, dependence_back: 0.45}
+  UNI-UZB: {affinity: 0.15, dependence_back: 0.30}
+  UNI-TKM: {affinity: 0.10, dependence_back: 0.10}
+  UNI-AZE: {affinity: 0.05, dependence_back: 0.10}
+  UNI-ARM: {affinity: 0.0}
+  UNI-UKR: {affinity: 0.0}
+  UNI-USA: {affinity: 0.30}
 
 disputes:
   black-sea:
     between: [RUS, UKR]
     over: "the fleet at Sevastopol, Crimea, and the vote of December 1991"
     since: 1991-12-01
-    severity: 1.5
+    severity: 0.5
     delimited: true
-    tension: 0.35
+    tension: 0.30
     first_initiates: true
-    source: "record/preserved_ussr.yaml tensions (USR, UKR); severity and tension are judgements: less than the 3.24 of the real span"
 
-# How much of its own affairs each republic decides, 0 to 1, under the treaty of 1991: resources, tongue, budget and foreign ties are its
-# own, defence and money are shared. Judgement: 0.60, less where the economy hangs most on the Union, more where there is oil.
+# Income is 1,020 against outlays of 1,105, so the opening balance lasts about a year.
+budgets:
+  union:
+    name: {en: "Union budget", ru: "Союзный бюджет"}
+    payer: UNI
+    organisation: USS
+    balance: 1000
+    revenue: 60
+    spending: 130
+    contributions: {RUS: 580, BLR: 70, KAZ: 110, UZB: 80, AZE: 45, TKM: 45, KGZ: 15, TJK: 15, UKR: 190}
+    transfers: {UZB: 110, KAZ: 40, KGZ: 40, TJK: 45, TKM: 15}
+
+# In the order in which they are paid: the last are the first to go without.
+garrisons:
+  rocket-forces: {name: {en: "Strategic Rocket Forces", ru: "Ракетные войска"}, location: RUS, commander: UNI, troops: 140000, pay: 130, patience: 9}
+  moscow-district: {name: {en: "Moscow Military District", ru: "Московский военный округ"}, location: RUS, commander: UNI, troops: 110000, pay: 90, patience: 6}
+  ukrainian-rockets: {name: {en: "43rd Rocket Army", ru: "43-я ракетная армия"}, location: UKR, commander: UNI, troops: 30000, pay: 25, patience: 9}
+  russian-districts: {name: {en: "Districts of Russia", ru: "Округа России"}, location: RUS, commander: UNI, troops: 500000, pay: 220, patience: 6}
+  belarus-district: {name: {en: "Belarusian Military District", ru: "Белорусский военный округ"}, location: BLR, commander: UNI, troops: 70000, pay: 50, patience: 6}
+  steppe-army: {name: {en: "40th Army", ru: "40-я армия"}, location: KAZ, commander: UNI, troops: 50000, pay: 40, patience: 6}
+  mountain-division: {name: {en: "8th Guards Division", ru: "8-я гвардейская дивизия"}, location: KGZ, commander: UNI, troops: 8000, pay: 10, patience: 6}
+  dushanbe-division: {name: {en: "201st Division", ru: "201-я дивизия"}, location: TJK, commander: UNI, troops: 9000, pay: 15, patience: 6}
+  desert-corps: {name: {en: "36th Army Corps", ru: "36-й армейский корпус"}, location: TKM, commander: UNI, troops: 25000, pay: 20, patience: 6}
+  turkestan-district: {name: {en: "Turkestan Military District", ru: "Туркестанский военный округ"}, location: UZB, commander: UNI, troops: 45000, pay: 45, patience: 6}
+  baku-army: {name: {en: "4th Army", ru: "4-я армия"}, location: AZE, commander: UNI, troops: 25000, pay: 25, patience: 6}
+  black-sea-fleet: {name: {en: "Black Sea Fleet", ru: "Черноморский флот"}, location: UKR, commander: UNI, troops: 45000, pay: 40, patience: 9}
+  yerevan-army: {name: {en: "7th Guards Army", ru: "7-я гвардейская армия"}, location: ARM, commander: UNI, troops: 10000, pay: 15, patience: 9}
+
+map:
+  pieces:
+    RU-TA: {name: {en: "Tatarstan", ru: "Татарстан"}}
+    RU-CE: {name: {en: "Chechnya", ru: "Чечня"}}
+    UA-CRIMEA: {name: {en: "Crimea", ru: "Крым"}}
+
 variables:
-  own_BLR: 0.55
-  own_KAZ: 0.62
-  own_KGZ: 0.55
-  own_TJK: 0.50
-  own_UZB: 0.62
-  own_TKM: 0.62
-  own_AZE: 0.60
-  nato_weight: 0.30   # judgement: NATO's pull and reach in Europe, 0 to 1; 0.30 with the members of 1991
-  domestic_interventions: 0.0
-  left_the_union: 0.0
+  # Who decides: 0 the republics, 1 both, 2 the Union. The fifth clause, exit, is the charter's `exit_months`.
+  tax-clause: 1
+  army-clause: 1
+  currency-clause: 1
+  resources-clause: 1
+  goodwill: 0.0        # added to every republic's own support for the Union
+  inflation: 0.3       # 0 to 1; above 0.5 it costs goodwill every year
+  printers: 0          # republics that have issued roubles on their own
+  own-currencies: 0
+  oil-price: 0         # 1 in a boom
+  nationalists: 0      # 1 while nationalists govern Russia
+  tatar-ambition: 0.1  # 0 to 1
+  gas-debt: 0.3        # Ukraine's, 0 to 1
+  crimean-unrest: 0.3  # 0 to 1
+  karabakh-defences: 0.3
+  forced-secessions: 0
+  left_the_union: 0
+  domestic_interventions: 0
+  nato_weight: 0.30
 
-# What the answers to claims and offers say of them.
 words:
-  own_BLR: {en: "self-determination of Belarus", ru: "самостоятельность Беларуси"}
-  own_KAZ: {en: "self-determination of Kazakhstan", ru: "самостоятельность Казахстана"}
-  own_KGZ: {en: "self-determination of Kyrgyzstan", ru: "самостоятельность Кыргызстана"}
-  own_TJK: {en: "self-determination of Tajikistan", ru: "самостоятельность Таджикистана"}
-  own_UZB: {en: "self-determination of Uzbekistan", ru: "самостоятельность Узбекистана"}
-  own_TKM: {en: "self-determination of Turkmenistan", ru: "самостоятельность Туркменистана"}
-  own_AZE: {en: "self-determination of Azerbaijan", ru: "самостоятельность Азербайджана"}
+  tax-clause: {en: "the Union's power to tax (0 to 2)", ru: "право Союза на налоги (от 0 до 2)"}
+  army-clause: {en: "the Union's power over the army (0 to 2)", ru: "власть Союза над армией (от 0 до 2)"}
+  currency-clause: {en: "the Union's power over money (0 to 2)", ru: "власть Союза над деньгами (от 0 до 2)"}
+  resources-clause: {en: "the Union's power over oil and gas (0 to 2)", ru: "власть Союза над недрами (от 0 до 2)"}
+  goodwill: {en: "support for the Union in every republic", ru: "поддержка Союза во всех республиках"}
+  inflation: {en: "rouble inflation", ru: "инфляция рубля"}
+  printers: {en: "republics that issue roubles", ru: "республики, печатающие рубли"}
+  own-currencies: {en: "republics with their own money", ru: "республики со своей валютой"}
+  nationalists: {en: "the nationalists' hold on Russia", ru: "влияние националистов в России"}
+  tatar-ambition: {en: "Tatarstan's wish to leave Russia", ru: "стремление Татарстана выйти из России"}
+  gas-debt: {en: "Ukraine's gas debt", ru: "газовый долг Украины"}
+  crimean-unrest: {en: "separatism in Crimea", ru: "сепаратизм в Крыму"}
+  karabakh-defences: {en: "the defences of Karabakh", ru: "оборона Карабаха"}
+  forced-secessions: {en: "secessions met with force", ru: "выходы, встреченные силой"}
+  left_the_union: {en: "republics that have left", ru: "вышедшие республики"}
+  nato_weight: {en: "NATO's reach", ru: "влияние НАТО"}
 
 flags:
+  tax-levied: false
+  tax-voluntary: false
+  oil-pooled: false
+  oil-devolved: false
+  one-bank: false
+  russia-withheld: false
+  election-tabled: false
+  elected: false
+  merged: false
+  marshals: false
+  union-ended: false
+  bitter-end: false
+  western-loans: true
+  chechnya-lost: false
+  crimea-lost: false
+  karabakh-lost: false
+  gas-cut: false
+  kazakh-oil: false
+  railway-open: false
+  tax-offered: false
   intelligence_shared: false
   border_service: false
+
+indicators:
+  support:
+    label: {en: "Support for the Union", ru: "Поддержка Союза"}
+    expression: "100 * min(1, max(0, (opinion(me, USS) + variable(goodwill))))"
+    unit: "%"
+    states: [RUS, KAZ, UZB]
+    warn_below: 42
+    text: {en: "Below about 40, a republic considers leaving.", ru: "Ниже примерно 40 республика задумывается о выходе."}
+  russian-support:
+    label: {en: "Russia's support", ru: "Поддержка в России"}
+    expression: "100 * min(1, max(0, (opinion(RUS, USS) + variable(goodwill))))"
+    unit: "%"
+    states: [UNI]
+    warn_below: 42
+    text: {en: "If Russia leaves, the Union ends.", ru: "Если Россия выйдет, Союза не станет."}
+  till:
+    label: {en: "Union cash", ru: "Касса Союза"}
+    expression: "balance(union)"
+    unit: {en: "million USD", ru: "млн долл."}
+    states: [UNI, RUS, KAZ, UZB]
+    warn_below: 100
+    text: {en: "When it is empty, garrisons and transfers go unpaid.", ru: "Когда она пуста, гарнизоны и дотации остаются без денег."}
+  back-pay:
+    label: {en: "Back pay", ru: "Долг по жалованью"}
+    expression: "most_back_pay(UNI)"
+    unit: {en: "months", ru: "мес."}
+    states: [UNI, UKR, ARM]
+    text: {en: "An unpaid Union garrison goes over to its host after six to nine months.", ru: "Союзный гарнизон без жалованья через шесть-девять месяцев переходит к республике."}
+  republics:
+    label: {en: "Republics", ru: "Республики"}
+    expression: "count(members(USS), population(it) > 1000000)"
+    states: [UNI, RUS, KAZ]
+    warn_below: 6
+  troops:
+    label: {en: "Garrisons that obey you", ru: "Гарнизоны под вашим началом"}
+    expression: "troops_commanded(me) / 1000"
+    unit: {en: "thousand", ru: "тыс."}
+    states: [RUS, KAZ, UZB, UKR, ARM]
+  net-transfer:
+    label: {en: "Transfers less contribution", ru: "Дотации за вычетом взноса"}
+    expression: "transfer(UZB, union) - contribution(UZB, union)"
+    unit: {en: "million USD", ru: "млн долл."}
+    states: [UZB]
+    warn_below: 1
+  gas-debt:
+    label: {en: "Gas debt", ru: "Долг за газ"}
+    expression: "100 * min(1, max(0, variable(gas-debt)))"
+    out_of: "100"
+    states: [UKR]
+    text: {en: "Above 50, Russia considers closing the valve.", ru: "Выше 50 Россия думает перекрыть вентиль."}
+  crimea:
+    label: {en: "Separatism in Crimea", ru: "Сепаратизм в Крыму"}
+    expression: "100 * min(1, max(0, variable(crimean-unrest)))"
+    out_of: "100"
+    states: [UKR]
+    text: {en: "Above 40, nationalists in Moscow may back a rising.", ru: "Выше 40 националисты в Москве могут поддержать мятеж."}
+  karabakh:
+    label: {en: "Defences of Karabakh", ru: "Оборона Карабаха"}
+    expression: "100 * min(1, max(0, variable(karabakh-defences)))"
+    out_of: "100"
+    states: [ARM]
+    text: {en: "Strong defences deter Baku, and above 60 add men to a war.", ru: "Крепкая оборона сдерживает Баку, а выше 60 даёт людей на войну."}

@@ -117,18 +117,9 @@ def early_cards_with_drones() -> list[str]:
     return [name for name, card in early.items() if re.search("(?i)drone", repr(card))]
 
 
-def republic_sends_troops(life: branching.Life) -> bool:
-    """A line names the soldiers of a republic that belongs to the Union on that day."""
-    known, lines = branching.start(life.scenario).names, chronicle(life)
-    seats = life.events[life.events["organisation"] == known.organisation("USS")]
-    for joined in seats[seats["kind"] == kinds.E_JOINED]:
-        gone = seats[(seats["who"] == joined["who"]) & (seats["day"] > joined["day"])]
-        until = min((int(row["day"]) for row in gone if row["kind"] in (kinds.E_LEFT, kinds.E_EXPELLED)), default=NEVER)
-        name = known.text("states", int(joined["who"]), "en")
-        own = re.compile(rf"troops to .*({name} \d|all from {name})|{name} brings its troops home")
-        if any(own.search(line) and joined["day"] <= day(line[:10]) < until for line in lines):
-            return True
-    return False
+def presidency_outlives_union(life: branching.Life) -> bool:
+    """The Union has ended, and still has a president, a member or a garrison."""
+    return life.holds("flag(union-ended) and (present(UNI) or members(USS) > 0 or troops_commanded(UNI) > 0)")
 
 
 ABSURDITIES = (
@@ -268,7 +259,7 @@ ABSURDITIES = (
 
 WORLDS = {
     "real-timeline": ABSURDITIES,
-    "preserved-ussr": (Absurdity("a republic of the Union sends troops of its own", "Union troops", republic_sends_troops),),
+    "preserved-ussr": (Absurdity("the presidency outlives the Union", "both end together", presidency_outlives_union),),
     "siberia": (
         Absurdity(
             "Costa Rica attacks", "no army since 1948", says("Costa Rica goes into Nicoya"),

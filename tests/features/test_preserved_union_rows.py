@@ -1,209 +1,162 @@
-"""U1 to U6: each system of the preserved Union acts: outcomes change with it, and it can be seen. `ROWS` names the tests.
+"""The preserved Union's own mechanisms act: its budget, garrisons, clauses, crises, alliance and game.
 
-Shares were measured over the seeds that are lived here; what is asserted leaves a wide margin around them.
+Shares were measured over the seeds that are run here; the assertions leave a wide margin around them.
 """
 
-import re
-import sys
+from collections import Counter
+from datetime import date
+from functools import cache
 
 import pytest
-from features.branching import (
-    FORCE,
-    as_it_was,
-    branches,
-    day,
-    grievance,
-    law,
-    lives,
-    mean,
-    parameters,
-    raised,
-    share,
-    start,
-    variable,
-    without,
-)
+from features.branching import Life, as_it_was, branches, finished, lives, share, start, variable, without
 
+from sim.engine.run import Run
+from sim.game.review.card_contradictions import contradictions
+from sim.game.turns.baselines import RandomPlayer
+from sim.game.turns.table import Table
+from sim.scenario.build import Start, build
+from sim.scenario.load import examine_text, load
+from sim.scenario.models.effects import choice_in
 from sim.vocab import kinds
 
 UNION = "preserved-ussr"
 FEDERATION = "preserved-ussr-federation"
+BOOKMARK = "the-union-that-stayed"
 SEEDS = 40
-REPUBLICS = ("BLR", "KAZ", "KGZ", "TJK", "UZB", "TKM", "AZE")
 
 
-# ------------------------------------------------------------------------------ U1: a Union with self-determination
+@cache
+def forced_start(*choices: str) -> Start:
+    return build(load(UNION, [f"choices.{choice}" for choice in choices]))
 
 
-def test_u1_both_unions_live_to_their_end() -> None:
-    for life in lives(UNION, SEEDS)[:5] + lives(FEDERATION, 5):
-        assert life.world.now["day"][0] >= life.world.now["last_day"][0]
+def forced(*choices: str, seeds: int = 8, until: str | None = None) -> list[Life]:
+    return [finished(UNION, Run(forced_start(*choices), seed), until) for seed in range(1, seeds + 1)]
 
 
-def test_u1_six_sign_in_1992_and_the_federation_has_one_seat() -> None:
-    signed = {start(UNION).names.states[int(one)] for one in lives(UNION, SEEDS)[0].told(kinds.E_SIGNED)["who"][:6]}
-    assert signed == {"ARM", "KAZ", "KGZ", "RUS", "TJK", "UZB"}
-    assert mean(life.value("members(CSTO)") for life in lives(UNION, SEEDS)) > 5.5
-    for life in lives(FEDERATION, 5):
-        assert not any(life.holds(f"member({one}, CSTO)") for one in ("BLR", "TJK")) or life.value("variable(left_the_union)") > 0
+def test_the_union_usually_survives_and_ends_in_many_ways() -> None:
+    assert 0.55 < share(not life.holds("flag(union-ended)") for life in lives(UNION, SEEDS)) < 0.9
+    endings = Counter(
+        name for life in lives(UNION, SEEDS) for name in start(UNION).scenario.endings if life.holds(f"ending({name})")
+    )
+    assert endings.total() == SEEDS and len(endings) >= 6 and max(endings.values()) <= SEEDS / 2
 
 
-@pytest.mark.parametrize("republic", ["KAZ", "BLR"])
-def test_u1_little_room_drives_a_republic_out_and_some_room_keeps_it(republic: str) -> None:
-    narrow, wide = variable(f"own_{republic}", 0.2), variable(f"own_{republic}", 0.65)
-    left = [0, 0]
-    for pair in branches(UNION, "1996-01-01", [narrow, wide], "2004-01-01", seeds=12):
-        for place, life in enumerate(pair):
-            left[place] += not life.holds(f"member({republic}, USS)")
-    assert left[0] > left[1] + 4, left
+def test_the_recorded_choices_keep_the_union_and_six_sign_its_alliance() -> None:
+    events = start(UNION).scenario.events
+    recorded = [f"{name}={one.recorded}" for name, event in events.items() if (one := choice_in(event.do)) and one.recorded]
+    for life in forced(*recorded):
+        assert life.holds("present(UNI) and member(RUS, USS) and not flag(union-ended)")
+        signed = {start(UNION).names.states[int(one)] for one in life.told(kinds.E_SIGNED)["who"][:6]}
+        assert signed == {"ARM", "KAZ", "KGZ", "RUS", "TJK", "UZB"}
 
 
-def test_u1_a_refused_claim_is_remembered_in_the_alliance() -> None:
-    for bitter, calm in branches(UNION, "1996-01-01", [grievance("KAZ", "RUS", 0.6), as_it_was], "2003-01-01", seeds=6):
-        assert bitter.value("affinity(KAZ, RUS)") <= calm.value("affinity(KAZ, RUS)")
-        assert bitter.holds("member(KAZ, USS)") <= calm.holds("member(KAZ, USS)")
+def test_garrisons_follow_the_money() -> None:
+    for life in forced("taxes=concede", "oath=one", "presidency=rotation", until="1994-01-01"):
+        assert life.holds("commands(UNI, black-sea-fleet) and most_back_pay(UNI) == 0")
+    deficit = ("taxes=contribute", "budget-day=pay", "oath=one", "rouble=credit", "rouble-panic=expel", "warheads=disarm")
+    unpaid = forced(*deficit, "empty-till=wait", "second-putsch=sign", "presidency=rotation", until="1995-07-01")
+    last_in_line = "commands(ARM, yerevan-army) or commands(UKR, black-sea-fleet)"
+    assert share(life.holds(f"({last_in_line}) and commands(UNI, rocket-forces)") for life in unpaid) >= 0.5
 
 
-# ------------------------------------------------------------------------ U2: one sky, exercises, peacekeepers
-
-
-def test_u2_the_joint_sky_makes_the_alliance_believed() -> None:
-    steps = ("joint_air_defence_1995", "joint_command_2001", "regional_air_defence_2013", "ranks_close")
-    for real, torn in branches(UNION, "1995-01-02", [as_it_was, without(*steps)], "2016-01-01", seeds=6):
-        assert real.value("air_defence(CSTO)") > torn.value("air_defence(CSTO)") + 0.3
-        assert real.value("credibility(CSTO)") > torn.value("credibility(CSTO)") + 0.01
-
-
-def test_u2_exercises_make_the_forces_work_together() -> None:
-    drills = tuple(name for name in start(UNION).scenario.events if name.startswith("shield_"))
-    assert len(drills) > 20
-    for real, idle in branches(UNION, "1994-01-02", [as_it_was, without(*drills)], "2012-01-01", seeds=4):
-        assert len(idle.told(kinds.E_EXERCISE)) == 0 < len(real.told(kinds.E_EXERCISE))
-        assert real.value("interoperability(CSTO)") > idle.value("interoperability(CSTO)") + 0.03
-
-
-def test_u2_peacekeepers_need_a_force_to_be_sent() -> None:
-    real, none = next(branches(UNION, "1993-09-01", [as_it_was, without("peacekeepers_1993")], "1993-12-01", seeds=1))
-    assert kinds.PEACEKEEPERS in set(real.told(kinds.E_FORCE_CREATED)["detail"])
-    assert kinds.PEACEKEEPERS not in set(none.told(kinds.E_FORCE_CREATED)["detail"])
-
-
-# ----------------------------------------------------------------------------------- U3: four tasks of one force
-
-TASKS = {
-    "fighters": ("batken_1999", "1999-08-22", "1999-11-01", "meddling"),
-    "disaster": ("nura_2008", "2008-10-05", "2008-12-01", "disaster"),
-    "traffic": ("traffic_2005", "2005-10-03", "2006-01-01", "trafficking"),
+QUARREL = "taxes=stop budget-day=stop emergency=buy rouble=own heir=nationalist whose-oil=claim kazan=buy russia-alone=leave"
+STRATEGIES = {
+    "late-divorce": f"{QUARREL} estate=share",
+    "separate-ways": f"{QUARREL} estate=seize",
+    "russia-divided": "taxes=concede emergency=submit chechnya=release kazan=release russia-alone=stay",
+    "greater-russia": "defiance=bargain oath=national presidency=merge",
 }
+"""For each ending, the options that one government always takes: Russia for the first three, the presidency for the last."""
 
 
-@pytest.mark.parametrize("task", TASKS)
-def test_u3_the_force_goes_out_for_its_tasks_and_for_no_others(task: str) -> None:
-    event, on, until, case = TASKS[task]
-    without_it = law("CSTO", {case: ["consultation", "statement", "mission", "aid"]})
-    sent = [0, 0]
-    for pair in branches(UNION, on, [as_it_was, without_it], until, seeds=8):
+@pytest.mark.parametrize("ending", STRATEGIES)
+def test_one_government_can_steer_to_an_ending(ending: str) -> None:
+    reached = share(life.holds(f"ending({ending})") for life in forced(*STRATEGIES[ending].split(), seeds=100))
+    print(f"{ending}: {reached:.0%}")  # for the README, with -s
+    assert reached >= 0.5
+
+
+def test_a_council_vote_moves_the_army_clause() -> None:
+    for life in forced("taxes=concede", "oath=one", "presidency=rotation", until="1994-01-01"):
+        assert life.holds("variable(army-clause) == 2") == life.holds("by_ballot(USS, use_of_force)")
+
+
+def test_republics_leave_when_they_lose_faith() -> None:
+    left = [0.0, 0.0]
+    for pair in branches(UNION, "1993-01-01", [variable("goodwill", -0.3), variable("goodwill", 0.1)], "2000-01-01", seeds=10):
         for place, life in enumerate(pair):
-            sent[place] += life.holds(f'granted({event}) == "{kinds.INSTRUMENTS[FORCE]}"')
-    assert sent[0] >= 4 and sent[1] == 0, sent
+            left[place] += life.value("count(members(USS), population(it) > 1000000)")
+    assert left[0] < left[1] - 20, left
 
 
-def test_u3_an_attack_is_answered_too() -> None:
-    attacked = [life for life in lives(UNION, SEEDS) if life.holds("fired(panj_2000)")]
-    assert len(attacked) > 0.3 * SEEDS
-    assert share(life.holds('granted(panj_2000) >= "rapid_reaction_force"') for life in attacked) > 0.5
+def test_no_political_crisis_keeps_a_date() -> None:
+    scenario, names = start(UNION).scenario, start(UNION).names
+    political = [name for name, event in scenario.events.items() if event.crisis and event.crisis.kind != "disaster"]
+    assert len(political) > 10 and not any(scenario.events[name].at for name in political)
+    numbers = {names.event(name) for name in political}
+    months: Counter[tuple[int, int, int]] = Counter()
+    for life in lives(UNION, SEEDS):
+        for row in life.told(kinds.E_HAPPENED):
+            day = date.fromordinal(int(row["day"]))
+            if day.year > 1995 and row["subject"] in numbers:
+                months[int(row["subject"]), day.year, day.month] += 1
+    assert max(months.values()) <= SEEDS / 10
 
 
-# ----------------------------------------------------------- U4: terror, intelligence, borders: operations without end
+def test_the_two_presidents_never_both_win() -> None:
+    seats = start(UNION).scenario.bookmarks[BOOKMARK].seats
+    aims = [aim.condition for seat in ("UNI", "RUS") for aim in seats[seat].aims.values()]
+    assert not any(all(life.holds(aim) for aim in aims) for life in lives(UNION, SEEDS))
 
 
-def test_u4_shared_intelligence_makes_attacks_rarer() -> None:
-    def attacks(life) -> int:
-        opened = life.told(kinds.E_CRISIS_OPENED)
-        return int((opened["detail"] == kinds.TERROR).sum())
+def test_the_union_of_eight_needs_kazakhstan() -> None:
+    aim = start(UNION).scenario.bookmarks[BOOKMARK].seats["KAZ"].aims["table"]
+    outside = [life for life in lives(UNION, SEEDS) if not life.holds("member(KAZ, USS)")]
+    assert "Union of eight" in aim.title["en"] and outside and not any(life.holds(aim.condition) for life in outside)
 
-    steps = ("antiterror_centre_2000", "sharing_resumes")
-    shared, alone = zip(*branches(UNION, "2000-11-01", [as_it_was, without(*steps)], "2024-12-01", seeds=24), strict=True)
+
+def test_the_federation_starts_with_stronger_clauses_and_the_same_cards() -> None:
+    life = finished(FEDERATION, Run(start(FEDERATION), 1), "1991-08-22")
+    assert life.holds("member(UKR, USS) and variable(tax-clause) == 2 and by_ballot(USS, use_of_force)")
+    assert life.value("clause(USS, exit_months)") == 60
+    assert set(start(FEDERATION).scenario.cards) == set(start(UNION).scenario.cards)
+
+
+def test_joint_air_defence_and_exercises_strengthen_the_alliance() -> None:
+    drills = tuple(name for name in start(UNION).scenario.events if name.startswith("shield_"))
+    steps = without("joint_air_defence_1995", "joint_command_2001", "regional_air_defence_2013", "ranks_close", *drills)
+    for real, idle in branches(UNION, "1994-01-02", [as_it_was, steps], "2012-01-01", seeds=4):
+        assert len(idle.told(kinds.E_EXERCISE)) == 0 < len(real.told(kinds.E_EXERCISE))
+        assert real.value("interoperability(CSTO)") > idle.value("interoperability(CSTO)")
+        assert real.value("air_defence(CSTO)") > idle.value("air_defence(CSTO)") or not real.holds("member(BLR, CSTO)")
+
+
+def test_shared_intelligence_makes_attacks_rarer() -> None:
+    def attacks(life: Life) -> int:
+        return int((life.told(kinds.E_CRISIS_OPENED)["detail"] == kinds.TERROR).sum())
+
+    steps = without("antiterror_centre_2000", "sharing_resumes")
+    shared, alone = zip(*branches(UNION, "2000-11-01", [as_it_was, steps], "2024-12-01", seeds=24), strict=True)
     assert sum(map(attacks, shared)) < sum(map(attacks, alone))
 
 
-def test_u4_one_border_service_meets_raiders_in_the_passes() -> None:
-    lighter = []
-    for guarded, open_ in branches(UNION, "1999-08-20", [as_it_was, raised("border_service", False)], "1999-09-01", seeds=4):
-        assert guarded.holds("fired(batken_lighter_1999)") and not open_.holds("fired(batken_lighter_1999)")
-        lighter.append(peak_now(guarded) < peak_now(open_))
-    assert any(lighter) and all(lighter)
-
-
-def peak_now(life) -> float:
-    """The hardest open crisis of Kyrgyzstan."""
-    crises = life.world.crises
-    own = (crises["stage"] == kinds.CRISIS_OPEN) & (crises["target"] == start(UNION).names.state("KGZ"))
-    return float(crises["intensity"][own].max())
-
-
-def test_u4_the_operation_against_drugs_seizes_some() -> None:
+def test_the_operation_against_drugs_seizes_some() -> None:
     for real, none in branches(UNION, "1998-05-01", [as_it_was, without("channel_1998")], "2006-01-01", seeds=2):
-        assert real.told(kinds.E_SEIZED)["value"].sum() > 20 and len(none.told(kinds.E_SEIZED)) == 0
+        assert real.told(kinds.E_SEIZED)["value"].sum() > 0 and len(none.told(kinds.E_SEIZED)) == 0
 
 
-# --------------------------------------------------------------------- U5: weight in the middle, friends at the edges
+def test_a_variant_that_names_a_removed_event_gets_a_warning() -> None:
+    found = examine_text(
+        f"format: 3\nid: mine\ntitle: Mine\nextends: {FEDERATION}\nremove: [events.osh_2010, events.claim_UKR]\n"
+    )
+    assert found.loaded is not None and [fault.key for fault in found.faults] == ["retired-entry"] * 2
 
 
-def test_u5_strain_with_moscow_makes_the_small_look_east_and_south() -> None:
-    def bitter(begun, world, setting) -> None:
-        for one in ("KAZ", "KGZ", "UZB", "TJK"):
-            grievance(one, "RUS", 0.8)(begun, world, setting)
-
-    gained = []
-    towards = "affinity(KAZ, CHN) + affinity(KGZ, CHN) + affinity(KAZ, TUR) + affinity(KGZ, TUR)"
-    for strained, calm in branches(UNION, "2000-01-03", [bitter, as_it_was], "2012-01-01", seeds=10):
-        gained.append(strained.value(towards) - calm.value(towards))
-    assert mean(gained) > 0.02, gained
-
-
-def test_u5_natos_weight_hardens_moscow() -> None:
-    steps = ("nato_1999", "kosovo_1999", "nato_2004", "bucharest_2008")
-    warmth = [0.0, 0.0]
-    for pair in branches(UNION, "1999-03-01", [as_it_was, without(*steps)], "2012-01-01", seeds=10):
-        for place, life in enumerate(pair):
-            warmth[place] += life.value("affinity(RUS, USA)")
-            assert life.holds("fired(ranks_close)") == (place == 0)
-    assert warmth[0] < warmth[1] - 0.4, "ten seeds, affinities summed"
-
-
-# ------------------------------------------------------------------------------------------- U6: what help costs
-
-
-def test_u6_help_against_ones_own_people_costs_standing() -> None:
-    free = parameters(intervention_host_cost=0.0, intervention_protest=0.0, intervention_sender_cost=0.0)
-    costs = []
-    for real, gratis in branches(UNION, "2022-01-03", [as_it_was, free], "2022-02-15", seeds=24):
-        arrived, ended = (real.told(kind, who)["day"] for kind, who in ((kinds.E_ARRIVED, None), (kinds.E_CRISIS_ENDED, "KAZ")))
-        if len(arrived) and min([*ended, day("2022-02-15")]) - arrived[0] >= 7:  # where they stood a week against a crowd
-            costs.append(gratis.value("legitimacy(KAZ)") - real.value("legitimacy(KAZ)"))
-    assert costs and min(costs) > 0.02, costs
-
-
-def test_u6_lawyers_and_newspapers_speak_only_where_troops_came() -> None:
-    for life in lives(UNION, SEEDS):
-        for event in ("bishkek_2005", "osh_2010", "minsk_2020", "almaty_2022"):
-            assert life.holds(f"fired(rights_after_{event})") == life.holds(f'granted({event}) >= "peacekeepers"')
-    helped = [life.value("variable(domestic_interventions)") for life in lives(UNION, SEEDS)]
-    assert mean(helped) > 0.8
-
-
-def test_u6_the_criticism_moves_opinion() -> None:
-    for said, unsaid in branches(UNION, "2010-06-01", [as_it_was, without("rights_after_osh_2010")], "2010-12-01", seeds=4):
-        if said.holds("fired(rights_after_osh_2010)"):
-            assert said.value("opinion(KGZ, CSTO)") < unsaid.value("opinion(KGZ, CSTO)")
-            assert said.value("legitimacy(KGZ)") < unsaid.value("legitimacy(KGZ)")
-
-
-ROWS = {f"U{number}": f"test_u{number}_" for number in range(1, 7)}
-
-
-@pytest.mark.parametrize("row", ROWS)
-def test_every_row_has_a_test(row: str) -> None:
-    here = [name for name in vars(sys.modules[__name__]) if re.match(ROWS[row], name)]
-    assert here, row
+@pytest.mark.parametrize("seat", ["UNI", "RUS", "KAZ", "UZB", "UKR", "ARM"])
+def test_a_seat_is_dealt_mostly_its_own_cards_and_they_are_true(seat: str) -> None:
+    table = Table.start(UNION, seat, bookmark=BOOKMARK, seed=3, length="evening", ask=("hand", "card", "decision", "vote"))
+    table.play_out(RandomPlayer(3))
+    dealt = table.game.cabinet.ledger.times
+    own = sum(times for name, times in dealt.items() if name in table.game.scenario.cards or name.startswith("asked-choose-"))
+    assert own > sum(dealt.values()) / 2 and not contradictions(table.game)

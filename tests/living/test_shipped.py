@@ -12,7 +12,9 @@ from sim.vocab import history
 
 RUNS = 20
 SCRIPTED = ("fourteen-votes", "nato", "tutorial")
-WITH_OWN_RECORD = ("ecowas", "preserved-ussr", "preserved-ussr-federation", "real-timeline", "siberia", "ukraine-intervention")
+WITHOUT_DATED_CRISES = ("preserved-ussr", "preserved-ussr-federation")
+"""Their references measure only the usual risks."""
+WITH_OWN_RECORD = ("ecowas", "real-timeline", "siberia", "ukraine-intervention")
 """The other living scenarios are variants of the real timeline. They inherit its reference and are meant to depart from it."""
 
 
@@ -33,7 +35,7 @@ def test_a_shipped_scenario_is_scripted_or_has_a_usable_reference(name):
     if name not in SCRIPTED:
         assert has_usable_reference(scenario)
         assert set(conditioned_crises(scenario)) <= set(scenario.reference.events)
-        assert name in WITH_OWN_RECORD or scenario.reference == load("real-timeline").scenario.reference
+        assert name in WITH_OWN_RECORD + WITHOUT_DATED_CRISES or scenario.reference == load("real-timeline").scenario.reference
 
 
 @pytest.mark.parametrize("name", WITH_OWN_RECORD)

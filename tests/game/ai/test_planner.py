@@ -122,10 +122,34 @@ def test_a_plan_that_nobody_asked_for_is_taken_once_a_day():
     assert plans_unasked(game, "CEL") == []
 
 
-def test_what_a_council_has_granted_is_seen_in_a_fork():
+RAID = """\
+format: 3
+id: raid
+title: A raid in 1999
+extends: preserved-ussr
+history: scripted
+choices: {taxes: concede, russia-alone: stay}
+remove: [events.mountain-raid]
+events:
+  raid: {at: 1999-08-22, crisis: {kind: insurgency, target: KGZ, aggressor: AFG, intensity: 0.58, external: 0.85, clarity: 0.75}}
+states:
+  KGZ:
+    objectives:
+      saved: {title: Troops in the passes, condition: "granted(raid) >= 'peacekeepers'", by: 1999-12-31}
+      standing: {title: Standing, score: legitimacy(KGZ), at: end}
+"""
+
+
+def kyrgyz_game(folder):
+    """Return a game in which Kyrgyzstan faces a raid in August 1999 and has an objective about the council's answer."""
+    (folder / "raid.yaml").write_text(RAID)
+    return Game.start(str(folder / "raid.yaml"), seed=2, governors={"KGZ": PERSON})
+
+
+def test_what_a_council_has_granted_is_seen_in_a_fork(tmp_path):
     """An objective that asks what was granted would otherwise make every appeal look worthless."""
-    game = Game.start("preserved-ussr", seed=2, governors={"KGZ": PERSON})
-    while not (game.today.year == 1999 and any(decision.kind == "appeal" for decision in game.waiting("KGZ"))):
+    game = kyrgyz_game(tmp_path)
+    while not (game.today >= date(1999, 8, 22) and any(decision.kind == "appeal" for decision in game.waiting("KGZ"))):
         game.pass_time(date(2000, 1, 1))
         assert game.today.year < 2000
     decision = next(decision for decision in game.waiting("KGZ") if decision.kind == "appeal")
@@ -134,9 +158,9 @@ def test_what_a_council_has_granted_is_seen_in_a_fork():
     assert scores["peacekeepers"] > scores["none"]
 
 
-def test_what_is_looked_at_long_after_the_horizon_counts_less():
+def test_what_is_looked_at_long_after_the_horizon_counts_less(tmp_path):
     """A quantity that is moved today has come back by the year in which an objective asks for it."""
-    game = Game.start("preserved-ussr", seed=2, governors={"KGZ": PERSON})
+    game = kyrgyz_game(tmp_path)
     aims = {one.name: Aim.of(game, "KGZ", one) for one in objectives_of(game.scenario, "KGZ")}
     horizon, last = game.day + 3 * 365, game.last_day
     standing = aims["standing"]
@@ -155,9 +179,9 @@ def test_what_promises_nothing_is_not_looked_at_again():
     assert [*promising({LEAVE: left, plans[0]: left - 0.01, plans[1]: left})] == [LEAVE]
 
 
-def test_voters_are_lobbied_by_what_their_favour_moves():
+def test_voters_are_lobbied_by_what_their_favour_moves(tmp_path):
     """A member whose yes is certain is not worth a point; the first to be lobbied moves the chance of the motion most."""
-    game = Game.start("preserved-ussr", seed=2, governors={"KGZ": PERSON})
+    game = kyrgyz_game(tmp_path)
     tried = 0
     while tried < 3:
         game.pass_time(game.last_day + 1)

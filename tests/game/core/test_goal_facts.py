@@ -171,7 +171,10 @@ def test_a_goal_that_can_never_hold_gets_one_message(tmp_path, aim, cause):
     "world", ["real-timeline", "present", "ukraine-intervention", "nato", "ecowas", "fourteen-votes", "siberia", "preserved-ussr"]
 )
 def test_shipped_seats_have_facts_as_goals(world):
-    for mark in load(world).scenario.bookmarks.values():
+    scenario = load(world).scenario
+    for mark in scenario.bookmarks.values():
+        days = (mark.until, scenario.span.last)  # a campaign's goals are judged on the last day of a game of any length
         for seat in mark.seats.values():
             facts = [aim for aim in seat.aims.values() if aim.condition and aim.text and "_meter" not in aim.condition]
-            assert len(facts) >= 2 and all(mark.day < aim.day <= mark.until for aim in seat.aims.values())
+            assert len(facts) >= 2
+            assert all(mark.day < aim.day <= mark.until or aim.day in days for aim in seat.aims.values())

@@ -1,0 +1,324 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# What follows when a clause moves, whoever moved it, and what the Union's money does to its standing.
+
+events:
+
+  # Tax
+
+  union-tax:
+    title: {en: "Union inspectors begin to collect a Union tax", ru: "Союзные инспекторы начинают собирать союзный налог"}
+    when: "present(UNI) and variable(tax-clause) == 2 and not flag(tax-levied)"
+    once: false
+    do:
+      - set: {flag: tax-levied, to: true}
+      - shift: {revenue: union, by: 160}
+      - set: {withheld: [RUS, union], to: 0}
+      - set: {withheld: [KAZ, union], to: 0}
+      - set: {withheld: [UZB, union], to: 0}
+  union-tax-ends:
+    title: {en: "The Union's tax offices close", ru: "Союзные налоговые инспекции закрываются"}
+    when: "present(UNI) and variable(tax-clause) < 2 and flag(tax-levied)"
+    once: false
+    do:
+      - set: {flag: tax-levied, to: false}
+      - shift: {revenue: union, by: -160}
+  voluntary-contributions:
+    title: {en: "Contributions to the Union become voluntary, and Russia lowers its own", ru: "Взносы в Союз становятся добровольными, и Россия снижает свой"}
+    when: "present(UNI) and variable(tax-clause) == 0 and not flag(tax-voluntary)"
+    once: false
+    do:
+      - set: {flag: tax-voluntary, to: true}
+      - shift: {contribution: [RUS, union], by: -110}
+      - set: {withheld: [RUS, union], to: 0}
+  binding-contributions:
+    when: "present(UNI) and variable(tax-clause) > 0 and flag(tax-voluntary)"
+    once: false
+    do:
+      - set: {flag: tax-voluntary, to: false}
+      - shift: {contribution: [RUS, union], by: 110}
+
+  # Army. The garrisons outside Russia follow in republics.yaml.
+
+  one-army:
+    title: {en: "The army swears one oath, to the Union", ru: "Армия приносит одну присягу, Союзу"}
+    when: "present(UNI) and by_ballot(USS, use_of_force)"
+    once: false
+    do:
+      - set: {variable: army-clause, to: 2}
+      - garrison: {id: rocket-forces, commander: UNI}
+      - garrison: {id: moscow-district, commander: UNI}
+      - garrison: {id: russian-districts, commander: UNI}
+      - shift: {credibility: USS, by: 0.1}
+      - shift: {opinion: [RUS, USS], by: 0.03}
+  national-armies:
+    title: {en: "The Soviet Army is shared out. Russia takes the nuclear forces", ru: "Советскую армию делят. Ядерные силы достаются России"}
+    when: "present(UNI) and variable(army-clause) == 0"
+    once: false
+    do:
+      - garrison: {id: rocket-forces, commander: RUS}
+      - garrison: {id: moscow-district, commander: RUS}
+      - garrison: {id: russian-districts, commander: RUS}
+      - shift: {credibility: USS, by: -0.15}
+  national-vetoes:
+    after: national-armies
+    once: false
+    requires: "by_ballot(USS, use_of_force)"
+    do: [{amend: {organisation: USS, set: {votes: {use_of_force: consensus}}}}]
+  divided-army:
+    title: {en: "The ground forces pass to the republics. The Union keeps the rockets and the Moscow district", ru: "Сухопутные войска переходят к республикам. У Союза остаются ракеты и Московский округ"}
+    on: {what: option_chosen, crisis: oath}
+    requires: "chosen(oath) == 'divide'"
+    do: [{garrison: {id: russian-districts, commander: RUS}}]
+
+  # Russia deducts most of the cost of what it commands from its contribution.
+  russia-takes-districts: {like: deduction, with: {it: RUS, troops: russian-districts, less: -170, more: 170}}
+  russia-takes-moscow: {like: deduction, with: {it: RUS, troops: moscow-district, less: -70, more: 70}}
+  russia-takes-rockets: {like: deduction, with: {it: RUS, troops: rocket-forces, less: -100, more: 100}}
+
+  # Currency
+
+  one-bank:
+    title: {en: "One bank issues the rouble. Prices steady, and transfers are cut", ru: "Рубль выпускает один банк. Цены успокаиваются, дотации урезаны"}
+    when: "present(UNI) and variable(currency-clause) == 2 and not flag(one-bank)"
+    do:
+      - set: {flag: one-bank, to: true}
+      - set: {variable: inflation, to: 0.1}
+      - set: {variable: printers, to: 0}
+      - shift: {transfer: [UZB, union], by: -25}
+      - shift: {transfer: [KGZ, union], by: -10}
+      - shift: {transfer: [TJK, union], by: -10}
+      - shift: {transfer: [KAZ, union], by: -15}
+      - shift: {opinion: [RUS, USS], by: 0.06}
+      - shift: {opinion: [UZB, USS], by: -0.04}
+      - shift: {legitimacy: UZB, by: -0.03}
+  rouble-zone-ends:
+    title: {en: "The rouble zone is gone. Customs posts appear between the republics", ru: "Рублёвой зоны больше нет. Между республиками появляются таможни"}
+    when: "not flag(union-ended) and (variable(currency-clause) == 0 or variable(own-currencies) >= 4)"
+    do:
+      - set: {variable: currency-clause, to: 0}
+      - set: {variable: inflation, to: 0.1}
+      - shift: {variable: goodwill, by: -0.05}
+      - shift: {opinion: [RUS, USS], by: -0.04}
+
+  # Resources
+
+  oil-pooled:
+    title: {en: "Oil and gas duties go to the Union", ru: "Пошлины на нефть и газ идут Союзу"}
+    when: "present(UNI) and variable(resources-clause) == 2 and not flag(oil-pooled)"
+    once: false
+    do:
+      - set: {flag: oil-pooled, to: true}
+      - shift: {revenue: union, by: 120}
+      - shift: {opinion: [RUS, USS], by: -0.05}
+      - shift: {opinion: [TKM, USS], by: -0.10}
+      - shift: {opinion: [AZE, USS], by: -0.10}
+      - shift: {opinion: [KAZ, USS], by: -0.05}
+      - shift: {opinion: [KGZ, USS], by: 0.06}
+      - shift: {opinion: [TJK, USS], by: 0.06}
+      - shift: {opinion: [BLR, USS], by: 0.06}
+  oil-unpooled:
+    when: "present(UNI) and variable(resources-clause) < 2 and flag(oil-pooled)"
+    once: false
+    do:
+      - set: {flag: oil-pooled, to: false}
+      - shift: {revenue: union, by: -120}
+  oil-devolved:
+    title: {en: "Each republic owns what lies under it", ru: "Каждая республика владеет своими недрами"}
+    when: "present(UNI) and variable(resources-clause) == 0 and not flag(oil-devolved)"
+    do:
+      - set: {flag: oil-devolved, to: true}
+      - shift: {revenue: union, by: -40}
+      - shift: {opinion: [RUS, USS], by: 0.05}
+      - shift: {opinion: [TKM, USS], by: 0.08}
+      - shift: {opinion: [AZE, USS], by: 0.08}
+      - shift: {opinion: [KAZ, USS], by: 0.05}
+      - shift: {opinion: [BLR, USS], by: -0.06}
+      - shift: {opinion: [KGZ, USS], by: -0.04}
+      - shift: {opinion: [TJK, USS], by: -0.04}
+
+  # Each year
+
+  year-of-inflation:
+    title: {en: "Another year of prices that double. People blame the Union's rouble", ru: "Ещё год, когда цены удваиваются. Винят союзный рубль"}
+    when: "month == 1 and not flag(union-ended) and variable(currency-clause) > 0 and variable(inflation) > 0.5"
+    once: false
+    do:
+      - shift: {variable: goodwill, by: -0.03}
+      - shift: {stability: RUS, by: -0.02}
+  prices-settle:
+    when: "month == 2 and variable(inflation) > 0.15"
+    once: false
+    do: [{shift: {variable: inflation, by: -0.08}}]
+  year-of-arrears:
+    when: "month == 1 and present(UNI) and funded(union) < 0.9"
+    once: false
+    do:
+      - shift: {variable: goodwill, by: -0.03}
+      - shift: {legitimacy: UNI, by: -0.04}
+  wounds-heal:
+    when: "month == 1 and variable(goodwill) < -0.02 and variable(inflation) <= 0.5"
+    once: false
+    do: [{shift: {variable: goodwill, by: 0.015}}]
+  gratitude-fades:
+    when: "month == 1 and variable(goodwill) > 0.04"
+    once: false
+    do: [{shift: {variable: goodwill, by: -0.015}}]
+
+  # The budget
+
+  empty-till:
+    title: {en: "The Union cannot meet its payroll", ru: "Союзу нечем платить жалованье"}
+    on: {what: budget_short, state: UNI}
+    requires: "withheld(RUS, union) < 0.5"
+    once: false
+    cooldown: 900
+    do:
+      - choice:
+          state: UNI
+          title: {en: "The till is empty", ru: "Касса пуста"}
+          text: {en: "The Union owes more each month than it receives. The garrisons furthest from Moscow go unpaid first, and after six months they will obey whoever feeds them.", ru: "Союз каждый месяц должен больше, чем получает. Первыми без денег остаются дальние гарнизоны, и через полгода они подчинятся тому, кто их кормит."}
+          days: 14
+          options:
+            borrow:
+              title: {en: "Borrow in the West", ru: "Занять на Западе"}
+              text: {en: "A year's breathing space. The interest stays in the budget.", ru: "Передышка на год. Проценты остаются в бюджете."}
+              condition: "flag(western-loans)"
+              weight: "1.5 + affinity(UNI, USA)"
+              do:
+                - shift: {balance: union, by: 1100}
+                - shift: {spending: union, by: 15}
+                - shift: {opinion: [RUS, USS], by: -0.01}
+            cut:
+              title: {en: "Cut the transfers", ru: "Урезать дотации"}
+              text: {en: "Central Asia pays for the army.", ru: "За армию заплатит Средняя Азия."}
+              condition: "transfer(UZB, union) >= 50 and member(UZB, USS)"
+              weight: 1.0
+              do:
+                - shift: {transfer: [UZB, union], by: -35}
+                - shift: {transfer: [KGZ, union], by: -10}
+                - shift: {transfer: [TJK, union], by: -10}
+                - shift: {opinion: [UZB, USS], by: -0.08}
+                - shift: {opinion: [KGZ, USS], by: -0.05}
+                - shift: {opinion: [TJK, USS], by: -0.05}
+                - shift: {opinion: [RUS, USS], by: 0.03}
+                - shift: {legitimacy: UZB, by: -0.04}
+            close:
+              title: {en: "Close Union ministries", ru: "Закрыть союзные министерства"}
+              text: {en: "The Union costs less and does less.", ru: "Союз дешевеет и делает меньше."}
+              condition: "spending(union) >= 70"
+              weight: 1.0
+              do:
+                - shift: {spending: union, by: -60}
+                - shift: {variable: goodwill, by: -0.02}
+                - shift: {legitimacy: UNI, by: -0.03}
+            print:
+              title: {en: "Print the money", ru: "Напечатать деньги"}
+              text: {en: "The officers are paid, in roubles that buy less.", ru: "Офицерам заплатят рублями, на которые меньше купишь."}
+              condition: "variable(currency-clause) == 1"
+              weight: 1.0
+              do:
+                - shift: {balance: union, by: 900}
+                - shift: {variable: inflation, by: 0.25}
+            wait:
+              title: {en: "Let the officers wait", ru: "Пусть офицеры подождут"}
+              text: {en: "Nothing is cut, and back pay grows.", ru: "Ничего не урезано, долг по жалованью растёт."}
+              weight: 0.7
+
+  full-till:
+    title: {en: "The Union has money to spare", ru: "У Союза появились лишние деньги"}
+    hazard: 0.7
+    when: "present(UNI) and balance(union) > 3000"
+    once: false
+    cooldown: 1100
+    do:
+      - set: {balance: union, to: 1200}
+      - choice:
+          state: UNI
+          title: {en: "A surplus", ru: "Профицит"}
+          text: {en: "The Union has put three billion aside, and every republic has a plan for it. Whatever you promise now will still be owed in a bad year.", ru: "Союз отложил три миллиарда, и у каждой республики есть на них планы. Обещанное сейчас придётся платить и в плохой год."}
+          days: 14
+          options:
+            south:
+              title: {en: "Raise the transfers", ru: "Поднять дотации"}
+              text: {en: "Canals and clinics for Central Asia, at Russia's expense.", ru: "Каналы и больницы для Средней Азии за счёт России."}
+              weight: 1.0
+              do:
+                - shift: {transfer: [UZB, union], by: 30}
+                - shift: {transfer: [KGZ, union], by: 15}
+                - shift: {transfer: [TJK, union], by: 15}
+                - shift: {opinion: [UZB, USS], by: 0.06}
+                - shift: {opinion: [KGZ, USS], by: 0.06}
+                - shift: {opinion: [TJK, USS], by: 0.06}
+                - shift: {opinion: [RUS, USS], by: -0.03}
+            refund:
+              title: {en: "Lower Russia's contribution", ru: "Снизить взнос России"}
+              text: {en: "Russians see the Union give something back.", ru: "Россияне видят, что Союз что-то возвращает."}
+              condition: "contribution(RUS, union) > 70"
+              weight: "1.6 - (opinion(RUS, USS) + variable(goodwill))"
+              do:
+                - shift: {contribution: [RUS, union], by: -60}
+                - shift: {opinion: [RUS, USS], by: 0.04}
+                - shift: {affinity: [RUS, UNI], by: 0.08}
+            pensions:
+              title: {en: "Pay one Union pension", ru: "Платить единую союзную пенсию"}
+              text: {en: "The same sum from Brest to the Pamirs, for ever.", ru: "Одна сумма от Бреста до Памира, навсегда."}
+              weight: 1.0
+              do:
+                - shift: {spending: union, by: 70}
+                - shift: {variable: goodwill, by: 0.04}
+
+  oil-boom:
+    title: {en: "The price of oil triples", ru: "Цена нефти утраивается"}
+    hazard: 0.14
+    when: "year >= 1997 and variable(oil-price) == 0"
+    once: false
+    cooldown: 2900
+    do:
+      - set: {variable: oil-price, to: 1}
+      - shift: {revenue: union, by: 70}
+      - shift: {legitimacy: RUS, by: 0.04}
+      - shift: {legitimacy: KAZ, by: 0.04}
+      - shift: {opinion: [AZE, USS], by: -0.08}
+      - shift: {opinion: [TKM, USS], by: -0.08}
+      - shift: {variable: gas-debt, by: 0.2}
+  oil-bust:
+    title: {en: "The price of oil collapses", ru: "Цена нефти рушится"}
+    hazard: 0.25
+    when: "variable(oil-price) == 1 and days_since(oil-boom) > 900"
+    once: false
+    do:
+      - set: {variable: oil-price, to: 0}
+      - shift: {revenue: union, by: -70}
+      - shift: {balance: union, by: -900}
+      - shift: {legitimacy: RUS, by: -0.05}
+      - shift: {legitimacy: KAZ, by: -0.04}
+  default:
+    title: {en: "With oil cheap and Western credit closed, the Union defaults", ru: "Нефть дёшева, западный кредит закрыт, и Союз объявляет дефолт"}
+    after: oil-bust
+    delay: 120
+    once: false
+    requires: "present(UNI) and not flag(western-loans)"
+    do:
+      - set: {balance: union, to: 0}
+      - shift: {variable: goodwill, by: -0.10}
+      - shift: {variable: inflation, by: 0.35}
+      - shift: {legitimacy: UNI, by: -0.10}
+      - shift: {stability: RUS, by: -0.06}
+  loans-resume:
+    title: {en: "Western banks lend to the Union again", ru: "Западные банки снова дают Союзу в долг"}
+    hazard: 0.12
+    when: "present(UNI) and not flag(western-loans) and not flag(marshals)"
+    once: false
+    do: [{set: {flag: western-loans, to: true}}]
+
+templates:
+  deduction:
+    when: "present(UNI) and commands(it, troops)"
+    once: false
+    do: [{shift: {contribution: [it, union], by: less}}]
+    then:
+      returned:
+        on: {what: garrison_changed, state: UNI, other: it}
+        once: false
+        requires: "commands(UNI, troops)"
+        do: [{shift: {contribution: [it, union], by: more}}]
