@@ -12,5 +12,9 @@ map:
       RU-TOM, RU-ZAB, RU-AMU, RU-KAM, RU-KHA, RU-MAG, RU-PRI, RU-SA, RU-SAK, RU-CHU, RU-YEV]
     NCY: [CR-GUANACASTE]
     ANU: [PER, ECU, BOL]
+    ARG: [ARG, URY]
+    IMC: [CHN]
     ANZ: [AUS, NZL]
     ECF: [ATG, BRB, DMA, GRD, KNA, LCA, VCT]
+  pieces:
+    CR-GUANACASTE: {name: {en: "Nicoya", ru: "Никоя"}}

@@ -17,23 +17,32 @@ include:
   - pairs.yaml
   - organisations.yaml
   - forces.yaml
+  - sealift.yaml
   - founding.yaml
-  - crises.yaml
+  - isthmus.yaml
   - courtship.yaml
+  - home-front.yaml
   - offices.yaml
   - chances.yaml
-  - between.yaml
+  - endings.yaml
   - story.yaml
   - map.yaml
   - bookmarks.yaml
-  - cards.yaml
+  - cards-siberia.yaml
+  - cards-cuba.yaml
+  - cards-dominican.yaml
+  - cards-nicaragua.yaml
+  - cards-costa-rica.yaml
+  - cards-allies.yaml
   - causes.yaml
   - reference.yaml
 history: living
 span: {from: 2009-12-12, to: 2020-12-31}
 focus: CSTO
-variables: {denied: 0}
 parameters:
+  business_rate: {value: 1.0, range: [0.5, 2.0], source: "judgement: a council spread over twelve time zones does routine business once a year"}
+  invite_threshold: {value: 2.2, range: [1.0, 3.0], source: "judgement: an alliance whose help is a month away is worth less than one next door"}
+  apply_threshold: {value: 3.8, range: [2.8, 4.8], source: "as invite_threshold"}
   lift_speed: {value: 400, range: [300, 480], source: "siberian.yaml, reasonable_invention: sealift from Siberia to Nueva Gerona takes 25 to 40 days; the great circle is some 12,000 km"}
   distance_scale: {value: 2800, range: [2000, 4000], source: "judgement: for an alliance across oceans a thousand kilometres are a small part of the way"}
   exercise_distance: {value: 0.9, range: [0.5, 1.3], source: "siberian.yaml, charter: joint shows of force are hard since members are far apart; the weight is a judgement"}

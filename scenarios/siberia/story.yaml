@@ -1,92 +1,151 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Playable states and objectives, the measures of each run, and expected outcomes (README.md says why).
+# Playable states with their objectives for games from the first day, the story's own variables, the measures and the targets.
+
+variables: {politburo: 60, canal-quarrel: 0, nicoya-trust: 1, common-plans: 0, brigades-overseas: 0, cuban-clause: 0, refusals: 0, china-emboldened: 0, railway-delay: 0, blackouts: 0}
+flags:
+  blocs-banned: false
+  americas-only: false
+  sugar-convoy: false
+  african-convoy: false
+  convoys-recalled: false
+  cuban-tankers-taken: false
+  dominican-tankers-taken: false
+  canal-closed: false
+  bloc-war: false
+  amnesty: false
+  invasion-ordered: false
+  rebels-govern: false
+  railway-siberian: false
+  railway-southern: false
+  railway-late: false
+  railway-open: false
+  reconquest-planned: false
+  nicoya-recognised: false
+  nicoya-costa-rican: false
+  nicoya-nicaraguan: false
+  manchuria-lost: false
+  songhua-fortified: false
+  chinese-pact: false
+  allies-called: false
+  aleutians-given: false
+  subsidies-ended: false
+  economic-union: false
+  cuban-command: false
+  cuban-bid: false
+  siberian-command: false
+  cuba-opened: false
+
+words:
+  politburo: {en: "Politburo support", ru: "поддержка Политбюро"}
+  canal-quarrel: {en: "quarrel over the canal", ru: "спор о канале"}
+  nicoya-trust: {en: "trust in Nicoya", ru: "доверие Никои"}
+  common-plans: {en: "groundwork for an economic union", ru: "задел для экономического союза"}
+  brigades-overseas: {en: "Siberian brigades overseas", ru: "сибирские бригады за океаном"}
+  china-emboldened: {en: "temptation for Imperial China", ru: "соблазн для Императорского Китая"}
+  cuban-clause: {en: "Cuba's oil is in the treaty", ru: "нефть для Кубы вписана в договор"}
+  railway-delay: {en: "months of delay on the railway", ru: "месяцы задержки на стройке"}
+  blocs-banned: {en: "trade pacts with other blocs are banned", ru: "торговые союзы с другими блоками запрещены"}
+  americas-only: {en: "the treaty does not cover Manchuria", ru: "договор не действует в Маньчжурии"}
+  sugar-convoy: {en: "one convoy carries sugar", ru: "один конвой возит сахар"}
+  african-convoy: {en: "one convoy carries arms to Africa", ru: "один конвой возит оружие в Африку"}
+  convoys-recalled: {en: "three convoys serve the Manchurian front", ru: "три конвоя работают на маньчжурский фронт"}
+  canal-closed: {en: "the canal is closed", ru: "канал закрыт"}
+  bloc-war: {en: "war between the blocs", ru: "война между блоками"}
+  amnesty: {en: "amnesty and free elections", ru: "амнистия и свободные выборы"}
+  invasion-ordered: {en: "the army invades Nicoya", ru: "армия вторгается в Никою"}
+  railway-siberian: {en: "Siberia builds the railway", ru: "дорогу строит Сибирь"}
+  railway-southern: {en: "the Confederation builds the railway", ru: "дорогу строит Конфедерация"}
+  reconquest-planned: {en: "an attack on Nicoya, once admitted", ru: "поход на Никою после вступления"}
+  nicoya-recognised: {en: "Nicoya is recognised", ru: "Никоя признана"}
+  nicoya-costa-rican: {en: "Costa Rica governs Nicoya", ru: "Никоей управляет Коста-Рика"}
+  nicoya-nicaraguan: {en: "Nicaragua holds Nicoya", ru: "Никою держит Никарагуа"}
+  manchuria-lost: {en: "Manchuria is lost", ru: "Маньчжурия потеряна"}
+  songhua-fortified: {en: "15,000 more defenders in a Manchurian war", ru: "ещё 15 000 защитников в маньчжурской войне"}
+  chinese-pact: {en: "Imperial China will not attack", ru: "Императорский Китай не нападёт"}
+  allies-called: {en: "collective defence will be invoked", ru: "будет запрошена коллективная оборона"}
+  aleutians-given: {en: "the Aleutians go to Alaska", ru: "Алеуты отходят Аляске"}
+  subsidies-ended: {en: "no more oil, advisers or garrisons", ru: "больше ни нефти, ни советников, ни гарнизонов"}
+  cuban-bid: {en: "the council votes on a Cuban commander", ru: "совет голосует о кубинском командующем"}
+  cuban-command: {en: "Cuba commands the joint force", ru: "объединёнными силами командует Куба"}
+  cuba-opened: {en: "one-party rule ends", ru: "конец однопартийной власти"}
 
 states:
-
   SIB:
     playable: true
-    difficulty: middling
-    briefing: {en: "You propose, you arm, you pay. Your allies are a month away by sea, and each of them can live without you a little better every year. Get the treaty signed, get the force built, get your garrison out of Nicaragua, and do not let Costa Rica go south.", ru: "Вы предлагаете, вооружаете и платите. До союзников месяц морем, и каждый из них с каждым годом чуть лучше обходится без вас. Добейтесь подписей, создайте силы, выведите гарнизон из Никарагуа и не дайте Коста-Рике уйти на юг."}
+    difficulty: hard
+    briefing: {en: "You have six convoys, three allies a month away and a Politburo that counts every tanker. Get the treaty signed, and keep an eye on Manchuria.", ru: "У вас шесть конвоев, три союзника в месяце пути и Политбюро, которое считает каждый танкер. Добейтесь подписей и не спускайте глаз с Маньчжурии."}
     objectives:
-      treaty: {title: {en: "The treaty is in force by April 2010", ru: "Договор в силе к апрелю 2010 года"}, condition: "in_force(CSTO)", by: 2010-04-01, weight: 2}
-      relieved: {title: {en: "The garrison at Rivas is relieved by July 2011", ru: "Гарнизон в Ривасе сменён к июлю 2011 года"}, condition: "fired(hand-over)", by: 2011-07-01, weight: 2}
-      whole: {title: {en: "Four members at the end", ru: "В конце четверо участников"}, condition: "members(CSTO) >= 4", weight: 2}
+      whole: {title: {en: "Four members at the end", ru: "В конце четверо участников"}, condition: "member(SIB, CSTO) and members(CSTO) >= 4", weight: 2}
+      manchuria: {title: {en: "Manchuria is held", ru: "Маньчжурия удержана"}, condition: "not flag(manchuria-lost)", always: true, weight: 2}
+      thrift: {title: {en: "At most two oil convoys", ru: "Не больше двух конвоев с нефтью"}, condition: "supply(cuba-oil) + supply(nicaragua-oil) + supply(dominican-oil) <= 2", weight: 2}
       believed: {title: {en: "An alliance that is believed", ru: "Союз, которому верят"}, score: "credibility(CSTO)", at: end}
-      costa-rica: {title: {en: "Costa Rica does not join the confederation", ru: "Коста-Рика не вступает в конфедерацию"}, condition: "not member(CRI, SAC)", always: true}
-
   DOM:
     playable: true
     difficulty: middling
-    briefing: {en: "You are the democracy among the signatories, the one with most to trade elsewhere, and in 2011 the chair is yours. Use it.", ru: "Среди подписавших вы демократия, вам больше всех есть чем торговать с другими, а в 2011 году председательствуете вы. Воспользуйтесь этим."}
+    briefing: {en: "You are the democracy among the signatories and the last in the queue for oil. The Confederation is four days away and would like your sugar.", ru: "Среди подписавших вы единственная демократия и последние в очереди за нефтью. Конфедерация в четырёх днях пути и не прочь покупать ваш сахар."}
     objectives:
-      chair: {title: {en: "Preside in 2011", ru: "Председательствовать в 2011 году"}, condition: "chairs(DOM, CSTO)", by: 2011-12-31}
-      head: {title: {en: "A Dominican at the head of the organisation", ru: "Доминиканец во главе организации"}, condition: "heads(DOM, CSTO)", by: 2012-06-30}
-      word_counts: {title: {en: "A word that counts among the members", ru: "Слово, которое среди участников чего-то стоит"}, score: "reputation(DOM)", at: end, weight: 2}
-      standing: {title: {en: "Support at home", ru: "Поддержка дома"}, score: "opinion(DOM, CSTO)", at: end}
-      helped: {title: {en: "Helped with more than words, on no more than two appeals", ru: "Больше, чем слова, и хватило двух просьб"}, condition: "helped(DOM, CSTO) >= 1 and asked(DOM, CSTO) <= 2", at: end, weight: 2}
-
+      head: {title: {en: "A Dominican secretary general", ru: "Генеральный секретарь из Доминиканы"}, condition: "heads(DOM, CSTO) and member(DOM, CSTO)"}
+      both: {title: {en: "Southern oil, and still a member", ru: "Нефть Юга и место в союзе"}, condition: "member(DOM, CSTO) and stock_use(dominican-fuel) == 0"}
+      sons: {title: {en: "No soldier is killed", ru: "Ни один солдат не погиб"}, condition: "soldiers_lost(DOM) < 1"}
   CUB:
     playable: true
-    difficulty: easy
-    briefing: {en: "Nueva Gerona is the capital now, and the base of the new force is to stand there: thousands of foreign soldiers, and a place at the centre of things.", ru: "Столица теперь Нуэва-Херона, и там же должна встать база новых сил: тысячи чужих солдат и место в самой середине событий."}
+    difficulty: middling
+    briefing: {en: "Havana is a crater and Nueva Gerona is the capital. The Party lasts as long as the lights stay on, and the oil comes through somebody else's canal.", ru: "На месте Гаваны воронка, столица теперь Нуэва-Херона. Партия держится, пока горит свет, а нефть идёт через чужой канал."}
     objectives:
-      no_base: {title: {en: "A member without thousands of foreign soldiers", ru: "Участник без тысяч чужих солдат"}, condition: "member(CUB, CSTO) and not base_open(nueva-gerona)", at: end}
-      force: {title: {en: "The force is used at least once", ru: "Силы пригодились хотя бы раз"}, condition: 'granted(drug-route) >= "rapid_reaction_force" or granted(rebels-nicaragua) >= "peacekeepers"', by: 2012-12-31}
-      word_counts: {title: {en: "A word that counts among the members", ru: "Слово, которое среди участников чего-то стоит"}, score: "reputation(CUB)", at: end, weight: 2}
-      comrades: {title: {en: "Nicaragua stays", ru: "Никарагуа остаётся"}, condition: "member(NIC, CSTO)", always: false}
-
+      party: {title: {en: "One-party rule survives", ru: "Однопартийная власть устояла"}, condition: "not overthrown(CUB) and not flag(cuba-opened)", always: true}
+      lights: {title: {en: "The lights never go out", ru: "Свет не гаснет ни разу"}, condition: "not fired(blackout-cuba)", always: true}
+      command: {title: {en: "Cuba commands the joint force", ru: "Куба командует объединёнными силами"}, condition: "member(CUB, CSTO) and flag(cuban-command)"}
   NIC:
     playable: true
     difficulty: hard
-    briefing: {en: "The war is on your border: Contras turned smugglers hold Nicoya and the drug road. Ask in time, and know what you will be asked in return.", ru: "Война на вашей границе: контрас, ставшие контрабандистами, держат Никою и дорогу наркотиков. Просите вовремя и знайте, чего попросят взамен."}
+    briefing: {en: "The sons of the Contras hold Nicoya and will cross with the rains. Your ally is 25 days away. You have the only coast that it can reach without the canal.", ru: "Сыновья контрас держат Никою и придут с дождями. До союзника 25 суток. Только к вашему берегу он может дойти без канала."}
     objectives:
-      rebels: {title: {en: "Peacekeepers against the rebels", ru: "Миротворцы против мятежников"}, condition: 'granted(rebels-nicaragua) >= "peacekeepers"', by: 2011-12-31, weight: 2}
-      road: {title: {en: "The force on the drug road", ru: "Силы на дороге наркотиков"}, condition: 'granted(drug-route) >= "rapid_reaction_force"', by: 2011-12-31, weight: 2}
-      quiet: {title: {en: "No rebels left at the end of 2013", ru: "К концу 2013 года мятежников нет"}, condition: "not crisis_open(rebels-nicaragua) and not crisis_open(drug-route)", at: 2013-12-31, weight: 2}
-      helped: {title: {en: "Four times helped with more than words", ru: "Четыре раза больше, чем слова"}, score: "helped(NIC, CSTO) / 4", at: end}
-      proud: {title: {en: "No more than four appeals", ru: "Не больше четырёх просьб о помощи"}, condition: "asked(NIC, CSTO) <= 4", at: end, weight: 2}
-
+      survives: {title: {en: "The government survives", ru: "Правительство устояло"}, condition: "not overthrown(NIC) and not fired(election-lost)", always: true}
+      nicoya: {title: {en: "Nicoya is Nicaraguan", ru: "Никоя принадлежит Никарагуа"}, condition: "flag(nicoya-nicaraguan)"}
+      railway: {title: {en: "A railway joins the oceans", ru: "Железная дорога соединяет океаны"}, condition: "flag(railway-open)"}
   CRI:
     playable: true
-    difficulty: hard
-    briefing: {en: "Two blocs court you, rebels hold a sixth of your land, and your army is an afterthought. You sit in the one as an observer and trade with the other: stay free, or choose well.", ru: "За вами ухаживают два блока, шестую часть вашей земли держат мятежники, а об армии вспомнили в последнюю минуту. В одном вы наблюдатель, с другим торгуете: останьтесь свободны или выберите с толком."}
+    difficulty: middling
+    briefing: {en: "Rebels hold a province, two blocs court you, and your army is an afterthought. Get Nicoya back without belonging to anybody.", ru: "Мятежники держат провинцию, за вами ухаживают два блока, а армии почти нет. Верните Никою, не став ничьими."}
     objectives:
-      free: {title: {en: "In no bloc at the end of 2013", ru: "В конце 2013 года ни в одном блоке"}, condition: "not member(CRI, CSTO) and not member(CRI, SAC)", at: 2013-12-31}
-      helped: {title: {en: "Help against the raids, from whomever", ru: "Помощь против набегов, чья угодно"}, condition: 'granted(rebels-costa-rica) >= "mission"', by: 2010-12-31, weight: 2}
-      friends: {title: {en: "Good terms with both", ru: "Хорошие отношения с обоими"}, score: "0.5 + 0.5 * affinity(CRI, SIB) * affinity(CRI, ANU) / 0.25", at: end}
-      word_counts: {title: {en: "Believed by others", ru: "Вам верят"}, score: "reputation(CRI)", at: end}
+      nicoya: {title: {en: "Costa Rica governs Nicoya", ru: "Никоей управляет Коста-Рика"}, condition: "flag(nicoya-costa-rican)"}
+      free: {title: {en: "In no alliance", ru: "Ни в одном союзе"}, condition: "not member(CRI, CSTO) and not member(CRI, SAC)", always: true}
+      no-troops: {title: {en: "No foreign troops", ru: "Никаких чужих войск"}, condition: "troops_hosted(CRI) == 0 and not base_open(limon-station)", always: true}
 
 measures:
   founded: {title: "Days from the proposal to the treaty in force", unit: days, definition: "from 12 December 2009; none where the treaty never takes effect", expression: "in_force(CSTO)", when: first}
   signatories: {title: "Members at the end of 2010", unit: members, expression: "members(CSTO)", when: 2010-12-31}
   observer-2011: {title: "Costa Rica still an observer at the end of 2011", unit: share, expression: 'status(CRI, CSTO) == "observer"', when: 2011-12-31}
-  dominican-chair: {title: "The Dominican Republic in the chair in September 2011", unit: share, expression: "chairs(DOM, CSTO)", when: 2011-09-13}
   dominican-head: {title: "A Dominican head at the end of 2011", unit: share, expression: "heads(DOM, CSTO)", when: 2011-12-31}
   joint-operation: {title: "Troops against the rebels of 2010", unit: share, expression: 'granted(rebels-nicaragua) >= "peacekeepers"'}
   hand-over: {title: "Days from the proposal to the relief of the garrison", unit: days, definition: "none where the garrison is never relieved", expression: "fired(hand-over)", when: first}
   belief: {title: "Credibility of the alliance, mean of the years", unit: index, expression: "credibility(CSTO)", when: mean}
-  drill: {title: "How well the forces work together at the end", unit: index, expression: "interoperability(CSTO)"}
   members-2020: {title: "Members at the end of 2020", unit: members, expression: "members(CSTO)"}
-  denied: {title: "Appeals for defence after 2012 that brought no troops or no fleet", unit: appeals, definition: "Nicaragua against Costa Rica, Cuba against the blockade", expression: "variable(denied)"}
-  guanacaste: {title: "Costa Rica at war with Nicaragua over Guanacaste", unit: share, expression: "fired(guanacaste-war)"}
-  blockade: {title: "Cuba blockaded", unit: share, expression: "fired(blockade-cuba)"}
-  costa-rica-south: {title: "Costa Rica in the confederation at the end", unit: share, expression: "member(CRI, SAC)"}
-  costa-rica-north: {title: "Costa Rica in the alliance at the end", unit: share, expression: "member(CRI, CSTO)"}
+  blackouts: {title: "Blackouts among the allies", unit: blackouts, expression: "variable(blackouts)"}
+  overdrawn: {title: "Most convoys in use beyond those that exist", unit: convoys, expression: "lift_used(SIB) - lift(SIB)", when: highest}
 
 expect:
-  founded-in-time: {title: "The treaty is in force about 2 March 2010, 80 days after the proposal", measure: founded, at_least: 72, at_most: 92, margin: 3, because: "siberian.yaml, timeline"}
-  four-sign: {title: "The allies sign", measure: signatories, at_least: 3.6, at_most: 4.1, because: "siberian.yaml, reasonable_invention: Siberia, Cuba, the Dominican Republic, Nicaragua"}
-  dominican-2011: {title: "The Dominican Republic presides in 2011", measure: dominican-chair, at_least: 0.85, margin: 0.03, because: "siberian.yaml, charter"}
-  succession: {title: "After the death of September 2011 a Dominican heads the organisation", measure: dominican-head, at_least: 0.85, margin: 0.03, because: "siberian.yaml, timeline 2011-09"}
-  first-joint-operation: {title: "Troops are granted against the rebels", measure: joint-operation, at_least: 0.65, at_most: 0.97, margin: 0.03, because: "siberian.yaml, operations: it did happen; it is not certain"}
-  observer-is-not-owed-troops: {title: "Costa Rica is never granted the rapid reaction force or collective defence while it is an observer", share: 'granted(rebels-costa-rica) <= "peacekeepers"', at_least: 1.0, given: "not member(CRI, CSTO)", because: "siberian.yaml, internal_tensions"}
-  hand-over-in-2011: {title: "The garrison is relieved in May 2011 in most runs", measure: hand-over, at_least: 505, at_most: 560, because: "siberian.yaml, timeline 2011-05 (days 505 to 536 of the span)"}
-  relieved-mostly: {title: "... and in few runs never", share: "fired(hand-over)", at_least: 0.8, at_most: 0.995, margin: 0.02}
-  still-an-observer: {title: "Costa Rica balances to the end of 2011", measure: observer-2011, at_least: 0.9, margin: 0.03, because: "siberian.yaml, observers"}
-  alliance-lives: {title: "Three or more members in 2020", share: "members(CSTO) >= 3", at_least: 0.85, margin: 0.03}
-  partners-limited: {title: "A partner gets no more than material aid", share: 'granted(war-in-sudan) <= "material_aid"', at_least: 1.0, because: "siberian.yaml, regional_partners: without larger military duty"}
-  friend-of-a-friend: {title: "Against Costa Rica, whom others like, the council seldom invokes collective defence", share: "granted(guanacaste-war) >= 'collective_defence'", given: "fired(guanacaste-war)", at_most: 0.3, margin: 0.04, because: "an alliance of friends whose enemy is somebody's friend"}
-  denied-sometimes: {title: "In some runs, not in most, an appeal for defence brings no troops or no fleet", share: "variable(denied) >= 1", at_least: 0.08, at_most: 0.4, margin: 0.03}
-  fleet-for-cuba: {title: "Against the blockade collective defence is open: neither always nor never", share: "granted(blockade-cuba) >= 'collective_defence'", given: "fired(blockade-cuba)", at_least: 0.2, at_most: 0.7, margin: 0.05}
-  no-troops-between-members: {title: "A quarrel between two members brings no troops", share: "granted(river-quarrel) <= 'mission'", given: "fired(river-quarrel)", at_least: 1.0, because: "siberian.yaml, charter: no use or threat of force; an attack from outside is what binds"}
-  nobody-convinced: {title: "Where nothing holds them to Siberia and they are hard to convince, the treaty is seldom in force by the end of 2010", share: "in_force(CSTO) and days_since(fireworks) >= 3650", at_most: 0.2, set: ["parameters.invite_threshold=6", "parameters.tie_dependence=0"], runs: 100, because: "founding is play"}
+  founded: {title: "The treaty usually takes effect, but can fail", share: "fired(fireworks)", at_least: 0.85, at_most: 0.95, runs: 1000}
+  founded-in-time: {title: "It does so about 2 March 2010, 80 days after the proposal", measure: founded, at_least: 70, at_most: 100, runs: 1000, because: "siberian.yaml, timeline"}
+  source-course: {title: "The alliance is founded and relieves the garrison in Nicaragua in two runs of three", share: "fired(fireworks) and fired(hand-over)", at_least: 0.667, runs: 1000, because: "the source's course stays the likeliest"}
+  hand-over-in-2011: {title: "The relief comes about May 2011", measure: hand-over, at_least: 505, at_most: 580, runs: 1000, because: "siberian.yaml, timeline 2011-05 (days 505 to 536 of the span)"}
+  succession: {title: "A Dominican heads the organisation after September 2011 in most runs", measure: dominican-head, at_least: 0.6, runs: 1000, because: "siberian.yaml, timeline 2011-09"}
+  still-an-observer: {title: "Costa Rica observes to the end of 2011 in most runs", measure: observer-2011, at_least: 0.6, runs: 1000, because: "siberian.yaml, observers"}
+  neutral: {title: "Costa Rica often ends in no alliance", share: "not member(CRI, CSTO) and not member(CRI, SAC)", at_least: 0.3, at_most: 0.55, runs: 1000}
+  convoys-add-up: {title: "No more convoys are used than exist", measure: overdrawn, at_most: 0.001, runs: 1000}
+  closure-darkens: {title: "With both islands on Siberian oil and no railway, a year's closure of the canal puts out the lights", share: "fired(canal-blackout)", given: "chosen(canal-answer) == 'horn' and days_since(canal-answer) > 365", at_least: 0.7, runs: 1000, set: [choices.railway=decline, choices.southern-offer=refuse, choices.canal-question=close, choices.canal-answer=horn]}
+  railway-spares: {title: "With the railway it seldom does", share: "fired(canal-blackout)", given: "chosen(canal-answer) == 'horn' and days_since(canal-answer) > 365", at_most: 0.25, runs: 1000, set: [flags.railway-open=true, flags.railway-siberian=true, choices.southern-offer=refuse, choices.canal-question=close, choices.canal-answer=horn]}
+  rebels-stay-home: {title: "Victorious rebels never rise against themselves", share: "days_since(rebels-return) > days_since(rebels-in-managua) - 1", given: "flag(rebels-govern)", at_least: 1.0, runs: 1000}
+  one-nicoya: {title: "Nicaragua and Costa Rica never both have Nicoya", share: "flag(nicoya-nicaraguan) and flag(nicoya-costa-rican)", at_most: 0.0, runs: 1000}
+  partners-limited: {title: "A partner gets no more than material aid", share: 'granted(war-in-sudan) <= "material_aid"', at_least: 1.0, runs: 1000, because: "siberian.yaml, regional_partners: without larger military duty"}
+  # Every ending is seen, and none is the rule.
+  ending-unsigned: {title: "Ending: Unsigned", share: "ending(unsigned)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-war-of-the-blocs: {title: "Ending: War of the Blocs", share: "ending(war-of-the-blocs)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-home-front: {title: "Ending: The Home Front Breaks", share: "ending(home-front)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-caribbean-league: {title: "Ending: Caribbean League", share: "ending(caribbean-league)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-ships-stop: {title: "Ending: The Ships Stop", share: "ending(ships-stop)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-southern-tide: {title: "Ending: Southern Tide", share: "ending(southern-tide)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-common-market: {title: "Ending: Common Market", share: "ending(common-market)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-red-isthmus: {title: "Ending: Red Isthmus", share: "ending(red-isthmus)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-peace-of-nicoya: {title: "Ending: Peace of Nicoya", share: "ending(peace-of-nicoya)", at_least: 0.03, at_most: 0.4, runs: 1000}
+  ending-long-watch: {title: "Ending: The Long Watch", share: "ending(long-watch)", at_least: 0.03, at_most: 0.4, runs: 1000}

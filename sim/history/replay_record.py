@@ -209,6 +209,9 @@ class HistoryReplay:
             return kinds.NO_INSTRUMENT
         lawful = [rung for rung in range(len(kinds.HELP)) if (int(row.legal) >> rung) & 1 and ANSWER_AT[rung] <= occasion.answer]
         fitting = [rung for rung in lawful if ANSWER_AT[rung] == ANSWER_AT[lawful[-1]]]
+        kind = int(crises["kind"][crises["serial"] == row.subject][0])
+        if kind == kinds.TRAFFICKING and kinds.RAPID_REACTION_FORCE in fitting:
+            return kinds.RAPID_REACTION_FORCE  # peacekeepers, the lowest rung with troops, are not sent against smugglers
         return fitting[0] if fitting[0] != kinds.NO_INSTRUMENT else lawful[-1]
 
     def _vote(self, serial: int, state: int) -> int | None:

@@ -35,6 +35,7 @@ from sim.world.layout import Setting  # noqa: E402
 MOST_SHARE, LEAST_SHARE, SEEN = 0.40, 0.03, 6
 LEAST_MOVE = 0.10
 REACHED, REACHABLE = 0.5, 4
+CLOSE = 0.1
 FRESH = 100_000
 """The first seed on which a script is measured. The search uses lower ones."""
 OVERWHELMING = 1e12
@@ -150,6 +151,17 @@ def scripts_of(campaign: Campaign, state: str, runs: int) -> dict[str, Script]:
     }
 
 
+def improved(campaign: Campaign, script: Script, ending: str, seeds: range) -> Script:
+    """Return a script that is close to the target after trying every other option once. Others are not worth the time."""
+    best = share(campaign.outcomes(script, seeds), ending)
+    for name in [*script] if abs(best - REACHED) <= CLOSE else ():
+        for option in campaign.choices[name].options:
+            other = {**script, name: option}
+            if other != script and (value := share(campaign.outcomes(other, seeds), ending)) > best:
+                script, best = other, value
+    return script
+
+
 def strategies(campaign: Campaign, runs: int) -> bool:
     """Print the best script found for each ending, and return whether enough endings are reached in half of the seeds."""
     scenario = campaign.start.scenario
@@ -159,7 +171,7 @@ def strategies(campaign: Campaign, runs: int) -> bool:
     trial, reached = range(1, runs // 5 + 2), 0
     for ending in campaign.endings if states else ():
         state = max(states, key=lambda one: share(campaign.outcomes(scripts[one][ending], trial), ending))
-        script = scripts[state][ending]
+        script = improved(campaign, scripts[state][ending], ending, range(1, runs + 1))
         value = share(campaign.outcomes(script, range(FRESH, FRESH + runs)), ending)
         reached += value >= REACHED
         print(f"{ending:24} {value:4.0%}  {state}: {' '.join(f'{name}={option}' for name, option in script.items())}")

@@ -262,7 +262,7 @@ WORLDS = {
     "preserved-ussr": (Absurdity("the presidency outlives the Union", "both end together", presidency_outlives_union),),
     "siberia": (
         Absurdity(
-            "Costa Rica attacks", "no army since 1948", says("Costa Rica goes into Nicoya"),
+            "Costa Rica attacks", "no army since 1948", says("Costa Rica marches into Nicoya"),
             answer="there it has raised 6,000 men since it lost Nicoya; no script can make a state without an army attack",
         ),
     ),

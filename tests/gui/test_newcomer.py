@@ -122,6 +122,7 @@ def test_a_consultation_alone_is_told_as_nothing_beside_the_record():
 
 def test_who_takes_over_the_screen_finds_the_decision_that_waits():
     game = Game.start("siberia", 283401729, {"SIB": "person", "CUB": "person"})
+    game.advance(date(2010, 2, 2).toordinal(), answers=False)  # past the choices on the treaty's clauses
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
     view = stage.app.top.view
     while not game.waiting():

@@ -81,3 +81,9 @@ class BookmarkEntry(Strict):
     places: dict[str, At] = Field(default_factory=dict, description="card locations other than capitals and towns")
     more: bool = Field(True, description="whether the game adds generic cards that suit any state")
     seats: Annotated[dict[Identifier, SeatStart], Field(min_length=1)]
+
+    @model_validator(mode="after")
+    def _evening_is_longer(self) -> "BookmarkEntry":
+        if self.evening is not None and self.evening < self.until:
+            raise ValueError(f"the evening's game ends on {self.evening}, before the hour's: write {self.until} or a later day")
+        return self
