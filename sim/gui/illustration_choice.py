@@ -14,6 +14,7 @@ import numpy as np
 
 from sim.gui.map.atlas import SEA, atlas
 from sim.scenario.bytecode.compile_cards import Spot
+from sim.scenario.models.schema import Scenario
 
 SPOKEN_OF = {
     "drones": r"drones?|something hums|it hums",
@@ -45,6 +46,24 @@ DRONES = 2014
 """The year from which a picture may have drones in it."""
 BY_THE_SEA = 0.5
 """Maximum distance from the coast for a harbour picture, in degrees: about 50 km, as for Rostov and Saint Petersburg."""
+TROPICS, NORTH = 23.5, 48.5
+"""The latitudes within which pictures are tropical, and beyond which ports are northern."""
+IN_THE_TROPICS = {
+    "harbour": "bay", "ice": "bay", "border": "jungle", "pass": "jungle", "steppe": "jungle", "column": "jungle",
+    "masts": "jungle", "blocks": "plaza", "square": "plaza", "market": "plaza", "night": "plaza",
+}  # fmt: skip
+IN_THE_NORTH = {"harbour": "ice", "bay": "ice", "jungle": "pass", "plaza": "square"}
+
+
+def in_climate(picture: str, latitude: float) -> str:
+    """Return the picture that stands for `picture` at a latitude: no snow in the tropics, and no palms in the north."""
+    fitting = IN_THE_TROPICS if abs(latitude) < TROPICS else IN_THE_NORTH if latitude > NORTH else {}
+    return fitting.get(picture, picture)
+
+
+def bookmark_scene(scenario: Scenario, bookmark: str, state: str) -> str:
+    """Return a bookmark's picture for the climate of a state's capital."""
+    return in_climate(scenario.bookmarks[bookmark].scene, scenario.states[state].capital.latitude)
 
 
 @cache
@@ -74,6 +93,6 @@ def scene_of(title: Mapping[Any, str], text: Mapping[Any, str], calls: str, name
             spoken["harbour"] = 0
         picture = max(spoken, key=lambda one: spoken[one])  # ties go to the more specific picture
         if spoken[picture]:
-            return picture
+            return in_climate(picture, place.latitude)
     pictures = OTHERWISE[calls]
-    return pictures[sum(map(ord, name)) % len(pictures)]
+    return in_climate(pictures[sum(map(ord, name)) % len(pictures)], place.latitude)

@@ -122,16 +122,29 @@ def _lands_near(base: Atlas, shapes: list[Any], more: list[int]) -> dict[int, An
         rings = [
             shapely.LinearRing(base.lines.points[base.rings.line(int(one))]) for one in np.flatnonzero(base.ring_piece == piece)
         ]
-        lands[piece] = shapely.build_area(shapely.union_all(rings))
+        lands[piece] = _area(rings)
         shapely.prepare(lands[piece])
     return lands
+
+
+def _area(rings: list[Any]) -> Any:
+    """Return the area that some rings enclose. Only those that meet another are sorted into shells and holes, which is slow."""
+    polygons = shapely.polygons(rings)
+    first, second = shapely.STRtree(polygons).query(polygons, predicate="intersects")
+    meets = np.isin(np.arange(len(rings)), first[first != second])
+    nested = shapely.build_area(shapely.union_all(np.array(rings)[meets]))
+    return shapely.multipolygons([*polygons[~meets], *shapely.get_parts(nested)])
 
 
 def _rings(area: Any) -> Iterator[list[Point]]:
     """Yield the rings of an area, each with the area on its left."""
     for polygon in shapely.get_parts(shapely.orient_polygons(area)):
         for ring in (polygon.exterior, *polygon.interiors):
-            yield list(ring.coords)
+            yield _points(ring)
+
+
+def _points(line: Any) -> list[Point]:
+    return list(map(tuple, shapely.get_coordinates(line).tolist()))
 
 
 def _lines(
@@ -142,7 +155,7 @@ def _lines(
     is_outer = ~np.asarray(np.isin(old_sides, touched).all(axis=1))
     outer_lines = shapely.STRtree([line for line, outer in zip(old_lines, is_outer, strict=True) if outer])
     for edge in edges:
-        points = list(edge.coords)
+        points = _points(edge)
         left, right = left_of.get((points[0], points[1])), left_of.get((points[1], points[0]))
         if left == right:
             continue
@@ -168,7 +181,7 @@ def _assembled(
         for ring, piece in enumerate(base.ring_piece)
         if piece not in touched
     ]
-    new = [(piece, np.array(ring), shapely.LinearRing(ring).is_ccw) for piece, ring in rings]
+    new = [(piece, np.array(ring), shapely.linearrings(ring).is_ccw) for piece, ring in rings]
     # Of two rings of one size the later is drawn on top, so an enclave must come after the hole that it fills.
     every = [(piece, ring) for piece, ring, is_outer in new if not is_outer] + kept
     every += [(piece, ring) for piece, ring, is_outer in new if is_outer]

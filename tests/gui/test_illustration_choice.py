@@ -26,3 +26,17 @@ def test_a_picture_shows_what_a_place_can_have(title, text, place, picture):
 def test_towns_by_the_sea():
     assert is_by_the_sea(Spot("Aktau", 51.2, 43.65)) and is_by_the_sea(Spot("Rostov", 39.7, 47.2))
     assert not is_by_the_sea(Spot("Tbilisi", 44.8, 41.7))
+
+
+@pytest.mark.parametrize(
+    ("title", "place", "picture"),
+    [
+        ("A tanker is late", Spot("Corinto", -87.2, 12.5), "bay"),
+        ("A tanker is late", Spot("Sovetskaya Gavan", 140.3, 49.0), "ice"),
+        ("Refugees at the border", Spot("Rivas", -85.8, 11.4), "jungle"),
+        ("Refugees at the border", SISIAN, "border"),
+        ("No pensions", Spot("Managua", -86.3, 12.2), "plaza"),
+    ],
+)
+def test_a_picture_fits_the_climate(title, place, picture):
+    assert scene_of({"en": title}, {}, "home", "card", 2010, place) == picture

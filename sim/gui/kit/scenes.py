@@ -32,7 +32,7 @@ def draw_night(ui: Ui) -> None:
 TELLING = {
     "blocks": 400, "border": 410, "column": 560, "drones": 60, "hall": 330, "harbour": 380, "lake": 430, "masts": 70,
     "night": 450, "office": 390, "pass": 540, "square": 560, "steppe": 440,
-    "ward": 330, "airfield": 370, "market": 440, "pipes": 320,
+    "ward": 330, "airfield": 370, "market": 440, "pipes": 320, "bay": 360, "jungle": 360, "plaza": 360, "ice": 380,
 }  # fmt: skip
 """The pixel row at which each picture's subject begins. A wide box shows a strip from that row down."""
 ABOVE = 0.08

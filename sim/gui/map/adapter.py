@@ -14,6 +14,7 @@ from sim.gui.kit.flags import flag_code
 from sim.gui.map.atlas import SEA, atlas
 from sim.gui.map.base_layer import BaseLayer
 from sim.gui.map.bases import base_place, base_slots, towns_in
+from sim.gui.map.blocs import united_in
 from sim.gui.map.marker_anchors import land_at, spot_in
 from sim.gui.map.marker_data import Base, Capital, CrisisMarker, Deployment, ForceMarker, Marks, Mission, Place
 from sim.gui.map.modes import ModeResult
@@ -42,9 +43,8 @@ def base_layer_of(snapshot: Snapshot, territory: Territory, reading: ModeResult,
     fronts = {frozenset((names.states[row["target"]], names.states[row["aggressor"]])) for row in war if row["aggressor"] >= 0}
     plain = membership(palette)["neutral"]
     looks = tuple(sorted(reading.looks.items()))
-    return BaseLayer(
-        owners, holders, looks, plain, allied, frozenset(pair for pair in fronts if len(pair) == 2), regions=territory.regions
-    )
+    pairs, united = frozenset(pair for pair in fronts if len(pair) == 2), united_in(snapshot, territory.union)
+    return BaseLayer(owners, holders, looks, plain, allied, pairs, regions=territory.regions, united=united)
 
 
 FIGHTS = (kinds.AGGRESSION, kinds.BORDER_CLASH)

@@ -6,13 +6,16 @@ only when the value changes.
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from sim.gui.map.atlas import SEA, Atlas
-from sim.gui.map.territory_styles import Look, membership
+from sim.gui.map.territory_styles import WASTELAND, Look, membership
 from sim.scenario.models.maps import Regions
 
-COAST, INNER, ALLIED, INTERNATIONAL, FRONT = range(5)
-"""Classes of lines, in the order in which they are drawn."""
+COAST, INNER, ALLIED, INTERNATIONAL, FRONT, REPUBLIC, UNION_BORDER, ERASED = range(8)
+"""Classes of lines."""
+THE_UNION, NOBODY = "(union)", "(wasteland)"
+"""Stand-ins for a state's id, which cannot contain brackets: the scenario's union as a whole, and all wasteland."""
 
 
 @dataclass(frozen=True)
@@ -34,6 +37,18 @@ class BaseLayer:
     """The state whose outline is drawn in gold."""
     regions: Regions = ()
     """The pieces that the scenario draws itself."""
+    united: frozenset[str] = frozenset()
+    """Members of the scenario's union. They share one shade, one outer border and one name."""
+
+    @cached_property
+    def wholes(self) -> dict[str, str]:
+        """Map the members of the union to `THE_UNION` and wastelands to `NOBODY`. Other states stand alone and are left out."""
+        wastes = (state for state, look in self.looks if look.key == WASTELAND.key)
+        return dict.fromkeys(wastes, NOBODY) | dict.fromkeys(self.united, THE_UNION)
+
+    def merged(self, states: tuple[str, ...]) -> tuple[str, ...]:
+        """Return `states` with each replaced by the whole of which it is drawn as a part."""
+        return tuple(self.wholes.get(state, state) for state in states)
 
     def look(self, state: str) -> Look:
         """Return the style of a state's territory."""
@@ -44,10 +59,15 @@ class BaseLayer:
         if SEA in (left, right):
             return COAST
         a, b = self.holders[left], self.holders[right]
+        wholes = (self.wholes.get(a), self.wholes.get(b))
+        if wholes == (NOBODY, NOBODY):
+            return ERASED
         if a == b:
             return INNER if self.owners[left] == self.owners[right] else INTERNATIONAL
         if frozenset((a, b)) in self.fronts:
             return FRONT
+        if THE_UNION in wholes:
+            return REPUBLIC if wholes[0] == wholes[1] else UNION_BORDER
         return ALLIED if a in self.allied and b in self.allied else INTERNATIONAL
 
 

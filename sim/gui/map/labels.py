@@ -8,15 +8,22 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.gui.map.base_layer import THE_UNION
 from sim.gui.map.camera import Camera
 from sim.gui.map.render import NOWHERE
 
 SIZES = (44, 38, 33, 28, 24, 21, 18, 16, 14, 13)
 """Font sizes to try, in logical pixels, largest first."""
+REPUBLIC_SIZE = 16
+"""The largest font size for a member of a union."""
 SPACES = (0.75, 0.45, 0.25, 0.10)
 """Letter spacings to try, as fractions of the font size, widest first."""
 INSIDE = 0.94
 """Fraction of a name's rectangle that must be inside its territory."""
+EDGE = 0.16
+"""Fraction of the image on each side that a union's name keeps clear of."""
+TINY = 24
+"""Search cells below which an invented country has no label."""
 CELL = 5
 """Size of a search cell in logical pixels."""
 LINE = 1.25
@@ -54,27 +61,28 @@ Measure = Callable[[str, float], float]
 
 
 class _Field(NamedTuple):
-    """The search grid: the owner of each cell, and which cells are occupied."""
+    """The search grid: which cells are occupied, and their size."""
 
-    owner: np.ndarray
     taken: np.ndarray
     cell: float
 
 
 def place_labels(
     pieces: np.ndarray, owners: tuple[str, ...], names: Mapping[str, str], main: frozenset[str], camera: Camera,
-    density: float, measure: Measure, avoid: tuple["ReservedArea", ...] = (),
+    density: float, measure: Measure, avoid: tuple["ReservedArea", ...] = (), united: frozenset[str] = frozenset(),
+    invented: frozenset[str] = frozenset(),
 ) -> tuple[Label, ...]:  # fmt: skip
     """Place the country labels for a rendered map.
 
     `names` is keyed by owner. States in `main` go first and get a label even if it barely fits. No label covers an area in
-    `avoid`.
+    `avoid`. The name of `THE_UNION` is written across the states in `united`, whose own names are small.
+    Countries in `invented`, which nobody knows by their shape, get a label that overhangs them unless they are tiny.
     """
     step = max(1, round(CELL * density))
     order = {name: number for number, name in enumerate(sorted(set(owners)))}
     lookup = np.array([order[name] for name in owners] + [NOWHERE], np.int16)
     grid = lookup[pieces[step // 2 :: step, step // 2 :: step]]
-    field = _Field(grid, np.zeros(grid.shape, bool), step / density)
+    field = _Field(np.zeros(grid.shape, bool), step / density)
     for kept in avoid:
         x, y = camera.to_screen(kept.x, kept.y)
         left, top = (max(0, int((place + low * density) / step)) for place, low in ((x, kept.left), (y, kept.top)))
@@ -84,23 +92,37 @@ def place_labels(
     seen = [name for name, number in order.items() if counts[number] and names.get(name)]
     seen.sort(key=lambda name: (name not in main, -counts[order[name]]))
     found = []
-    for name in seen:
-        label = _place(field, order[name], int(counts[order[name]]), name, names[name].upper(), name in main, measure)
+    parts = [order[name] for name in united if name in order and counts[order[name]]]
+    for name in [THE_UNION, *seen] if parts and names.get(THE_UNION) else seen:
+        land = _middle_of(np.isin(grid, parts)) if name == THE_UNION else grid == order[name]
+        largest = REPUBLIC_SIZE if name in united else SIZES[0]
+        is_main = name in main or name == THE_UNION
+        overhangs = is_main or (name in invented and counts[order[name]] >= TINY)
+        label = _place(field, land, largest, name, names[name].upper(), is_main, overhangs, measure)
         if label is not None:
             x, y = camera.to_plane((label.x + 0.5) * step, (label.y + 0.5) * step)
             found.append(label._replace(x=float(x), y=float(y)))
     return tuple(found)
 
 
-def _place(field: _Field, number: int, count: int, state: str, text: str, main: bool, measure: Measure) -> Label | None:
-    """Return the best placement of one label, in cells, or None if there is none."""
-    columns, rows = np.flatnonzero((field.owner == number).any(axis=1)), np.flatnonzero((field.owner == number).any(axis=0))
+def _middle_of(land: np.ndarray) -> np.ndarray:
+    """Return the land without the image's margin, which is outside the window, or all of it if none would be left."""
+    (wide, high), inner = land.shape, np.zeros_like(land)
+    inner[int(wide * EDGE) : int(wide * (1 - EDGE)), int(high * EDGE) : int(high * (1 - EDGE))] = True
+    return land & inner if (land & inner).any() else land
+
+
+def _place(
+    field: _Field, land: np.ndarray, largest: int, state: str, text: str, main: bool, overhangs: bool, measure: Measure
+) -> Label | None:
+    """Return the best placement of one label in the cells `land`, or None if there is none."""
+    columns, rows = np.flatnonzero(land.any(axis=1)), np.flatnonzero(land.any(axis=0))
     corner = (int(columns[0]), int(rows[0]))
     area = (slice(corner[0], columns[-1] + 1), slice(corner[1], rows[-1] + 1))
-    mask = field.owner[area] == number
+    mask = land[area]
     free = ~field.taken[area]
     sums, taken = _integral(mask & free), _integral(~free)
-    most = min(SIZES[0], max(14.0, (count**0.5) * field.cell / 9.0)) * (1.0 if main else 0.8)
+    most = min(largest, max(14.0, (int(mask.sum()) ** 0.5) * field.cell / 9.0)) * (1.0 if main else 0.8)
     for size in (size for size in SIZES if size <= most):
         bare = measure(text, size)
         for space in SPACES:
@@ -111,6 +133,8 @@ def _place(field: _Field, number: int, count: int, state: str, text: str, main: 
             label = _take(field, corner, place, Label(state, text, 0, 0, size, space * size, wide, size * LINE, main))
             if label is not None:
                 return label
+    if not overhangs:
+        return None
     return _beside(field, corner, mask, Label(state, text, 0, 0, 13, 1.3, measure(text, 13) + 1.3 * (len(text) - 1), 17, main))
 
 
@@ -143,8 +167,8 @@ def _fit(sums: np.ndarray, taken: np.ndarray, mask: np.ndarray, wide: float, hig
 
 
 def _beside(field: _Field, corner: tuple[int, int], mask: np.ndarray, label: Label) -> Label | None:
-    """Place a small label over a main state that is too small to contain it, unless it would cover another label."""
-    if not label.main or mask.sum() < 3:
+    """Place a small label over a state that is too small to contain it, unless it would cover another label."""
+    if mask.sum() < 3:
         return None
     middle = np.argwhere(mask).mean(axis=0)
     for shift in (0.0, 2.0, -2.0, 4.0, -4.0):

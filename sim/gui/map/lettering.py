@@ -7,10 +7,13 @@ import pygame
 
 from sim.gui.kit import fonts
 from sim.gui.kit.theme import SMALLEST_TEXT
+from sim.gui.map.base_layer import THE_UNION
 from sim.gui.map.labels import Label
 
 MAIN, OTHER = (232, 240, 248), (150, 164, 178)
 """Text colours for the scenario's states and for other countries."""
+GOLD = (250, 216, 140)
+"""Text colour for the name of a union."""
 HALO = (8, 14, 22)
 
 
@@ -18,7 +21,8 @@ def lettered(label: Label, density: float, factor: float) -> pygame.Surface:
     """Render a country label. `density` is device pixels per logical pixel; `factor` is the text size setting."""
     pixels = max(7, round(max(label.size, SMALLEST_TEXT) * factor * density))
     reach = max(1, round((1.0 + label.size / 26) * density))
-    return _written(label.text, pixels, MAIN if label.main else OTHER, round(label.space * density), reach)
+    colour = GOLD if label.state == THE_UNION else MAIN if label.main else OTHER
+    return _written(label.text, pixels, colour, round(label.space * density), reach)
 
 
 @lru_cache(maxsize=24)

@@ -24,7 +24,7 @@ def add_glow(surface: pygame.Surface, pieces: np.ndarray, ground: BaseLayer, col
     near_by, far_off = 4.5 * density * COARSER / step, 22.0 * density * COARSER / step
     coarse = pieces[::step, ::step]
     allied = np.array([holder in ground.allied for holder in ground.holders] + [False])
-    edge = _edges(_numbers(ground.holders)[coarse])
+    edge = _edges(_numbers(ground.merged(ground.holders))[coarse])
     land = coarse >= 0
     near = blurred(np.stack([edge, allied[coarse], land], axis=2), near_by)
     wide = blurred(np.stack([land, land, land], axis=2), far_off)

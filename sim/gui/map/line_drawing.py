@@ -5,15 +5,18 @@ They are supersampled 2x on a transparent, premultiplied surface, which scales d
 
 import pygame
 
-from sim.gui.map.base_layer import ALLIED, COAST, FRONT, INNER, INTERNATIONAL, BaseLayer
+from sim.gui.map.base_layer import ALLIED, COAST, ERASED, FRONT, INNER, INTERNATIONAL, REPUBLIC, UNION_BORDER, BaseLayer
 from sim.gui.map.camera import Camera
 from sim.gui.map.pixel_paths import visible_shapes
 
 STYLES: dict[int, tuple[tuple[tuple[int, int, int, int], float], ...]] = {
+    ERASED: (),
     INNER: (((10, 20, 34, 66), 0.8),),
     COAST: (((170, 204, 228, 104), 1.0),),
     ALLIED: (((198, 224, 248, 132), 1.1),),
+    REPUBLIC: (((255, 214, 190, 150), 1.0),),
     INTERNATIONAL: (((8, 14, 22, 236), 1.6),),
+    UNION_BORDER: (((8, 14, 22, 236), 4.0), ((240, 200, 120, 255), 1.8)),
     FRONT: (((20, 6, 4, 255), 4.4), ((244, 96, 60, 255), 2.6)),
 }
 """For each line class in drawing order, its strokes as (RGBA colour, width in logical pixels), bottom first."""

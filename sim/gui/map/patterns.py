@@ -17,6 +17,7 @@ INKS: dict[str, tuple[Colour, float]] = {
     "dark dots": (DARK, 0.46),
     "crosses": (LIGHT, 0.40),
     "upright lines": (LIGHT, 0.34),
+    "dark crosses": (DARK, 0.34),
     "held": (LIGHT, 1.0),
 }
 """Colour and opacity of each pattern. `held` uses the controlling state's colour instead."""
@@ -61,6 +62,7 @@ _SHAPES = {
     "dark dots": _dots(0.12),
     "crosses": lambda x, y: (np.mod(x + y, 1.0) < 0.13) | (np.mod(x - y, 1.0) < 0.13),
     "upright lines": lambda x, y: (np.mod(x * 2, 1.0) < 0.2) & (y >= 0),
+    "dark crosses": lambda x, y: (np.mod(x + y, 1.0) < 0.16) | (np.mod(x - y, 1.0) < 0.16),
     "held": _stripes(0.46, up=True),
 }
 

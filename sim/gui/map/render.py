@@ -85,6 +85,7 @@ def picture(scene: Scene, ground: BaseLayer, camera: Camera, density: float = 1.
 def land_colours(ground: BaseLayer) -> np.ndarray:
     """The colour of each piece, as a float row of three."""
     tints = {state: TINTS[number % len(TINTS)] for number, state in enumerate(sorted(set(ground.owners)))}
+    tints |= dict.fromkeys(ground.wholes, 1.0)
     looks = dict(ground.looks)
     rows = [np.array(looks.get(owner, ground.plain).colour, float) * tints[owner] for owner in ground.owners]
     return np.clip(np.array(rows), 0, 255)

@@ -26,16 +26,17 @@ class Territory:
         Territory that events transfer but the atlas lacks exists only in the simulation and is not drawn; `check` reports it.
 
         Raises:
-            ValueError: If `shown_as` or `background` names a piece that is not in the atlas.
+            ValueError: If `shown_as`, `lands` or `background` names a piece that is not in the atlas.
         """
         self.atlas = held or atlas(entry.regions)
-        self.regions, self.states = entry.regions, states
+        self.regions, self.states, self.union = entry.regions, states, entry.union
         known = set(self.atlas.pieces) | set(self.atlas.owners)
         behind = [code for told in entry.background.values() for codes in told.accessions.values() for code in codes]
-        for name in [*(piece for pieces in entry.shown_as.values() for piece in pieces), *behind]:
+        self.shown_as = {name: state for state, names in entry.shown_as.items() for name in names}
+        self.shown_as |= {piece: name for name, land in entry.lands.items() for piece in land.pieces}
+        for name in [*self.shown_as, *behind]:
             if name not in known:
                 raise ValueError(f"the map has no piece {name!r}; assets/README.md says what there is")
-        self.shown_as = {name: state for state, names in entry.shown_as.items() for name in names}
         self.owner = {piece: _steps(one.owner) for piece, one in entry.pieces.items() if one.owner}
         self.control = {piece: _steps(one.control) for piece, one in entry.pieces.items() if one.control}
         self.changes = sorted({day for steps in (*self.owner.values(), *self.control.values()) for day, _ in steps})

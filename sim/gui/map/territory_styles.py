@@ -4,7 +4,9 @@ from typing import NamedTuple
 
 Colour = tuple[int, int, int]
 
-PATTERNS = ("", "dark stripes", "light stripes", "light dots", "level lines", "dark dots", "crosses", "upright lines")
+PATTERNS = (
+    "", "dark stripes", "light stripes", "light dots", "level lines", "dark dots", "crosses", "upright lines", "dark crosses",
+)  # fmt: skip
 """The overlay patterns. The map and the legend draw them from the same tiles."""
 
 
@@ -29,6 +31,11 @@ MEMBERSHIP: tuple[Look, ...] = (
     Look("neutral", "Not playing", (60, 70, 82)),
 )
 """Statuses of membership, in the order of the legend."""
+
+UNION = Look("union", "Union", (144, 56, 56))
+ALLIED_UNION = Look("allied union", "Union, ally", (180, 64, 60))
+"""Land of the scenario's union outside and inside the organisation in focus. Its border and name mark it in any palette."""
+WASTELAND = Look("wasteland", "Wasteland", (112, 92, 52), "dark crosses")
 
 SAFE: dict[str, dict[str, Colour]] = {
     "red-green": {

@@ -98,6 +98,8 @@ class MapView(Steering):
         self.shown_marks = Marks()
         self.written: tuple[CoveredArea, ...] = ()
         """Areas that other parts of the screen draw over the map."""
+        self.invented: frozenset[str] = frozenset()
+        """The countries that the scenario makes up without simulating them."""
 
     def close(self) -> None:
         """End the worker."""
@@ -226,7 +228,9 @@ class MapView(Steering):
         def measure(text: str, size: float) -> float:
             return fonts.width(text, max(7, round(max(size, SMALLEST_TEXT) * factor * density)), "medium") / density
 
-        labels = place_labels(picture.pieces, ground.owners, names, main, picture.camera, density, measure, avoid)
+        labels = place_labels(
+            picture.pieces, ground.owners, names, main, picture.camera, density, measure, avoid, ground.united, self.invented
+        )
         words = tuple((label, lettered(label, density, factor)) for label in labels)
         return RenderResult(look, picture.thinned(int(density)), words, backdrop)
 

@@ -44,13 +44,21 @@ def lands_of_the_map(view: LintContext) -> None:
 
 def _drawn(view: LintContext) -> Iterator[tuple[KeyPath, str]]:
     """Yield every piece that is named only for drawing, with its path."""
-    for state, pieces in view.scenario.map.shown_as.items():
-        for index, piece in enumerate(pieces):
-            yield ("map", "shown_as", state, index), piece
+    yield from ((path, piece) for path, _, piece in _assigned(view))
     for organisation, told in view.scenario.map.background.items():
         for moment, pieces in told.accessions.items():
             for index, piece in enumerate(pieces):
                 yield ("map", "background", organisation, "accessions", moment, index), piece
+
+
+def _assigned(view: LintContext) -> Iterator[tuple[KeyPath, str, str]]:
+    """Yield the path, the owner and the id of every piece that is given to a state or to another land."""
+    for state, pieces in view.scenario.map.shown_as.items():
+        for index, piece in enumerate(pieces):
+            yield ("map", "shown_as", state, index), state, piece
+    for name, land in view.scenario.map.lands.items():
+        for index, piece in enumerate(land.pieces):
+            yield ("map", "lands", name, "pieces", index), name, piece
 
 
 def _meant(name: str, held: Lands) -> str:
@@ -64,14 +72,13 @@ def land_of_two_states(view: LintContext) -> None:
 
     Assigning a whole country to one state and a part of it to another is allowed: the part takes precedence.
     """
-    first: dict[str, str] = {}
-    for state, pieces in view.scenario.map.shown_as.items():
-        for index, piece in enumerate(pieces):
-            other = first.setdefault(piece, state)
-            if other != state:
-                message = f"{piece} is assigned to both {other} and {state}: it is shown only as {state}'s"
-                hint = f"remove it from one of the two: shown_as.{other} or shown_as.{state}"
-                view.tell("land-of-two", ("map", "shown_as", state, index), message, hint, confidence=CERTAIN)
+    first: dict[str, tuple[str, KeyPath]] = {}
+    for path, state, piece in _assigned(view):
+        other, there = first.setdefault(piece, (state, path))
+        if other != state:
+            message = f"{piece} is assigned to both {other} and {state}: it is shown only as {state}'s"
+            hint = f"remove it from one of the two: {there[1]}.{other} or {path[1]}.{state}"
+            view.tell("land-of-two", path, message, hint, confidence=CERTAIN)
 
 
 def swapped_capitals(view: LintContext) -> None:

@@ -7,7 +7,7 @@ from pydantic import Field, model_validator
 from sim.scenario.models.common import Day, Identifier, Strict
 from sim.scenario.models.crises import At
 from sim.scenario.models.objectives import END, GoalEntry, Level100
-from sim.scenario.models.pictures import Scene
+from sim.scenario.models.pictures import SCENES, Scene
 from sim.scenario.models.short_text import Line, Said, Story, Title
 from sim.vocab import cards as words
 
@@ -72,7 +72,7 @@ class BookmarkEntry(Strict):
     story: Story = Field(description="briefing shown to the player before the first day")
     scene: Scene = Field(
         "square",
-        description=f"its picture: a PNG, JPEG or WebP file in the scenario's folder, or one of {', '.join(words.SCENES)}",
+        description=f"its picture: a PNG, JPEG or WebP file in the scenario's folder, or one of {', '.join(SCENES)}",
     )
     differs_since: Day | None = Field(
         None, description="the day from which history differs from what `story` assumes; `extends` sets it, and players are told"

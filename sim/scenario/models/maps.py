@@ -70,6 +70,14 @@ class BorderEntry(Strict):
     outline: LongText = Field(description="its polygons as well-known text, in degrees")
 
 
+class LandEntry(Strict):
+    """A country or a wasteland that is no state of the scenario. It is only shown on the map."""
+
+    name: Text
+    pieces: Annotated[list[str], Field(min_length=1)] = Field(description="the countries or pieces of the map that form it")
+    wasteland: bool = Field(False, description="nobody governs it: it is hatched and has no borders inside")
+
+
 class Region(NamedTuple):
     """A `BorderEntry` with its id and defaults, as a hashable value."""
 
@@ -111,6 +119,12 @@ class MapEntry(Strict):
         description="the name of a GeoJSON file in the scenario's folder, whose polygons become pieces of the map",
         json_schema_extra=_with_file_name,
     )
+    lands: dict[Identifier, LandEntry] = Field(
+        default_factory=dict, description="countries and wastelands that are not states of the scenario; used only on the map"
+    )
+    union: Identifier | None = Field(
+        None, description="an organisation that is drawn as one country, with its members of the day inside"
+    )
     pieces: dict[Identifier, PieceEntry] = Field(default_factory=dict)
     background: dict[Identifier, BackgroundEntry] = Field(
         default_factory=dict, description="each organisation's members that are not states of the scenario; used only on the map"
@@ -123,6 +137,11 @@ class MapEntry(Strict):
             Region(piece, one.owner or piece, (one.name or {}).get("en", piece), tuple(one.within), one.outline)
             for piece, one in self.borders.items()
         )
+
+    @property
+    def wastelands(self) -> tuple[str, ...]:
+        """The ids of the lands that nobody governs."""
+        return tuple(name for name, land in self.lands.items() if land.wasteland)
 
     @model_validator(mode="after")
     def _parallels(self) -> "MapEntry":

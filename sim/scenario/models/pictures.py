@@ -7,7 +7,7 @@ from pydantic import AfterValidator, BeforeValidator, PlainSerializer, WithJsonS
 from sim.scenario.models.common import unknown_word
 from sim.scenario.reader import pictures
 from sim.scenario.reader.geojson import in_parts
-from sim.vocab.cards import SCENES
+from sim.vocab import cards
 
 _PARTS = {"type": "array", "items": {"type": "string"}}
 
@@ -26,6 +26,10 @@ LongText = Annotated[
     str, BeforeValidator(_joined), PlainSerializer(_split), WithJsonSchema({"anyOf": [{"type": "string"}, _PARTS]})
 ]
 """A text that may be written as a list of parts, because it can exceed the reader's limit for one value."""
+
+
+SCENES = (*cards.SCENES, "bay", "jungle", "plaza", "ice")
+"""The shipped pictures that a bookmark can name."""
 
 
 def _scene(written: str) -> str:

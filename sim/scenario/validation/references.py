@@ -57,6 +57,7 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("map", "pieces", ANY, "control", ANY), STATES),
     (("map", "shown_as", KEY), STATES),
     (("map", "background", KEY), ORGANISATIONS),
+    (("map", "union"), ORGANISATIONS),
     (("events", ANY, "after"), ("events",)),
     (("events", ANY, "on", "state"), STATES),
     (("events", ANY, "on", "other"), STATES),

@@ -7,7 +7,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard, Offer
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
-from sim.gui.illustration_choice import scene_of
+from sim.gui.illustration_choice import in_climate, scene_of
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.portraits import draw_face
@@ -155,7 +155,7 @@ class EventCard:
         """Return a card's picture: the bookmark's for the game's first card, otherwise one that matches its text."""
         entry, hand = card.entry, self.cabinet.hand
         if len(self.cabinet.ledger.past) == 1 and hand and card.name == hand[0].name:
-            return self.view.game.scenario.bookmarks[self.cabinet.bookmark].scene
+            return in_climate(self.view.game.scenario.bookmarks[self.cabinet.bookmark].scene, card.spot.latitude)
         return scene_of(entry.title, entry.text, entry.calls, card.name, self.view.game.today.year, card.spot)
 
     def answer_list(self, ui: Ui, card: DealtCard, box: Box) -> None:

@@ -4,6 +4,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.core.goals import Goal
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
+from sim.gui.illustration_choice import bookmark_scene
 from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import draw_scene
@@ -40,7 +41,7 @@ def aim_dialog(ui: Ui, view: View, goal: Goal) -> None:
         box = centred(ui.screen.inset(10), 780, 446)
         ui.panel(box, 10, 255, hue)
         scene = Box(box.x + 1, box.y + 1, box.w - 2, 170)
-        draw_scene(ui, view.game.scenario.bookmarks[cabinet.bookmark].scene, scene, 10, 0.7)
+        draw_scene(ui, bookmark_scene(view.game.scenario, cabinet.bookmark, cabinet.state), scene, 10, 0.7)
         middle = box.x + box.w / 2
         ui.circle(middle, box.y + 150, 46, mix_colours(c.panel, hue, 0.2))
         ui.circle(middle, box.y + 150, 46, hue, 2.6)

@@ -13,11 +13,11 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.map import render
 from sim.gui.map.base_layer import BaseLayer
-from sim.gui.map.blocs import members
+from sim.gui.map.blocs import in_union, members
 from sim.gui.map.camera import Camera
 from sim.gui.map.projections import EARTH, Projection
 from sim.gui.map.territory import Territory, first_view, projection_of
-from sim.gui.map.territory_styles import Look, membership
+from sim.gui.map.territory_styles import UNION, WASTELAND, Look, membership
 from sim.gui.map.worker import Worker
 from sim.gui.screens.common.legend import swatch
 from sim.scenario.models.maps import Regions
@@ -44,6 +44,14 @@ class PreviewData(NamedTuple):
     keys: tuple[tuple[str, str], ...]
     allied: frozenset[str]
     regions: Regions = ()
+    united: frozenset[str] = frozenset()
+    wastelands: tuple[str, ...] = ()
+
+    def looks(self, palette: str) -> dict[str, Look]:
+        """Return the style of each country that has one."""
+        known = membership(palette)
+        found = {code: in_union(known[key]) if code in self.united else known[key] for code, key in self.keys}
+        return found | dict.fromkeys(self.wastelands, WASTELAND)
 
 
 def land_of(scenario: Scenario, states: tuple[str, ...]) -> PreviewData:
@@ -60,8 +68,19 @@ def land_of(scenario: Scenario, states: tuple[str, ...]) -> PreviewData:
     allied = frozenset(code for code, key in keys.items() if key in ("member", "suspended"))
     centre, width = first_view(scenario.map)
     return PreviewData(
-        projection_of(scenario.map), centre, width, owners, holders, tuple(sorted(keys.items())), allied, scenario.map.regions
-    )
+        projection_of(scenario.map), centre, width, owners, holders, tuple(sorted(keys.items())), allied, scenario.map.regions,
+        _first_united(scenario), scenario.map.wastelands,
+    )  # fmt: skip
+
+
+def _first_united(scenario: Scenario) -> frozenset[str]:
+    """Return the members of the scenario's union on its first day."""
+    if scenario.map.union is None:
+        return frozenset()
+    union, first = scenario.organisations[scenario.map.union], scenario.span.first
+    if max(union.appears or first, union.in_force or first) > first:
+        return frozenset()
+    return frozenset(code for code, seat in union.members.items() if str(seat.status) in ("member", "frozen", "suspended"))
 
 
 class Previews:
@@ -115,10 +134,11 @@ def render_preview(land: PreviewData, size: tuple[int, int], palette: str, densi
     ground = BaseLayer(
         land.owners,
         land.holders,
-        tuple((code, looks[key]) for code, key in land.keys),
+        tuple(land.looks(palette).items()),
         looks["neutral"],
         land.allied,
         regions=land.regions,
+        united=land.united,
     )
     scene = render.scene_of(land.kind, land.regions)
     across = land.width / EARTH if land.width else 2 * np.pi * 0.87
@@ -132,13 +152,15 @@ def draw_legend(ui: Ui, box: Box, land: PreviewData) -> float:
     """Draw a wrapping legend of the styles in use. Return the y coordinate below."""
     c, looks = ui.colours, membership(ui.theme.palette_name)
     used = [key for key in LOOK_WORDS if key in {key for _, key in land.keys}] + ["neutral"]
+    entries = [(UNION, UNION.title)] if land.united else []
+    entries += [(looks[key], LOOK_WORDS[key]) for key in used]
+    entries += [(WASTELAND, WASTELAND.title)] if land.wastelands else []
     x, y = box.x, box.y
-    for key in used:
-        words = translate(LOOK_WORDS[key])
+    for look, title in entries:
+        words = translate(title)
         wide = 20 + 7 + ui.text_width(words, 13) + 16
         if x + wide > box.right + 12 and x > box.x:
             x, y = box.x, y + 20
-        look: Look = looks[key]
         swatch(ui, x, y + 3, look)
         ui.text(x + 27, y, words, 13, c.second)
         x += wide

@@ -9,6 +9,7 @@ from sim.game.review.downfall import Misstep, last_hold, missteps
 from sim.game.session import Game
 from sim.gui.date_format import format_day, format_month
 from sim.gui.i18n import translate, translate_plural
+from sim.gui.illustration_choice import bookmark_scene
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import Span, axis, line_chart
 from sim.gui.kit.core import Ui
@@ -84,7 +85,7 @@ class Downfall:
         low = screen.h < LOW
         edge, gap = (24.0, 8.0) if screen.w < 1250 else (60.0, 14.0)
         head = Box(0, 0, screen.w, screen.h * (0.27 if low else 0.31))
-        draw_scene(ui, self.game.scenario.bookmarks[self.cabinet.bookmark].scene, head, 0, 0.62, NIGHT, 0.5)
+        draw_scene(ui, bookmark_scene(self.game.scenario, self.cabinet.bookmark, self.cabinet.state), head, 0, 0.62, NIGHT, 0.5)
         self.title(ui, Box(edge, 0, screen.w - 2 * edge, head.h))
         foot = 50.0
         inner = Box(edge, head.h + 4, screen.w - 2 * edge, screen.h - head.h - 4 - foot - 34)

@@ -18,6 +18,7 @@ from sim.gui.background import start_background_thread
 from sim.gui.date_format import format_month, short_day
 from sim.gui.game_reader import GameQueries
 from sim.gui.i18n import translate, translate_plural
+from sim.gui.illustration_choice import bookmark_scene
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
@@ -113,7 +114,8 @@ class Epilogue:
         draw_night(ui)
         edge, buttons = min(60.0, screen.w * 0.025), 54.0
         head = Box(0, 0, screen.w, max(170.0, screen.h * 0.21))
-        draw_scene(ui, self.mark.scene if self.mark is not None else "square", head, 0, 0.62, NIGHT, 0.42)
+        scene = "square" if self.cabinet is None else bookmark_scene(self.game.scenario, self.cabinet.bookmark, self.state)
+        draw_scene(ui, scene, head, 0, 0.62, NIGHT, 0.42)
         self.title(ui, Box(edge, 0, screen.w - 2 * edge, head.h))
         inner = Box(edge, head.h + 4, screen.w - 2 * edge, screen.h - head.h - buttons - 46)
         goals = inner._replace(w=inner.w * 0.235 if self.goals else -14.0)

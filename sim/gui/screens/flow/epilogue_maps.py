@@ -8,6 +8,7 @@ from sim.game.session import Game
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
+from sim.gui.map.blocs import united_in
 from sim.gui.map.territory import Territory, projection_of
 from sim.gui.map.worker import Worker
 from sim.gui.screens.common.map_preview import PreviewData, render_preview
@@ -85,12 +86,15 @@ class AllianceMaps:
             tuple(sorted(keys.items())),
             allied,
             scenario.map.regions,
+            united_in(snapshot, scenario.map.union),
+            scenario.map.wastelands,
         )
 
     def view(self) -> tuple[tuple[float, float], float]:
         """Return the centre and width that show the capitals of the members in any history around the player's country."""
         scenario = self.game.scenario
         members = [code for snapshot in self.snapshots for code in snapshot.members()]
+        members += sorted({code for snapshot in self.snapshots for code in united_in(snapshot, scenario.map.union)})
         home = self.home or next(iter(members), self.game.names.states[0])
         codes = {*members, home}
         places = np.array([(scenario.states[code].capital.longitude, scenario.states[code].capital.latitude) for code in codes])

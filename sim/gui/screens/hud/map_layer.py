@@ -10,8 +10,9 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import tips_of
 from sim.gui.map import adapter
+from sim.gui.map.base_layer import THE_UNION
 from sim.gui.map.base_layer import BaseLayer as Land
-from sim.gui.map.blocs import with_background
+from sim.gui.map.blocs import united_in, with_background, with_union, with_wastelands
 from sim.gui.map.marker_data import CoveredArea, Deployment, Marks, Place
 from sim.gui.map.minimap import Minimap
 from sim.gui.map.modes import MODES, ModeResult
@@ -48,6 +49,7 @@ class MapLayer:
         self.territory = Territory(scenario.map, names.states)
         centre, width = first_view(scenario.map)
         self.map = MapView(projection_of(scenario.map), centre, width)
+        self.map.invented = frozenset((*scenario.map.borders, *scenario.map.lands)) - {*scenario.map.wastelands}
         self.minimap = Minimap()
         self.timeline = Timeline()
         self.mode = 0
@@ -63,6 +65,7 @@ class MapLayer:
         named = NAMELESS | {piece: name for piece, name in zip(held.pieces, held.names, strict=True) if piece in held.owners}
         self.names = {piece: translate_place(name) for piece, name in named.items()}
         self.names |= {piece: localised_name(entry.name) for piece, entry in scenario.map.borders.items() if entry.name}
+        self.names |= {code: localised_name(land.name) for code, land in scenario.map.lands.items()}
         self.names |= {code: names.text("states", place) for place, code in enumerate(names.states)}
         self.main = frozenset(names.states)
         self.there: tuple[frozenset[str], dict[str, str]] = (frozenset(), self.names)
@@ -179,6 +182,8 @@ class MapLayer:
         """Update the map names: renamed states get their present name, and those that do not exist today get none."""
         absent, names = self.view.yet_to_come, self.view.game.names
         today = {code: names.text("states", place) for place, code in enumerate(names.states)}
+        if self.territory.union is not None:
+            today[THE_UNION] = names.words("organisations", self.territory.union)
         if absent != self.there[0] or not today.items() <= self.names.items():
             self.names = self.names | today
             self.there = (absent, {code: name for code, name in self.names.items() if code not in absent})
@@ -190,8 +195,10 @@ class MapLayer:
 
         def read() -> ModeResult:
             found = existing(mode.read(view.snapshot, palette, view.seat), view)
-            whole = mode.key == "membership"
-            return with_background(found, view.snapshot, view.game.scenario.map, palette) if whole else found
+            entry = view.game.scenario.map
+            if mode.key == "membership":
+                found = with_union(with_background(found, view.snapshot, entry, palette), united_in(view.snapshot, entry.union))
+            return with_wastelands(found, entry)
 
         return view.read(("mode", self.mode, palette), read)
 
@@ -237,6 +244,8 @@ class MapLayer:
         name = self.names.get(state, state)
         if state in self.capitals and view.absent(state):
             return Tip(name, note=view.absent(state) + ".", flag=view.flag(state))
+        if state in view.game.scenario.map.wastelands:
+            return Tip(name, note=translate("No state governs this land."))
         if state not in self.capitals:
             known = self.reading(view.app.ui).looks.get(state)
             return Tip(
