@@ -13,6 +13,7 @@ remove:
   - states.KGZ.objectives
   - states.BLR.objectives
   - states.TJK.objectives
+  - states.KAZ.towns.almaty
   - states.SRB
   - pairs.RUS-SRB
   - pairs.SRB-USA

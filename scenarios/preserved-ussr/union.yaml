@@ -29,7 +29,10 @@ states:
   # Forces outside the garrisons below: guards, police troops and whatever a republic raises for itself.
   RUS: {active_military: 350000, neighbours: [BLR, KAZ, AZE, GEO, UKR, CHN, TAT]}
   BLR: {active_military: 12000}
-  KAZ: {active_military: 12000}
+  KAZ:
+    active_military: 12000
+    capital: {name: {en: "Alma-Ata", ru: "Алма-Ата"}, latitude: 43.24, longitude: 76.95}
+    towns: {tselinograd: {name: {en: "Tselinograd", ru: "Целиноград"}, at: [71.47, 51.12]}}
   KGZ: {active_military: 4000}
   TJK: {active_military: 4000, government: {regime: party, born: 1930}}
   UZB: {active_military: 15000}
@@ -46,6 +49,7 @@ organisations:
     name: {en: "Union of Sovereign States", ru: "Союз Суверенных Государств"}
     short: {en: "the Union", ru: "Союз"}
     kind: union
+    headquarters: {en: "Moscow", ru: "Москва"}
     leading: UNI
     in_force: 1991-12-09
     credibility: 0.45
