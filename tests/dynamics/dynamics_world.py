@@ -34,6 +34,7 @@ SETTING_SIZES = {
     "L": 8,
     "G": 3,
     "H": 4,
+    **dict.fromkeys(("routes", "stocks", "supplies", "budgets", "garrisons"), 1),
     "E": 2,
     "I": 4,
     "W": 1,
