@@ -3,7 +3,7 @@
 
 templates:
   breach:
-    when: "stock_use(tank) == 0 and flag(blocs-banned) and member(it, CSTO) and member(SIB, CSTO)"
+    when: "stock_use(tank) == 0 and flag(blocs-banned) and not flag(subsidies-ended) and member(it, CSTO) and member(SIB, CSTO)"
     do:
       - choice:
           state: SIB

@@ -177,10 +177,10 @@ events:
     requires: "not in_force(CSTO)"
     do:
       - amend: {organisation: CSTO, set: {open_to: nobody}}
-      - lapse: {organisation: CSTO, state: SIB}
-      - lapse: {organisation: CSTO, state: CUB}
-      - lapse: {organisation: CSTO, state: DOM}
-      - lapse: {organisation: CSTO, state: NIC}
+      - leave: {organisation: CSTO, state: SIB}
+      - leave: {organisation: CSTO, state: CUB}
+      - leave: {organisation: CSTO, state: DOM}
+      - leave: {organisation: CSTO, state: NIC}
       - {set: {flag: sugar-convoy, to: false}}
       - {shift: {variable: politburo, by: -10}}
 

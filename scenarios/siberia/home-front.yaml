@@ -50,9 +50,14 @@ events:
     do: [{shift: {variable: politburo, by: -6}}]
   politburo-votes:
     title: {en: "The Politburo votes the leader out", ru: "Политбюро снимает руководителя"}
-    when: "variable(politburo) < 30"
+    when: "variable(politburo) < 30 and (leader_days(SIB) > 120 or year <= 2010)"
     once: false
     do: [{leader_exit: {state: SIB, how: ousted, stability: -0.05, vacancy: 30}}, {set: {variable: politburo, to: 50}}, {shift: {opinion: [SIB, CSTO], by: -0.2}}]
+  predecessor-blamed:
+    title: {en: "The Politburo puts the blame on the former leader", ru: "Политбюро возлагает вину на прежнего руководителя"}
+    when: "variable(politburo) < 30 and leader_days(SIB) <= 120 and year > 2010"
+    once: false
+    do: [{set: {variable: politburo, to: 50}}]
 
   manchuria:
     title: {en: "Imperial China masses troops on the Songhua", ru: "Императорский Китай стягивает войска к Сунгари"}
@@ -90,7 +95,7 @@ events:
     do: [{enlist: {of: manchurian-war, men: 15000}}, {enlist: {of: manchurian-war-alone, men: 15000}}]
   defence-invoked:
     title: {en: "Siberia invokes collective defence", ru: "Сибирь требует коллективной обороны"}
-    after: manchurian-war
+    on: {what: appeal_made, state: SIB, crisis: manchurian-war}
     requires: "flag(allies-called) and member(SIB, CSTO)"
     do: [propose: {organisation: CSTO, by: SIB, measure: defence, crisis: manchurian-war}]
   ally-refuses:

@@ -84,7 +84,7 @@ events:
   pursuit:
     title: {en: "The beaten rebels fall back into Nicoya", ru: "Разбитые мятежники отходят в Никою"}
     on: {what: government_held, state: NIC, crisis: rebels-nicaragua}
-    requires: "present(NCY) and not flag(amnesty)"
+    requires: "present(NCY) and not flag(amnesty) and not fired(league-truce)"
     do:
       - choice:
           state: NIC
@@ -101,7 +101,7 @@ events:
     once: false
     cooldown: 900
   league-truce:
-    title: {en: "The League brokers a truce between two exhausted sides in Nicaragua", ru: "Лига добивается перемирия между обессилевшими сторонами в Никарагуа"}
+    title: {en: "The League's mediators end the long war in Nicaragua", ru: "Посредники Лиги прекращают затянувшуюся войну в Никарагуа"}
     when: "crisis_open(rebels-nicaragua) and days_since(rebels-nicaragua) > 540 or crisis_open(rebels-return) and days_since(rebels-return) > 540"
     once: false
     do: [{end_crisis: {of: rebels-nicaragua}}, {end_crisis: {of: rebels-return}}, {shift: {variable: nicoya-trust, by: 1}}]
@@ -248,7 +248,7 @@ events:
           options:
             autonomy: {title: {en: "Offer autonomy", ru: "Предложить автономию"}, text: {en: "Needs 4 points of trust. Managua's consent adds 2.", ru: "Нужно 4 очка доверия. Согласие Манагуа даёт 2."}, weight: "max(0.2, 0.5 + 0.4 * variable(nicoya-trust))", do: [{shift: {variable: nicoya-trust, by: 1}}, {shift: {legitimacy: CRI, by: -0.03}}]}
             south: {title: {en: "Join the South, then attack", ru: "Вступить в блок Юга и напасть"}, weight: "max(0, 2 * affinity(CRI, BRA))", do: [{sign: {organisation: SAC, states: [CRI]}}, {set: {flag: reconquest-planned, to: true}}, {shift: {readiness: CRI, by: 0.2}}]}
-            north: {title: {en: "Join Siberia, then attack", ru: "Вступить в союз и напасть"}, condition: "in_force(CSTO) and member(SIB, CSTO)", weight: "max(0, 6 * affinity(CRI, SIB))", do: [{shift: {opinion: [CRI, CSTO], by: 0.3}}, {shift: {affinity: [CRI, SIB], by: 0.3, lasting: true}}, {shift: {dependence: [CRI, SIB], by: 0.3, lasting: true}}, {shift: {dependence: [CRI, BRA], by: -0.2, lasting: true}}, {shift: {affinity: [CRI, BRA], by: -0.25, lasting: true}}, {invite: {organisation: CSTO, state: CRI}}, {set: {flag: reconquest-planned, to: true}}, {shift: {readiness: CRI, by: 0.2}}]}
+            north: {title: {en: "Join Siberia, then attack", ru: "Вступить в союз и напасть"}, condition: "in_force(CSTO) and member(SIB, CSTO)", weight: "max(0, 6 * affinity(CRI, SIB))", do: [{shift: {opinion: [CRI, CSTO], by: 0.3}}, {shift: {affinity: [CRI, SIB], by: 0.3, lasting: true}}, {shift: {dependence: [CRI, SIB], by: 0.3, lasting: true}}, {shift: {dependence: [CRI, BRA], by: -0.2, lasting: true}}, {shift: {affinity: [CRI, BRA], by: -0.25, lasting: true}}, {sign: {organisation: CSTO, states: [CRI]}}, {set: {flag: reconquest-planned, to: true}}, {shift: {readiness: CRI, by: 0.2}}]}
             recognise: {title: {en: "Recognise Nicoya", ru: "Признать Никою"}, text: {en: "The raids stop. The province is gone for good.", ru: "Набеги кончатся. Провинция потеряна навсегда."}, weight: "1 - stability(CRI)", do: [{set: {flag: nicoya-recognised, to: true}}, {settle: {between: [CRI, NCY]}}, {shift: {variable: nicoya-trust, by: 2}}, {shift: {legitimacy: CRI, by: -0.06}}]}
   nicoya-talks:
     title: {en: "The League asks Nicaragua to guarantee Nicoya's autonomy", ru: "Лига просит Никарагуа гарантировать автономию Никои"}
