@@ -439,6 +439,7 @@ Samara: Самара
 Saratov: Саратов
 Sayanogorsk: Саяногорск
 Semey: Семей
+Semipalatinsk: Семипалатинск
 Sevan: Севан
 Sevastopol: Севастополь
 Shusha: Шуша

@@ -12,7 +12,7 @@ bookmarks:
     heat: 2
     more: false
     places:
-      Semey: [80.25, 50.41]
+      Semipalatinsk: [80.25, 50.41]
       Kazan: [49.12, 55.79]
       Tyumen: [65.53, 57.15]
       Grozny: [45.7, 43.3]

@@ -244,7 +244,7 @@ events:
       external: 0.6
       places:
         petropavl: {kind: town, name: {en: "Petropavl", ru: "Петропавловск"}, at: [69.15, 54.87], worth: 0.5}
-        oskemen: {kind: town, name: {en: "Oskemen", ru: "Усть-Каменогорск"}, at: [82.6, 49.95], worth: 0.5}
+        oskemen: {kind: town, name: {en: "Ust-Kamenogorsk", ru: "Усть-Каменогорск"}, at: [82.6, 49.95], worth: 0.5}
 
   uzbek-army-bill:
     title: {en: "The Union deducts Uzbekistan's new army from its transfers", ru: "Союз вычитает новую узбекскую армию из дотаций"}

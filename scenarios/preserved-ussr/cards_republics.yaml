@@ -9,7 +9,7 @@ cards:
     opens: true
     calls: threat
     once: true
-    place: Semey
+    place: Semipalatinsk
     speaker: {office: chief of staff}
     title: {en: "A hundred and four missiles", ru: "Сто четыре ракеты"}
     text: {en: "They stand in your steppe, point at America and obey the Kremlin. The test site next door has poisoned three generations. You can ask for rent, or for them to go.", ru: "Они стоят в вашей степи, целят в Америку и подчиняются Кремлю. Полигон по соседству отравил три поколения. Можно просить аренду, а можно их вывоза."}

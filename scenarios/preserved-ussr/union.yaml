@@ -158,6 +158,7 @@ garrisons:
   yerevan-army: {name: {en: "7th Guards Army", ru: "7-я гвардейская армия"}, location: ARM, commander: UNI, troops: 10000, pay: 15, patience: 9}
 
 map:
+  union: USS
   pieces:
     RU-TA: {name: {en: "Tatarstan", ru: "Татарстан"}}
     RU-CE: {name: {en: "Chechnya", ru: "Чечня"}}

@@ -9,7 +9,7 @@ bookmarks:
     title: {en: "An Ocean Away", ru: "За океаном"}
     line: {en: "The bombs fell in 1983. Siberia has six convoys left.", ru: "Бомбы упали в 1983 году. У Сибири осталось шесть конвоев."}
     story: {en: "What is left of the Soviet Union proposes a treaty to what is left of its friends. They are a month away by sea, beyond a rival's canal. The same six convoys must carry their oil, and the soldiers who would defend them.", ru: "То, что осталось от Советского Союза, предлагает договор тому, что осталось от его друзей. До них месяц морем, через чужой канал. Одни и те же шесть конвоев должны возить и нефть для них, и солдат для их защиты."}
-    scene: night
+    scene: bay
     heat: 2
     more: false
     places:

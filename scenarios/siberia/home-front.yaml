@@ -121,7 +121,7 @@ events:
   manchuria-mourned:
     title: {en: "The imperial flag flies over northern Manchuria", ru: "Над Северной Маньчжурией поднят императорский флаг"}
     when: "flag(manchuria-lost)"
-    do: [{shift: {variable: politburo, by: -30}}, {shift: {credibility: CSTO, by: -0.1}}, {shift: {opinion: [SIB, CSTO], by: -0.15}}, {settle: {between: [IMC, SIB]}}]
+    do: [{shift: {variable: politburo, by: -30}}, {shift: {credibility: CSTO, by: -0.1}}, {shift: {opinion: [SIB, CSTO], by: -0.15}}, {cede: {piece: MANCHURIA, to: IMC}}, {settle: {between: [IMC, SIB]}}]
   songhua-armistice:
     title: {en: "An armistice leaves imperial troops north of the Songhua", ru: "По перемирию императорские войска остаются севернее Сунгари"}
     on: {what: line_frozen, state: SIB, other: IMC}

@@ -17,6 +17,7 @@ from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import ALLIED_UNION, UNION, WASTELAND
 from sim.gui.screens.common.map_preview import land_of
 from sim.lint.check import report_text
+from sim.scenario.load import load
 
 STATE = "capital: {name: Town, latitude: 50, longitude: 20}, population: 1000000, gdp: 1000000000, active_military: 8000"
 WORLD = f"""format: 3
@@ -108,3 +109,11 @@ def test_the_name_of_a_union_spans_its_members_and_an_invented_country_is_named(
 )
 def test_mistakes_are_reported(right, wrong, said):
     assert any(said in one.fault.message for one in report_text(WORLD.replace(right, wrong), "world.yaml").findings)
+
+
+def test_the_campaigns_look_like_their_worlds():
+    union, siberia = load("preserved-ussr").scenario, load("siberia").scenario
+    united = land_of(union, tuple(union.states)).united
+    assert {"RUS", "KAZ", "AZE"} <= united and "UKR" not in united
+    owners = set(land_of(siberia, tuple(siberia.states)).owners)
+    assert owners.isdisjoint({"USA", "CAN", "RUS", "CHN", "DEU", "FRA", "GBR", "UKR"}) and {"PUS", "NORDIC", "IMC"} <= owners

@@ -22,7 +22,7 @@ WORLD = "real-timeline"
 """The default scenario of the opening screen."""
 FEATURED = {
     WORLD: ("pass", "The real timeline"),
-    "siberia": ("lake", "An Ocean Away"),
+    "siberia": ("bay", "An Ocean Away"),
     "preserved-ussr": ("square", "The Union That Stayed"),
     "ukraine-intervention": ("steppe", "Behind the War"),
 }
