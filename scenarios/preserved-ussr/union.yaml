@@ -32,11 +32,21 @@ states:
   KAZ:
     active_military: 12000
     capital: {name: {en: "Alma-Ata", ru: "Алма-Ата"}, latitude: 43.24, longitude: 76.95}
-    towns: {tselinograd: {name: {en: "Tselinograd", ru: "Целиноград"}, at: [71.47, 51.12]}}
+    towns:
+      tselinograd: {name: {en: "Tselinograd", ru: "Целиноград"}, at: [71.47, 51.12]}
+      shymkent: {name: {en: "Chimkent", ru: "Чимкент"}}
+      aktobe: {name: {en: "Aktyubinsk", ru: "Актюбинск"}}
+      taraz: {name: {en: "Dzhambul", ru: "Джамбул"}}
+      kyzylorda: {name: {en: "Kzyl-Orda", ru: "Кзыл-Орда"}}
   KGZ: {active_military: 4000}
   TJK: {active_military: 4000, government: {regime: party, born: 1930}}
   UZB: {active_military: 15000}
-  TKM: {active_military: 5000}
+  TKM:
+    active_military: 5000
+    towns:
+      turkmenabat: {name: {en: "Chardzhou", ru: "Чарджоу"}}
+      dashoguz: {name: {en: "Tashauz", ru: "Ташауз"}}
+      serhetabat: {name: {en: "Kushka", ru: "Кушка"}}
 
 organisations:
   CSTO:

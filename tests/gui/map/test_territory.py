@@ -16,11 +16,22 @@ from sim.scenario.reader.discovery import find, shipped
 CONTROL = {"UA-CRIMEA": {"control": {"2014-03-18": "RUS"}}, "GE-ABKHAZIA": {"control": {"1993": None, "2008-08-26": "RUS"}}}
 
 
+def _splits(written):
+    """Yield the `split` effects anywhere in an event, which give new states their land."""
+    if isinstance(written, dict) and written.get("split"):
+        yield written["split"]
+    for part in written.values() if isinstance(written, dict) else written if isinstance(written, list | tuple) else ():
+        yield from _splits(part)
+
+
 @pytest.mark.parametrize("scenario", shipped())
 def test_every_state_of_a_shipped_scenario_has_land(scenario):
     loaded = load(find(scenario))
     territory = Territory(loaded.scenario.map, loaded.names.states)
-    assert territory.landless() == ()
+    scenario = loaded.scenario
+    splits = [one for event in scenario.events.values() for one in _splits(event.model_dump(by_alias=True))]
+    later = {state for split in splits for state, pieces in split["pieces"].items() if {*pieces} & {*territory.atlas.pieces}}
+    assert [state for state in territory.landless() if scenario.states[state].territory and state not in later] == []
     projection_of(loaded.scenario.map)
     (longitude, latitude), width = first_view(loaded.scenario.map)
     assert -180 <= longitude <= 190 and -90 <= latitude <= 90 and width >= 0
