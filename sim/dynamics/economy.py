@@ -1,6 +1,6 @@
 """The money and influence available for foreign policy, and the cost of pressure to both sides."""
 
-from sim.compiler import rule
+from sim.compiler import entry, rule
 from sim.dynamics.decay import MONTH
 from sim.vocab.arithmetic import clamp, ratio
 from sim.world.memberships import move_affinity
@@ -11,7 +11,7 @@ MILLION = 1.0e6
 """USD in a million USD."""
 
 
-@rule
+@entry
 def monthly_budget(world: WorldRows, setting: SettingRows, state: int) -> float:
     """Return a state's monthly income for foreign policy in million USD, which is the unit of money on cards."""
     return setting.parameters[0].treasury_share * world.states[state].gdp / MILLION * MONTH

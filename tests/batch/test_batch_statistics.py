@@ -21,8 +21,8 @@ from sim.world.tables.log import YEARS
 RUNS = 40
 RESTLESS = ("parameters.exit_rate=0.2", "parameters.exit_slope=0.3")
 """So that somebody leaves in these few runs."""
-NEVER_HERE = ("interoperability_end",)
-"""Nothing in this world moves it: no exercises are held."""
+NEVER_HERE = ("interoperability_end", "promises_broken")
+"""Nothing in this world moves them: no exercises are held, and computer states keep their few promises."""
 
 
 @pytest.fixture(scope="module")

@@ -324,6 +324,8 @@ def test_words_that_a_run_does_not_read_leave_the_digest_as_it_is(world):
     files = {"include", "extends", "remove", "replace", "bookmarks", "cards"}  # no run reads a card, and each has little room
     plain = load(world).scenario.model_dump(mode="json", by_alias=True, exclude_unset=True, exclude=files)
     other = reworded(plain) | {"id": "renamed", "expect": {}}
+    for document in (plain, other):  # the conditions of a bookmark's goals are compiled with the script
+        document |= load(world).scenario.model_dump(mode="json", by_alias=True, exclude_unset=True, include={"bookmarks"})
     for state in other["states"].values():
         state |= {"playable": True, "difficulty": "hard"}
     other["map"] = plain.get("map", {}) | {"longitude": 12.0, "latitude": 34.0}

@@ -22,6 +22,8 @@ HAND = 3
 """The most cards that are dealt in a month."""
 WRITTEN, GENERIC, MINOR = 0.3, 0.07, 0.04
 """The monthly chance of a card whose facts hold: one written for the start, a generic one and a minor matter."""
+GENERIC_ONLY = 0.15
+"""The monthly chance of a generic card for a seat that has no written ones, so that its game is about as busy."""
 SEEN = 0.5
 """Factor on the chance of a card that the player saw in a recent game."""
 REAL = 0.8
@@ -69,7 +71,7 @@ def monthly_chance(cabinet: AdvisersView, name: str, today: date) -> float:
         return card.rate or MINOR
     if card.until is not None and card.until.toordinal() < next_month(today.toordinal()):
         return 1.0
-    usual = card.rate or (WRITTEN if name in cabinet.own else GENERIC)
+    usual = card.rate or (WRITTEN if name in cabinet.own else GENERIC if cabinet.own else GENERIC_ONLY)
     return usual * (SEEN if usual < 1.0 and name in cabinet.game.setup.known else 1.0)
 
 

@@ -195,7 +195,7 @@ class LedgerBuilder:
 
     def month_money(self, space: StateBuffer) -> float:
         """Return one month of the state's budget for foreign policy, in million USD."""
-        return max(LEAST_BUDGET, float(call(monthly_budget, space.world, self.game.setting, self.place)))
+        return max(LEAST_BUDGET, float(monthly_budget(space.world, self.game.setting, self.place)))
 
     def observe(self, ledger: Ledger, space: StateBuffer) -> None:
         """Set a ledger's meters, money, influence and office from a world state."""

@@ -1,6 +1,7 @@
 """What levers gain: each is measured on top of what was ordered today already, and what it promises is what it brings."""
 
 import pytest
+from gui.games import under_consensus
 
 from sim.game.diplomacy.levers import DRAWS
 from sim.game.diplomacy.motion_view import MotionFork
@@ -13,6 +14,7 @@ def game() -> Game:
     """A game on the morning before a vote on the force that Kazakhstan has asked for."""
     one = Game.start("real-timeline", seed=7, governors={"KAZ": "person"})
     one.advance(one.last_day - 1200, answers=False)
+    under_consensus(one)
     while one.advance(one.last_day).why == AN_ANSWER:
         appeal = next((found for found in one.waiting() if found.kind == "appeal"), None)
         if appeal is not None:
