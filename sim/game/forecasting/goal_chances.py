@@ -1,4 +1,4 @@
-"""The chances of a state's goals, from rollouts of the world in which the scripted future is hidden and ministers decide."""
+"""The chances of a state's goals, from rollouts of the world in which ministers decide."""
 
 import numpy as np
 

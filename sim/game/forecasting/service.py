@@ -18,7 +18,7 @@ from sim.game.diplomacy.motion_view import Aims, MotionFork
 from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
 from sim.game.forecasting.forecast import Forecaster, Prepare, Ticket
 from sim.game.forecasting.goal_chances import GoalOdds
-from sim.game.forecasting.hidden_information import MaskedWorld
+from sim.game.forecasting.hidden_information import MaskedWorld, fork_rng_key
 from sim.game.forecasting.rollouts import Rollouts
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
@@ -83,10 +83,12 @@ class Foresight:
     def goal_odds(self, state: str, space: StateBuffer | None = None) -> GoalOdds:
         """Start a forecast of a state's goals, from today's world as it knows it or from `space`, a changed copy of that.
 
-        All forecasts of one day have the same seeds, so `GoalOdds.changes_from` can compare them.
+        All forecasts of one day have the same seeds, so `GoalOdds.changes_from` can compare them. Unlike other forecasts,
+        these keep the scenario's future events: many goals are about them, and would otherwise show as certain or hopeless.
         """
-        rollouts = Rollouts.of(self.game, "goals", space or self.game.seen_by(state), branch=0)
-        odds = GoalOdds(rollouts, self.game.goals(state))
+        game = self.game
+        world = MaskedWorld((space or game.seen_by(state)).fork(), game.setting)
+        odds = GoalOdds(Rollouts(world, game.names, fork_rng_key(game.setup.seed, 0, game.day, "goals")), game.goals(state))
         self._start(odds.ticket)
         return odds
 

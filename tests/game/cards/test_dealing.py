@@ -80,7 +80,7 @@ def test_a_minor_card_waits_until_enough_real_answers_were_dealt():
     assert dealt(cabinet) == ["minor"]
 
 
-@pytest.mark.parametrize(("world", "state"), [("real-timeline", "BLR"), ("nato", "POL"), ("ecowas", "GHA")])
+@pytest.mark.parametrize(("world", "state"), [("present", "KGZ"), ("nato", "POL"), ("ecowas", "GHA")])
 def test_a_state_without_written_cards_has_decisions_and_quiet_months(world, state):
     game = Game.start(world, 1, {state: "person"}, bookmark=FIRST_DAY)
     hands = []

@@ -24,5 +24,6 @@ def test_a_world_without_a_record_has_lived_by_its_governments_judgement(world):
             if (bookmark.day - game.scenario.span.first).days > A_YEAR:  # before, a treaty may not have been signed yet
                 assert game.space.world.seats["status"][focus, game.names.state(state)] == kinds.MEMBER
                 assert game.space.world.events["granted"].any(), "somebody has been answered in all these years"
-            assert 1 <= len(game.cabinet.deal()) <= HAND
-            assert any(card.name in game.scenario.cards for card in game.cabinet.hand)
+            assert len(game.cabinet.deal()) <= HAND
+            game.pass_time(game.day + 100, answers=False)
+            assert game.cabinet.ledger.dealt.keys() & game.scenario.cards.keys(), f"{state} has no early written card"

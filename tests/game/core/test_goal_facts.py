@@ -178,3 +178,13 @@ def test_shipped_seats_have_facts_as_goals(world):
             facts = [aim for aim in seat.aims.values() if aim.condition and aim.text and "_meter" not in aim.condition]
             assert len(facts) >= 2
             assert all(mark.day < aim.day <= mark.until or aim.day in days for aim in seat.aims.values())
+
+
+def test_the_chance_of_a_goal_allows_for_the_scenarios_own_events():
+    """The Siberian alliance is founded by events. Without them its members' goals would show as hopeless."""
+    game = Game.start("siberia", 1, {"SIB": "person"}, bookmark="an-ocean-away")
+    odds = game.foresight.goal_odds("SIB")
+    odds.ticket.result(120)
+    game.close()
+    alliance = next(goal for goal in game.goals("SIB") if "members(" in goal.entry.condition)
+    assert 0.1 < odds.chances()[alliance.name] < 0.9
