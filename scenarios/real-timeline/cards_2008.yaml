@@ -109,7 +109,7 @@ cards:
     place: Moscow
     speaker: {office: foreign minister, line: {en: "They understand us completely. They will not say so.", ru: "Они нас полностью понимают. Но не скажут."}}
     title: {en: "Six silent allies", ru: "Шесть молчащих союзников"}
-    text: {en: "None of your allies has backed your war in public. Armenia's only railway runs through Georgia, and Kazakhstan has investments there. You can ask the council to blame Georgia by name, or to pass a text that blames nobody.", ru: "Ни один союзник публично не поддержал вашу войну. Единственная железная дорога Армении идёт через Грузию, у Казахстана там вложения. Можно просить совет осудить Грузию прямо или принять текст, где никто не виноват."}
+    text: {en: "None of your allies has spoken for your war in its own name. Armenia's only railway runs through Georgia, and Kazakhstan has investments there. You can ask the council to blame Georgia by name, or to pass a text that blames nobody.", ru: "Ни один союзник от своего имени не поддержал вашу войну. Единственная железная дорога Армении идёт через Грузию, у Казахстана там вложения. Можно просить совет осудить Грузию прямо или принять текст, где никто не виноват."}
     stake: {en: "A strong text, or one that passes", ru: "Сильный текст или тот, который примут"}
     answers:
       blame:

@@ -43,5 +43,13 @@ def test_an_act_of_ones_own_is_priced_in_points_of_the_season(stage):
     assert "of your money" in price_words(view, found["pay"])
 
 
+def test_no_action_is_priced_in_the_points_that_the_top_bar_does_not_show(stage):
+    view = stage.app.top.view
+    view.game.pass_time(view.game.day + 1, answers=False)
+    priced = [action for action in view.actions("RUS") if action.price.influence]
+    assert {"propose", "amend"} & {action.order.kind for action in priced}
+    assert not [action.label for action in priced if "points of influence" in price_words(view, action)]
+
+
 def test_money_is_told_as_it_is_seen():
     assert [format_budget(one) for one in (0.0, 0.01, 1.0, 2.98, 5.34)] == ["0", "< 0.1", "1", "3", "5.3"]

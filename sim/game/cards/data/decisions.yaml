@@ -223,7 +223,7 @@ asked-membership:
 asked-deal:
   speaker: {office: envoy, line: {en: "Nothing in writing, unless you say yes.", ru: "Ничего на бумаге, пока вы не скажете «да»."}}
   title: {en: "An offer from {whom}", ru: "{whom} предлагает"}
-  text: {en: "{deal} Money changes hands at once. A promise can be broken, but every member will hear of it.", ru: "{deal} Деньги переходят сразу. Обещание можно нарушить, но об этом узнают все члены союза."}
+  text: {en: "{deal} Any payment is made at once. A promise can be broken, but every member will hear of it.", ru: "{deal} Плата, если она есть, вносится сразу. Обещание можно нарушить, но об этом узнают все члены союза."}
   stake: &word {en: "What your word is worth", ru: "Чего стоит ваше слово"}
   answers:
     "yes":

@@ -184,7 +184,7 @@ class CardTable:
         if cost:
             self.view.tell(translate("Left to your ministers: {cost}", cost=cost))
         if has_quiet_month(self.cabinet):
-            self.view.tell(translate("A quiet month: nothing is due before the first."))
+            self.view.tell(translate("No more cards are due before next month."))
         self.event.card = ""
         self.view.paused, self.was_running = False, None
         game = self.view.game
@@ -242,7 +242,7 @@ class CardTable:
         if not view.guided and not view.fight_waits and waiting(view):
             stay(ui, "table.waits", strip, lambda: draw_waits(ui, view, strip))
         own = Box(aims.x, aims.bottom + 10, aims.w, 40)
-        acts = not view.guided and (not deals or own.bottom < boxes[0].y - RAISED)
+        acts = not view.guided and (not deals or own.bottom < boxes[0].y - RAISED or boxes[-1].right + RAISED < own.x)
         if deals:  # draw the lines first, so that none crosses the text of a box
             top = area.bottom - cards_height(area) - 36 - RAISED
             cards = Box(boxes[0].x, top, boxes[-1].right - boxes[0].x, area.bottom - top)

@@ -55,7 +55,7 @@ def draw_card(ui: Ui, table: TableControls, card: DealtCard, box: Box, place: in
         settled(ui, table, card, inner._replace(y=inner.y + 10))
     else:
         open_card(ui, table, card, inner._replace(y=inner.y + 6, h=foot - inner.y - 6))
-    words = translate("See the options") if up else translate("Take this up")
+    words = translate("See the options")
     spot = Box(inner.x, foot + 6, inner.w, 42)
     icon = "message-square" if up else ""
     size = ui.fitting(words, 15, spot.w - (40 if up else 16), "bold", 12)

@@ -34,4 +34,6 @@ def front_words(seen: TheatreView, side: int) -> str:
     held = [place.name for place in seen.places if place.status == ours]
     if not held:
         return translate("You hold none of the {all} places at the front.", all=len(seen.places))
-    return translate("You hold {n} of {all}: {places}.", n=len(held), all=len(seen.places), places=", ".join(held))
+    return translate(
+        "You hold {n} of the {all} places at the front: {places}.", n=len(held), all=len(seen.places), places=", ".join(held)
+    )

@@ -170,7 +170,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         y = meanings(ui, Box(inner.x, y, inner.w, 0))
     elif not told and room > 0:
         coming = ledger.due and translate_plural("{n} result is pending.", "{n} results are pending.", len(ledger.due))
-        ui.text(inner.x, y, coming or translate("Your answers have no results yet."), 14, c.third, most=inner.w)
+        ui.text(inner.x, y, coming or translate("No recent results."), 14, c.third, most=inner.w)
     if table.covers:
         start = Box(box.x, box.bottom - 52, box.w, 50)
         if table.view.game.is_past:

@@ -110,6 +110,8 @@ def price_words(view: View, action: Action) -> str:
     points = cabinet.price_of(action.order._asdict())
     if points:
         return translate("{n} influence", n=format_number(points, 1))
+    if action.price.influence and not action.price.money:
+        return influence_words(view, action.price.influence)
     return money_price(cabinet, action.price.money) if action.price.money else translate_term(action.price.text)
 
 

@@ -107,9 +107,14 @@ def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
         row = flow.fact(quantity_name(column), shown)
         point(ui, f"state.fact.{column}", row, column, shown)
     flow.rule()
-    flow.title(translate("Membership of {name}", name=view.focus))
+    is_outside = kinds.SEAT_STATUSES[int(snapshot.seat("status", code))] in ("outside", "ended")
+    flow.title(
+        translate("Attitude to {name}", name=view.focus) if is_outside else translate("Membership of {name}", name=view.focus)
+    )
     for column in ("opinion", "grievance", "boycott"):
         share_row(ui, view, code, column, snapshot.seat(column, code), flow, seat=True)
+    if is_outside:
+        return  # it makes no appeals and owes no dues
     asked, helped = int(snapshot.seat("asked", code)), int(snapshot.seat("helped", code))
     flow.fact(translate("appeals made, answered with more than words"), f"{asked}, {helped}")
     arrears = snapshot.seat("arrears", code)

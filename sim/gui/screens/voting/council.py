@@ -293,7 +293,7 @@ def blocker_text(view: View, motion: MotionReading) -> str:
             else translate("Nobody is likely to block it.")
         )
     worst = max(against, key=lambda one: one.no)
-    return translate("{state} alone can still sink it.", state=view.state_name(worst.state))
+    return translate("One nay blocks it. The main risk is {state}.", state=view.state_name(worst.state))
 
 
 def chance_tip(view: View, motion: MotionReading) -> Tip:

@@ -184,6 +184,8 @@ def summary(view: View, motion: MotionReading, told: Stakes) -> str:
         return translate("The fight would end before the troops arrive.")
     if vote_consequence_text(view, motion):
         return ""
+    if motion.clause is not None:  # the forecast sees one year, and a charter lasts longer
+        return translate("If it passes, the new wording applies to all later decisions.")
     return translate("The next year looks much the same however the vote goes.")
 
 
@@ -213,14 +215,17 @@ def has_vote(view: View, motion: MotionReading) -> bool:
 
 
 def awaited(cabinet: Cabinet, instrument: str) -> str:
-    """Describe the meter changes from the council's answer to the player's appeal. Empty if no card awaits it."""
+    """Describe the meter changes from the council's answer to the player's appeal. Empty if there are none."""
     for due in cabinet.ledger.due:
         entry = cabinet.cards[due.act.card].answers[due.act.answer]
         if entry.order is not None and entry.order.asks_council and entry.order.option == instrument and entry.fails is not None:
             acts = (outcome_act(cabinet, due.act.card, due.act.answer, way, due.act.whom) for way in ("works", "fails"))
             good, ill = (format_meter_changes(changes(cabinet, act)) for act in acts)
+            if not good and not ill:
+                return ""
+            nothing = translate("no change")
             return translate(
-                "At home: {passed} if it passes, {blocked} if it is blocked.", passed=good or "0", blocked=ill or "0"
+                "For you: {passed} if it passes, {blocked} if it is blocked.", passed=good or nothing, blocked=ill or nothing
             )
     return ""
 
