@@ -40,19 +40,21 @@ class Fact(NamedTuple):
     """The id of the scenario event that began a fight, if any."""
 
 
-def facts(world: World, rows: Iterable[np.record], names: Names) -> dict[Key, Fact]:
+def facts(world: World, rows: Iterable[np.record], names: Names, start: World | None = None) -> dict[Key, Fact]:
     """Return the results of a history.
 
     Args:
         world: The world state at its end.
         rows: Its chronicle. Fights, forces, amendments and transfers of land count only if they are in it.
         names: The scenario's ids and names.
+        start: The world state at its beginning. Scenario fights that are under way in it count too.
 
     Returns:
         The facts by key. A missing key means the usual case: no seat, no such fight, no amendment, no open base or dispute.
     """
     chronicle = list(rows)
-    return dict((*_standing(world, names), *_fights(chronicle, names), *_forces(chronicle, names), *_changes(chronicle, names)))
+    fights = _fights(chronicle, names, start)
+    return dict((*_standing(world, names), *fights, *_forces(chronicle, names), *_changes(chronicle, names)))
 
 
 def _standing(world: World, names: Names) -> Iterator[tuple[Key, Fact]]:
@@ -86,9 +88,19 @@ def _scripted_cause(before: np.record | None, day: int, names: Names) -> str:
     return names.events[before["subject"]] if before["subject"] < len(names.events) else ""
 
 
-def _fights(rows: list[np.record], names: Names) -> Iterator[tuple[Key, Fact]]:
+def _under_way(start: World, names: Names, seen: Counter[Key]) -> Iterator[tuple[int, tuple[Key, Fact]]]:
+    """Yield the scenario fights that opened before the chronicle, such as the war with which a bookmark begins, by serial."""
+    crises = start.crises
+    for row in crises[(crises["stage"] == kinds.CRISIS_OPEN) & np.isin(crises["kind"], FOUGHT) & (crises["event"] >= 0)]:
+        parties = (names.states[state] if state >= 0 else "" for state in (row["target"], row["aggressor"]))
+        day, cause = int(row["opened"]), names.events[row["event"]]
+        key = _numbered(seen, (FIGHT, kinds.CRISIS_KINDS[row["kind"]], *parties), day)
+        yield int(row["serial"]), (key, Fact(theatre.OUTCOMES[theatre.RUNNING], names.words("events", cause), day, event=cause))
+
+
+def _fights(rows: list[np.record], names: Names, start: World | None) -> Iterator[tuple[Key, Fact]]:
     seen: Counter[Key] = Counter()
-    found: dict[int, tuple[Key, Fact]] = {}
+    found: dict[int, tuple[Key, Fact]] = {} if start is None else dict(_under_way(start, names, seen))
     for before, row in zip([None, *rows], rows, strict=False):
         kind, serial = int(row["kind"]), int(row["subject"])
         if kind == kinds.E_CRISIS_OPENED and int(row["detail"]) in FOUGHT:

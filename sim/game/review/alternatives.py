@@ -61,7 +61,7 @@ class Difference(NamedTuple):
 
 def outcome_of(game: Game) -> Outcome:
     """Return the results of a game up to its present day."""
-    found = facts(game.space.world, game.course.events[: game.seen_events], game.names)
+    found = facts(game.space.world, game.course.events[: game.seen_events], game.names, game.beginning.start.space.world)
     for state in game.seats.people:
         found |= {(GOAL, state, goal.name): Fact(goal.result) for goal in game.goals(state)}
     return Outcome(game.snapshot, found, {state: game.score(state) for state in game.seats.people})
@@ -131,7 +131,7 @@ class Alternatives:
         ends = {one.event: one.ended for one in occasions if one.ended and (one.end or one.first) < game.today}
         found = {
             key: fact._replace(size=0.0, value=ends.get(fact.event, HAPPENED) if key[0] == FIGHT else fact.value)
-            for key, fact in facts(replay.space.world, replay.events, names).items()
+            for key, fact in facts(replay.space.world, replay.events, names, game.beginning.start.space.world).items()
         }
         return Outcome(Snapshot(replay.space, names), found, {})
 

@@ -74,3 +74,13 @@ def test_an_invented_world_has_no_record():
     game = Game.start("tutorial", 1, {"VAL": "person"})
     game.pass_time(game.day + 30, answers=False)
     assert Alternatives(game).record is None
+
+
+def test_the_war_with_which_a_bookmark_begins_is_compared_with_the_record():
+    game = Game.start("real-timeline", 3, {"ARM": "person"}, bookmark="forty-four-days")
+    leave_to_ministers(game, date(2021, 3, 1))
+    alternatives = Alternatives(game)
+    key = ("fight", "aggression", "ARM", "AZE", "2020", "1")
+    assert key in [difference.key for difference in alternatives.differences()]
+    assert alternatives.yours.facts[key].size > 1000
+    assert alternatives.record.value(key) == "territory_lost"
