@@ -108,9 +108,8 @@ def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
         point(ui, f"state.fact.{column}", row, column, shown)
     flow.rule()
     is_outside = kinds.SEAT_STATUSES[int(snapshot.seat("status", code))] in ("outside", "ended")
-    flow.title(
-        translate("Attitude to {name}", name=view.focus) if is_outside else translate("Membership of {name}", name=view.focus)
-    )
+    name = translate_term(view.focus)
+    flow.title(translate("Attitude to {name}", name=name) if is_outside else translate("Membership of {name}", name=name))
     for column in ("opinion", "grievance", "boycott"):
         share_row(ui, view, code, column, snapshot.seat(column, code), flow, seat=True)
     if is_outside:
