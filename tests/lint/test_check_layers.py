@@ -62,6 +62,8 @@ CASES = (
     ("condition-always-true", changed('"affinity(BET, GAM) < 0"', '"stability(BET) >= 0"')),
     ("goal-never-holds", changed("active_military: 150000", "active_military: 150000\n    playable: true\n"
         "    objectives: {calm: {title: Calm, condition: stability(BET) > 1}}")),
+    ("ending-never-holds", changed("pairs:", "endings:\n  calm: {title: Calm, condition: stability(BET) > 1}\n"
+        "  other: {title: Other}\npairs:")),
     ("effect-ruled-out", changed(
         "crisis: {kind: unrest,", "do: [{join: {organisation: PACT, state: BET}}]\n    crisis: {kind: unrest,")),
     ("crisis-cannot-begin", changed("active_military: 150000", "active_military: 150000\n    troops_at_home: 2001-01-01")),

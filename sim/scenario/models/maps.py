@@ -73,7 +73,7 @@ class BorderEntry(Strict):
 class LandEntry(Strict):
     """A country or a wasteland that is no state of the scenario. It is only shown on the map."""
 
-    name: Text
+    name: Text = Field(description="its label on the map")
     pieces: Annotated[list[str], Field(min_length=1)] = Field(description="the countries or pieces of the map that form it")
     wasteland: bool = Field(False, description="nobody governs it: it is hatched and has no borders inside")
 

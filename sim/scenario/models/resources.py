@@ -12,7 +12,7 @@ Amount = Annotated[float, Field(ge=0, le=1e12)]
 class RouteEntry(Strict):
     """A route between one state and others, in both directions. Supply lines and forces take the quickest open one."""
 
-    name: Text
+    name: Text = Field(description="its name in the chronicle and on screen")
     carrier: Identifier = Field(alias="from", description="the state at one end, whose `lift` serves the route")
     to: Annotated[list[Identifier], Field(min_length=1)] = Field(description="the states at the other end")
     days: Annotated[float, Field(ge=1, le=3650)] = Field(description="days of travel")
@@ -33,7 +33,7 @@ class RouteEntry(Strict):
 class StockEntry(Strict):
     """A store, such as fuel, that a state uses up and supply lines refill."""
 
-    name: Text
+    name: Text = Field(description="its name in the chronicle and on screen")
     state: Identifier = Field(description="its owner")
     amount: Amount = Field(description="what it holds on the first day, in any unit")
     capacity: Amount = Field(description="the most that it can hold")
@@ -49,7 +49,7 @@ class StockEntry(Strict):
 class SupplyEntry(Strict):
     """A standing claim on a state's lift. Claims are served in the order of the file, after deployed forces."""
 
-    name: Text
+    name: Text = Field(description="its name in the chronicle and on screen")
     sender: Identifier = Field(alias="from", description="the state whose `lift` it uses")
     to: Identifier | None = Field(None, description="the state at the other end of a route; without it no route is needed")
     lift: Amount = Field(description="units of lift that it asks for, before the route's `lift_factor`")
@@ -67,7 +67,7 @@ class SupplyEntry(Strict):
 class BudgetEntry(Strict):
     """A state's budget, which others pay into and which pays its garrisons. Amounts are million USD, and flows are monthly."""
 
-    name: Text
+    name: Text = Field(description="its name in the chronicle and on screen")
     payer: Identifier = Field(description="the state that holds it")
     organisation: Identifier | None = Field(None, description="only members of this organisation pay and receive")
     balance: Amount = Field(0.0, description="cash on the first day")
@@ -80,7 +80,7 @@ class BudgetEntry(Strict):
 class GarrisonEntry(Strict):
     """Troops that count in their commander's forces, act in coups and risings where they stand, and follow whoever pays."""
 
-    name: Text
+    name: Text = Field(description="its name in the chronicle and on screen")
     location: Identifier = Field(description="the state in which it stands")
     commander: Identifier = Field(description="the state that it obeys; the troops are added to its `active_military`")
     payer: Identifier | None = Field(None, description="the state that owes its pay; defaults to the commander")
