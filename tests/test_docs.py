@@ -46,7 +46,7 @@ def test_commands_options_and_scenarios_exist(page):
         unknown = set(re.findall(r"(?<!\S)--[a-z-]+", rest)) - options_of(name)
         assert not unknown, f"article4 {name} has no {unknown}"
         scenarios = set(re.findall(r"(?<!\S)[a-z]+(?:-[a-z0-9]+)+(?!\S)", rest))
-        assert scenarios <= {*shipped(), "my-world", "shots-at-the-weir"}
+        assert scenarios <= {*shipped(), "my-world", "shots-at-the-weir", "warsaw-pact"}
 
 
 @pytest.mark.parametrize("page", [page for page in PAGES if page.name != "deprecations.md"], ids=page_id)

@@ -9,7 +9,7 @@ from sim.compiler import rule
 from sim.judgement.contribution import contribution_utility, fights_at_home
 from sim.judgement.headcount import chance_of_adoption
 from sim.judgement.vote import leader_leaning, weigh
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import logistic, ratio
 from sim.vocab.calendar import NEVER
 from sim.world.pools import IMAGINED, clear_vote
@@ -67,7 +67,7 @@ def chance_of_vote(world: WorldRows, setting: SettingRows, crisis: int, measure:
     proposal.serial, proposal.organisation, proposal.matter = IMAGINED, record.organisation, kinds.USE_OF_FORCE
     proposal.instrument, proposal.sought, proposal.crisis = measure, measure, IMAGINED
     proposal.target, proposal.proposer, proposal.subject = record.target, record.target, -1
-    proposal.value, proposal.burden, proposal.attempt = 0.0, 1.0, 0
+    proposal.value, proposal.burden, proposal.attempt, proposal.business = 0.0, 1.0, 0, deals.NO_BUSINESS
     proposal.organ = world.procedures[record.organisation, kinds.USE_OF_FORCE].organ
     for state in range(world.states.shape[0]):
         clear_vote(world.votes[motion, state])

@@ -15,7 +15,7 @@ from sim.orders.meter_effects import preview_points
 from sim.orders.meter_readings import read_meters, risk_of
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.vocab import history, kinds
+from sim.vocab import deals, history, kinds
 
 DAY = date(2019, 6, 1)
 
@@ -65,6 +65,12 @@ def test_threat_does_not_reveal_a_recorded_war(start):
     eve = date(2020, 9, 20)
     assert read(without, run_until(without, eve), "ARM") == read(start, run_until(start, eve), "ARM")
     assert read(start, run_until(start, date(2020, 10, 5)), "ARM").threat > read(start, run_until(start, eve), "ARM").threat + 15
+
+
+def test_what_is_left_in_a_free_row_does_not_move_trust(start, space):
+    before = read(start, space, "KAZ")
+    space.world.proposals["business"][space.world.proposals["serial"] == 0] = deals.AMENDMENT
+    assert read(start, space, "KAZ") == before
 
 
 def test_a_settled_dispute_lowers_threat(start, space):
