@@ -471,3 +471,8 @@ Yekaterinburg: Екатеринбург
 Zhanaozen: Жанаозен
 Zhodino: Жодино
 Ämari: Эмари
+Muynak: Муйнак
+Puntarenas: Пунтаренас
+Sovetskaya Gavan: Советская Гавань
+Tengiz: Тенгиз
+Tyumen: Тюмень

@@ -563,7 +563,7 @@ cards:
     once: true
     place: Tallinn
     speaker: {office: foreign minister}
-    title: {en: "One ally can say no", ru: "Один союзник может сказать «нет»"}
+    title: {en: "One ally can say no", ru: "Хватит одного голоса против"}
     text: {en: "Your generals think that Tallinn could hold for three days. Any one ally could delay NATO's decision for longer than that. You can propose majority voting on troops. The large allies do not want to be outvoted into a war.", ru: "Ваши генералы считают, что Таллин продержится три дня. Любой союзник способен задержать решение НАТО на больший срок. Можно предложить решать вопрос о войсках большинством. Крупные союзники не хотят, чтобы их втянули в войну чужими голосами."}
     stake: {en: "Whether your defence can be vetoed", ru: "Можно ли наложить вето на вашу оборону"}
     answers:

@@ -47,7 +47,7 @@ events:
                 - shift: {legitimacy: RUS, by: -0.06}
                 - shift: {affinity: [RUS, UNI], by: 0.15, lasting: true}
             contribute:
-              title: {en: "Collect it yourself, and forward it", ru: "Собирать самим и перечислять"}
+              title: {en: "Collect it and forward it", ru: "Собирать самим и перечислять"}
               text: {en: "The money passes through your hands every year.", ru: "Деньги каждый год проходят через ваши руки."}
               weight: 1.0
               do:

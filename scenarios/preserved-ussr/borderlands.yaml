@@ -19,7 +19,7 @@ events:
           options:
             associate:
               title: {en: "Associate with the Union", ru: "Стать ассоциированным членом Союза"}
-              text: {en: "Cheap gas and a shared fleet. The warheads leave. Russians find the Union worth having.", ru: "Дешёвый газ и общий флот. Боеголовки вывозят. Россияне видят в Союзе смысл."}
+              text: {en: "Cheap gas and a shared fleet. The warheads leave.", ru: "Дешёвый газ и общий флот. Боеголовки вывозят. Россияне видят в Союзе смысл."}
               weight: "0.2 + variable(gas-debt) + variable(goodwill)"
               do:
                 - observer: {organisation: USS, state: UKR}
@@ -33,7 +33,7 @@ events:
                 - shift: {legitimacy: UKR, by: -0.08}
             disarm:
               title: {en: "Disarm for Western guarantees", ru: "Разоружиться под гарантии Запада"}
-              text: {en: "The warheads leave and dollars come. You pay world prices for gas.", ru: "Боеголовки вывозят, приходят доллары. За газ вы платите по мировой цене."}
+              text: {en: "Warheads leave, dollars come, and gas is at world prices.", ru: "Боеголовки вывозят, приходят доллары. За газ вы платите по мировой цене."}
               weight: "1.2 + affinity(UKR, USA)"
               do:
                 - garrison: {id: ukrainian-rockets, troops: 0}
@@ -43,7 +43,7 @@ events:
                 - shift: {opinion: [RUS, USS], by: -0.02}
             keep:
               title: {en: "Keep the warheads", ru: "Оставить боеголовки"}
-              text: {en: "Nobody will back a rising against you. Nobody will lend to you either.", ru: "Мятеж против вас не поддержит никто. Но и в долг никто не даст."}
+              text: {en: "Nobody will back a rising against you, or lend to you.", ru: "Мятеж против вас не поддержит никто. Но и в долг никто не даст."}
               weight: "0.25 + grievance(UKR, RUS)"
               do:
                 - garrison: {id: ukrainian-rockets, commander: UKR}
@@ -147,7 +147,7 @@ events:
           options:
             back:
               title: {en: "Send arms and volunteers", ru: "Послать оружие и добровольцев"}
-              text: {en: "A rising begins. Western loans stop, and the republics draw away.", ru: "Начинается мятеж. Западные кредиты прекращаются, республики отдаляются."}
+              text: {en: "A rising begins. Western loans stop. Republics draw away.", ru: "Начинается мятеж. Западные кредиты прекращаются, республики отдаляются."}
               weight: "0.4 + variable(crimean-unrest) + boldness(RUS)"
               do:
                 - set: {flag: western-loans, to: false}
@@ -204,7 +204,7 @@ events:
           options:
             north:
               title: {en: "North, through Russia", ru: "На север, через Россию"}
-              text: {en: "The Union earns the fees, and Russia has a stake in keeping it.", ru: "Союз получает плату, а у России появляется резон его беречь."}
+              text: {en: "The Union earns the fees, and Russia has a stake in it.", ru: "Союз получает плату, а у России появляется резон его беречь."}
               weight: "0.3 + (opinion(KAZ, USS) + variable(goodwill)) + affinity(KAZ, RUS)"
               do:
                 - shift: {revenue: union, by: 50}
@@ -213,7 +213,7 @@ events:
                 - shift: {dependence: [KAZ, RUS], by: 0.1, lasting: true}
             east:
               title: {en: "East, to China", ru: "На восток, в Китай"}
-              text: {en: "The oil is yours. Russians ask what the Union is for, and in time so do Kazakhs.", ru: "Нефть ваша. Россияне спрашивают, зачем тогда Союз, а со временем спросят и казахи."}
+              text: {en: "The oil is yours. People ask what the Union is for.", ru: "Нефть ваша. Россияне спрашивают, зачем тогда Союз, а со временем спросят и казахи."}
               weight: "0.7 + affinity(KAZ, CHN) + grievance(KAZ, RUS)"
               do:
                 - set: {flag: kazakh-oil, to: true}
@@ -259,7 +259,7 @@ events:
     do:
       - choice:
           state: UZB
-          title: {en: "A treaty named after your capital", ru: "Договор с именем вашей столицы"}
+          title: {en: "A treaty named for your capital", ru: "Договор с именем вашей столицы"}
           text: {en: "You have the strongest army in Central Asia, and the treaty would send it to other people's wars. It would also bring other people's armies to yours.", ru: "У вас сильнейшая армия Средней Азии, и договор пошлёт её на чужие войны. Но он же приведёт чужие армии на вашу."}
           days: 14
           recorded: quit
@@ -335,7 +335,7 @@ events:
                 - shift: {grievance_with: [ARM, CSTO], by: 0.2}
                 - shift: {grievance: [ARM, UNI], by: 0.3}
             between:
-              title: {en: "Pay for a line of posts between them", ru: "Оплатить линию постов между ними"}
+              title: {en: "Pay for posts between them", ru: "Оплатить линию постов между ними"}
               text: {en: "The fighting slackens, and the posts stay in the budget.", ru: "Бои стихают, а посты остаются в бюджете."}
               condition: "balance(union) >= 100"
               weight: 1.0

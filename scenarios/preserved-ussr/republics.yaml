@@ -67,7 +67,7 @@ templates:
               options:
                 pay:
                   title: {en: "Pay them yourself", ru: "Заплатить самим"}
-                  text: {en: "If you keep paying, they will obey you. Your budget feels it.", ru: "Если платить и дальше, они подчинятся вам. Бюджет это почувствует."}
+                  text: {en: "While you pay, they obey you. Your budget feels it.", ru: "Если платить и дальше, они подчинятся вам. Бюджет это почувствует."}
                   weight: "1.6 - (opinion(it, USS) + variable(goodwill))"
                   do:
                     - garrison: {id: troops, payer: it}
@@ -170,7 +170,7 @@ templates:
                   do: [{leave: {organisation: USS, state: it}}]
                 status:
                   title: {en: "Offer special status", ru: "Предложить особый статус"}
-                  text: {en: "It stays and pays nothing. The others ask why they should pay.", ru: "Она остаётся и ничего не платит. Остальные спрашивают, зачем платить им."}
+                  text: {en: "It stays and pays nothing. The others ask why they pay.", ru: "Она остаётся и ничего не платит. Остальные спрашивают, зачем платить им."}
                   condition: "contribution(it, union) > 0"
                   weight: "0.5 + (opinion(it, USS) + variable(goodwill))"
                   do:
@@ -178,8 +178,8 @@ templates:
                     - shift: {opinion: [it, USS], by: 0.2}
                     - shift: {variable: goodwill, by: -0.02}
                 force:
-                  title: {en: "Order the garrison into the streets", ru: "Вывести гарнизон на улицы"}
-                  text: {en: "It stays for now. Western loans stop, and every republic is appalled.", ru: "Пока она остаётся. Западные кредиты прекращаются, все республики в ужасе."}
+                  title: {en: "Order the garrison out", ru: "Вывести гарнизон на улицы"}
+                  text: {en: "It stays for now. Western loans stop. Republics recoil.", ru: "Пока она остаётся. Западные кредиты прекращаются, все республики в ужасе."}
                   condition: "commands(UNI, troops)"
                   weight: "0.25 * variable(army-clause)"
                   do:

@@ -32,7 +32,7 @@ events:
               do: [{set: {variable: tax-clause, to: 1}}]
             stop:
               title: {en: "Stop paying", ru: "Перестать платить"}
-              text: {en: "The Union's cash lasts two months. Then its president must act.", ru: "Союзной кассы хватит на два месяца. Потом её президенту придётся действовать."}
+              text: {en: "The Union has cash for two months. Then it must act.", ru: "Союзной кассы хватит на два месяца. Потом её президенту придётся действовать."}
               weight: "0.7 + grievance(RUS, UNI)"
               do:
                 - set: {variable: tax-clause, to: 1}
@@ -134,7 +134,7 @@ events:
                 - set: {withheld: [RUS, union], to: 0}
             tatarstan:
               title: {en: "Deal with Tatarstan directly", ru: "Договориться с Татарстаном напрямую"}
-              text: {en: "Kazan pays the Union itself. Russia pays again, to stop others following, and does not forgive.", ru: "Казань платит Союзу сама. Россия снова платит, чтобы не потянулись другие, и не прощает."}
+              text: {en: "Kazan pays directly. Russia pays too, and does not forgive.", ru: "Казань платит Союзу сама. Россия снова платит, чтобы не потянулись другие, и не прощает."}
               condition: "not present(TAT)"
               weight: "0.35 + grievance(UNI, RUS)"
               do:
@@ -145,7 +145,7 @@ events:
                 - shift: {opinion: [RUS, USS], by: -0.06}
             emergency:
               title: {en: "Declare emergency rule", ru: "Ввести чрезвычайное положение"}
-              text: {en: "The Moscow district is ordered to seize Russia's treasury. Russia may submit, or fight.", ru: "Московскому округу приказано занять российское казначейство. Россия может подчиниться или драться."}
+              text: {en: "Troops go for Russia's treasury. It may submit, or fight.", ru: "Московскому округу приказано занять российское казначейство. Россия может подчиниться или драться."}
               condition: "commands(UNI, moscow-district) and clause(USS, chair_months) == 0"
               weight: "0.1 + 0.35 * variable(army-clause) + grievance(UNI, RUS)"
               do:
@@ -169,7 +169,7 @@ events:
           options:
             submit:
               title: {en: "Submit", ru: "Подчиниться"}
-              text: {en: "The Union gets its tax, and the generals who won it stay in the Kremlin.", ru: "Союз получает налог, а добывшие его генералы остаются в Кремле."}
+              text: {en: "The Union gets its tax, and the generals get the Kremlin.", ru: "Союз получает налог, а добывшие его генералы остаются в Кремле."}
               weight: "0.6 + 0.4 * variable(army-clause)"
               do:
                 - set: {variable: tax-clause, to: 2}
@@ -178,7 +178,7 @@ events:
                 - shift: {legitimacy: RUS, by: -0.10}
             buy:
               title: {en: "Pay the tank crews", ru: "Заплатить танкистам"}
-              text: {en: "They turn their guns round. The army is shared out and contributions become voluntary.", ru: "Они разворачивают башни. Армию делят, взносы становятся добровольными."}
+              text: {en: "The army is shared out, and paying becomes voluntary.", ru: "Они разворачивают башни. Армию делят, взносы становятся добровольными."}
               condition: "back_pay(moscow-district) >= 1"
               weight: "1.0 + back_pay(moscow-district)"
               do:
@@ -250,17 +250,17 @@ events:
           options:
             one:
               title: {en: "Ask the council for one army", ru: "Просить у совета единую армию"}
-              text: {en: "A majority could then send troops. It needs Russia and two thirds of the votes.", ru: "Тогда войска сможет посылать большинство. Нужны Россия и две трети голосов."}
+              text: {en: "A majority could send troops. Needs Russia and two thirds.", ru: "Тогда войска сможет посылать большинство. Нужны Россия и две трети голосов."}
               weight: "0.6 + 0.5 * variable(tax-clause)"
               do: [{propose_amendment: {organisation: USS, by: UNI, set: {votes: {use_of_force: majority}}}}]
             divide:
               title: {en: "Keep only the rockets and Moscow", ru: "Оставить себе ракеты и Москву"}
-              text: {en: "The republics take the ground forces and deduct most of their cost.", ru: "Республики берут сухопутные войска и вычитают почти всю их стоимость."}
+              text: {en: "The republics take the ground forces and most of their cost.", ru: "Республики берут сухопутные войска и вычитают почти всю их стоимость."}
               weight: 1.0
               do: [{shift: {variable: goodwill, by: 0.02}}]
             national:
               title: {en: "Let each republic have its army", ru: "Отдать армии республикам"}
-              text: {en: "The Union is left without a soldier, for good, and without their wages.", ru: "Союз навсегда остаётся без солдат и без расходов на них."}
+              text: {en: "The Union is left with no soldiers and no wages to pay.", ru: "Союз навсегда остаётся без солдат и без расходов на них."}
               weight: "0.5 + 0.3 * most_back_pay(UNI)"
               do:
                 - set: {variable: army-clause, to: 0}
@@ -283,7 +283,7 @@ events:
           options:
             bank:
               title: {en: "Accept one Union bank", ru: "Согласиться на единый банк"}
-              text: {en: "Inflation falls and transfers are cut. Your factories lose their credit too.", ru: "Инфляция падает, дотации урезаны. Без кредита остаются и ваши заводы."}
+              text: {en: "Inflation falls, and so do transfers and factory credit.", ru: "Инфляция падает, дотации урезаны. Без кредита остаются и ваши заводы."}
               weight: "0.9 + affinity(RUS, UNI) + variable(inflation)"
               do:
                 - set: {variable: currency-clause, to: 2}
@@ -328,7 +328,7 @@ events:
                 - shift: {legitimacy: RUS, by: -0.04}
             expel:
               title: {en: "Cancel the old banknotes", ru: "Отменить старые купюры"}
-              text: {en: "Russia has its own money by Monday. The others are left with paper.", ru: "К понедельнику у России свои деньги. Остальным остаётся бумага."}
+              text: {en: "Russia has its own money by Monday. The rest hold paper.", ru: "К понедельнику у России свои деньги. Остальным остаётся бумага."}
               weight: "1.0 + variable(nationalists)"
               do:
                 - set: {variable: currency-clause, to: 0}
@@ -350,17 +350,17 @@ events:
           options:
             election:
               title: {en: "Propose a direct election", ru: "Предложить прямые выборы"}
-              text: {en: "If the council agrees, the winner can put a Union tax to the voters.", ru: "Если совет согласится, победитель сможет вынести союзный налог на референдум."}
+              text: {en: "If it passes, the winner can put a Union tax to the voters.", ru: "Если совет согласится, победитель сможет вынести союзный налог на референдум."}
               weight: "0.6 + 0.4 * variable(tax-clause) + variable(goodwill)"
               do: [{set: {flag: election-tabled, to: true}}]
             rotation:
-              title: {en: "Propose that the republics take turns", ru: "Предложить очерёдность республик"}
-              text: {en: "If the council agrees, the small republics gain, and emergency rule is ruled out.", ru: "Если совет согласится, выиграют малые республики, а чрезвычайное положение станет невозможным."}
+              title: {en: "Propose a rotating presidency", ru: "Предложить очерёдность республик"}
+              text: {en: "If it passes, small republics gain and emergency rule ends.", ru: "Если совет согласится, выиграют малые республики, а чрезвычайное положение станет невозможным."}
               weight: 1.0
               do: [{propose_amendment: {organisation: USS, by: UNI, set: {organs: {chair: {months: 24}}}}}]
             merge:
-              title: {en: "Give the office to Russia's president", ru: "Отдать пост президенту России"}
-              text: {en: "Moscow has one president. Your government ends, and the other republics take fright.", ru: "В Москве один президент. Ваша власть кончается, остальные республики пугаются."}
+              title: {en: "Hand it to Russia's president", ru: "Отдать пост президенту России"}
+              text: {en: "Your government ends, and the other republics take fright.", ru: "В Москве один президент. Ваша власть кончается, остальные республики пугаются."}
               weight: "0.5 - 0.2 * variable(tax-clause) + 0.5 * (1 - funded(union))"
               do: [{set: {flag: merged, to: true}}]
 
@@ -434,7 +434,7 @@ events:
           options:
             reformer:
               title: {en: "Govern with the reformers", ru: "Править с реформаторами"}
-              text: {en: "The West lends again. The reformers count what the Union costs.", ru: "Запад снова даёт в долг. Реформаторы считают, во что обходится Союз."}
+              text: {en: "The West lends again. Reformers count what the Union costs.", ru: "Запад снова даёт в долг. Реформаторы считают, во что обходится Союз."}
               weight: "0.8 + affinity(RUS, USA)"
               do:
                 - set: {variable: nationalists, to: 0}
@@ -442,7 +442,7 @@ events:
                 - shift: {affinity: [RUS, USA], by: 0.15}
                 - shift: {opinion: [RUS, USS], by: -0.03}
             industrialist:
-              title: {en: "Govern with the factory directors", ru: "Править с директорами"}
+              title: {en: "Govern with the factory bosses", ru: "Править с директорами"}
               text: {en: "They need the Union's market, and cheap credit.", ru: "Им нужны союзный рынок и дешёвый кредит."}
               weight: "0.4 + 0.4 * variable(currency-clause)"
               do:
@@ -452,7 +452,7 @@ events:
                 - shift: {variable: inflation, by: 0.1}
             nationalist:
               title: {en: "Govern with the nationalists", ru: "Править с националистами"}
-              text: {en: "Popular at home. The neighbours look at their Russian minorities.", ru: "Дома это нравится. Соседи оглядываются на своих русских."}
+              text: {en: "Popular at home. Neighbours eye their Russian minorities.", ru: "Дома это нравится. Соседи оглядываются на своих русских."}
               weight: "0.5 + variable(inflation) + variable(nato_weight) + grievance(RUS, UNI) - (opinion(RUS, USS) + variable(goodwill))"
               do:
                 - set: {variable: nationalists, to: 1}
@@ -488,7 +488,7 @@ events:
               do: [{shift: {opinion: [RUS, USS], by: -0.02}}]
             claim:
               title: {en: "Take back the oil and the tax", ru: "Вернуть себе нефть и налог"}
-              text: {en: "The wells are Russia's, and the Union lives on contributions.", ru: "Скважины российские, а Союз живёт на взносы."}
+              text: {en: "The wells are Russia's. The Union lives on contributions.", ru: "Скважины российские, а Союз живёт на взносы."}
               condition: "variable(resources-clause) > 0 or variable(tax-clause) == 2"
               weight: "0.7 + variable(nationalists) - 1.5 * affinity(RUS, UNI)"
               do:
@@ -513,7 +513,7 @@ events:
           options:
             referendum:
               title: {en: "Put a Union tax to the voters", ru: "Вынести союзный налог на референдум"}
-              text: {en: "Russians favour the Union, so it will pass. Their government will resent it.", ru: "Россияне за Союз, так что он пройдёт. Их правительство этого не простит."}
+              text: {en: "Russian voters will pass it, and their government resent it.", ru: "Россияне за Союз, так что он пройдёт. Их правительство этого не простит."}
               condition: "flag(elected) and variable(tax-clause) < 2 and (opinion(RUS, USS) + variable(goodwill)) > 0.5"
               weight: "4 * (opinion(RUS, USS) + variable(goodwill))"
               do:
@@ -522,7 +522,7 @@ events:
                 - shift: {opinion: [RUS, USS], by: -0.04}
             army:
               title: {en: "Ask for one army", ru: "Просить единую армию"}
-              text: {en: "The council votes. The Union would pay every garrison in the republics.", ru: "Голосует совет. Союзу пришлось бы платить всем гарнизонам в республиках."}
+              text: {en: "The council votes. The Union would pay every garrison.", ru: "Голосует совет. Союзу пришлось бы платить всем гарнизонам в республиках."}
               condition: "variable(army-clause) == 1 and variable(tax-clause) > 0"
               weight: "0.1 + 0.4 * variable(tax-clause)"
               do:
@@ -535,7 +535,7 @@ events:
               weight: "0.2 + 0.4 * variable(tax-clause)"
               do: [{set: {flag: election-tabled, to: true}}]
             lock:
-              title: {en: "Ask for five years' notice of exit", ru: "Просить пять лет на выход"}
+              title: {en: "Ask five years' notice of exit", ru: "Просить пять лет на выход"}
               text: {en: "The council votes. Referendums on leaving would be rarer.", ru: "Голосует совет. Референдумы о выходе стали бы реже."}
               condition: "clause(USS, exit_months) < 60"
               weight: "0.2 + 0.3 * variable(left_the_union)"
@@ -543,7 +543,7 @@ events:
                 - propose_amendment: {organisation: USS, by: UNI, set: {exit_months: 60}}
                 - shift: {variable: goodwill, by: -0.02}
             disband:
-              title: {en: "Give up the army to keep the market", ru: "Отдать армию, чтобы сохранить рынок"}
+              title: {en: "Trade the army for the market", ru: "Отдать армию, чтобы сохранить рынок"}
               text: {en: "Russia gets the rockets, and likes the Union better.", ru: "Россия получает ракеты и добреет к Союзу."}
               condition: "variable(army-clause) > 0"
               weight: "2.2 - 3 * (opinion(RUS, USS) + variable(goodwill))"
@@ -615,7 +615,7 @@ events:
           options:
             sign:
               title: {en: "Sign", ru: "Подписать"}
-              text: {en: "Officers govern and collect a Union tax. Western credit stops.", ru: "Правят офицеры и собирают союзный налог. Западный кредит закрыт."}
+              text: {en: "Officers govern and levy a Union tax. Western credit stops.", ru: "Правят офицеры и собирают союзный налог. Западный кредит закрыт."}
               weight: "0.5 + grievance(UNI, RUS)"
               do:
                 - set: {flag: marshals, to: true}

@@ -196,6 +196,8 @@ variables:
   nato_weight: 0.30
 
 words:
+  election-tabled: {en: "a direct election goes before the council", ru: "прямые выборы вынесены на совет"}
+  merged: {en: "Russia's president also heads the Union", ru: "президент России возглавляет и Союз"}
   tax-clause: {en: "the Union's power to tax (0 to 2)", ru: "право Союза на налоги (от 0 до 2)"}
   army-clause: {en: "the Union's power over the army (0 to 2)", ru: "власть Союза над армией (от 0 до 2)"}
   currency-clause: {en: "the Union's power over money (0 to 2)", ru: "власть Союза над деньгами (от 0 до 2)"}
@@ -241,14 +243,14 @@ indicators:
   support:
     label: {en: "Support for the Union", ru: "Поддержка Союза"}
     expression: "100 * min(1, max(0, (opinion(me, USS) + variable(goodwill))))"
-    unit: "%"
+    unit: {en: "%", ru: "%"}
     states: [RUS, KAZ, UZB]
     warn_below: 42
     text: {en: "Below about 40, a republic considers leaving.", ru: "Ниже примерно 40 республика задумывается о выходе."}
   russian-support:
     label: {en: "Russia's support", ru: "Поддержка в России"}
     expression: "100 * min(1, max(0, (opinion(RUS, USS) + variable(goodwill))))"
-    unit: "%"
+    unit: {en: "%", ru: "%"}
     states: [UNI]
     warn_below: 42
     text: {en: "If Russia leaves, the Union ends.", ru: "Если Россия выйдет, Союза не станет."}

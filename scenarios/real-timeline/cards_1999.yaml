@@ -437,7 +437,7 @@ cards:
     once: true
     place: Osh
     speaker: {office: chief of staff, of: RUS, line: {en: "The enemy is imaginary. The mud will be real.", ru: "Противник условный. Грязь настоящая."}}
-    title: {en: "Southern Shield", ru: "«Южный щит»"}
+    title: {en: "Southern Shield", ru: "Южный щит"}
     text: {en: "After the raid on Batken, Moscow proposes a joint exercise in the Fergana Valley, with Russian radios and Russian commanders. The host pays for the fuel. Washington offers a smaller exercise and pays for everything.", ru: "После набега на Баткен Москва предлагает совместные учения в Ферганской долине, с российскими рациями и российскими командирами. Топливо за счёт хозяина. Вашингтон предлагает учения поменьше и платит за всё."}
     stake: {en: "Whose army yours learns to fight beside", ru: "С чьей армией научится воевать ваша"}
     answers:

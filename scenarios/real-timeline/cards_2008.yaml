@@ -1048,7 +1048,7 @@ cards:
     past: {member: true}
     place: Brest
     speaker: {office: commander, of: RUS, called: {en: "Umpire of the exercise", ru: "Посредник на учениях"}, line: {en: "The town has a code name. It is its name.", ru: "У города есть кодовое название. Оно же и обычное."}}
-    title: {en: "Exercise West 2009", ru: "Учения «Запад-2009»"}
+    title: {en: "Exercise West 2009", ru: "Учения Запад-2009"}
     text: {en: "Moscow wants to rehearse a war against NATO on your western border, with 12,000 troops. Your army would learn a great deal. The Western governments that have just begun to talk to you would be watching from across the fence.", ru: "Москва хочет отрепетировать войну с НАТО на вашей западной границе, с участием 12 000 солдат. Ваша армия многому научится. Западные правительства, только начавшие с вами говорить, будут смотреть из-за забора."}
     stake: {en: "A trained army, or a thaw with the West", ru: "Обученная армия или оттепель с Западом"}
     answers:

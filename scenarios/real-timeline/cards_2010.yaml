@@ -1526,7 +1526,7 @@ cards:
             - shift: {stability: TJK, by: -0.04}
             - shift: {grievance: [ARM, RUS], by: 0.1}
       exempt:
-        title: {en: "Exempt the allies", ru: "Сделать исключение для союзников"}
+        title: {en: "Exempt the allies", ru: "Исключить союзников"}
         act: aid
         costs: {treasury: 1}
         days: 0

@@ -1493,10 +1493,8 @@ cards:
     also: [forty-four-days]
     seats: [RUS]
     calls: trust
-    since: 2022-04-01
-    opens: true
+    comes: 2022-03-01
     when: "flag(no-order-of-february) and member(ARM, CSTO)"
-    once: true
     place: capital
     speaker: {office: commander}
     title: {en: "An army with time to spare", ru: "У армии появилось время"}
@@ -1637,7 +1635,7 @@ cards:
     once: true
     place: Batken
     speaker: {office: commander, line: {en: "Four cameras, one pump. Each films the other camera.", ru: "Четыре камеры, один насос. Каждая снимает другую камеру."}}
-    title: {en: "The water intake at Golovnoi", ru: "Водозабор «Головной»"}
+    title: {en: "The water intake at Golovnoi", ru: "Водозабор Головной"}
     text:
       en: "Last April dozens of your people died in a clash with Tajikistan over this sluice. Both sides are digging in again. Sharing it would anger Batken but open the way to a border treaty. Turkish drones would prepare you for the next round."
       ru: "В прошлом апреле десятки ваших людей погибли в столкновении с Таджикистаном из-за этого шлюза. Обе стороны снова окапываются. Общий шлюз разозлит Баткен, но откроет путь к договору о границе. Турецкие дроны подготовят вас к новому бою."
@@ -1782,7 +1780,7 @@ cards:
     when: "fired(kyrgyz_tajik_sept_2022) and member(TJK, CSTO) and member(KGZ, CSTO)"
     place: Balykchy
     speaker: {office: secretary general, line: {en: "The exercise is called Indestructible Brotherhood.", ru: "Учения называются «Нерушимое братство»."}}
-    title: {en: "Indestructible Brotherhood", ru: "«Нерушимое братство»"}
+    title: {en: "Indestructible Brotherhood", ru: "Нерушимое братство"}
     text:
       en: "Next week you are to host the alliance's exercise, Indestructible Brotherhood. Among the guests is the Tajik army, which was here three weeks ago without an invitation. Batken is still burying its dead."
       ru: "На следующей неделе вы принимаете учения союза «Нерушимое братство». Среди гостей таджикская армия, которая была здесь три недели назад без приглашения. Баткен ещё хоронит погибших."

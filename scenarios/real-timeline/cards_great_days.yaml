@@ -130,3 +130,101 @@ cards:
             - shift: {affinity: [me, USA], by: 0.15, lasting: true}
             - shift: {affinity: [me, UKR], by: 0.2}
     leave: {says: {en: "Ministers will abstain.", ru: "Министры решат воздержаться."}, answer: yellow}
+
+  the-fleet-stays-a-tenant:
+    bookmark: five-days-in-august
+    also: [four-nights-in-june, six-signatures]
+    seats: [RUS]
+    calls: trust
+    comes: 2014-03-18
+    when: "flag(no-walk-in-crimea)"
+    place: Sevastopol
+    speaker: {office: foreign minister}
+    title: {en: "The fleet stays a tenant", ru: "Флот остаётся арендатором"}
+    text:
+      en: "Crimea is still Ukrainian, and Kyiv's new government has not forgotten how close it came. The ministry sees a chance to buy some goodwill. Your hawks want the gas price raised instead."
+      ru: "Крым остался украинским, и новое правительство в Киеве помнит, как близко всё было. МИД видит шанс купить немного доверия. Ястребы требуют вместо этого поднять цену на газ."
+    stake: {en: "A neighbour's goodwill", ru: "Расположение соседа"}
+    answers:
+      discount:
+        title: {en: "Keep the gas discount", ru: "Сохранить скидку на газ"}
+        act: money
+        costs: {treasury: 2}
+        works:
+          says: {en: "Relations with Kyiv improve, and it depends on you more.", ru: "Отношения с Киевом лучше, и он сильнее зависит от вас."}
+          home: -3
+          do: [{shift: {affinity: [RUS, UKR], by: 0.15, lasting: true}}, {shift: {dependence: [UKR, RUS], by: 0.08, lasting: true}}]
+      market:
+        title: {en: "Charge the market price", ru: "Брать рыночную цену"}
+        act: money
+        costs: {treasury: -1}
+        works:
+          says: {en: "Kyiv resents you and depends on you less.", ru: "Киев обижен и меньше зависит от вас."}
+          home: 3
+          do: [{shift: {grievance: [UKR, RUS], by: 0.15}}, {shift: {dependence: [UKR, RUS], by: -0.08, lasting: true}}]
+    leave: {says: {en: "You leave the price as it is.", ru: "Вы оставляете цену прежней."}}
+
+  an-ambush-in-rasht:
+    bookmark: four-nights-in-june
+    seats: [RUS]
+    calls: trust
+    comes: 2010-09-21
+    when: "crisis_open(rasht_2010) and member(TJK, CSTO)"
+    whom: TJK
+    place: Dushanbe
+    speaker: {office: commander}
+    title: {en: "An ambush in Rasht", ru: "Засада в Раште"}
+    text:
+      en: "Armed groups are fighting the Tajik army in the Rasht Valley. Your largest base abroad is a day's drive away. You can help Dushanbe now, or let it feel how much it needs you."
+      ru: "В Раштской долине вооружённые группы воюют с таджикской армией. Ваша крупнейшая база за рубежом в дне пути. Можно помочь Душанбе сейчас или дать ему почувствовать, как вы ему нужны."
+    stake: {en: "An ally's gratitude or its need", ru: "Благодарность союзника или его нужда"}
+    answers:
+      supply:
+        title: {en: "Send spares and instructors", ru: "Послать запчасти и инструкторов"}
+        act: aid
+        costs: {treasury: 1}
+        works:
+          says: {en: "Tajikistan's army is readier, and Dushanbe owes you a favour.", ru: "Армия Таджикистана готова лучше, и Душанбе у вас в долгу."}
+          do: [{shift: {readiness: TJK, by: 0.05}}, {shift: {debt: [TJK, RUS], by: 0.15}}]
+      wait:
+        title: {en: "Let Dushanbe ask twice", ru: "Пусть Душанбе попросит дважды"}
+        act: talk
+        costs: {influence: 1}
+        works:
+          says: {en: "Dushanbe depends on you more, and resents it.", ru: "Душанбе сильнее зависит от вас и обижен этим."}
+          do: [{shift: {dependence: [TJK, RUS], by: 0.05, lasting: true}}, {shift: {grievance: [TJK, RUS], by: 0.1}}]
+    leave: {says: {en: "You treat it as a domestic matter.", ru: "Вы считаете это внутренним делом."}}
+
+  the-last-day-of-karabakh:
+    bookmark: bloody-january
+    also: [forty-four-days]
+    seats: [RUS]
+    calls: trust
+    comes: 2023-09-20
+    when: "fired(karabakh_2023) and member(ARM, CSTO)"
+    whom: ARM
+    place: Yerevan
+    speaker: {office: foreign minister}
+    title: {en: "Baku strikes in Karabakh", ru: "Баку наносит удар в Карабахе"}
+    text:
+      en: "Azerbaijan has attacked Nagorno-Karabakh. The treaty does not cover it, but every Armenian is watching what Moscow says. So is Baku."
+      ru: "Азербайджан напал на Нагорный Карабах. Договор на него не распространяется, но вся Армения ждёт, что скажет Москва. Баку тоже ждёт."
+    stake: {en: "Yerevan or Baku", ru: "Ереван или Баку"}
+    answers:
+      condemn:
+        title: {en: "Condemn Baku in public", ru: "Публично осудить Баку"}
+        act: talk
+        costs: {influence: 2}
+        works:
+          says: {en: "Armenia resents the alliance less. Relations with Baku suffer.", ru: "Армения меньше обижена на союз. Отношения с Баку хуже."}
+          do: [{shift: {grievance_with: [ARM, CSTO], by: -0.1}}, {shift: {affinity: [RUS, AZE], by: -0.15, lasting: true}}]
+      blame:
+        title: {en: "Blame Yerevan's government", ru: "Обвинить власти Еревана"}
+        act: talk
+        works:
+          says: {en: "Baku is pleased. Armenia resents you and the alliance.", ru: "Баку доволен. Армения обижена на вас и на союз."}
+          do:
+            - shift: {affinity: [RUS, AZE], by: 0.08}
+            - shift: {grievance: [ARM, RUS], by: 0.2}
+            - shift: {grievance_with: [ARM, CSTO], by: 0.1}
+    leave: {says: {en: "Moscow calls on both sides to stop.", ru: "Москва призывает обе стороны остановиться."}}

@@ -412,7 +412,7 @@ cards:
     stake: {en: "A reserve, and who holds it", ru: "Запас и кто им владеет"}
     answers:
       build:
-        title: {en: "Build tanks inland", ru: "Построить резервуары вдали от моря"}
+        title: {en: "Build tanks inland", ru: "Строить баки вдали от моря"}
         act: money
         costs: {treasury: 3}
         days: 90

@@ -180,6 +180,7 @@ events:
       - choice:
           state: BRA
           title: {en: "Siberian ships in the canal", ru: "Сибирские суда в канале"}
+          text: {en: "Siberian tankers pass through your canal to supply a rival bloc. The Confederation wants an answer.", ru: "Сибирские танкеры идут через ваш канал и снабжают чужой блок. Конфедерация ждёт ответа."}
           options:
             close: {title: {en: "Close the locks to tankers", ru: "Закрыть шлюзы для танкеров"}, weight: "variable(canal-quarrel) / 2", do: [{set: {flag: canal-closed, to: true}}]}
             inspect: {title: {en: "Inspect every hold", ru: "Досматривать каждый трюм"}, weight: 1, do: [{set: {route_days: canal, to: 55}}, {shift: {stock: cuba-fuel, by: -1}}, {shift: {stock: dominican-fuel, by: -1}}, {shift: {variable: canal-quarrel, by: 1}}]}

@@ -254,8 +254,9 @@ def settle_promise(world: WorldRows, setting: SettingRows, deal: int, side: int,
                 add_grievance(world, state, promise.debtor, p.deal_broken_witness)
         if world.promises[deal, 1 - side].status == deals.OWED:
             world.promises[deal, 1 - side].status = deals.LAPSED
-    log_event(
-        world, event, who=promise.debtor, whom=promise.creditor, organisation=record.organisation, subject=record.number,
-        detail=promise.term,
-    )  # fmt: skip
+    if debtor.ended == 0 and world.states[promise.creditor].ended == 0:  # the chronicle no longer names an ended state
+        log_event(
+            world, event, who=promise.debtor, whom=promise.creditor, organisation=record.organisation, subject=record.number,
+            detail=promise.term,
+        )  # fmt: skip
     close_if_settled(world, deal)

@@ -63,13 +63,27 @@ def test_check_lists_what_load_refuses_and_never_raises():
     assert [fault.key for fault in check("no-such-world")] == ["unknown-scenario"]
 
 
+MANY_INDICATORS = "".join(f"  gauge-{number}: {{label: Gauge, expression: stability(me)}}\n" for number in range(9))
+CAMPAIGN_ERRORS = (
+    ("no-route", changed("pairs:", "supplies:\n  oil: {name: Oil, from: ALF, to: GAM, lift: 1}\npairs:")),
+    ("no-territory", changed("neighbours: [ALF, GAM]", "neighbours: [ALF, GAM]\n    territory: false")),
+    ("too-large", changed("pairs:", f"indicators:\n{MANY_INDICATORS}pairs:")),
+    ("unknown-name", changed("pairs:", "choices: {raid: go}\npairs:")),
+)
+
+
+@pytest.mark.parametrize(("key", "text"), CAMPAIGN_ERRORS, ids=[key for key, _ in CAMPAIGN_ERRORS])
+def test_a_wrong_campaign_section_is_reported(key, text):
+    assert key in {fault.key for fault in faults_of(text)}
+
+
 def test_every_check_can_find_something():
     """For each check there is a scenario in which it alone reports."""
     from sim.scenario.validation.context import ValidationContext
 
     silent = {one.__name__ for one in CHECKS}
     texts = [path.read_text(encoding="utf-8") for path in BROKEN if path.parent == BAD]
-    texts += [text for _, text in WARNED]
+    texts += [text for _, text in (*WARNED, *CAMPAIGN_ERRORS)]
     for text in texts:
         scenario, written = validated_text(text)
         if scenario is None:
@@ -229,6 +243,10 @@ def test_every_key_that_holds_an_id_is_a_reference():
     # those under `reference` are ignored. This is deliberate: a variant that removes a state must still load.
     lenient = (("patrons",), ("reference",), ("events", "*", "risk"), ("events", "*", "explains"))
     defines |= {path for path in found for start in lenient if path[: len(start)] == start}
+    # Cards may use `me`, `whom` and other roles, so `compile_cards` looks these up.
+    defines |= {path for path in found if path[0] == "cards" and {"order", "promise", "whom", "speaker"} & {*path}}
+    defines |= {path for path in found if path[0] == "retired"}  # ids that no longer exist
+    defines |= {("choices", "*"), ("bookmarks", "*", "scene")}  # `check_choices`, and a picture or a shipped scene
     assert found - known <= defines | {path for path in found if "do" in path}
     assert not {pattern for pattern in known if pattern not in found}
 

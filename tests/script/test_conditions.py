@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from resource_world import ARMY, SEA, Run
 from script_world import FIRST, Play, faults
 
 from sim.compiler import call
@@ -278,15 +279,42 @@ def test_a_bad_condition_is_one_clear_fault(text):
     assert BAD[text] in found[0]
 
 
+OF_RESOURCES = (
+    "lift(BIG) == 4 and lift_used(BIG) == 3 and lift_free(BIG) == 1 and lift_wanted(BIG) == 3",
+    "supply(isla-oil) == 2 and supplied(isla-oil) == 1",
+    "route_open(canal) and route_days(cape) == 70",
+    "stock(isla-fuel) == 4 and stock_use(isla-fuel) == 1 and stock_capacity(cay-fuel) == 4",
+    "balance(union) == 0 and revenue(union) == 0 and spending(union) == 0",
+    "income(union) == 100 and outlays(union) == 100 and funded(union) == 1",
+    "contribution(BIG, union) == 80 and withheld(BIG, union) == 0 and transfer(ISL, union) == 20",
+    "garrison_troops(south) == 40000 and troops_commanded(UNI) == 130000 and garrisoned(UNI, ISL) == 40000",
+    "back_pay(south) == 0 and most_back_pay(UNI) == 0",
+    "commands(UNI, south) and pays(UNI, south) and hosts(ISL, south) and not hosts(BIG, south)",
+)
+"""Conditions that hold in a world with routes, stocks, budgets and garrisons."""
+
+
+@pytest.fixture(scope="module")
+def resources():
+    return Run(SEA + ARMY).until("2000-03-02")
+
+
+@pytest.mark.parametrize("text", OF_RESOURCES)
+def test_a_condition_reads_the_resources(resources, text):
+    assert resources[text] == 1.0
+
+
 def test_every_function_and_operator_has_an_example():
-    text = " ".join(GOOD)
+    text = " ".join((*GOOD, *OF_RESOURCES))
     assert [name for name in FUNCTIONS if f"{name}(" not in text] == []
     assert [word for word in WORDS if word not in text] == []
     assert [row.word for row in OPCODES if row.group == "step" and row.name != "number" and row.word not in text] == []
 
 
-def test_every_step_of_a_condition_is_compiled_from_the_examples(compiled):
+def test_every_step_of_a_condition_is_compiled_from_the_examples(compiled, resources):
     produced = {row.op for text in GOOD for row in compiled.rows(text)}
+    lookup = Lookup(resources.start.scenario, resources.start.names)
+    produced |= {row.op for text in OF_RESOURCES for row in compile_condition(text, lookup, ("events",), (opcodes.A_TRUTH,))}
     needed = {number for number, row in enumerate(OPCODES) if row.group in ("step", "quantity", "question")}
     assert needed - produced == set()
     assert opcodes.END in produced

@@ -271,17 +271,18 @@ def test_a_stored_reading_is_what_the_machine_reads(op):
     space = start.world(1)
     row = opcodes.OPCODES[op]
     place = locate(space.world, *row.stored_in, row.takes)
-    word = place.word + place.step_a
-    before = call(reading, space.world, start.setting, op, 1, 0)
+    first = 0 if {*row.takes[:1]} & {"route", "stock", "supply", "budget", "garrison"} else 1  # these have one row here
+    word = place.word + first * place.step_a
+    before = call(reading, space.world, start.setting, op, first, 0)
     if place.is_whole:
         found = set()
         for number in range(6):
             space.world.wholes[word] = number
-            found.add(call(reading, space.world, start.setting, op, 1, 0))
+            found.add(call(reading, space.world, start.setting, op, first, 0))
         assert len(found) > 1
     else:
         space.world.reals[word] = 0.123
-        assert call(reading, space.world, start.setting, op, 1, 0) == 0.123 != before
+        assert call(reading, space.world, start.setting, op, first, 0) == 0.123 != before
 
 
 def test_what_is_stored_nowhere_is_computed_each_week_or_when_the_chronicle_has_grown():
@@ -291,6 +292,7 @@ def test_what_is_stored_nowhere_is_computed_each_week_or_when_the_chronicle_has_
     with_time = {"allied", "chosen", "days_since", "deployed", "disputed", "formed", "in_force", "leader_days", "month", "year"}
     assert {row.name for row in others if not row.in_chronicle} == with_time | {
         "outcome",
+        "garrisoned",
         "owes",
         "promises_kept",
         "promises_broken",

@@ -91,6 +91,20 @@ class MotionReading(NamedTuple):
     words: str
 
 
+def bearing_on_goals(space: StateBuffer, setting: Setting, serial: int, state: int) -> float:
+    """Return what a state's goals add to its vote on a motion, in logits: positive if passing it serves them.
+
+    Raises:
+        ValueError: The motion is not open.
+    """
+    aimless = space.fork()
+    aimless.world.interests["weight"][state] = 0.0
+    with_goals, without = (MotionFork(one, setting, serial) for one in (space, aimless))
+    return float(with_goals.space.world.votes["term_interest"][with_goals.slot, state]) - float(
+        without.space.world.votes["term_interest"][without.slot, state]
+    )
+
+
 class MotionFork:
     """A motion evaluated in a fork of the world state.
 

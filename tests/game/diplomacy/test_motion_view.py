@@ -4,11 +4,12 @@ import numpy as np
 import pytest
 
 from sim.game.diplomacy.available_orders import answer_order
-from sim.game.diplomacy.motion_view import MotionFork
+from sim.game.diplomacy.motion_view import MotionFork, bearing_on_goals
 from sim.game.session import AN_ANSWER, Game
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.vocab import kinds
+from sim.world.law import procedure_clause
 
 
 @pytest.fixture(scope="module")
@@ -149,3 +150,15 @@ def test_a_motion_that_its_sponsor_takes_back_today_says_so_and_keeps_the_votes_
     found = MotionFork(one.space, one.setting, serial)
     assert found.is_withdrawn and found.chance() == 0.0
     assert found.fixed[one.names.state("KAZ")] == kinds.NO
+
+
+def test_an_amendment_serves_one_seats_goal_and_harms_anothers():
+    game = Game.start("real-timeline", 1, {"RUS": "person"}, bookmark="bloody-january")
+    rule = procedure_clause(kinds.USE_OF_FORCE, "rule")
+    order = next(one.order for one in game.proposals("RUS") if one.order.kind == "amend" and one.order.subject == rule)
+    assert game.give(order) is None
+    serial = max(game.motions())
+    russia, kazakhstan, belarus = (
+        bearing_on_goals(game.space, game.setting, serial, game.names.state(state)) for state in ("RUS", "KAZ", "BLR")
+    )
+    assert russia > 0.0 > kazakhstan and belarus == 0.0

@@ -100,10 +100,11 @@ def test_every_scripted_choice_is_read_with_its_words_and_what_it_does(world):
             said = " ".join(words).replace("\u00a0", " ").casefold()
             assert choice.title and len(choice.title) <= TITLE and choice.title.casefold() in said, event
             assert choice.text and len(choice.text) <= TEXT and choice.text.casefold() in said, event
-            for answer in choice.answers:
+            written = next(effect.body() for effect in read.game.scenario.events[event].do if effect.key() == "choice")
+            for answer, option in zip(choice.answers, written.options.values(), strict=True):
                 assert answer.title and len(answer.title) <= TITLE and answer.title.casefold() in said, event
                 assert len(answer.text) <= LINE and answer.text.casefold() in said, event
-                assert answer.effects, f"{event}: nobody is told what “{answer.title}” changes"
+                assert answer.effects or not option.do, f"{event}: nobody is told what “{answer.title}” changes"
                 assert all(effect.casefold() in said for effect in answer.effects), event
 
 

@@ -317,12 +317,12 @@ def test_keys_are_remapped_and_conflicts_shown(stage):
     stage.step(count=2)
     stage.click("settings.tab.3")
     stage.click("settings.key.pause")
-    stage.key("j")
-    assert stage.app.settings.keys == {"pause": "j"}
+    stage.key("y")
+    assert stage.app.settings.keys == {"pause": "y"}
     stage.click("settings.key.speed_1")
-    stage.key("j")
+    stage.key("y")
     assert stage.note("settings.key.pause").state == "conflict"
-    assert stage.has("Conflict: J is bound to Pause or resume, Speed 1.")
+    assert stage.has("Conflict: Y is bound to Pause or resume, Speed 1.")
     stage.click("settings.reset")
     assert stage.app.settings.keys == {}
 

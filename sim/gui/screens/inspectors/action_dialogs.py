@@ -244,9 +244,10 @@ def amend_dialog(ui: Ui, view: View, organisation: str) -> None:
             ("clause titles", language := view.game.names.language),
             lambda: {one.clause: sentence_case(clause_title(one.name, language)) for one in view.clauses(organisation)},
         )
+        offered = [one for one in view.clauses(organisation) if not one.name.startswith("ladder.none.")]  # that is no measure
         found = [
             clause
-            for clause in key_first(view.clauses(organisation))
+            for clause in key_first(offered)
             if words.casefold() in f"{titles[clause.clause]} {clause.name}".replace("_", " ").casefold()
         ]
         area = Box(inner.x, inner.y + 40, LIST, inner.h - 40)
@@ -273,7 +274,7 @@ def amend_dialog(ui: Ui, view: View, organisation: str) -> None:
         if chosen >= 0:
             ui.memory["amend.clause"] = found[chosen].clause
             ui.memory.pop("amend.value", None)
-        clause = next((one for one in view.clauses(organisation) if one.clause == ui.memory.get("amend.clause")), None)
+        clause = next((one for one in offered if one.clause == ui.memory.get("amend.clause")), None)
         right = Box(inner.x + LIST + 24, inner.y, inner.w - LIST - 24, inner.h)
         if clause is None:
             ui.paragraph(

@@ -1,8 +1,10 @@
 """The council panel: the motion, the voting rule, each member's intended vote and reasons, the offers and the stakes."""
 
+from functools import partial
+
 from sim.game.diplomacy.available_orders import POSTPONED_BY
 from sim.game.diplomacy.levers import interval
-from sim.game.diplomacy.motion_view import MotionReading
+from sim.game.diplomacy.motion_view import MotionReading, bearing_on_goals
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_citation, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
@@ -137,7 +139,11 @@ def opening(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
     """Draw the motion's header: proposer, location, size, duration, cost and voting rule. Return the y coordinate below."""
     c, y = ui.colours, box.y
     y += headline(ui, Box(box.x, y, box.w, 30), title_of(motion), (24, 20, 17)) + 1
-    ui.text(box.x, y, who_and_when(view, motion), 14, c.second, most=box.w)
+    bearing, used = goal_bearing(view, motion), 0.0
+    if bearing:
+        words = translate("Serves a goal of yours") if bearing > 0.0 else translate("Harms a goal of yours")
+        used = ui.text(box.right, y, words, 14, c.good if bearing > 0.0 else c.bad, "bold", "right") + 12
+    ui.text(box.x, y, who_and_when(view, motion), 14, c.second, most=box.w - used)
     y += 25
     tiles = tiles_of(view, motion)
     *places, last = Box(box.x, y, box.w, TILE).columns(len(tiles) + 1, 8)
@@ -150,6 +156,15 @@ def opening(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
         ui.text(box.x, y, translate("Out of order: {why}", why=motion.refusal.text), 14, c.danger, "bold", most=box.w)
         y += 24
     return y
+
+
+def goal_bearing(view: View, motion: MotionReading) -> float:
+    """Return how passing a motion bears on the player's goals; 0 for a spectator."""
+    game, seat = view.game, view.seat
+    if seat is None:
+        return 0.0
+    find = partial(bearing_on_goals, game.space, game.setting, motion.serial, game.names.state(seat))
+    return float(view.read(("goal bearing", motion.serial, seat), find))
 
 
 def who_and_when(view: View, motion: MotionReading) -> str:
