@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 # Written by `article4 reference preserved-ussr --until 2024-12-31 --runs 30`. Do not edit: run it again after a change of this scenario.
 
 reference:

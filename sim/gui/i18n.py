@@ -78,7 +78,7 @@ def text_languages() -> str:
 def language_name(code: str) -> str:
     """Return what a language calls itself, or its code if Babel does not know it."""
     try:
-        return (Locale.parse(code).get_language_name(code) or code).capitalize()
+        return names.sentence_case(Locale.parse(code).get_language_name(code) or code)
     except UnknownLocaleError:
         return code
 

@@ -42,6 +42,9 @@ def test_what_opens_from_the_edge_shows_its_key(stage):
     stage.step(count=3)
     for panel, _, action, _ in OPENINGS:
         place = stage.ui.place_of(f"open.{panel}")
+        if panel == "agenda":  # it leads to the cards, and this game has none
+            assert place is None
+            continue
         inside = [note.text for note in stage.ui.notes if note.kind == "text" and place.contains(note.box.centre)]
         assert stage.ui.hint(action) in inside
 
@@ -71,7 +74,10 @@ def test_while_votes_are_counted_the_panel_behind_does_not_tell_the_end():
     view.open("council", view.motions()[0])
     stage.step(count=3)
     leave_fights(stage)
-    view.call_vote(view.shown)
+    serial = view.shown
+    view.call_vote(serial)
+    stage.until(lambda: view.count is not None)  # the day's turn of the fight comes first, and closes the council
+    view.open("council", serial)
     stage.step()
     ended = VERDICT_WORDS[view.count.verdict]
     assert stage.has("The votes are being counted.") and not stage.has(ended)

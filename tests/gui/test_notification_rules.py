@@ -19,8 +19,9 @@ def own_home(tmp_path, monkeypatch):
 
 
 def stage_before_the_shots(**settings) -> Stage:
-    """A small world nine days before its first crisis."""
-    return Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1600, 900), **settings)
+    """A small world nine days before its first crisis, with no other news."""
+    game = Game.start("tutorial", 1, {"VAL": "person"}, overrides=("parameters.routine_business=0",))
+    return Stage(lambda app: GameScreen(app, game), size=(1600, 900), **settings)
 
 
 def test_every_kind_of_event_that_messages_name_exists_once():

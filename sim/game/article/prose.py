@@ -146,7 +146,7 @@ class Writer:
         who, whose = timeline.the_state(row["who"], item.day), timeline.names.called(max(0, int(row["organisation"])), item.day)
         text, is_own = item.text, row["organisation"] == timeline.focus
         if language == "ru" and is_own:
-            text = text.replace(f" ({whose})", "").removeprefix(f"{whose}: ")
+            text = text.removesuffix(f" ({whose})").removeprefix(f"{whose}: ")
         if item.matter.appeal is not None:
             return self._appeal(item, text)
         if item.kind == kinds.E_MOBILISED and not item.matter.text:

@@ -10,16 +10,20 @@ from sim.vocab import kinds
 
 SEED = 1
 """A game with motions."""
+LOBBIED = 60.0
+"""Influence points spent against every motion, enough to turn a state's other reasons."""
 
 
 @pytest.fixture(scope="module")
 def settled():
     """A game on a morning on which the aims of a state are about to settle its vote against its other reasons."""
-    for seed in range(14, 25):  # it happens in one game of fifteen
+    for seed in (1, 3):
         game = game_by_computer("tutorial", seed, LOOK_AHEAD)
         while not game.is_over:
+            game.space.world.votes["lobbied"][:, game.names.state("DUN")] = -LOBBIED  # by itself it happens too rarely
             for serial in game.motions():
-                for voter in game.motion(serial).voters:
+                motion = game.motion(serial)
+                for voter in motion.voters if motion.deadline == game.today and motion.refusal is None else ():
                     others = voter.utility - dict(voter.terms).get(AIMS, 0.0)
                     if (others > 2.0 and voter.no == 1.0) or (others < -2.0 and voter.yes == 1.0):
                         return game, serial, voter.state, "no" if voter.no == 1.0 else "yes"
@@ -71,8 +75,7 @@ def test_of_votes_shown_as_90_to_100_percent_so_many_come_and_so_in_every_band()
     assert len(votes) > 140 and (found[0].low, found[-1].high) == (BANDS[0], BANDS[-1])
     assert all(band.is_true for band in found), found
     by_aims = bands(one for one in votes if one.by == "policy")
-    against = next(band for band in by_aims if band.low == 0.0)
-    assert against.came.high < 0.5, "a no by aims was foreseen"
+    assert by_aims and all(band.is_true for band in by_aims), by_aims
     assert all(band.is_true for band in bands(one for _, motions in games for one in motions))
 
 

@@ -48,7 +48,7 @@ def test_marks_of_many_crises_stand_in_the_land_of_the_state_in_trouble(world):
             crises["event"][row], crises["treaty_territory"][row], crises["kind"][row] = -1, 1, kind
             crises["aggressor"][row] = (place + row) % count if row in (1, 2) else -1
         found = [one.at for one in marks(Snapshot(space, game.names), territory, NOTHING, capitals).crises]
-        assert owned(owners, state, np.array(found)).all(), (state, found)
+        assert owned(owners, state, np.array(found), territory.regions).all(), (state, found)
         assert len(set(found)) == 4, "each has a place of its own"
 
 

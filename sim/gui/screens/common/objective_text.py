@@ -47,7 +47,7 @@ def describe_objective(scenario: Scenario, state: str, aim: Objective) -> str:
 def goal_text(game: Game, goal: Goal, texts: object) -> str:
     """Return one of a goal's texts in the interface language, with `{rival}` replaced by its opponent's name; "" for None."""
     words = localised_text(texts, "", text_languages())
-    return words.replace("{rival}", game.names.text("states", game.names.state(goal.rival))) if goal.rival else words
+    return words.format(rival=game.names.text("states", game.names.state(goal.rival))) if goal.rival else words
 
 
 def fact_words(game: Game, goal: Goal) -> str:

@@ -13,7 +13,7 @@ from sim.scenario.models.effects.wording import Reader, of_organisation, of_seat
 from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes
 from sim.vocab import kinds
-from sim.world.law import NUMBER
+from sim.world.law import CLAUSE, NUMBER
 
 OFFICES = ("the chair", "the office of secretary general")
 
@@ -95,7 +95,7 @@ class Amend(EffectBody):
 
 
 class ProposeAmendment(EffectBody):
-    """A member puts an amendment of one clause to the council's vote. Several cases are voted on separately."""
+    """A member puts an amendment of one clause to the council's vote. Cases, or a rule and its share, are voted on apart."""
 
     key = "propose_amendment"
     example = "propose_amendment: {organisation: CSTO, by: KAZ, set: {in_case_of: {revolt: force}}}"
@@ -112,7 +112,8 @@ class ProposeAmendment(EffectBody):
         changes = clauses_changed(self.organisation, self.set, encoder, only_new=True)
         if not changes and encoder.path[0] == "cards":  # a card may propose going back to the original charter
             changes = clauses_changed(self.organisation, self.set, encoder, only_new=False)[:1]
-        if len(changes) != 1 and {*self.set.model_fields_set} != {"in_case_of"}:
+        is_rule_and_share = sorted(CLAUSE[clause].field.name for clause, _ in changes) == ["majority", "rule"]
+        if len(changes) != 1 and not is_rule_and_share and {*self.set.model_fields_set} != {"in_case_of"}:
             encoder.misstep(
                 "bad-value", f"a motion may change one clause, or individual cases, but this one changes {len(changes)}"
             )
