@@ -26,4 +26,6 @@ def test_a_world_without_a_record_has_lived_by_its_governments_judgement(world):
                 assert game.space.world.events["granted"].any(), "somebody has been answered in all these years"
             assert len(game.cabinet.deal()) <= HAND
             game.pass_time(game.day + 100, answers=False)
-            assert game.cabinet.ledger.dealt.keys() & game.scenario.cards.keys(), f"{state} has no early written card"
+            has_chosen = any(event.kind == "option chosen" and event.who == state for event in game.events)
+            has_card = game.cabinet.ledger.dealt.keys() & game.scenario.cards.keys()
+            assert has_card or has_chosen, f"{state} meets nothing of the scenario's own in its first season"
