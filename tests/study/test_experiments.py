@@ -71,7 +71,8 @@ def test_a_point_is_the_batch_with_that_value(tmp_path):
         perform(start_of(MINIMAL, overrides=(f"parameters.vote_habit={value}",)), tmp_path / str(point), 3, seed=5)
         batch = pl.read_parquet(tmp_path / str(point) / "runs.parquet")
         mine = found.filter(pl.col("point") == point)
-        assert mine.select(batch.columns[6:20]).equals(batch.select(batch.columns[6:20]))
+        columns = [name for name in batch.columns[6:] if name != "lost_deals"][:14]  # a sweep keeps no table of deals
+        assert mine.select(columns).equals(batch.select(columns))
 
 
 def test_an_interrupted_sweep_goes_on(tmp_path):
