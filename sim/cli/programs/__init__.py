@@ -1,0 +1,1 @@
+"""Commands for programs that play the game."""
