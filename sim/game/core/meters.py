@@ -99,7 +99,7 @@ def _rate(chance: float) -> float:
 
 
 def _log_odds(chance: float) -> float:
-    chance = min(chance, meters.CERTAIN)
+    chance = min(max(chance, TINY), meters.CERTAIN)
     return math.log(chance / (1.0 - chance))
 
 
@@ -122,6 +122,8 @@ def _threats(world: World, setting: Setting, names: Names, place: int) -> dict[T
 
 def _explain_home(world: World, setting: Setting, place: int, reading: float) -> Explanation:
     """Explain Home. This changes the government's row, so `world` must be a copy."""
+    if reading >= meters.FULL:  # a government without territory runs none of the risks below
+        return Explanation("home", reading, {}, Cause("home", "regime", "", reading))
     terms = {
         ("legitimacy", ""): float(call(discontent, world, setting, place)),
         ("stability", ""): float(call(disorder, world, setting, place)),

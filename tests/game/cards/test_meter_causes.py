@@ -72,3 +72,12 @@ def test_the_trust_ledger_holds_the_terms_of_each_allys_vote(game):
         assert ally.yes == pytest.approx(1.0 / (1.0 + math.exp(-sum(ally.terms.values()))))
     assert ledger.plain == pytest.approx(ledger.sends * math.prod(1.0 - ally.blocks for ally in ledger.allies), rel=0.02)
     assert not game.trust_ledger("TKM").allies
+
+
+def test_a_government_without_territory_has_causes_too():
+    game = Game.start("preserved-ussr", 1, {"UNI": "person"}, bookmark="the-union-that-stayed")
+    while game.today < date(1992, 2, 2):
+        game.pass_time(date(1992, 2, 2), answers=False)
+    for state in game.names.states:
+        assert sums(game.meter_causes(state)) == pytest.approx(game.meters(state), abs=1e-6), state
+    assert not of_level(causes(game.cabinet, 1), "home") and all(one.level != "home" for one in last_month(game.cabinet))
