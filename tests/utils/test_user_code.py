@@ -1,0 +1,68 @@
+"""Loading the user's code, and interrupting it."""
+
+import threading
+import time
+
+import pytest
+
+from sim.utils.time_limit import TimeLimitExceeded, time_limit
+from sim.utils.user_code import UserCodeError, load_object, source_of
+
+
+def test_a_file_is_loaded_again_once_it_has_changed(tmp_path):
+    file = tmp_path / "rule.py"
+    file.write_text("class Rule:\n    weight = 1\n")
+    first = load_object(f"{file}:Rule")
+    assert load_object(f"{file}:Rule") is first
+    file.write_text("class Rule:\n    weight = 2\n")
+    assert (first.weight, load_object(f"{file}:Rule").weight) == (1, 2)
+    assert source_of(load_object(f"{file}:Rule")) == file.read_text()
+
+
+@pytest.mark.parametrize(
+    ("source", "name", "message"),
+    [
+        ("class Rule: pass", "Rul", "has no Rul; did you mean Rule?"),
+        ("class Rule pass", "Rule", r"SyntaxError: .* \(rule.py, line 1\)"),
+        ("\nimport no_such_module", "Rule", r"ModuleNotFoundError: .* \(rule.py, line 2\)"),
+        ("raise SystemExit(3)", "Rule", "SystemExit: 3"),
+        ("", "", "write FILE.py:NAME"),
+        (None, "Rule", "there is no file"),
+    ],
+)
+def test_code_that_cannot_be_loaded_is_explained(tmp_path, source, name, message):
+    if source is not None:
+        (tmp_path / "rule.py").write_text(source)
+    with pytest.raises(UserCodeError, match=message):
+        load_object(f"{tmp_path / 'rule.py'}:{name}")
+
+
+def spin():
+    while True:
+        try:  # noqa: SIM105
+            sum(range(100))
+        except Exception:
+            pass
+
+
+@pytest.mark.parametrize("work", [spin, lambda: time.sleep(600)])
+def test_a_time_limit_interrupts_loops_and_blocking_calls(work):
+    with pytest.raises(TimeLimitExceeded), time_limit(0.05):
+        work()
+    time.sleep(0.15)  # and nothing is raised after the block
+
+
+def test_a_time_limit_interrupts_another_thread():
+    caught = []
+
+    def work():
+        try:
+            with time_limit(0.05):
+                spin()
+        except TimeLimitExceeded:
+            caught.append(True)
+
+    thread = threading.Thread(target=work, daemon=True)
+    thread.start()
+    thread.join(30)
+    assert caught
