@@ -225,7 +225,7 @@ def sweep(
         until: The last day to simulate. Defaults to the end of each scenario.
         out: The result folder, in which an interrupted sweep resumes. Defaults to a temporary one.
         table: A file with your own points, one column per parameter, instead of `vary`.
-        outcomes: The statistics or measures to analyse. Defaults to the scenarios' measures.
+        outcomes: The statistics, measures or endings (`ending_ID`) to analyse. Defaults to all measures and endings.
         change, crises, jobs, fresh, cluster, shard: As for `batch`.
 
     Returns:

@@ -123,12 +123,17 @@ def _against(first: Path, second: Path, name: str) -> dict[str, Any]:
         if COLUMN + entry["name"] in columns[1]
     ]
     endings = [
-        {"name": entry["name"], "meaning": entry["meaning"], **paired(f"{ENDING}_{entry['name']}", sort="share")}
-        for entry in summary.get("endings", ())
-        if f"{ENDING}_{entry['name']}" in columns[1]
+        {"name": ending, "meaning": title, **paired(f"{ENDING}_{ending}", sort="share")}
+        for ending, title in _comparable_endings(summary, read_summary(second.parent) or {}).items()
     ]
     found = {"statistics": rows, "measures": measures, "members": members, "endings": endings}
     return {"scenario": name, "runs": int(sound.sum()), **found}
+
+
+def _comparable_endings(first: Mapping[str, Any], second: Mapping[str, Any]) -> dict[str, str]:
+    """Return the titles, by id, of all endings in two summaries, or nothing if they share none and so tell different stories."""
+    before, after = ({entry["name"]: entry["meaning"] for entry in summary.get("endings", ())} for summary in (first, second))
+    return before | after | before if before.keys() & after.keys() else {}
 
 
 def _paired(first: Path, second: Path, column: str, sound: pl.Series, sort: str, seeds: pl.Series | None) -> dict[str, Any]:
@@ -148,7 +153,9 @@ def _paired(first: Path, second: Path, column: str, sound: pl.Series, sort: str,
 
 
 def _column(file: Path, name: str) -> pl.Series:
-    """Read one column of a Parquet file."""
+    """Read one column of a table of runs. No run has an ending that its scenario lacks."""
+    if name.startswith(f"{ENDING}_") and name not in column_names(file):
+        return pl.repeat(False, len(_column(file, "seed")), eager=True)
     return read_table(file, columns=[name])[name]
 
 

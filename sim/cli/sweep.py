@@ -48,7 +48,8 @@ def command(
     seed: Annotated[int, typer.Option(min=0, max=2**32, help="Seed of the first run, and of the design.")] = 1,
     until: Annotated[str | None, typer.Option(help="Last day to simulate, YYYY-MM-DD.")] = None,
     outcome: Annotated[
-        list[str] | None, typer.Option(help="A statistic or measure to report; the scenario's measures if none. Repeatable.")
+        list[str] | None,
+        typer.Option(help="A statistic, measure or ending_ID to report; by default all measures and endings. Repeatable."),
     ] = None,
     overrides: SetOption = None,
     crises: Annotated[

@@ -9,6 +9,7 @@ from typing import Any
 
 import polars as pl
 
+from sim.batch.measures import ENDING
 from sim.batch.metadata_reader import read_run_metadata, read_summary
 from sim.batch.parquet import read_table
 from sim.experiments.comparisons import ComparisonResult
@@ -150,7 +151,7 @@ def comparison_of(result: ComparisonResult, owner: Any = None) -> Comparison:
         | {key: entry[key] for key in ("first", "second", *INTERVAL)}
         | (dict(zip(("sampled_low", "sampled_high"), entry["ignorance"], strict=True)) if entry.get("ignorance") else {})
         for other in result.comparison["others"]
-        for entry in (*other["statistics"], *other["measures"])
+        for entry in (*other["statistics"], *other["measures"], *_as_outcomes(other.get("endings", ())))
     ]
     partings = []
     for name, divergences in result.divergences.items():
@@ -168,6 +169,11 @@ def comparison_of(result: ComparisonResult, owner: Any = None) -> Comparison:
         _frame(partings, {"world": pl.String, "seed": pl.UInt64, "date": pl.Date, "event": pl.String, "in_first": pl.Boolean}),
         _frame(effects, dict.fromkeys(("outcome", "unit", "effect"), pl.String) | INTERVAL),
     )
+
+
+def _as_outcomes(endings: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """Return the endings of a comparison under the names of their columns."""
+    return [{**entry, "name": f"{ENDING}_{entry['name']}", "unit": "share"} for entry in endings]
 
 
 def swept_of(result: SweepFindings) -> Swept:

@@ -9,6 +9,7 @@ import numpy as np
 
 from sim.batch.earlier_results import moved_notice
 from sim.batch.limits import MOST_POINTS
+from sim.batch.measures import scenario_endings
 from sim.batch.request import FORMAT, json_text
 from sim.batch.scenario_copy import flat_scenario
 from sim.batch.statistics import STATISTICS
@@ -91,6 +92,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         starts[name], texts[name] = build(loaded, crises=request.crises), flat_scenario(loaded)
         last = None if request.until is None else day_within(request.until, "--until", starts[name])
         titles |= {measure.name: measure.meaning for measure in reached_measures(starts[name], last)}
+        titles |= {one.column: f"Ending: {one.meaning}" for one in scenario_endings(loaded.scenario, starts[name].names)}
         too_late |= set(loaded.scenario.measures)
     for name in request.outcomes:
         if name not in titles:

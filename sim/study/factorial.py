@@ -11,7 +11,7 @@ import polars as pl
 from sim.batch.errors import BatchError
 from sim.batch.intervals import Difference, paired_difference
 from sim.batch.layout import FINDINGS
-from sim.batch.measures import COLUMN
+from sim.batch.measures import COLUMN, ENDING
 from sim.batch.parquet import column_names, read_table
 from sim.batch.statistics import STATISTICS
 
@@ -34,7 +34,7 @@ class FactorialEffect(NamedTuple):
 
 
 def effects(folders: Sequence[Path]) -> list[FactorialEffect]:
-    """Return the effects on every statistic and measure that all four batches have.
+    """Return the effects on every statistic, measure and ending that all four batches have.
 
     Args:
         folders: The batches with neither change, the first, the second and both.
@@ -46,6 +46,7 @@ def effects(folders: Sequence[Path]) -> list[FactorialEffect]:
     outcomes = [(statistic.name, statistic.name, statistic.unit) for statistic in STATISTICS]
     summary = json.loads((folders[0] / FINDINGS).read_text(encoding="utf-8"))
     outcomes += [(COLUMN + entry["name"], entry["name"], entry["unit"]) for entry in summary["measures"]]
+    outcomes += [(f"{ENDING}_{entry['name']}",) * 2 + ("share",) for entry in summary.get("endings", ())]
     known = set.intersection(*(set(column_names(file)) for file in files))
     frames = [read_table(file, columns=["seed", *(c for c, _, _ in outcomes if c in known)]) for file in files]
     if any(not frame["seed"].equals(frames[0]["seed"]) for frame in frames[1:]):

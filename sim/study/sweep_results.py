@@ -9,7 +9,7 @@ import numpy as np
 import polars as pl
 
 from sim.batch.intervals import Z95, Difference, paired_difference
-from sim.batch.measures import COLUMN
+from sim.batch.measures import COLUMN, ENDING
 from sim.batch.parquet import column_names, scan_table
 from sim.presentation.numbers import number
 from sim.presentation.tables import Block
@@ -19,7 +19,7 @@ from sim.study.sensitivity import MEANINGS, Box, Influence, box, influences, is_
 from sim.study.serialisation import as_data
 
 ALWAYS = ("members_end", "granted_force")
-"""Outcomes reported in addition to the scenario's own measures."""
+"""Outcomes reported in addition to the scenario's own measures and endings."""
 STRONGEST = 5
 
 
@@ -52,10 +52,10 @@ class ScenarioDifference(NamedTuple):
 
 
 def outcomes(table: Path, wanted: Sequence[str]) -> list[str]:
-    """Return the columns to report: `wanted`, or by default all measures and `ALWAYS`. Raises ValueError for an unknown name."""
+    """Return the columns to report: `wanted`, or all measures, endings and `ALWAYS`. Raises ValueError for an unknown name."""
     columns = column_names(table)
     if not wanted:
-        return [column for column in columns if column.startswith(COLUMN) or column in ALWAYS]
+        return [column for column in columns if column.startswith((COLUMN, f"{ENDING}_")) or column in ALWAYS]
     found = [name if name in columns else COLUMN + name for name in wanted]
     for name, column in zip(wanted, found, strict=True):
         if column not in columns or column in ("world", "point", "seed"):

@@ -12,7 +12,7 @@ import polars as pl
 
 from sim.batch import tables
 from sim.batch.errors import BatchError
-from sim.batch.measures import MeasureSpec, columns, scenario_measures
+from sim.batch.measures import MeasureSpec, columns, scenario_endings, scenario_measures
 from sim.batch.remote import identity, version_mismatch
 from sim.batch.worker import LocalWorker
 from sim.scenario.build import Start
@@ -57,7 +57,7 @@ class PointSimulator(NamedTuple):
         if until is not None:
             space.world.now["last_day"] = min(until, int(space.world.now["last_day"][0]))
         opening = opening_from_buffers(space.buffer, space.drawn, start.setting_buffer, start.names, start.digest)
-        return cls(opening, tuple(reached_measures(start, until)))
+        return cls(opening, (*reached_measures(start, until), *scenario_endings(start.scenario, start.names)))
 
     def simulate(self, chunk: Chunk) -> bytes:
         """Return the runs of a chunk as a Parquet file."""

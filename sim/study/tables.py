@@ -16,7 +16,8 @@ def clear_differences(comparison: dict[str, Any]) -> tuple[list[Block], int]:
     """Return one table per scenario with the rows whose interval excludes 0, and the number of rows omitted."""
     shown, left_out = [], 0
     for other in comparison["others"]:
-        clear = {kind: [entry for entry in other[kind] if is_clear(entry)] for kind in ("statistics", "measures", "members")}
+        kinds = [kind for kind in ("statistics", "measures", "members", "endings") if kind in other]
+        clear = {kind: [entry for entry in other[kind] if is_clear(entry)] for kind in kinds}
         left_out += sum(len(other[kind]) - len(found) for kind, found in clear.items())
         shown.append({**other, **clear})
     return [block for block in comparison_blocks({**comparison, "others": shown}) if block.rows], left_out
@@ -32,7 +33,8 @@ def divergence_sentence(first: str, second: str, found: DivergenceDates) -> str:
     if not found.parted:
         return f"{first} and {second} never diverge in {found.seeds:,} seeds: their differences change no event."
     share = "all" if found.parted == found.seeds else f"{found.parted:,} of"
-    days = f"on {found.middle}" if found.early == found.late else f"half of them by {found.middle}, most by {found.late}"
+    days = f"most by {found.late}" if found.middle == found.late else f"half of them by {found.middle}, most by {found.late}"
+    days = f"on {found.middle}" if found.early == found.late else days
     return f"{first} and {second} diverge in {share} {found.seeds:,} seeds, {days}."
 
 

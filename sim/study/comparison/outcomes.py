@@ -4,6 +4,7 @@ import math
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from sim.batch.measures import ENDING
 from sim.presentation.numbers import fixed, humanise, percentage
 from sim.report.names import sentence_case
 
@@ -107,15 +108,20 @@ def ranked_outcomes(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, 
         for entry in other["members"]
         if entry["value"] is not None
     ]
-    endings = (entry for entry in other.get("endings", ()) if entry["value"] is not None)
-    outcomes += [Outcome.of(f"Ending: {entry['meaning']}", SHARE, entry) for entry in endings]
+    outcomes += _endings(other).values()
     return sorted(outcomes, key=lambda one: (not one.is_clear, not (one.is_measure and one.size >= NOTABLE), -one.size))
 
 
 def outcome_named(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, str]], name: str) -> Outcome | None:
-    """Return the measure or statistic with this id, or None if it has no value. Arguments as for `ranked_outcomes`."""
+    """Return the measure, statistic or ending with this id, or None if it has no value. Arguments as for `ranked_outcomes`."""
     entries = ((kind, entry) for kind in KINDS for entry in other[kind] if entry["name"] == name and entry["value"] is not None)
-    return next((_outcome(kind, entry, titles) for kind, entry in entries), None)
+    return next((_outcome(kind, entry, titles) for kind, entry in entries), _endings(other).get(name))
+
+
+def _endings(other: Mapping[str, Any]) -> dict[str, Outcome]:
+    """Return the compared endings by the names of their columns."""
+    entries = (entry for entry in other.get("endings", ()) if entry["value"] is not None)
+    return {f"{ENDING}_{entry['name']}": Outcome.of(f"Ending: {entry['meaning']}", SHARE, entry) for entry in entries}
 
 
 def _outcome(kind: str, entry: Mapping[str, Any], titles: Mapping[str, Mapping[str, str]]) -> Outcome:
