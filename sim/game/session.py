@@ -62,6 +62,8 @@ class Game(GameReadings):
         """Seconds played in earlier sessions, and the monotonic time at which this session began."""
         self.at_table = ""
         """The id of the state whose player is currently at the screen."""
+        self.notes: dict[str, Any] = {}
+        """JSON data of the programs that play, such as messages between seats. It is saved, and the model never reads it."""
         if beginning.begun is not None:
             self.cabinets = {state: Cabinet(self, state) for state in self.seats.people}
             self.at_table = self.seats.people[0]

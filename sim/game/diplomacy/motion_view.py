@@ -223,6 +223,7 @@ SENTENCES = (
     Message("simple majority: more than {} of the counted votes must be yes"),
     Message("qualified majority: at least {} of the counted votes must be yes"),
     Message("weighted majority: at least {} of the counted weight must be yes"),
+    Message("the leading power decides"),
 )
 """A description of each of `kinds.DECISION_RULES`."""
 

@@ -6,7 +6,7 @@ another thread while the game goes on.
 
 import zlib
 from collections.abc import Mapping, Sequence
-from copy import copy
+from copy import copy, deepcopy
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
@@ -57,6 +57,7 @@ def header_of(game: Game, title: str, number: int) -> dict[str, Any]:
         "digest": game.digest(),
         "seconds": round(game.seconds_played, 1),
         "branches": [branch_of(course) for course in game.courses],
+        **({"notes": deepcopy(game.notes)} if game.notes else {}),
     }
 
 

@@ -100,6 +100,7 @@ class _Reader:
         game.govern_by_computer()
         game.resume(courses, header.branch, position)
         game.start_clock(header.seconds)
+        game.notes = dict(header.notes)
         _ = game.events  # a row that cannot be put into words must fail here, not on the screen
 
     def _course(self, number: int, branch: Branch, stored: StoredBranch, parent: GameBranch) -> GameBranch:

@@ -69,6 +69,7 @@ class Header(Part):
     day: Day
     given_today: Count
     branches: Annotated[list[Branch], Field(min_length=1)]
+    notes: dict[str, Any] = Field(default_factory=dict, description="data of the programs that played (`Game.notes`)")
 
 
 def header_from(data: dict[str, Any], name: str) -> Header:

@@ -8,8 +8,7 @@ from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.diplomacy.offers import Offer, OfferDesk
 from sim.game.session import Game
 from sim.game.turns import descriptions
-from sim.game.turns.descriptions import Description
-from sim.game.turns.questions import Move
+from sim.game.turns.questions import Description, Move
 from sim.orders import deal_orders
 from sim.orders.ask import Ask
 from sim.orders.order import Order
@@ -59,7 +58,7 @@ def vote_bargains(game: Game, seat: str, serial: int) -> Iterator[Move]:
 
     def describe(order: Order) -> Description:
         whom, side = (order.whom, order.option.rpartition("_")[2]) if order.kind == "offer" else (None, "")
-        return descriptions.offer(appraised(whom, side)[order])
+        return descriptions.offer(game, appraised(whom, side)[order])
 
     made = made_today(game, seat, serial)
     for offer in (*found, *desk.demands(serial, None)):
@@ -83,7 +82,7 @@ def action_moves(game: Game, actions: Iterable[Action]) -> Iterator[Move]:
             about = (order.subject, f"{order.value:g}") if is_clause else (order.whom, order.organisation, order.subject)
             id = ":".join(str(part) for part in (order.kind, order.option, *about) if part or is_clause)
             category = {"amend": "clause", "propose": "vote", "membership": "membership"}.get(order.kind, "decision")
-            yield Move(id, category, partial(game.give, order), partial(descriptions.action, action), order)
+            yield Move(id, category, partial(game.give, order), partial(descriptions.action, game, action), order)
 
 
 def initiatives(game: Game, seat: str) -> Iterator[Move]:
@@ -93,5 +92,5 @@ def initiatives(game: Game, seat: str) -> Iterator[Move]:
     for whom in game.snapshot.members():
         for offer in game.membership_offers(seat, whom) if whom != seat else ():
             if offer.refusal is None:
-                make, describe = partial(game.give, offer.order), partial(descriptions.offer, offer)
+                make, describe = partial(game.give, offer.order), partial(descriptions.offer, game, offer)
                 yield Move(offer_id(offer.order), "offer", make, describe, offer.order)

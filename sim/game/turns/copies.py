@@ -1,6 +1,6 @@
 """Independent copies of a game in progress."""
 
-from copy import copy
+from copy import copy, deepcopy
 from dataclasses import replace
 
 import numpy as np
@@ -29,6 +29,7 @@ def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
     new = Game(beginning, is_blank=True)
     new.continue_from([_branch_copy(branch) for branch in game.courses], game.course.number, frame)
     new.at_table, new.halted_on, new.thought_on = game.at_table, game.halted_on, game.thought_on
+    new.notes = deepcopy(game.notes)
     new.govern_by_computer()
     return new
 

@@ -1,33 +1,95 @@
-"""Questions and moves as plain text and as data, limited to what the seat's screen shows."""
+"""Questions and moves as plain text and as data, limited to what the seat's screen shows. Fights are in `fight_descriptions`."""
 
-from typing import Any
+import math
+from collections.abc import Iterable
+from typing import Any, cast
 
-from sim.game.battles.battle import Battle
+from sim.game.ai.appeal_preview import Prospect, tabled
+from sim.game.ai.vote_prediction import Rehearsal
 from sim.game.cards.cabinet import Cabinet
-from sim.game.diplomacy.available_orders import Action
+from sim.game.cards.hand import DealtCard
+from sim.game.cards.ledger import season_price
+from sim.game.core.goals import Goal
+from sim.game.core.objectives import localised_text
+from sim.game.diplomacy.available_orders import Action, answer_order
 from sim.game.diplomacy.offers import Offer
 from sim.game.session import Game
-from sim.game.turns.questions import Facts
+from sim.game.turns.questions import Description, Facts
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
+from sim.report.deals import term_words
 from sim.report.names import display_name
-from sim.vocab.cards import LEVELS
-from sim.vocab.theatre import PACKED
+from sim.scenario.models.cards import AnswerEntry
+from sim.vocab import deals
+from sim.vocab.cards import ASKED, LEVELS
 
-Description = tuple[str, Facts]
+NO_EFFECT = "no immediate effect"
+
+
+def state_name(game: Game, state: str) -> str:
+    """Return the name of the state with this id."""
+    return game.names.text("states", game.names.state(state))
 
 
 def situation(game: Game, seat: str) -> Description:
-    """Describe the date and a seat's meters, resources and goals."""
-    text = f"{game.today}. You govern {game.names.text('states', game.names.state(seat))} ({seat})."
-    cabinet = game.cabinets.get(seat)
-    if cabinet is None:
-        return text, {}
-    ledger = cabinet.ledger
-    meters = {name: round(float(level), 1) for name, level in zip(LEVELS, ledger.levels, strict=True)}
-    text += f" {', '.join(f'{name.capitalize()} {level:.0f}' for name, level in meters.items())}."
-    text += f" Influence {ledger.left}, money {ledger.money:.1f} months of budget."
-    return text, {"meters": meters, "influence": ledger.left, "money": round(float(ledger.money), 2)}
+    """Describe the date and a seat's meters, resources, open goals and debts."""
+    goals = [goal_facts(game, goal) for goal in game.goals(seat)]
+    lines = [f"{game.today}. You govern {state_name(game, seat)} ({seat})."]
+    facts: dict[str, Any] = {"score": round(game.score(seat), 1), "goals": goals, "owed": owed(game, seat)}
+    if (cabinet := game.cabinets.get(seat)) is not None:
+        ledger = cabinet.ledger
+        meters = {name: round(float(level), 1) for name, level in zip(LEVELS, ledger.levels, strict=True)}
+        influence = math.floor(10 * ledger.influence + 1e-6) / 10  # rounded down, as in the top bar
+        lines[0] += f" {', '.join(f'{name.capitalize()} {level:.0f}' for name, level in meters.items())}."
+        lines[0] += f" Influence {influence:g}. Money {ledger.money:.1f} (1 is {amount(cabinet.month_money)} million USD)."
+        facts |= {"meters": meters, "influence": influence, "money": round(float(ledger.money), 2)}
+    lines += [goal_line(goal) for goal in goals if goal["result"] == "open"]
+    lines += [f"You owe your part of a deal until {one['until']}: {one['text']}." for one in facts["owed"]]
+    return Description("\n".join(lines), facts)
+
+
+def goal_facts(game: Game, goal: Goal) -> Facts:
+    """Return a goal's title, condition, deadline and state."""
+    entry = goal.entry
+
+    def worded(texts: object) -> str:
+        words = localised_text(texts, "", game.names.language)
+        return words.format(rival=state_name(game, goal.rival)) if goal.rival else words
+
+    if entry.text is not None:
+        condition = worded(entry.text)
+    elif entry.level is None:
+        condition = entry.expression(goal.state)
+    elif entry.at_most is not None:
+        condition = f"{entry.level.capitalize()} is {entry.at_most:.0f} or less"
+    else:
+        condition = f"{entry.level.capitalize()} is {entry.at_least:.0f} or more"
+    return {
+        "title": worded(goal.title), "condition": condition.rstrip("."), "weight": goal.weight, "due": goal.day.isoformat(),
+        "judged": "until" if entry.always else "by" if entry.by is not None else "on", "result": goal.result, "holds": goal.holds,
+    }  # fmt: skip
+
+
+def goal_line(goal: Facts) -> str:
+    """Describe an open goal, given as `goal_facts` returns it."""
+    when = {"until": "Must stay true until", "by": "Must come true by", "on": "Must be true on"}[goal["judged"]]
+    today = "true today" if goal["holds"] else "not true today"
+    return f"Goal (weight {goal['weight']:g}): {goal['title']}. {goal['condition']}. {when} {goal['due']}; {today}."
+
+
+def owed(game: Game, seat: str) -> list[Facts]:
+    """Return the deals in which a seat still owes its part."""
+    agreed = (one for one in game.deals(seat) if one.stage == "agreed")
+    return [
+        {"deal": one.number, "text": one.text.rstrip("."), "until": one.due.isoformat()}
+        for one in agreed
+        if (one.give_status if one.giver == seat else one.get_status) == "owed"
+    ]
+
+
+def amount(value: float) -> str:
+    """Format a price with two significant digits, or all the digits before the point."""
+    return f"{value:.2g}" if abs(value) < 10 else f"{value:,.0f}"
 
 
 def changes(moves: tuple[float, float, float]) -> dict[str, float]:
@@ -35,37 +97,82 @@ def changes(moves: tuple[float, float, float]) -> dict[str, float]:
     return {name: round(float(by), 1) for name, by in zip(LEVELS, moves, strict=True)}
 
 
-def changes_text(moves: tuple[float, float, float]) -> str:
-    """Return the changes of the meters in words."""
-    return ", ".join(f"{name} {by:+.0f}" for name, by in changes(moves).items() if round(by)) or "no change of the meters"
+def changes_text(moves: tuple[float, float, float], influence: int = 0) -> str:
+    """Return the changes of the meters and of influence in words; "" if there are none."""
+    found = {**{name.capitalize(): by for name, by in changes(moves).items()}, "influence": influence}
+    return ", ".join(f"{name} {by:+.0f}" for name, by in found.items() if round(by))
+
+
+def listed(parts: Iterable[str]) -> str:
+    """Join the effects of an outcome."""
+    return "; ".join(filter(None, parts)) or NO_EFFECT
 
 
 def cards(cabinet: Cabinet, only: str = "") -> Description:
     """Describe the unanswered cards in hand, or the card `only`."""
-    hand = [card for card in cabinet.hand if card.settled is None and only in ("", card.name)]
+    ledger = cabinet.ledger
+    names = [name for name in ledger.hand if name not in ledger.settled and only in ("", name)]
+    hand = [cabinet.dealt(name, ledger.whom[name]) for name in names]
     found = [
         {"id": card.name, "title": card.say(card.entry.title), "text": card.say(card.entry.text), "if_left": changes(card.left)}
         for card in hand
     ]
-    lines = (
-        f"[{card.name}] {one['title']}\n{one['text']} If left: {changes_text(card.left)}."
-        for card, one in zip(hand, found, strict=True)
-    )
-    return "\n".join(lines), {"cards": found}
+    plain = ["Card [{id}] {title}\n{text}".format(**one) for one in found]
+    full = [f"{text}\nIf you pass: {left_text(card)}." for text, card in zip(plain, hand, strict=True)]
+    return Description("\n".join(full), {"cards": found}, "\n".join(plain))
+
+
+def left_text(card: DealtCard) -> str:
+    """Describe what happens to a card that is left to ministers."""
+    if card.name.startswith(ASKED):
+        return "your ministers decide"
+    money = f"money -{amount(card.left_price)}" if card.left_price > 0 else ""
+    effects = listed((*card.left_effects, changes_text(card.left, card.left_season), money))
+    said = card.say(card.entry.leave.says).rstrip(".")
+    return f"{said} ({effects})" if said else effects
+
+
+def appeal_prospect(game: Game, cabinet: Cabinet, entry: AnswerEntry) -> Prospect | None:
+    """Return what the council would make of an answer that appeals to it, or None for any other answer."""
+    asked, order = cabinet.asked(entry), entry.order
+    if asked is None or order is None or not order.asks_council:
+        return None
+    appeal = answer_order(asked, order.option)
+    return tabled(Rehearsal(game), game.levels, appeal, lambda rows: rows["crisis"] == asked.subject)
 
 
 def answer(cabinet: Cabinet, name: str, answer: str) -> Description:
     """Describe an answer to a card."""
-    card = cabinet.dealt(name, cabinet.ledger.whom[name])
+    game, card = cast(Game, cabinet.game), cabinet.dealt(name, cabinet.ledger.whom[name])
     offer = next(one for one in card.offers if one.name == answer)
-    risk = f" with chance {offer.chance:.0%}, else {changes_text(offer.fails)}" if offer.chance < 1.0 else ""
-    price = f"influence {offer.influence:.2g}, money {offer.treasury:.2g}"
+    entry, chance, note = offer.entry, offer.chance, ""
+    is_appeal = entry.order is not None and entry.order.asks_council
+    if (found := appeal_prospect(game, cabinet, entry)) is not None and entry.order is not None:
+        chance = found.chance if found.instrument == entry.order.option else 0.0
+        if found.instrument != entry.order.option:
+            note = f" The law rules this out; the council would vote on {display_name(found.instrument)} ({found.chance:.0%})."
+        elif found.against:
+            note = f" {state_name(game, found.against)} would block it."
+    costs = [f"{amount(by)} {what}" for what, by in (("influence", offer.influence), ("money", offer.treasury)) if by > 0]
+    price = f"costs {' and '.join(costs)}" if costs else "free"
+    price += f", brings {amount(-offer.treasury)} money" if offer.treasury < 0 else ""
+    price += f", result on {offer.day}" if entry.days and not is_appeal else ""
+    label = f"{card.say(entry.title)} ({price})"
+    later = f" Later: {card.say(entry.later)}" if entry.later is not None else ""
+    works = listed((*offer.effects[int(is_appeal) :], changes_text(offer.works, entry.works.season)))
+    fails = listed((*offer.effects_on_failure, changes_text(offer.fails, entry.fails.season if entry.fails else 0)))
+    if is_appeal and works == fails == NO_EFFECT:
+        effects = f" The council grants it with chance {chance:.0%}."
+    elif is_appeal or chance < 1.0:
+        effects = f" If {'the council grants it' if is_appeal else 'it works'} (chance {chance:.0%}): {works}. If not: {fails}."
+    else:
+        effects = "" if works == NO_EFFECT and name.startswith(ASKED) else f" Effect: {works}."  # there, the title is the effect
     facts = {
-        "card": name, "influence": offer.influence, "money": offer.treasury, "chance": round(offer.chance, 3),
+        "card": name, "influence": offer.influence, "money": offer.treasury, "chance": round(chance, 3),
         "works": changes(offer.works), "fails": changes(offer.fails), "if_left": changes(card.left),
-        "days": offer.entry.days, "effects": list(offer.effects),
+        "days": entry.days, "effects": list(offer.effects),
     }  # fmt: skip
-    return f"{card.say(offer.entry.title)} ({price}): {'; '.join((*offer.effects, changes_text(offer.works)))}{risk}", facts
+    return Description(f"{label}.{effects}{note}{later}", facts, f"{label}.{later}")
 
 
 def decision(game: Game, decision: OpenDecision) -> Description:
@@ -75,106 +182,85 @@ def decision(game: Game, decision: OpenDecision) -> Description:
         deal = game.deal(decision.subject)
         terms = {"giver": deal.giver, "taker": deal.taker, "give": deal.give, "get": deal.get, "million": deal.money}
         question = "Do you accept?" if decision.kind == "deal" else "Do you keep your promise?"
-        return f"{deal.text.rstrip('.')}. {question}", {**facts, "deal": terms}
+        return Description(f"{deal.text.rstrip('.')}. {question}", {**facts, "deal": terms})
     if decision.kind == "contribute":
         force = [
             {"state": one.state, "troops": round(one.troops), "caveat": one.caveat, "arrives": one.arrives.isoformat()}
             for one in game.contingents(decision.subject)
         ]
-        lines = ["{state}: {troops} troops, caveat {caveat}, arriving {arrives}.".format(**one) for one in force]
-        return "\n".join([f"You are asked for {decision.value:.0f} troops.", *lines]), {**facts, "contingents": force}
+        lines = [f"You are asked for {decision.value:.0f} troops. The contingents, if all are sent:"]
+        lines += ["{state}: {troops} troops, caveat: {caveat}, arriving {arrives}.".format(**one) for one in force]
+        return Description("\n".join(map(display_name, lines)), {**facts, "contingents": force})
     where = f" ({decision.organisation})" if decision.organisation else ""
-    return f"Decide: {display_name(decision.kind)}{where}.", facts
+    return Description(f"Decide: {display_name(decision.kind)}{where}.", facts)
 
 
 def decision_on_card(game: Game, asked: OpenDecision, card: str) -> Description:
     """Describe a decision and the card that presents it."""
-    (text, facts), (terms, more) = cards(game.cabinets[str(asked.state)], card), decision(game, asked)
-    return f"{text}\n{terms}" if "contingents" in more else text, {**facts, **more}
+    on_card, terms = cards(game.cabinets[str(asked.state)], card), decision(game, asked)
+    return on_card.then(terms) if "contingents" in terms.facts else on_card._replace(facts={**on_card.facts, **terms.facts})
 
 
 def arrangement(label: str) -> Description:
     """Describe a change to a contingent."""
-    return str(label), {}
+    return Description(str(label), {})
 
 
-def offer(offer: Offer) -> Description:
-    """Describe an offer or a demand."""
+def offer(game: Game, offer: Offer) -> Description:
+    """Describe an offer or a demand. Another player decides for itself, so the text gives no chance that it accepts."""
+    to_player = offer.whom in game.seats.people and game.in_office(offer.whom)
     facts = {
-        "whom": offer.whom, "give": offer.give, "get": offer.get, "million": offer.money,
+        "whom": offer.whom, "give": offer.give, "get": offer.get, "million": offer.money, "to_player": to_player,
         "acceptance": round(offer.acceptance, 3), "gain": round(offer.gain, 3),
     }  # fmt: skip
-    effect = f", chance of passing {100 * offer.gain:+.0f} points" if offer.gain else ""
-    text = f"{offer.order.kind} ({offer.whom}): {offer.text} for {display_name(offer.get)}"
-    return f"{text}; accepted with chance {offer.acceptance:.0%}{effect}", facts
+    whom, request = state_name(game, offer.whom), term_words(deals.TERMS.index(offer.get), game.names.language)
+    if offer.order.kind == "offer":
+        label = f"offer {whom} {offer.text} for {request}"
+    else:
+        label = f"ask {whom} for {offer.text} in return for {request} from you"
+    odds = ["its player decides" if to_player else f"accepts {offer.acceptance:.0%}"]
+    odds += [f"passing {100 * offer.gain:+.0f}"] if round(100 * offer.gain) else []
+    return Description(f"{label} ({', '.join(odds)})", facts, label)
 
 
 def motion(game: Game, seat: str, serial: int) -> Description:
     """Describe an open motion. The ballots of other players are sealed."""
     seen = game.motion(serial, seat)
-    voters = {voter.state: round(voter.yes, 2) for voter in seen.voters if voter.barred is None and voter.state != seat}
+    leanings = {voter.state: round(voter.yes, 2) for voter in seen.voters if voter.barred is None}
+    own = leanings.pop(seat, 0.0)
     facts = {
         "serial": serial, "organisation": seen.organisation, "matter": seen.matter, "instrument": seen.instrument,
-        "proposer": seen.proposer, "target": seen.target, "rule": seen.rule.rule, "chance": round(seen.chance, 3), "yes": voters,
+        "proposer": seen.proposer, "target": seen.target, "rule": seen.rule.rule, "voters": list(leanings),
+        "chance": round(seen.chance, 3), "yes": leanings, "ministers_yes": own,
     }  # fmt: skip
-    leanings = ", ".join(f"{state} {yes:.0%}" for state, yes in voters.items())
-    text = f"{seen.organisation} votes on {seen.words}. Rule: {seen.rule.text}. Chance of passing {seen.chance:.0%}."
+    by = f", proposed by {state_name(game, seen.proposer)}" if seen.proposer else ""
+    lines = [f"The {seen.organisation} votes today on motion {serial}{by}: {seen.words}.", f"Rule: {seen.rule.text}."]
+    lines += [f"There will be no vote: {seen.refusal.text}."] if seen.refusal is not None else []
     promises = game.promises_on(serial, seat)
+    lines += [one.warning for one in promises]
+    players = [state for state in leanings if state in game.seats.people and game.in_office(state)]
+    lines += [f"The ballots of other players ({', '.join(players)}) are sealed until the count."] if players else []
+    others = ", ".join(f"{state} {yes:.0%}" + " if left to its ministers" * (state in players) for state, yes in leanings.items())
+    odds = (
+        f"If you pass, your ministers vote yes with chance {own:.0%} and the motion passes with chance {seen.chance:.0%}. "
+        f"Chance of a yes from the others: {others or 'nobody else votes'}."
+    )
+    plain = "\n".join([*lines, f"The other voters: {', '.join(leanings) or 'none'}."])
     promised = [{"to": one.to, "vote": one.choice} for one in promises]
-    lines = [text, f"Chance of a yes: {leanings}.", *(one.warning for one in promises)]
-    return " ".join(lines), {"motion": facts, "promised": promised}
+    return Description("\n".join([*lines, odds]), {"motion": facts, "promised": promised}, plain)
 
 
 def option(order: Order) -> Description:
     """Describe an answer to a decision."""
-    return display_name(order.option), {}
+    words = {"yes": "vote yes", "no": "vote no", "absent": "stay away from the vote"} if order.kind == "vote" else {}
+    return Description(words.get(order.option, display_name(order.option)), {})
 
 
-def action(action: Action) -> Description:
-    """Describe an initiative."""
-    return f"{action.label} ({action.price.text})", {"whom": action.order.whom, "price": str(action.price.text)}
-
-
-def theatre(game: Game, battle: Battle) -> Description:
-    """Describe a fight: its locations with the enemy last seen there, and the units of the seat's side."""
-    serial, rows = battle.serial, battle.space.world.formations[battle.slot]
-    seen, is_enemy = game.theatre(serial), rows["side"] == 1 - battle.side
-    if seen is None:
-        raise ValueError(f"crisis {serial} has no fight")
-    places = [
-        {
-            "place": place, "name": one.name, "status": one.status, "threatened": place == battle.threatened,
-            "enemy": round(float(rows["men"][is_enemy & (rows["stood"] == place)].sum())),
-        }
-        for place, one in zip(battle.places, seen.places, strict=True)
-    ]  # fmt: skip
-    units: list[dict[str, Any]] = [
-        {"unit": one.row, "owner": one.owner, "men": round(one.men), "place": one.place, "task": one.task}
-        for one in seen.formations
-        if not is_enemy[one.row]
-    ]
-    lines = [f"{seen.title}, turn {seen.turn}, {seen.dead:.0f} dead."]
-    lines += [
-        "{name}: {status}, {enemy} enemy troops".format(**one) + (", attack reported." if one["threatened"] else ".")
-        for one in places
-    ]
-    lines += ["Unit {unit} ({owner}): {men} men at {place}, {task}.".format(**one) for one in units]
-    return "\n".join(lines), {"fight": {"crisis": serial, "dead": round(seen.dead), "places": places, "units": units}}
-
-
-def unit_and_place(order: Order) -> dict[str, int]:
-    """Return the unit and the location that a military command names, where it has them."""
-    unit, place = divmod(int(order.value), PACKED)
-    if order.option in ("guard", "assault", "evacuate"):
-        return {"unit": unit, "place": place}
-    return {"assign": {"place": place}, "recall": {"unit": unit}}.get(order.option, {})
-
-
-def command(game: Game, battle: Battle, order: Order, price: int) -> Description:
-    """Describe a military command."""
-    named, seen = unit_and_place(order), game.theatre(battle.serial)
-    parts = [f"unit {named['unit']}:"] if "unit" in named else []
-    parts.append(display_name(order.option))
-    if "place" in named and seen is not None:
-        parts.append(seen.places[battle.places.index(named["place"])].name)
-    return f"{' '.join(parts)} (influence {price})", {**named, "influence": price}
+def action(game: Game, action: Action) -> Description:
+    """Describe an initiative, with influence in the unit that the seat's situation uses."""
+    price, order = action.price, action.order
+    influence = season_price(price.influence) if game.cabinets else price.influence
+    text = str(price.text).replace(f"{price.influence:g} points of influence", f"costs {influence:g} influence")
+    verb = "propose: " if order.kind == "propose" else "propose an amendment: " if order.option == "table_amendment" else ""
+    facts = {"whom": order.whom, "price": text, "influence": influence, "million": price.money}
+    return Description(f"{verb}{action.label} ({text})", facts)

@@ -7,11 +7,10 @@ from sim.game.battles.battle import Battle, fight
 from sim.game.cards.cabinet import Cabinet
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion, refusal_of
 from sim.game.session import Game
-from sim.game.turns import descriptions
+from sim.game.turns import descriptions, fight_descriptions
 from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.questions import FIGHT, VOTE, Move
 from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
 from sim.orders.prices import open_motion_index
 from sim.vocab.cards import DECLINES
 
@@ -77,24 +76,18 @@ def action_move(game: Game, action: Action) -> Move:
     """Return an initiative on a motion as a move."""
     order = action.order
     id = f"{order.kind}:{order.whom or order.option}"
-    return Move(id, "offer", partial(game.give, order), partial(descriptions.action, action), order)
+    return Move(id, "offer", partial(game.give, order), partial(descriptions.action, game, action), order)
 
 
 def fight_moves(game: Game, battle: Battle) -> Iterator[Move]:
     """Yield the orders of a fight that the seat can give and pay for."""
     cabinet = game.cabinets.get(battle.state)
-    today = [entry for entry in game.course.orders_on(game.day) if entry["kind"] == "command" and entry["by"] == "person"]
-    given = {(entry["state"], entry["subject"], entry["option"], entry["value"]) for entry in today}
+    given = fight_descriptions.orders_today(game, battle)
     for order in battle.choices():
         price = battle.price((order,))
-        is_repeated = (order.state, order.subject, order.option, order.value) in given
-        if is_repeated or refusal_of(game.space, game.setting, game.names, order) is not None:
+        if order in given or refusal_of(game.space, game.setting, game.names, order) is not None:
             continue  # the battle already shows today's new units, which take no orders yet
         if cabinet is None or price <= max(0, cabinet.ledger.left):
             make = partial(fight, game, battle.serial, battle.state, (order,))
-            yield Move(command_id(order), FIGHT, make, partial(descriptions.command, game, battle, order, price), order)
-
-
-def command_id(order: Order) -> str:
-    """Return the id of a military command: its option, then its unit and location where it has them."""
-    return ":".join([order.option, *map(str, descriptions.unit_and_place(order).values())])
+            describe = partial(fight_descriptions.command, game, battle, order, price)
+            yield Move(fight_descriptions.command_id(order), FIGHT, make, describe, order)

@@ -20,6 +20,31 @@ ALLIANCE = frozenset(("vote", "offer", "appeal", "contingent", "clause", "member
 
 Facts = Mapping[str, Any]
 """Plain data that can be written as JSON."""
+FORECASTS = frozenset(
+    ("chance", "works", "fails", "if_left", "effects", "acceptance", "gain", "yes", "ministers_yes", "ends", "advice")
+)
+"""The keys of facts that hold printed effects and chances, as opposed to the situation and prices."""
+
+
+class Description(NamedTuple):
+    """Something in words and as data.
+
+    Attributes:
+        without_effects: The text without printed effects and chances, if it has any.
+    """
+
+    text: str
+    facts: Facts
+    without_effects: str | None = None
+
+    @property
+    def plain(self) -> str:
+        """The text without printed effects and chances."""
+        return self.text if self.without_effects is None else self.without_effects
+
+    def then(self, other: "Description") -> "Description":
+        """Return this description with another on the following lines."""
+        return Description(f"{self.text}\n{other.text}", {**self.facts, **other.facts}, f"{self.plain}\n{other.plain}")
 
 
 class Turn(NamedTuple):
@@ -50,24 +75,25 @@ class Move:
     id: str
     category: str
     make: Callable[[], Refusal | None] = field(repr=False)
-    describe: Callable[[], tuple[str, Facts]] = field(repr=False)
+    describe: Callable[[], Description] = field(repr=False)
     order: Order | None = field(default=None, repr=False)
     ends_turn: bool = False
     option: str = ""
 
     @cached_property
-    def _description(self) -> tuple[str, Facts]:
+    def description(self) -> Description:
+        """The move in words and as data."""
         return self.describe()
 
     @property
     def text(self) -> str:
         """The move and its price in plain words."""
-        return self._description[0]
+        return self.description.text
 
     @property
     def facts(self) -> Facts:
         """The prices, chances and effects that the screen shows for the move."""
-        return self._description[1]
+        return self.description.facts
 
 
 @dataclass(eq=False)
@@ -81,9 +107,10 @@ class Question:
     turn: Turn
     day: date
     answers: tuple[Move, ...]
-    describe: Callable[[], tuple[str, Facts]] = field(repr=False)
+    describe: Callable[[], Description] = field(repr=False)
     list_bargains: Callable[[], Iterable[Move]] = field(repr=False)
     list_initiatives: Callable[[], Iterable[Move]] = field(repr=False)
+    describe_seat: Callable[[], Description] = field(repr=False)
 
     @cached_property
     def moves(self) -> tuple[Move, ...]:
@@ -106,19 +133,24 @@ class Question:
         return self.turn.kind
 
     @cached_property
-    def _description(self) -> tuple[str, Facts]:
+    def matter(self) -> Description:
+        """What the question is about, without the seat's situation and the moves."""
         return self.describe()
+
+    @cached_property
+    def _description(self) -> Description:
+        return self.describe_seat().then(self.matter)
 
     @property
     def text(self) -> str:
         """The seat's situation, the matter and the moves as plain text."""
-        return "\n".join([self._description[0], "Moves:", *(f"- {move.id}: {move.text}" for move in self.moves)])
+        return "\n".join([self._description.text, "Moves:", *(f"- {move.id}: {move.text}" for move in self.moves)])
 
     @property
     def facts(self) -> Facts:
         """The content of `text` as data."""
         moves = [{"id": move.id, "category": move.category, "text": move.text, **move.facts} for move in self.moves]
-        return {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat(), **self._description[1], "moves": moves}
+        return {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat(), **self._description.facts, "moves": moves}
 
     def move(self, id: str) -> Move | None:
         """Return the move or initiative with this id, or None."""
@@ -135,4 +167,4 @@ class IllegalMove(ValueError):
     def __init__(self, id: str, reason: str, legal: tuple[str, ...]) -> None:
         """Build the message from the move's id, why it is illegal, and the legal ids."""
         super().__init__(f"{id!r} cannot be played: {reason}" + (f". Legal moves: {', '.join(legal)}" if legal else ""))
-        self.legal = legal
+        self.reason, self.legal = reason, legal

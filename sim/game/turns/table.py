@@ -3,22 +3,43 @@
 from collections.abc import Callable, Collection, Iterable
 from copy import copy
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from sim.game.battles.battle import Battle
 from sim.game.core.bookmarks import FIRST_DAY
 from sim.game.core.players import PERSON
 from sim.game.session import Game
-from sim.game.turns import descriptions, moves
+from sim.game.storage import saves
+from sim.game.turns import descriptions, fight_descriptions, moves
 from sim.game.turns.bargains import initiatives
 from sim.game.turns.copies import copy_of
-from sim.game.turns.descriptions import Description
-from sim.game.turns.questions import DECISION, FIGHT, HAND, KINDS, PASS, VOTE, IllegalMove, Move, Question, Turn
+from sim.game.turns.questions import (
+    CARD,
+    DECISION,
+    FIGHT,
+    HAND,
+    KINDS,
+    PASS,
+    VOTE,
+    Description,
+    IllegalMove,
+    Move,
+    Question,
+    Turn,
+)
+from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
 
 Player = Callable[["Table"], Move | str]
 """Chooses a move for a table's open question."""
 Listing = tuple[Iterable[Move], Callable[[], Description]]
+PASSING = {
+    HAND: "leave all unanswered cards to your ministers", CARD: "leave the card to your ministers",
+    DECISION: "leave the decision to your ministers", VOTE: "leave the vote to your ministers",
+    FIGHT: "end the turn; units without new orders follow their commanders' plan",
+}  # fmt: skip
+"""What passing does, by kind of question."""
 
 
 class Table:
@@ -53,6 +74,28 @@ class Table:
         """Start a game with cards for one seat or several. `options` and the errors are those of `Game.start`."""
         people = dict.fromkeys([seats] if isinstance(seats, str) else seats, PERSON)
         return cls(Game.start(world, seed, people, bookmark=bookmark, **options), ask)
+
+    @classmethod
+    def load(cls, path: str | Path, ask: Collection[str] | None = None) -> "Table":
+        """Open a saved game at the question at which it was saved.
+
+        Args:
+            path: A save, written by `save` or by the window.
+            ask: The kinds of question to put. By default those of the table that saved it, or else all.
+
+        Raises:
+            SaveError: The file cannot be opened.
+        """
+        table = cls(saves.load(path))
+        restore_schedule(table.schedule, Path(path).name)
+        if ask is not None:
+            table.schedule.ask = Schedule(table.game, ask).ask
+        return table
+
+    def save(self, path: str | Path, title: str = "", number: int | None = None) -> Path:
+        """Write an ordinary save that also records which turns are over. The arguments and errors are those of `saves.save`."""
+        note_schedule(self.schedule)
+        return saves.save(self.game, path, title, number)
 
     @property
     def seats(self) -> tuple[str, ...]:
@@ -126,18 +169,13 @@ class Table:
             leave()
             self.schedule.close(turn)
             return None
-        helpers = "commanders" if turn.kind == FIGHT else "ministers"
-        passing = Move(PASS, PASS, leave, lambda: (f"leave the rest to your {helpers}", {}), ends_turn=True)
-
-        def with_situation() -> Description:
-            (head, situation), (matter, facts) = descriptions.situation(self.game, turn.seat), describe()
-            return f"{head}\n{matter}", {**situation, **facts}
-
+        passing = Move(PASS, PASS, leave, partial(Description, PASSING[turn.kind], {}), ends_turn=True)
         game = self.game
         bargains = partial(
             moves.bargaining_moves, game, self.schedule.decision_of(turn) if turn.kind in (VOTE, DECISION) else None
         )
-        return Question(turn, game.today, (passing, *legal), with_situation, bargains, partial(initiatives, game, turn.seat))
+        others, situation = partial(initiatives, game, turn.seat), partial(descriptions.situation, game, turn.seat)
+        return Question(turn, game.today, (passing, *legal), describe, bargains, others, situation)
 
     def _listing(self, turn: Turn, card: str) -> Listing:
         """Return a turn's moves, and the function that describes its matter."""
@@ -156,7 +194,7 @@ class Table:
             self.schedule.fights.prepare(turn)
             battle = Battle(game, serial, turn.seat)
             found = moves.fight_moves(game, battle) if self.schedule.fights.needs_player(turn, battle) else ()
-            return found, partial(descriptions.theatre, game, battle)
+            return found, partial(fight_descriptions.theatre, game, battle)
         decision = self.schedule.decision_of(turn)
         assert decision is not None  # the schedule has just found it open
         if turn.kind == VOTE:

@@ -1,0 +1,62 @@
+"""What a seat reads before its first question and after its last."""
+
+from datetime import date
+
+from sim.game.core.objectives import localised_text
+from sim.game.session import Game
+from sim.game.turns.descriptions import goal_facts, state_name
+from sim.game.turns.questions import Description
+
+RULES = """\
+How to play: you are asked one question at a time. Answer with the id of one listed move; `pass` is always legal.
+Your score, from 0 to 100, is the weighted share of your goals that you reach. If your government falls, your open goals are lost.
+Three meters run from 0 to 100. Threat is the risk of invasion or a rising: keep it low. Home is your hold on power: keep it \
+high. Trust is the chance that allies defend you: keep it high. Influence and money pay for moves, and are replenished over time.
+Each month brings up to three cards, which you answer one by one. Appeals, offers, votes and fights come when they are due.
+Before you vote you may lobby, offer a deal for another member's vote, or ask a price for your own. A refused offer costs \
+influence. An accepted one binds both sides, and breaking a promise costs the trust of every member."""
+ON_NUMBERS = """\
+After an offer, "accepts 80%" is the chance that it is accepted, and "passing +10" is the change in the motion's chance, in \
+percentage points, if it is."""
+FALLS = {
+    "overthrow": "was overthrown", "coup": "was removed by a coup", "election": "lost an election",
+    "defeat": "fell after a defeat",
+}  # fmt: skip
+
+
+def briefing(game: Game, seat: str, numbers: bool) -> str:
+    """Return the story of the start, the members of the alliance and the rules of play."""
+    first, last = date.fromordinal(game.first_day), date.fromordinal(game.last_day)
+    lines = [f"You govern {state_name(game, seat)} ({seat}) from {first} to {last}."]
+    if (cabinet := game.cabinets.get(seat)) is not None:
+        mark = game.scenario.bookmarks[cabinet.bookmark]
+        changed = (
+            f"This scenario changes history from {mark.differs_since.year} on. In the original: " if mark.differs_since else ""
+        )
+        story, line = (localised_text(text, "", game.names.language) for text in (mark.story, cabinet.start.line))
+        lines += [changed + story, line]
+    if members := game.snapshot.members():
+        listed = ", ".join(f"{state_name(game, state)} ({state})" for state in members)
+        lines.append(f"Members of the {game.names.organisations[game.snapshot.focus]}: {listed}.")
+    others = ", ".join(state for state in game.seats.people if state != seat)
+    lines.append(
+        f"Other players govern {others}; the computer governs the rest." if others else "The computer governs all other states."
+    )
+    return "\n".join(line for line in (*lines, RULES, ON_NUMBERS if numbers else "") if line)
+
+
+def outcome(game: Game, seat: str) -> Description:
+    """Describe how a seat's game has ended, with its goals and score."""
+    fall = game.cabinets[seat].ledger.fallen if seat in game.cabinets else None
+    lines = ["The game is over." if game.is_over else "You are out of the game. The others play on."]
+    if fall is not None:
+        lines.append(f"Your government {FALLS.get(fall.cause, 'lost office')} on {date.fromordinal(fall.day)}.")
+    if game.ending is not None and game.ending.words:
+        lines.append(game.ending.words)
+    if game.space.world.now["fault"][0] != 0:
+        lines.append(f"The simulation failed on {game.today}, so the score is not valid.")
+    goals, score = [goal_facts(game, goal) for goal in game.goals(seat)], round(game.score(seat), 1)
+    words = {"won": "reached", "lost": "missed", "open": "undecided"}
+    lines += [f"Goal {words[goal['result']]} (weight {goal['weight']:g}): {goal['title']}." for goal in goals]
+    lines.append(f"Score of {state_name(game, seat)} ({seat}): {score:g} of 100.")
+    return Description("\n".join(lines), {"score": score, "goals": goals, "fall": fall.cause if fall is not None else None})

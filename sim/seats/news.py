@@ -1,0 +1,115 @@
+"""What has happened since a seat's last question: public events, its own results, deals and goals."""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
+
+from pydantic import BaseModel, NonNegativeInt
+
+from sim.game.cards.hand import filled
+from sim.game.cards.ledger import CardResult
+from sim.game.core.objectives import localised_text
+from sim.game.diplomacy.deal_view import Deal
+from sim.game.session import Game
+from sim.game.turns.descriptions import changes_text, goal_facts, state_name
+from sim.report.events import ChronicleEvent
+from sim.report.phrases import with_article
+from sim.vocab import kinds
+from sim.vocab.cards import ASKED, LEFT
+
+Item = dict[str, Any]
+"""A piece of news: its `day`, its `kind` (event, result, deal or goal), its `text`, and for a council's event the `motion`."""
+ON_MOTIONS = ("proposal opened", "proposal passed", "proposal failed")
+ON_OFFERS = ("deal offered", "deal made", "deal refused")
+MINISTERS_DID = {"yes": "voted yes", "no": "voted no", "abstain": "abstained", "absent": "stayed away"}
+ANSWERED = {"agreed": "Agreed", "closed": "Agreed", "refused": "Refused"}
+"""How an offer was answered, by the stage of its deal."""
+MOST_EVENTS = 40
+"""The most public events in one view. Only a table that leaves out kinds of question has longer gaps."""
+
+
+class Cursor(BaseModel):
+    """How far a seat has read."""
+
+    events: NonNegativeInt = 0
+    results: NonNegativeInt = 0
+    messages: NonNegativeInt = 0
+    deals: list[int] = []
+    """The numbers of the answered offers."""
+    goals: list[str] = []
+    """The names of the decided goals."""
+
+
+def cursor_now(game: Game, seat: str, messages: int) -> Cursor:
+    """Return the cursor of a seat that has read everything, including this many messages."""
+    return Cursor(
+        events=game.seen_events,
+        results=len(results_of(game, seat)),
+        messages=messages,
+        deals=[deal.number for deal in game.deals(seat) if deal.stage in ANSWERED],
+        goals=[goal.name for goal in game.goals(seat) if not goal.is_open],
+    )
+
+
+def results_of(game: Game, seat: str) -> list[CardResult]:
+    """Return the results of a seat's cards so far."""
+    return game.cabinets[seat].ledger.told if seat in game.cabinets else []
+
+
+def news(game: Game, seat: str, since: Cursor, numbers: bool) -> list[Item]:
+    """Return a seat's news after a cursor, oldest first. Without `numbers`, results do not state their effects."""
+    found = [result_item(game, one, numbers) for one in results_of(game, seat)[since.results :] if is_reported(one)]
+    found += [deal_item(deal) for deal in game.deals(seat) if deal.stage in ANSWERED and deal.number not in since.deals]
+    events = list(public_events(game, seat, game.events[since.events :]))
+    if len(events) > MOST_EVENTS:
+        left_out = {"kind": "event", "text": f"({len(events) - MOST_EVENTS} earlier events are left out.)"}
+        events = [{"day": events[0]["day"], **left_out}, *events[-MOST_EVENTS:]]
+    found += events
+    for goal in game.goals(seat):
+        if goal.decided is not None and goal.name not in since.goals:
+            text = f"Goal {'reached' if goal.is_won else 'missed'}: {goal_facts(game, goal)['title']}."
+            found.append({"day": goal.decided.isoformat(), "kind": "goal", "text": text})
+    return sorted(found, key=lambda item: item["day"])
+
+
+def is_reported(result: CardResult) -> bool:
+    """Return whether a card's result is news. The chronicle reports what follows from decisions of the model."""
+    return result.part != LEFT and not result.card.startswith(ASKED)
+
+
+def result_item(game: Game, result: CardResult, numbers: bool) -> Item:
+    """Describe the result of an answer."""
+    words = {"whom": with_article(state_name(game, result.whom)) if result.whom else "", "what": ""}
+    title, text = (filled(localised_text(one, "", game.names.language), words) for one in (result.title, result.text))
+    moved = changes_text(result.moves, result.season) if numbers else ""
+    text = f'Result of "{title}": {text}' + (f" ({moved})" if moved else "")
+    return {"day": date.fromordinal(result.day).isoformat(), "kind": "result", "text": text}
+
+
+def deal_item(deal: Deal) -> Item:
+    """Describe the answer to one of the seat's offers, or to an offer to it. The chronicle only has it on the next day."""
+    text = f"{ANSWERED[deal.stage]}: {deal.text.rstrip('.')}."
+    return {"day": deal.opened.isoformat(), "kind": "deal", "text": text, "is_agreed": deal.stage != "refused"}
+
+
+def public_events(game: Game, seat: str, events: list[ChronicleEvent]) -> Iterator[Item]:
+    """Yield the events that the window's log shows, without the seat's own offers and the rejected appeals of outsiders."""
+    for event in events:
+        if event.is_quiet or (event.kind in ON_OFFERS and seat in event.states):
+            continue
+        if event.kind == "appeal inadmissible" and event.who not in (seat, *game.snapshot.members()):
+            continue
+        item: Item = {"day": event.date.isoformat(), "kind": "event", "text": f"{event.text.rstrip('.')}."}
+        if event.kind in ON_MOTIONS and event.subject > 0:
+            item["motion"] = event.subject
+            item["text"] = f"Motion {event.subject}: {item['text']}{ministers_vote(game, seat, event)}"
+        yield item
+
+
+def ministers_vote(game: Game, seat: str, event: ChronicleEvent) -> str:
+    """Return a sentence on how a seat's ministers voted on the motion that an event decides, or ""."""
+    rulings = game.rulings if event.kind != ON_MOTIONS[0] else []
+    for vote in (vote for one in rulings if (one.serial, one.day) == (event.subject, event.day) for vote in one.votes):
+        if vote.state == seat and vote.chosen_by != kinds.DECIDERS[kinds.BY_PERSON] and vote.choice in MINISTERS_DID:
+            return f" Your ministers {MINISTERS_DID[vote.choice]}."
+    return ""

@@ -1,0 +1,292 @@
+"""A game as a text player sees it: one view per seat, with news, switches for numbers and names, and counts of illegal moves."""
+
+import json
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any, Literal, NamedTuple
+
+from sim.game.turns import descriptions
+from sim.game.turns.questions import FORECASTS, PASS, VOTE, Description, IllegalMove, Move, Question
+from sim.game.turns.saved_schedule import read_note
+from sim.game.turns.table import Table
+from sim.scenario.errors import quote
+from sim.seats import briefing, explanation, law
+from sim.seats.masking import Mask
+from sim.seats.news import cursor_now, news
+from sim.seats.records import LONGEST_MESSAGE, MOST_MESSAGES, NOTE, Counts, Message, SeatRecord, SessionRecord
+
+Names = Literal["real", "masked"]
+STRIKES = 2
+"""The illegal moves in a row after which a seat passes."""
+
+
+class SeatError(ValueError):
+    """A request that cannot be met. Nothing has changed, and the message is fit for the player to read."""
+
+
+class View(NamedTuple):
+    """What one seat is shown, as text and as JSON data. With masked names, every field is masked.
+
+    Attributes:
+        moves: The ids of the moves in the text; empty unless it shows a question.
+    """
+
+    seat: str
+    text: str
+    facts: dict[str, Any]
+    moves: tuple[str, ...] = ()
+
+
+class Played(NamedTuple):
+    """The result of `SeatSession.play`.
+
+    Attributes:
+        is_legal: Whether the move was made.
+        text: Why it was not, with the legal moves; "" if it was.
+        legal: The ids of the moves that are still open after an illegal one.
+        has_passed: Whether this illegal move was the second in a row, so that the seat has passed.
+    """
+
+    is_legal: bool
+    text: str = ""
+    legal: tuple[str, ...] = ()
+    has_passed: bool = False
+
+
+class SeatSession:
+    """Shows a table's questions to text players and takes their moves.
+
+    Methods take a `seat` as the player knows it, so masked if names are. It defaults to the seat whose turn it is. They raise
+    `SeatError` for an unknown one.
+
+    Attributes:
+        mask: The replacements of names, or None.
+    """
+
+    def __init__(self, table: Table, numbers: bool = True, names: Names = "real") -> None:
+        """Attach to a table. A loaded game continues its messages, counts and news.
+
+        Args:
+            numbers: Whether to show printed effects and chances. Meters and prices are always shown.
+            names: "masked" replaces the names of states, places and people, and the years.
+
+        Raises:
+            ValueError: `names` is unknown, or the game has no player.
+            SaveError: The record of an earlier session is damaged.
+        """
+        if names not in ("real", "masked"):
+            raise ValueError(f'names must be "real" or "masked", not {names!r}')
+        self.table, self.game, self.numbers = table, table.game, numbers
+        if not self.game.seats.people:
+            raise ValueError("this game has only spectators, so there is no seat to play")
+        self.mask = Mask(self.game) if names == "masked" else None
+        self.record = read_note(self.game, NOTE, SessionRecord, "the save") or SessionRecord()
+        for seat in self.game.seats.people:
+            if seat not in self.record.seats or self.record.seats[seat].read.events > self.game.seen_events:
+                self.record.seats[seat] = SeatRecord(read=cursor_now(self.game, seat, len(self.record.messages)))
+
+    @property
+    def seats(self) -> tuple[str, ...]:
+        """All seats of the game, including those that are out."""
+        return tuple(map(self._id, self.game.seats.people))
+
+    @property
+    def turn(self) -> str | None:
+        """The seat that is asked, or None when the game is over."""
+        question = self.table.question
+        return None if question is None else self._id(question.seat)
+
+    @property
+    def is_over(self) -> bool:
+        """Whether no question is left."""
+        return self.table.question is None
+
+    def counts(self, seat: str | None = None) -> Counts:
+        """Return a seat's legal and illegal moves, its forced passes and the characters that it was given."""
+        return self.record.seats[self._seat(seat)].counts
+
+    def score(self, seat: str | None = None) -> float:
+        """Return a seat's score so far, from 0 to 100."""
+        return self.table.score(self._seat(seat))
+
+    def briefing(self, seat: str | None = None) -> View:
+        """Return the story of the start and the rules of play."""
+        who = self._seat(seat)
+        return self._deliver(who, Description(briefing.briefing(self.game, who, self.numbers), {}))
+
+    def view(self, seat: str | None = None, initiatives: bool = False) -> View:
+        """Return a seat's news, messages, situation and question, or its result once its game is over.
+
+        The news covers the time since the view before its last move, so looking twice shows the same.
+
+        Args:
+            initiatives: Also list the moves that are open at any time, such as tabling a motion or giving aid.
+        """
+        who, game, question = self._seat(seat), self.game, self.table.question
+        record = self.record.seats[who]
+        items = news(game, who, record.read, self.numbers)
+        lines = ["News:", *(f"- {item['day']} {item['text']}" for item in items)] if items else []
+        facts: dict[str, Any] = {"day": game.today.isoformat(), "news": items}
+        moves: tuple[Move, ...] = ()
+        if question is None or game.is_out(who):
+            parts = [briefing.outcome(game, who)]
+        elif question.seat != who:
+            parts = [descriptions.situation(game, who), Description(f"It is the turn of {question.seat}.", {})]
+        else:
+            moves = (*question.moves, *(question.initiatives if initiatives else ()))
+            parts = [descriptions.situation(game, who), self._switched(question.matter), self._listing(question, initiatives)]
+        for part in parts:
+            lines.append(part.text)
+            facts |= part.facts
+        unread = self.record.messages[record.read.messages :]
+        messages = [one for one in unread if one.sender != who and one.to in (who, None)]
+        record.shown = cursor_now(game, who, len(self.record.messages))
+        return self._deliver(who, Description("\n".join(lines), facts), moves, messages)
+
+    def play(self, move: str, seat: str | None = None) -> Played:
+        """Play a move by its id. An illegal one changes nothing and is counted; after the second in a row the seat passes.
+
+        Raises:
+            SeatError: The game is over, or it is another seat's turn.
+        """
+        who, question = self._seat(seat), self.table.question
+        if question is None:
+            raise SeatError("the game is over, so no move can be played")
+        if question.seat != who:
+            raise SeatError(f"it is the turn of {self.turn}, not of {self._id(who)}")
+        record, id = self.record.seats[who], move.strip() if self.mask is None else self.mask.unmask(move.strip())
+        if id is None or question.move(id) is None:
+            return self._reject(question, move)
+        try:
+            self._make(record, id)
+        except IllegalMove as refused:  # the move was listed, so this is not the player's mistake
+            return self._not_played(who, move, self._text(refused.reason), refused.legal)
+        record.counts.moves += 1
+        return Played(True)
+
+    def law(self, organisation: str | None = None, seat: str | None = None) -> View:
+        """Return a charter as it stands today, by default that of the scenario's main organisation.
+
+        Raises:
+            SeatError: There is no such organisation today.
+        """
+        known = {self._id(id): id for id in law.organisations(self.game)}
+        wanted = organisation or self._id(self.game.names.organisations[self.game.snapshot.focus])
+        if wanted not in known:
+            raise SeatError(f"there is no organisation {quote(wanted)} today; there are: {', '.join(known) or 'none'}")
+        return self._deliver(self._seat(seat), law.charter(self.game, known[wanted]))
+
+    def explain(self, motion: int | None = None, seat: str | None = None) -> View:
+        """Explain a pending or decided motion with each member's motives; by default the one put to the vote, else the latest.
+
+        Raises:
+            SeatError: There is no such motion.
+        """
+        who, question, known = self._seat(seat), self.table.question, explanation.known_motions(self.game)
+        if not known:
+            raise SeatError("there has been no motion in this game yet")
+        if motion is None:
+            is_voting = question is not None and (question.seat, question.kind) == (who, VOTE)
+            motion = int(question.turn.subject) if question is not None and is_voting else known[-1]
+        if motion not in known:
+            raise SeatError(f"there is no motion {motion}; the latest are {', '.join(map(str, known[-10:]))}")
+        return self._deliver(who, explanation.explain(self.game, who, motion, self.numbers))
+
+    def say(self, text: str, to: str | None = None, seat: str | None = None) -> View:
+        """Pass free text to another seat, or to all. It is kept in the save, is not masked, and never affects the model.
+
+        Raises:
+            SeatError: The text is empty or too long, `to` is not another player, or the game has too many messages.
+        """
+        who = self._seat(seat)
+        others = {self._id(one): one for one in self.game.seats.people if one != who}
+        if to is not None and to not in others:
+            players = f"the other players are {', '.join(others)}" if others else "there is no other player"
+            raise SeatError(f"{quote(to)} cannot read messages: {players}. Computer states respond only to moves, such as offers")
+        if not 0 < len(text.strip()) <= LONGEST_MESSAGE:
+            raise SeatError(f"a message has 1 to {LONGEST_MESSAGE:,} characters, not {len(text.strip()):,}")
+        if len(self.record.messages) >= MOST_MESSAGES:
+            raise SeatError(f"this game has {MOST_MESSAGES:,} messages, which is the limit")
+        text = text.strip().encode(errors="replace").decode()  # JSON can carry half a surrogate pair, which no file can hold
+        self.record.messages.append(Message(day=self.game.today, sender=who, to=others.get(to or ""), text=text))
+        readers = [others[to]] if to is not None else [*others.values()]
+        said = f"Sent to {', '.join(readers)}." if readers else "Recorded in the save. There is no other player to read it."
+        return self._deliver(who, Description(said, {"to": readers}))
+
+    def save(self, path: str | Path, title: str = "", number: int | None = None) -> Path:
+        """Write an ordinary save that also holds the messages and counts. The arguments and errors are those of `Table.save`."""
+        self.game.notes[NOTE] = self.record.model_dump(mode="json")
+        return self.table.save(path, title, number)
+
+    def _seat(self, seat: str | None) -> str:
+        """Return the real id of a seat."""
+        people, question = self.game.seats.people, self.table.question
+        if seat is None:
+            return people[0] if question is None else question.seat
+        if seat not in self.seats:
+            raise SeatError(f"there is no seat {quote(seat)}; the seats are {', '.join(self.seats)}")
+        return people[self.seats.index(seat)]
+
+    def _id(self, id: str) -> str:
+        return id if self.mask is None else self.mask.move_id(id)
+
+    def _text(self, text: str) -> str:
+        return text if self.mask is None else self.mask.text(text)
+
+    def _switched(self, described: Description) -> Description:
+        """Apply the switch `numbers`."""
+        return described if self.numbers else Description(described.plain, without_forecasts(described.facts))
+
+    def _listing(self, question: Question, initiatives: bool) -> Description:
+        """Describe the legal moves."""
+        lines, found = [], []
+        for title, moves in (("Moves:", question.moves), ("Initiatives:", question.initiatives if initiatives else ())):
+            lines += [title] if moves else []
+            for move in moves:
+                text, facts, _ = self._switched(move.description)
+                lines.append(f"- {move.id}: {text}")
+                hidden = ("acceptance",) if facts.get("to_player") else ()  # it would be the answer of that player's ministers
+                shown = {key: value for key, value in facts.items() if key not in hidden}
+                found.append({"id": move.id, "category": move.category, "text": text, **shown})
+        return Description("\n".join(lines), {"kind": question.kind, "moves": found})
+
+    def _deliver(self, seat: str, shown: Description, moves: Iterable[Move] = (), messages: Iterable[Message] = ()) -> View:
+        """Mask a description, put the messages in front of it, and count its characters."""
+        facts = dict(shown.facts if self.mask is None else self.mask.data(shown.facts))
+        said = [{"day": self._text(f"{one.day}"), "from": self._id(one.sender), "text": one.text} for one in messages]
+        # Quoting keeps a message on one line, so that another player cannot imitate the game's own text.
+        lines = [f"Message from {one['from']} ({one['day']}): {json.dumps(one['text'], ensure_ascii=False)}" for one in said]
+        text = "\n".join([*lines, self._text(shown.text)])
+        self.record.seats[seat].counts.characters += len(text)
+        return View(self._id(seat), text, facts | ({"messages": said} if said else {}), tuple(self._id(one.id) for one in moves))
+
+    def _make(self, record: SeatRecord, id: str) -> None:
+        """Play a legal move, after which the seat's news begins where its last view ended."""
+        self.table.play(id)
+        record.read, record.illegal_in_a_row = record.shown or record.read, 0
+
+    def _reject(self, question: Question, move: str) -> Played:
+        """Count an illegal move, and pass if it is the second in a row."""
+        record = self.record.seats[question.seat]
+        record.counts.illegal += 1
+        record.illegal_in_a_row += 1
+        if record.illegal_in_a_row < STRIKES:
+            reason = "it is not a legal move. Nothing has changed, but another illegal move will count as a pass"
+            return self._not_played(question.seat, move, reason, [one.id for one in question.moves])
+        self._make(record, PASS)
+        record.counts.forced_passes += 1
+        reason = "it is not a legal move. That was the second in a row, so you have passed"
+        return self._not_played(question.seat, move, reason, ())._replace(has_passed=True)
+
+    def _not_played(self, seat: str, move: str, reason: str, legal: Iterable[str]) -> Played:
+        ids = tuple(map(self._id, legal))
+        text = f"{quote(move)} was not played: {reason}." + (f" Legal moves: {', '.join(ids)}" if ids else "")
+        self.record.seats[seat].counts.characters += len(text)
+        return Played(False, text, ids)
+
+
+def without_forecasts(data: Any) -> Any:
+    """Return facts without their printed effects and chances (`FORECASTS`)."""
+    if isinstance(data, Mapping):
+        return {key: without_forecasts(value) for key, value in data.items() if key not in FORECASTS}
+    return [without_forecasts(value) for value in data] if isinstance(data, list) else data
