@@ -223,6 +223,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("no-route", "meaning", "no route links the ends of a supply line", "declare one under `routes`"),
     CodeInfo("no-lift", "meaning", "a route or supply line belongs to a state without lift", "give the state `lift`"),
     CodeInfo("two-budgets", "meaning", "a state holds more than one budget", "combine them"),
+    CodeInfo("pays-itself", "meaning", "the holder of a budget contributes to it", "write the amount as `revenue`"),
     CodeInfo("no-territory", "meaning", "a government without territory has a border, town, dispute or land", "remove it"),
     CodeInfo("unknown-flag", "meaning", "there is no such flag", "declare it under `flags` with its first value"),
     CodeInfo("unknown-variable", "meaning", "there is no such variable", "declare it under `variables` with its first value"),
@@ -353,13 +354,13 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "wrong-unit",
         "meaning",
-        "a GDP in billions or a population in millions, where plain USD and persons are needed",
-        "write the number in full, as shown in the message",
+        "a GDP in billions or a population in millions, where plain USD and persons are needed; or a budget in plain USD",
+        "write the number as shown in the message",
     ),
     CodeInfo(
         "swapped-coordinates",
         "meaning",
-        "the latitude and longitude of a capital are swapped: it is outside its own land",
+        "the latitude and longitude of a capital, town, base, place or outline are swapped",
         "swap them",
     ),
     CodeInfo("land-of-two", "meaning", "a map piece is assigned to two states", "assign it to only one"),
@@ -417,6 +418,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "check whether the condition is too weak or the rate too high",
     ),
     CodeInfo("never-decided", "dynamic", "its decider never goes through with it", "raise its boldness, or lower what deters it"),
+    CodeInfo("ending-never-seen", "dynamic", "none of the runs had this ending", "review its condition and the earlier endings"),
     CodeInfo("option-never-taken", "dynamic", "the option was never chosen", "review its `weight` and its condition"),
     CodeInfo(
         "instrument-never-used",

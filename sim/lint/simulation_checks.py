@@ -17,6 +17,7 @@ from sim.lint.finding import CERTAIN, LIKELY, POSSIBLE, Finding
 from sim.lint.reachability import Reachability, rate_of
 from sim.lint.trial_options import DynamicCheckOptions
 from sim.scenario.build import Start, build
+from sim.scenario.evaluate import read_out
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.charters import MEASURES
 from sim.scenario.models.effects.choices import Choice
@@ -51,6 +52,7 @@ class Sample:
     taken: set[tuple[int, int]] = field(default_factory=set)
     """The (event, zero-based option) indices of every choice that was made."""
     faults: list[tuple[int, str, int]] = field(default_factory=list)
+    endings: set[str | None] = field(default_factory=set)
 
 
 def dynamic_findings(loaded: LoadedScenario, trial: DynamicCheckOptions) -> list[Finding]:
@@ -61,6 +63,7 @@ def dynamic_findings(loaded: LoadedScenario, trial: DynamicCheckOptions) -> list
     _tell_faults(view, sample)
     _tell_events(view, sample, trial)
     _tell_options(view, sample, trial)
+    _tell_endings(view, sample, trial)
     _tell_instruments(view, sample, trial)
     _tell_stuck(view, sample, trial)
     return view.findings
@@ -85,6 +88,7 @@ def sample_runs(start: Start, trial: DynamicCheckOptions) -> Sample:
                 sample.faults.append((run.seed, run.fault, run.day))
                 break
         sample.fired[number] = run.space.world.events["fired"][: sample.fired.shape[1]] > 0
+        sample.endings.add(read_out(start, run.space.world).ending)
         _note_stuck(looks, sample.stuck)
         trial.progress(number + 1, trial.runs)
     return sample
@@ -191,6 +195,16 @@ def _choices(view: LintContext) -> Iterator[tuple[str, int, Choice]]:
             body = effect.body()
             if isinstance(body, Choice):
                 yield name, number, body
+
+
+def _tell_endings(view: LintContext, sample: Sample, trial: DynamicCheckOptions) -> None:
+    """Report endings that no run had."""
+    for name in view.scenario.endings:
+        if name not in sample.endings:
+            path = ("endings", name)
+            message = f"none of {trial.runs} runs had this ending{_at_most(trial.runs)}"
+            hint = "review its condition and the earlier endings, unless only a player is meant to reach it"
+            view.tell("ending-never-seen", path, message, hint, confidence=POSSIBLE, because=path, at_key=True)
 
 
 def _tell_instruments(view: LintContext, sample: Sample, trial: DynamicCheckOptions) -> None:

@@ -22,6 +22,7 @@ MEANING = {
     "atrocities": "a government kills its own people",
     "breach": "a member breaks the charter",
 }
+OTHERWISE = "otherwise"
 HOW = {
     "consensus": "by consensus", "silence": "unless a member objects in time", "unanimity": "unanimously",
     "majority": "by majority", "leader": "by the leading power",
@@ -54,17 +55,16 @@ def sentences(charter: Charter, names: Names, organisation: str, day: int) -> It
     def cited(function: str) -> str:
         return f"[{names.article(place, law.FUNCTIONS.index(function) + 1, day)}]"
 
-    for case, meaning in MEANING.items():
+    for case, meaning in (MEANING | {OTHERWISE: "any other crisis in a member state"}).items():
         measures = charter.measures_in(case)
-        wider = charter.power_in(law.WIDER.get(case, ""))
-        if not measures or (case not in charter.in_case_of and charter.power_in(case) == wider):
+        if not measures or case not in charter.in_case_of:
             continue
         top, power = measures[-1], charter.power_in(case)
         up_to = f"up to {display_name(top)}" if power and isinstance(power.may, str) else ", ".join(map(display_name, measures))
         needs = charter.needs_in(case)
         after = f", after {' and '.join(needs)}" if needs else ""
         decided = how(charter.vote_on(MATTER[top]), charter, power.by if power else None) if top in MATTER else "on request"
-        yield f"{meaning}: {up_to}, {decided}{after} {cited(case)}"
+        yield f"{meaning}: {up_to}, {decided}{after}" + ("" if case == OTHERWISE else f" {cited(case)}")
     for matter, vote in charter.votes.items():
         if vote.veto:  # also where no case above leads to such a vote
             yield f"{'any other matter' if matter == 'default' else display_name(matter)}: {how(vote, charter)}"

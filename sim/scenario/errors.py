@@ -150,6 +150,10 @@ def nearest(word: object, candidates: Iterable[object], n: int = 3) -> tuple[str
     return tuple(name for farness, name in ranked[:n] if -farness >= NEAR)
 
 
+MOST_LISTED = 10
+"""The most ids that a remedy lists."""
+
+
 def did_you_mean(word: object, candidates: Iterable[object]) -> str | None:
     """Return a suggestion such as `did you mean "stability"?` with up to three similarly close candidates, or None.
 
@@ -165,6 +169,13 @@ def did_you_mean(word: object, candidates: Iterable[object]) -> str | None:
     best = _closeness(wanted, _plain(near[0]))
     *others, last = (quote(name) for name in near if best - _closeness(wanted, _plain(name)) <= AS_NEAR)
     return f"did you mean {', '.join(others)} or {last}?" if others else f"did you mean {last}?"
+
+
+def declare_or_use(sections: Iterable[str], candidates: Iterable[object]) -> str:
+    """Return the remedy for an id that resembles none of the candidates, which are the keys of some sections."""
+    names = [*map(str, candidates)]
+    declare = f"declare it under {' or '.join(f'`{section}`' for section in sections)}"
+    return f"{declare}, or use {'one of ' * (len(names) > 1)}{', '.join(names)}" if 0 < len(names) <= MOST_LISTED else declare
 
 
 def _plain(word: str) -> str:

@@ -165,7 +165,10 @@ def examine(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = (),
         is_own = "cards" in layers[-1].written.data or any(change.startswith("cards") for change in changes)
         if not (is_played or is_own or has_hidden_events(written)):
             written.drop(("cards",))
-        return made_once((file, changes, "cards" in written.data), documents, lambda: _examined(written, layers, file, changes))
+        # A picture or borders that cannot be used leave an error but no document.
+        unusable = tuple(fault for layer in layers for fault in layer.written.warnings)
+        key = (file, changes, "cards" in written.data, unusable)
+        return made_once(key, documents, lambda: _examined(written, layers, file, changes))
     except ScenarioError as error:
         return ExaminedScenario(error.faults)
 

@@ -6,6 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from sim.scenario.errors import ScenarioError
+from sim.scenario.reader.attachments import attached_files
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import ENDINGS, MAIN_FILE, can_be_a_name, find, find_beside, find_shipped
 
@@ -38,7 +39,7 @@ class WatchedFiles:
             self._stamps.setdefault(path, _stamp(path))
 
     def _follow(self, main: Path) -> None:
-        """Record a main file, its includes and its parents. Raises ScenarioError if it cannot be parsed."""
+        """Record a main file, its includes, attachments and parents. Raises ScenarioError if it cannot be parsed."""
         self._add(main)
         if main.resolve() in self._followed:
             return
@@ -46,7 +47,12 @@ class WatchedFiles:
         data = read(main).data
         if not isinstance(data, dict):
             return
-        self._add(*(main.parent / name for name in _names(data.get("include"))))
+        included = [main.parent / name for name in _names(data.get("include"))]
+        self._add(*included)
+        for file in (main, *filter(self._stamps.get, included)):
+            with suppress(ScenarioError):
+                if isinstance(part := read(file).data, dict):
+                    self._add(*attached_files(part, main.parent))
         for name in _names(data.get("extends")):
             self._add(*(main.parent / f"{name}{ending}" for ending in ("", f"/{MAIN_FILE}", *ENDINGS)))
             with suppress(ScenarioError):

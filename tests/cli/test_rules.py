@@ -23,6 +23,10 @@ def test_the_law_of_an_organisation_on_a_day(capsys):
     assert "[North Atlantic Treaty 5]" in nato and "[Treaty 4]" not in nato
 
 
+def test_the_power_in_all_other_cases_is_printed(capsys):
+    assert "any other crisis in a member state: up to aid, by consensus" in told(capsys, "real-timeline", "CSTO")[1]
+
+
 def test_as_json(capsys):
     _, text, _ = told(capsys, "tutorial", "COMPACT", "--json")
     found = json.loads(text)

@@ -15,6 +15,12 @@ CHANGES = {
     "a missing parent": ({"scenario.yaml": "extends: base"}, "base.yaml"),
     "a missing parent folder": ({"scenario.yaml": "extends: [tutorial, base]"}, "base/scenario.yaml"),
     "an include of a parent": ({"scenario.yaml": "extends: base", "base.yaml": "include: [more.yaml]"}, "more.yaml"),
+    "borders": ({"scenario.yaml": "map: {borders: lines.geojson}", "lines.geojson": "{}"}, "lines.geojson"),
+    "a missing picture of an include": (
+        {"scenario.yaml": "include: [more.yaml]", "more.yaml": "bookmarks: {start: {scene: art/a.png}}"},
+        "art/a.png",
+    ),
+    "a flag of a parent": ({"scenario.yaml": "extends: base", "base.yaml": "states: {A: {flag: {picture: a.svg}}}"}, "a.svg"),
     "a cycle": ({"scenario.yaml": "extends: base", "base.yaml": "extends: scenario"}, "base.yaml"),
 }
 

@@ -83,6 +83,20 @@ def test_a_force_shrinks_to_the_free_lift_and_frees_it_when_it_is_home():
     assert run["troops_abroad(BIG)"] == 0
 
 
+@pytest.mark.parametrize(("effects", "days", "troops"), [("", 35, 3000), (f"{SHUT}, {{set: {{lift: BIG, to: 7}}}}", 70, 1500)])
+def test_a_force_that_the_council_grants_goes_by_the_open_route(effects, days, troops):
+    marines = "units: {marines: {organisation: PACT, owner: BIG, name: Marines, force: rapid_reaction_force, personnel: 20000}}\n"
+    rising = "{kind: insurgency, target: ISL, intensity: 0.9, men: 8000, until: 2000-09-01, ends: held}"
+    run = Run(SEA + marines, effects, f"  rising: {{at: 2000-01-15, crisis: {rising}}}\n", seed=2).until("2000-02-01")
+    force, contingent = run.world.deployments[0], run.world.contingents[0, BIG]
+    assert run["granted(rising) == 'rapid_reaction_force'"]
+    assert (contingent.route, contingent.troops, run["lift_free(BIG)"]) == (contingents.SEA, troops, 0)
+    assert days <= contingent.arrives - force.decided <= days + 7
+    assert run.until(int(contingent.arrives) - 1)["troops_sent(BIG, ISL)"] == 0
+    assert run.until(int(contingent.arrives) + 1).told(kinds.E_ARRIVED) == [f"{troops:,} troops of Bigland arrive in Isla"]
+    assert (run.until("2001-06-01")["deployed(PACT)"], run["lift_free(BIG)"]) == (0, 1)
+
+
 def test_a_force_waits_for_lift():
     run = with_flood("{set: {lift: BIG, to: 3}}", "  ships: {at: 2000-03-01, do: [{shift: {lift: BIG, by: 2}}]}\n")
     force = send(run, 4000.0)

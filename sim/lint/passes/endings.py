@@ -27,6 +27,19 @@ def endings_that_never_hold(view: LintContext) -> None:
             hint = "move it up, or narrow the earlier condition; `replace: [endings]` drops inherited endings"
         else:
             earlier[name] = negated(rows)
+            if ending.condition is None:
+                _report_early_default(view, name)
+                return
             continue
         message = f"this ending can never be reached: {cause}"
+        path = ("endings", name)
+        view.tell("ending-never-holds", path, message, hint, confidence=CERTAIN, about=path, at_key=True)
+
+
+def _report_early_default(view: LintContext, name: str) -> None:
+    """Report the endings after one without a condition, once and at that one, which may be the only one in a mod's file."""
+    names = [*view.scenario.endings]
+    if later := names[names.index(name) + 1 :]:
+        message = f"this ending has no condition and always matches, so {', '.join(later)} can never be reached"
+        hint = "give it a `condition`, or move it to the end; `replace: [endings]` drops inherited endings"
         view.tell("ending-never-holds", ("endings", name), message, hint, confidence=CERTAIN, at_key=True)

@@ -1,7 +1,7 @@
 """Check the use of the map: unknown pieces, misplaced capitals and states without territory."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from math import radians
 from typing import Any
 
@@ -81,14 +81,18 @@ def land_of_two_states(view: LintContext) -> None:
             view.tell("land-of-two", path, message, hint, confidence=CERTAIN)
 
 
+def pieces_of(view: LintContext, held: Lands, states: Iterable[str]) -> list[int]:
+    """Return the indices of the shipped pieces that form the territory of some states."""
+    own = {piece for state in states for piece in (state, *view.scenario.map.shown_as.get(state, ()))}
+    return [index for index, of in enumerate(zip(held.pieces, held.owners, strict=True)) if not own.isdisjoint(of)]
+
+
 def swapped_capitals(view: LintContext) -> None:
     """Report capitals that are outside their state but would be inside it with latitude and longitude swapped."""
-    held, shown = lands(), view.scenario.map.shown_as
-    if held is None:
+    if (held := lands()) is None:
         return
     for name, state in view.scenario.states.items():
-        own = {name, *shown.get(name, ())}
-        pieces = [index for index, of in enumerate(zip(held.pieces, held.owners, strict=True)) if not own.isdisjoint(of)]
+        pieces = pieces_of(view, held, [name])
         latitude, longitude = state.capital.latitude, state.capital.longitude
         if not pieces or abs(longitude) > NORTH_POLE or (outlines := borders()) is None:
             continue
@@ -200,6 +204,8 @@ def states_without_land(view: LintContext) -> None:
     held, states = lands(), view.scenario.states
     if held is None or not any(state.playable for state in states.values()):
         return
+    if any(fault.key == "bad-border" for fault in view.written.warnings):
+        return  # the land may be in the outlines that could not be read
     entry, known = view.scenario.map, held.with_regions(view.scenario.map.regions).known()
     owners = {owner for name, piece in entry.pieces.items() if name in known for owner in (piece.owner or {}).values()}
     seen = known | set(entry.shown_as) | owners | {state for state, piece in _split_off(view) if piece in known}
@@ -209,4 +215,6 @@ def states_without_land(view: LintContext) -> None:
     shown = ", ".join(without[:SHOWN]) + (f" and {len(without) - SHOWN} more" if len(without) > SHOWN else "")
     message = f"the map has no territory for {shown}: only the capital is shown"
     hint = f"give each some pieces of the map: map: {{shown_as: {{{without[0]}: [...]}}}}"
+    if spare := [region.id for region in entry.regions if region.owner not in states and region.id not in held.known()]:
+        hint = f"if the outline {spare[0]} is meant for {without[0]}, give it that id; otherwise {hint}"
     view.tell("no-land", ("states", without[0]), message, hint, confidence=POSSIBLE, at_key=True)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN, LIKELY
-from sim.scenario.errors import ScenarioError, quote
+from sim.scenario.errors import Diagnostic, ScenarioError, quote
 from sim.scenario.merging.override import overridden
 from sim.scenario.models.encoder import Lookup
 from sim.scenario.models.introspection import fields_of
@@ -15,6 +15,9 @@ from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
+from sim.scenario.validation.check_resources import check_choices
+from sim.scenario.validation.context import ValidationContext
+from sim.scenario.validation.references import reference_errors
 
 OF_A_CRISIS = {
     "end_crisis": "of",
@@ -92,9 +95,20 @@ def overrides_of_expectations(view: LintContext) -> None:
     """Report invalid `set` overrides in expectations."""
     for name, expect in view.scenario.expect.items():
         for index, text in enumerate(expect.set):
-            for fault in overridden(MergedSource(deepcopy(view.written.data), dict(view.written.origins)), [text]):
+            changed = MergedSource(deepcopy(view.written.data), dict(view.written.origins))
+            for fault in overridden(changed, [text]) or _forced_choice_errors(view, changed):
                 path = ("expect", name, "set", index)
                 view.tell(fault.key, path, fault.message, fault.suggestion, confidence=CERTAIN, severity="error")
+
+
+def _forced_choice_errors(view: LintContext, changed: MergedSource) -> list[Diagnostic]:
+    """Return the errors in the choices that an override has forced."""
+    forced = changed.data.get("choices")
+    written = forced.items() if isinstance(forced, dict) else ()
+    added = {event: str(option) for event, option in written if view.scenario.choices.get(event) != option}
+    review = ValidationContext(view.scenario.model_copy(update={"choices": added}), changed)
+    check_choices(review)
+    return review.faults + [fault for fault in reference_errors(changed) if fault.path[:1] == ("choices",)] if added else []
 
 
 def files_not_included(view: LintContext) -> None:

@@ -8,7 +8,9 @@ from collections.abc import Callable, Iterable
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN, Finding
 from sim.lint.passes.attacks import crises_that_cannot_begin
+from sim.lint.passes.budgets import payments_in_dollars, payments_to_oneself
 from sim.lint.passes.cards import cards_never_dealt, cards_waiting_in_vain, cards_with_empty_claims
+from sim.lint.passes.coordinates import swapped_outlines, swapped_points
 from sim.lint.passes.effects import clauses_without_use, effects_of_nothing
 from sim.lint.passes.endings import endings_that_never_hold
 from sim.lint.passes.events import always_true_conditions, dead_events, unused_own
@@ -57,9 +59,13 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     verdicts_of_players,
     overrides_of_expectations,
     figures_in_another_unit,
+    payments_in_dollars,
+    payments_to_oneself,
     lands_of_the_map,
     land_of_two_states,
     swapped_capitals,
+    swapped_points,
+    swapped_outlines,
     states_without_land,
     land_of_another_country,
     land_that_nobody_gets,

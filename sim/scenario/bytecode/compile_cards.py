@@ -195,7 +195,10 @@ def compile_cards(
             own = scenario.bookmarks[card.bookmark].places if card.bookmark in scenario.bookmarks else {}
             if card.place not in (*own, *towns, CAPITAL, EDGE):
                 message = f"neither the bookmark nor a state has a place {quote(card.place)}"
-                missteps.append(ScriptError("unknown-town", (*path, "place"), message, did_you_mean(card.place, [*own, *towns])))
+                add = f"add it to bookmarks.{card.bookmark}.places as [longitude, latitude]"
+                near = did_you_mean(card.place, [*own, *towns])
+                hint = f"{near} Otherwise {add}" if near else f"{add}, or write `{CAPITAL}`"
+                missteps.append(ScriptError("unknown-town", (*path, "place"), message, hint))
     if missteps:
         raise ScenarioError(to_diagnostic(misstep, written) for misstep in missteps)
 

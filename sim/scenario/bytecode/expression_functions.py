@@ -47,3 +47,10 @@ def signature(function: str) -> str:
         operands = [" or ".join(dict.fromkeys(way.takes[index] for way in ways)) for index in range(count)]
         written.append(f"{function}({', '.join(operands)})")
     return " or ".join(written)
+
+
+def conversion(found: str | None, needed: str, source: str) -> str | None:
+    """Return the remedy for the text `source` of the type `found` where another type is needed, or None if there is none."""
+    if (found, needed) == (A_TRUTH, A_NUMBER):
+        return "true and false do not count as 1 and 0: use a `variable` that events set, or `count(...)`"
+    return f"compare it, as in `{source} > 0.5`" if (found, needed) == (A_NUMBER, A_TRUTH) else None

@@ -17,6 +17,7 @@ from sim.scenario.bytecode.expression_functions import (
     QUANTIFIER_SIGNATURES,
     QUANTIFIERS,
     WORDS,
+    conversion,
     signature,
 )
 from sim.scenario.bytecode.expression_parser import DAY, NAME, NUMBER, TEXT, TOO_DEEP, ExpressionSyntaxError, parsed
@@ -130,7 +131,8 @@ class _Compiler(Quantifiers):
         """Compile a node that must have the type `sort`."""
         found = self.term(node, register, depth + 1)
         if found.sort not in (None, sort):
-            self.tell("wrong-sort", node, f"{quote(self.source(node))} is {_a(found.sort)}, and {_a(sort)} is needed here")
+            message = f"{quote(self.source(node))} is {_a(found.sort)}, and {_a(sort)} is needed here"
+            self.tell("wrong-sort", node, message, conversion(found.sort, sort, self.source(node)))
 
     def constant(self, node: ast.Constant, register: int) -> ExpressionType:
         """Compile a number, a string or a Boolean literal."""

@@ -14,12 +14,13 @@ from sim.scenario.reader.merged_source import MergedSource
 
 GAME = ("bookmarks", "cards")
 """The sections that only games use."""
-CARD, BOOKMARK, SEAT, GOAL = "card", "bookmark", "seat", "goal"
+CARD, BOOKMARK, SEAT, GOAL, ANSWER = "card", "bookmark", "seat", "goal", "answer"
 REQUIRED = {
     CARD: ("bookmark", "seats", "place", "speaker", "title", "text", "stake", "answers", "leave"),
     BOOKMARK: ("day", "until", "title", "line", "story", "seats"),
     SEAT: ("line", "aims"),
     GOAL: ("title", "won", "lost"),
+    ANSWER: ("title", "works"),
 }
 """Keys that a new entry must have. One with at most half of them is taken as a change of an inherited entry."""
 SIMULATED = (
@@ -48,9 +49,13 @@ def game_entries(data: dict[str, Any]) -> Iterator[tuple[str, KeyPath, dict[str,
 def changes_of_nothing(base: MergedSource, own: MergedSource) -> dict[KeyPath, Diagnostic]:
     """Return an error for each partial entry of `own` that the parents in `base` lack, by path."""
     faults: dict[KeyPath, Diagnostic] = {}
-    for kind, path, entry in game_entries(own.data):
+    cards = _entries(own.data.get("cards"))
+    answers = [
+        (ANSWER, ("cards", name, "answers", key), one) for name, card in cards for key, one in _entries(card.get("answers"))
+    ]
+    for kind, path, entry in (*game_entries(own.data), *answers):
         siblings = base.value(path[:-1]) or {}
-        if not isinstance(siblings, dict) or path[-1] in siblings or (kind in (SEAT, GOAL) and base.value(path[:-2]) is None):
+        if not isinstance(siblings, dict) or path[-1] in siblings or (path[2:] and base.value(path[:-2]) is None):
             continue
         lacking = [key for key in REQUIRED[kind] if key not in entry]
         if 2 * len(lacking) >= len(REQUIRED[kind]):

@@ -54,8 +54,12 @@ class SeatStart(Strict):
     office: Office = Field("minister", description="the portrait that represents the country")
     begins: Levels = Field(MIDDLE, description="accepted for older files; the meters are readings of the world")
     drawn_to: Levels = Field(MIDDLE, description="accepted for older files; the meters are readings of the world")
-    treasury: Annotated[float, Field(ge=0, le=20)] = Field(2.0, description="starting budget, in months of discretionary funds")
-    income: Annotated[float, Field(ge=0, le=5)] = Field(1.0, description="monthly income, in months of discretionary funds")
+    treasury: Annotated[float, Field(ge=0, le=20)] = Field(
+        2.0, description="accepted for older files; money is the state's treasury"
+    )
+    income: Annotated[float, Field(ge=0, le=5)] = Field(
+        1.0, description="accepted for older files; money is the state's treasury"
+    )
     aims: Annotated[dict[Identifier, AimEntry], Field(min_length=1, max_length=7)]
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from sim.scenario.errors import Diagnostic, did_you_mean, quote
+from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
 from sim.scenario.models.protocols import NameIndex, ScenarioView
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -136,6 +136,9 @@ class Lookup:
         other = next((sort for sort in SORTS if sort not in sorts and self.number(sort, name) >= 0), None)
         article = "an" if other and other[0] in "aeiou" else "a"
         hint = f"{name} is {article} {other}" if other else self._called(sorts, name) or did_you_mean(name, candidates)
+        if hint is None and all(sort in (*SORTS, ENDING) for sort in sorts):
+            sections = ["map.pieces" if sort == PIECE else plural(sort) for sort in sorts]
+            hint = declare_or_use(sections, () if EVENT in sorts else candidates)  # events include hidden ones
         return ScriptError(f"unknown-{sorts[0]}", path, message, hint, text, offset)
 
     def _called(self, sorts: Iterable[str], name: str) -> str | None:

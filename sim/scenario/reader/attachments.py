@@ -66,6 +66,12 @@ def embed_files(data: dict[str, Any], origins: Origins, folder: Path | None) -> 
             _leave_out(path, holder)
 
 
+def attached_files(data: dict[str, Any], folder: Path) -> list[Path]:
+    """Return the files within a scenario's folder that its data names, whether or not they exist."""
+    names = (PureWindowsPath(holder[path[-1]]) for path, holder in _named_files(data))
+    return [folder.joinpath(*name.parts) for name in names if str(name).isprintable() and not (name.anchor or ".." in name.parts)]
+
+
 def _leave_out(path: KeyPath, holder: dict[Any, Any]) -> None:
     """Drop the key of an unusable file. A flag needs content, so it becomes blank."""
     if path[-1] == "picture":

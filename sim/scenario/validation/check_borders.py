@@ -16,13 +16,16 @@ def check_borders(review: ValidationContext) -> None:
     from sim.scenario.border_cutting import cut, invalidity
 
     known, usable = {*shipped_atlas().pieces, *shipped_atlas().owners}, []
+    called = {
+        name.casefold(): f"write {piece}" for name, piece in zip(shipped_atlas().names, shipped_atlas().pieces, strict=True)
+    }
     for region in regions:
         path, before = ("map", "borders", region.id), len(review.faults)
         if reason := invalidity(region.outline):
             review.error("bad-border", path, f"the outline is invalid: {reason}", "redraw it so that it never crosses itself")
         for name in region.within:
             if name not in known:
-                hint = did_you_mean(name, known) or "the guide lists the pieces of the map"
+                hint = called.get(name.casefold()) or did_you_mean(name, known) or "the guide lists the pieces of the map"
                 review.error("unknown-land", path, f"`within` names {quote(name)}, which the shipped map lacks", hint)
         if len(review.faults) == before:
             usable.append(region)

@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Container, Iterable, Iterator
 from typing import Any
 
-from sim.scenario.errors import Diagnostic, did_you_mean, quote
+from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
 from sim.scenario.models.suggestions import id_called
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -159,7 +159,8 @@ def _bad_pair(written: MergedSource, path: KeyPath, key: str, states: Collection
     for part in dict.fromkeys(parts):
         if part not in states:
             message = f"{dotted(path)}: there is no state {quote(part)}"
-            faults.append(written.fault("unknown-state", path, message, did_you_mean(part, states), at_key=True))
+            hint = did_you_mean(part, states) or declare_or_use(STATES, states)
+            faults.append(written.fault("unknown-state", path, message, hint, at_key=True))
     return faults
 
 
@@ -233,5 +234,5 @@ def _unknown(written: MergedSource, path: KeyPath, name: str, sections: tuple[st
     words = " or ".join(SINGULAR[section] for section in sections)
     message = f"{dotted(path[:-1] if at_key else path)}: there is no {words} {quote(name)}"
     key = f"unknown-{SINGULAR[sections[0]]}"
-    called = id_called(written, name, sections)
-    return written.fault(key, path, message, called or did_you_mean(name, candidates), at_key=at_key)
+    hint = id_called(written, name, sections) or did_you_mean(name, candidates) or declare_or_use(sections, candidates)
+    return written.fault(key, path, message, hint, at_key=at_key)

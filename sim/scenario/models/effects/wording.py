@@ -66,7 +66,8 @@ def amount_of(reader: Reader, row: Instruction, money: bool = False, unit: str |
     value = row.x
     is_share = not money and value != int(value) if unit is None else unit == "share"
     scale = 100.0 if is_share else 1.0
-    size = f"{abs(scale * value):,.1f}".removesuffix(".0")
+    is_small = not is_share and abs(value) < 1.0  # one decimal would turn 0.25 into 0.2, and 0.04 into 0
+    size = f"{abs(value):.2g}" if is_small else f"{abs(scale * value):,.1f}".removesuffix(".0")
     size = reader.say("{} million USD").format(size) if money else size
     if row.op == opcodes.SET:
         return reader.say("to {}").format(f"{MINUS}{size}" if value < 0.0 else size)
