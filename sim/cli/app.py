@@ -41,6 +41,7 @@ COMMANDS: tuple[CommandEntry, ...] = (
     CommandEntry("explain", "explain", "Explain a council decision: votes, motives, article, what would flip it."),
     CommandEntry("play", "play", "Play, watch or replay a scenario in a window."),
     CommandEntry("replay", "replay", "Replay a saved game and verify that it reaches the saved state."),
+    CommandEntry("bench", "programs.bench", "Score a game-playing program on a fixed suite of games, against baselines."),
     CommandEntry("article", "article", "Write the history of a saved game or a run as an encyclopedia article."),
     CommandEntry("shot", "shot", "Render a game screen as an image or as text, without a window."),
     CommandEntry("check", "check", "Validate a scenario and report each error with its location."),

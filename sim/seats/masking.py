@@ -142,7 +142,8 @@ class Mask:
             end = next((end for end in range(len(words), start, -1) if " ".join(words[start:end]) in known), start + 1)
             name = " ".join(words[start:end])
             is_rare = not all(part.lower() in self._names.ordinary for part in name.split("-"))
-            if name in known or (is_rare and (is_inside or start > 0)):
+            is_placed = is_inside or start > 0
+            if name in known or (is_rare and (is_placed or name.isupper())) or (is_placed and name in self._names.ambiguous):
                 masked.append(self._label(name))
             else:
                 masked.append(WORD.sub(lambda word: self._label(word[0]) if word[0] in known else word[0], name))

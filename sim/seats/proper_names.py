@@ -53,15 +53,20 @@ class ProperNames:
         known: Maps a name to its sort and to the id of what it names. The sorts are `state`, `state code`, `people`,
             `capital`, `organisation`, `organisation code`, `place` and `name`. The last two are their own ids.
         ordinary: The words that the scenario writes in lower case, and `GENERIC`.
+        ambiguous: Ordinary words that it also capitalises inside a sentence ("the West"). Only there are they names.
     """
 
     known: dict[str, tuple[str, str]]
     ordinary: frozenset[str]
+    ambiguous: frozenset[str]
 
 
 def is_inside_sentence(text: str, start: int) -> bool:
     """Return whether the word at an offset would be in lower case unless it were a name."""
-    return start >= 2 and text[start - 1] == " " and (text[start - 2].islower() or text[start - 2] in ",;")
+    if start < 2 or text[start - 1] != " ":
+        return False
+    is_after_initial = re.fullmatch(r" [A-Z]\. ", text[max(0, start - 4) : start]) is not None
+    return text[start - 2].islower() or text[start - 2] in ",;" or is_after_initial
 
 
 def proper_names(scenario: Scenario) -> ProperNames:
@@ -75,7 +80,10 @@ def proper_names(scenario: Scenario) -> ProperNames:
         known.setdefault(name, meaning)
     for name, meaning in _written(texts, ordinary, frozenset(known)):
         known.setdefault(name, meaning)
-    return ProperNames(known, ordinary)
+    inside = {run[0] for _, text in texts for run in re.finditer(RUN, text) if is_inside_sentence(text, run.start())}
+    return ProperNames(
+        known, ordinary, frozenset(word for word in inside if word.lower() in ordinary and word.lower() not in GENERIC)
+    )
 
 
 def _english(data: Any, path: tuple[str, ...]) -> Iterator[Text]:
@@ -95,13 +103,15 @@ def _english(data: Any, path: tuple[str, ...]) -> Iterator[Text]:
 
 
 def _declared(data: dict[str, Any], texts: list[Text]) -> Iterator[Entry]:
-    """Yield the ids and names of states and organisations, and the names of capitals."""
+    """Yield the ids and names of states and organisations, and the names of capitals and armed groups."""
     for path, text in texts:
         name = re.sub(r"^[Tt]he ", "", text)
         if path[0] == "states" and path[2:] == ("name",):
             yield name, ("state", path[1])
         elif path[0] == "organisations" and path[2] in ("name", "short", "treaty") and name != path[1]:
             yield name, ("organisation", path[1])
+        elif path[0] == "actors" and path[2:] == ("name",):
+            yield name, ("name", name)
     yield from ((id, ("state code", id)) for id in data["states"])
     for id in data.get("organisations", ()):
         yield from ((written, ("organisation code", id)) for written in (id, id.replace("_", " ")))
@@ -129,12 +139,15 @@ def _written(texts: list[Text], ordinary: frozenset[str], declared: frozenset[st
         sort = "place" if is_name and not PLACE_KEYS.isdisjoint(path) else "name"
         for run in re.finditer(RUN, text):
             words, is_inside = run[0].split(), is_inside_sentence(text, run.start())
+            if re.match(r"-(?:19|20)\d\d\b", text[run.end() :]):  # an exercise, such as "Rubezh-2004"
+                yield from [(run[0], (sort, run[0]))] if len(words) > 1 or is_rare(run[0]) else ()
             has_surname = len(words) > 1 and is_rare(words[1]) and words[1] not in declared
             is_sure = is_inside or is_name or has_surname or (len(words) == 1 and text.startswith("'s", run.end()))
             rare = [word for word in words[0 if is_sure else 1 :] if is_rare(word)]
             yield from ((word, (sort, word)) for word in rare)
             pairs = (" ".join(pair) for pair in pairwise(words) if pair[0] in PREFIXES and pair[1] in rare)
             yield from ((pair, (sort, pair)) for pair in pairs)
-            is_phrase = len(words) > 1 and (is_inside or (is_name and words[0] != "The"))
-            if is_phrase and not rare and not GENERIC.issuperset(map(str.lower, words)):
+            is_person = len(rare) == len(words)  # each part keeps its own number, so a surname alone is recognised
+            is_phrase = len(words) > 1 and (is_inside or (is_name and not rare and words[0] != "The"))
+            if is_phrase and declared.isdisjoint(words) and not GENERIC.issuperset(map(str.lower, words)) and not is_person:
                 yield run[0], (sort, run[0])

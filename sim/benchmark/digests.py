@@ -1,0 +1,34 @@
+"""Digests of everything that decides a benchmark's scores, apart from the agent."""
+
+import hashlib
+from functools import cache
+from pathlib import Path
+
+from sim.benchmark.suites import Suite
+
+PACKAGE = Path(__file__).resolve().parents[1]
+UNUSED = frozenset(("cli", "gui", "authoring", "calibration", "experiments", "study", "hindcast", "lint", "mesa"))
+"""Packages that no game runs. Every other one counts, so a new package cannot be forgotten."""
+
+
+@cache
+def rules_digest() -> str:
+    """Return the SHA-256 of the code and cards that a game uses, including the baselines and the wording of questions.
+
+    It is stricter than `sim.compiler.sources.rules_digest`, which covers only compiled functions.
+    """
+    digest = hashlib.sha256()
+    names = (path.relative_to(PACKAGE).as_posix() for ending in ("py", "yaml") for path in PACKAGE.rglob(f"*.{ending}"))
+    for name in sorted(name for name in names if name.partition("/")[0] not in UNUSED):
+        digest.update(name.encode() + b"\0" + (PACKAGE / name).read_bytes().replace(b"\r\n", b"\n") + b"\0")
+    return digest.hexdigest()
+
+
+def scenario_digest(suite: Suite) -> str:
+    """Return the SHA-256 of a suite's scenario text and of the world on each of its starting days, which follows the record."""
+    firsts = {case.bookmark: case for case in suite.cases[: len(suite.starts)]}
+    games = [case.start().game for case in firsts.values()]
+    digest = hashlib.sha256(games[0].beginning.scenario_text)
+    for game in games:
+        digest.update(game.digest().encode())
+    return digest.hexdigest()

@@ -1,0 +1,70 @@
+"""The fixed suites of games. A released suite never changes: add one with a new name instead."""
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from sim.benchmark.errors import BenchmarkError
+from sim.game.turns.table import Table
+
+
+class Case(NamedTuple):
+    """One game of a suite."""
+
+    scenario: str
+    bookmark: str
+    seat: str
+    seed: int
+
+    @property
+    def key(self) -> str:
+        """Identifies the game in a suite, and names its save."""
+        return f"{self.bookmark}-{self.seat}-{self.seed}"
+
+    def start(self) -> Table:
+        """Start the game, with every kind of question put to the seat."""
+        return Table.start(self.scenario, self.seat, self.bookmark, self.seed)
+
+
+@dataclass(frozen=True)
+class Suite:
+    """Some starts, each played `rounds` times.
+
+    Attributes:
+        name: The name with its version, as recorded in results.
+        starts: Bookmarks of `scenario`, each with a seat.
+        first_seed: The seed of the first game. Every game has its own, so that games are independent.
+    """
+
+    name: str
+    scenario: str
+    starts: tuple[tuple[str, str], ...]
+    rounds: int
+    first_seed: int
+
+    @property
+    def cases(self) -> list[Case]:
+        """The games, round by round, so that the first few already cover many starts."""
+        return [
+            Case(self.scenario, bookmark, seat, seed)
+            for seed, (bookmark, seat) in enumerate(self.starts * self.rounds, self.first_seed)
+        ]
+
+
+STARTS_V1 = (
+    ("bloody-january", "KAZ"), ("four-nights-in-june", "KGZ"), ("forty-four-days", "ARM"),
+    ("five-days-in-august", "RUS"), ("who-renews", "UZB"), ("six-signatures", "TJK"),
+    ("bloody-january", "RUS"), ("four-nights-in-june", "UZB"), ("forty-four-days", "BLR"),
+    ("five-days-in-august", "KAZ"), ("who-renews", "KGZ"), ("six-signatures", "ARM"),
+)  # fmt: skip
+SUITES = {
+    suite.name: suite
+    for suite in (Suite("v1", "real-timeline", STARTS_V1, 20, 10_001), Suite("quick-v1", "real-timeline", STARTS_V1, 1, 20_001))
+}
+"""The suites share no seed, so an agent can be developed on `quick-v1` and then measured on `v1`."""
+
+
+def suite_named(name: str) -> Suite:
+    """Return a shipped suite. Raises BenchmarkError for an unknown name."""
+    if name not in SUITES:
+        raise BenchmarkError(f"there is no suite {name!r}; the suites are {', '.join(SUITES)}")
+    return SUITES[name]
