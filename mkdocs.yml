@@ -55,6 +55,7 @@ nav:
       - reference/diagnostics.md
       - reference/result-files.md
       - reference/saves.md
+      - reference/seat-protocol.md
       - reference/result-compatibility.md
       - reference/deprecations.md
   - Explanation:

@@ -40,6 +40,7 @@ COMMANDS: tuple[CommandEntry, ...] = (
     CommandEntry("unpack", "unpack", "Extract a replication archive; with --verify, rerun it and compare."),
     CommandEntry("explain", "explain", "Explain a council decision: votes, motives, article, what would flip it."),
     CommandEntry("play", "play", "Play, watch or replay a scenario in a window."),
+    CommandEntry("seat", "programs.seat", "Let a program or a language model play, over JSON lines or MCP."),
     CommandEntry("replay", "replay", "Replay a saved game and verify that it reaches the saved state."),
     CommandEntry("bench", "programs.bench", "Score a game-playing program on a fixed suite of games, against baselines."),
     CommandEntry("article", "article", "Write the history of a saved game or a run as an encyclopedia article."),

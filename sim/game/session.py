@@ -151,12 +151,16 @@ class Game(GameReadings):
     def goals(self, state: str) -> tuple[Goal, ...]:
         """Return a state's goals so far, oldest first. Raises ValueError for an unknown state.
 
-        A player who is out of the game has lost those that were still open.
+        A player who is out of the game has lost those that were still open, even if the others play on and they come true.
         """
         found = self.beginning.goal_book.read(self.space.world, state)
         if state in self.cabinets:
             found = (*self.cabinets[state].recorded_goals(), *found)
-        return tuple(goal.forfeited(self.today) for goal in found) if self.is_out(state) else found
+        if not self.is_out(state):
+            return found
+        if state in self.cabinets and (last := self.cabinets[state].last_day_in_office()) is not None:
+            found = tuple(goal.as_on(last) for goal in found if goal.since <= last)
+        return tuple(goal.forfeited(self.today) for goal in found)
 
     def score(self, state: str) -> float:
         """Return the weighted share of a state's goals that are won, from 0 to 100. An open goal counts if it holds today."""

@@ -16,6 +16,8 @@ Each month brings up to three cards, which you answer one by one. Appeals, offer
 Before you vote you may lobby, offer a deal for another member's vote, or ask a price for your own. A refused offer costs \
 influence. An accepted one binds both sides, and breaking a promise costs the trust of every member."""
 ON_NUMBERS = """\
+A move lists its immediate effects. Those on the meters come last. Most others, such as ties or favours, are points out of \
+100 that shape later votes and crises.
 After an offer, "accepts 80%" is the chance that it is accepted, and "passing +10" is the change in the motion's chance, in \
 percentage points, if it is."""
 FALLS = {
@@ -25,7 +27,7 @@ FALLS = {
 
 
 def briefing(game: Game, seat: str, numbers: bool) -> str:
-    """Return the story of the start, the members of the alliance and the rules of play."""
+    """Return the story of the start, the members of the alliance, the meaning of any indicators and the rules of play."""
     first, last = date.fromordinal(game.first_day), date.fromordinal(game.last_day)
     lines = [f"You govern {state_name(game, seat)} ({seat}) from {first} to {last}."]
     if (cabinet := game.cabinets.get(seat)) is not None:
@@ -38,6 +40,9 @@ def briefing(game: Game, seat: str, numbers: bool) -> str:
     if members := game.snapshot.members():
         listed = ", ".join(f"{state_name(game, state)} ({state})" for state in members)
         lines.append(f"Members of the {game.names.organisations[game.snapshot.focus]}: {listed}.")
+    for one in game.indicators(seat):
+        label, meaning = (localised_text(text, "", game.names.language) for text in (one.entry.label, one.entry.text))
+        lines.append(f"{label}: {meaning}" if meaning else "")
     others = ", ".join(state for state in game.seats.people if state != seat)
     lines.append(
         f"Other players govern {others}; the computer governs the rest." if others else "The computer governs all other states."
@@ -53,6 +58,8 @@ def outcome(game: Game, seat: str) -> Description:
         lines.append(f"Your government {FALLS.get(fall.cause, 'lost office')} on {date.fromordinal(fall.day)}.")
     if game.ending is not None and game.ending.words:
         lines.append(game.ending.words)
+    if (named := game.named_ending) is not None:
+        lines.append(" ".join(localised_text(text, "", game.names.language).rstrip(".") + "." for text in named[1:] if text))
     if game.space.world.now["fault"][0] != 0:
         lines.append(f"The simulation failed on {game.today}, so the score is not valid.")
     goals, score = [goal_facts(game, goal) for goal in game.goals(seat)], round(game.score(seat), 1)

@@ -53,7 +53,7 @@ def pending(game: Game, seat: str, serial: int, numbers: bool) -> Description:
     ]
     facts: dict[str, Any] = {"serial": serial, "is_decided": False, "article": seen.rule.article, "votes": []}
     if seen.refusal is not None:
-        lines.append(f"There will be no vote: {seen.refusal.text}.")
+        lines.append(f"As things stand, there will be no vote: {seen.refusal.text}.")
     elif numbers:
         lines.append(f"It passes with chance {seen.chance:.0%}. {LEGEND}")
         facts["chance"] = round(seen.chance, 3)

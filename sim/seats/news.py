@@ -12,7 +12,9 @@ from sim.game.core.objectives import localised_text
 from sim.game.diplomacy.deal_view import Deal
 from sim.game.session import Game
 from sim.game.turns.descriptions import changes_text, goal_facts, state_name
+from sim.orders.prices import open_motion_index
 from sim.report.events import ChronicleEvent
+from sim.report.motions import describe_motion
 from sim.report.phrases import with_article
 from sim.vocab import kinds
 from sim.vocab.cards import ASKED, LEFT
@@ -102,8 +104,18 @@ def public_events(game: Game, seat: str, events: list[ChronicleEvent]) -> Iterat
         item: Item = {"day": event.date.isoformat(), "kind": "event", "text": f"{event.text.rstrip('.')}."}
         if event.kind in ON_MOTIONS and event.subject > 0:
             item["motion"] = event.subject
+            if event.kind == ON_MOTIONS[0] and (words := amendment_of(game, event.subject)):
+                item["text"] = f"{event.text.rstrip('.')}: {words}."
             item["text"] = f"Motion {event.subject}: {item['text']}{ministers_vote(game, seat, event)}"
         yield item
+
+
+def amendment_of(game: Game, serial: int) -> str:
+    """Return what a pending motion would change in a charter, which the chronicle does not say; "" for any other motion."""
+    place = open_motion_index(game.space, serial)
+    row = game.space.world.proposals[place] if place >= 0 else None
+    is_amendment = row is not None and row.matter == kinds.AMENDMENT
+    return describe_motion(row, game.names).removeprefix("amendment: ") if row is not None and is_amendment else ""
 
 
 def ministers_vote(game: Game, seat: str, event: ChronicleEvent) -> str:

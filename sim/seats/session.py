@@ -1,7 +1,7 @@
 """A game as a text player sees it: one view per seat, with news, switches for numbers and names, and counts of illegal moves."""
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Literal, NamedTuple
 
@@ -18,6 +18,8 @@ from sim.seats.records import LONGEST_MESSAGE, MOST_MESSAGES, NOTE, Counts, Mess
 Names = Literal["real", "masked"]
 STRIKES = 2
 """The illegal moves in a row after which a seat passes."""
+MEMBERS_LISTED = 6
+"""The most computer states whose offers a view lists unasked. A council of 30 has some 400 offers."""
 
 
 class SeatError(ValueError):
@@ -120,7 +122,8 @@ class SeatSession:
         The news covers the time since the view before its last move, so looking twice shows the same.
 
         Args:
-            initiatives: Also list the moves that are open at any time, such as tabling a motion or giving aid.
+            initiatives: List every legal move: also those that are open at any time, such as tabling a motion or giving aid,
+                and in a large council the offers to all members.
         """
         who, game, question = self._seat(seat), self.game, self.table.question
         record = self.record.seats[who]
@@ -133,8 +136,9 @@ class SeatSession:
         elif question.seat != who:
             parts = [descriptions.situation(game, who), Description(f"It is the turn of {question.seat}.", {})]
         else:
-            moves = (*question.moves, *(question.initiatives if initiatives else ()))
-            parts = [descriptions.situation(game, who), self._switched(question.matter), self._listing(question, initiatives)]
+            listed, others = (question.moves, question.initiatives) if initiatives else (short_list(self.table, question), ())
+            moves = (*listed, *others)
+            parts = [descriptions.situation(game, who), self._switched(question.matter), self._listing(question, listed, others)]
         for part in parts:
             lines.append(part.text)
             facts |= part.facts
@@ -237,10 +241,10 @@ class SeatSession:
         """Apply the switch `numbers`."""
         return described if self.numbers else Description(described.plain, without_forecasts(described.facts))
 
-    def _listing(self, question: Question, initiatives: bool) -> Description:
-        """Describe the legal moves."""
+    def _listing(self, question: Question, listed: Sequence[Move], initiatives: Sequence[Move]) -> Description:
+        """Describe some of a question's moves and initiatives."""
         lines, found = [], []
-        for title, moves in (("Moves:", question.moves), ("Initiatives:", question.initiatives if initiatives else ())):
+        for title, moves in (("Moves:", listed), ("Initiatives:", initiatives)):
             lines += [title] if moves else []
             for move in moves:
                 text, facts, _ = self._switched(move.description)
@@ -248,7 +252,11 @@ class SeatSession:
                 hidden = ("acceptance",) if facts.get("to_player") else ()  # it would be the answer of that player's ministers
                 shown = {key: value for key, value in facts.items() if key not in hidden}
                 found.append({"id": move.id, "category": move.category, "text": text, **shown})
-        return Description("\n".join(lines), {"kind": question.kind, "moves": found})
+        if unlisted := len(question.moves) - len(listed):
+            lines.append(
+                f"{unlisted} more moves lobby or make offers to members that are likelier to vote yes. They are legal too."
+            )
+        return Description("\n".join(lines), {"kind": question.kind, "moves": found, "unlisted": unlisted})
 
     def _deliver(self, seat: str, shown: Description, moves: Iterable[Move] = (), messages: Iterable[Message] = ()) -> View:
         """Mask a description, put the messages in front of it, and count its characters."""
@@ -272,7 +280,7 @@ class SeatSession:
         record.illegal_in_a_row += 1
         if record.illegal_in_a_row < STRIKES:
             reason = "it is not a legal move. Nothing has changed, but another illegal move will count as a pass"
-            return self._not_played(question.seat, move, reason, [one.id for one in question.moves])
+            return self._not_played(question.seat, move, reason, [one.id for one in short_list(self.table, question)])
         self._make(record, PASS)
         record.counts.forced_passes += 1
         reason = "it is not a legal move. That was the second in a row, so you have passed"
@@ -283,6 +291,20 @@ class SeatSession:
         text = f"{quote(move)} was not played: {reason}." + (f" Legal moves: {', '.join(ids)}" if ids else "")
         self.record.seats[seat].counts.characters += len(text)
         return Played(False, text, ids)
+
+
+def short_list(table: Table, question: Question) -> tuple[Move, ...]:
+    """Return a question's moves, with lobbying and offers only for other players and the members least likely to vote yes."""
+    if question.kind != VOTE:
+        return question.moves
+    leanings = question.matter.facts["motion"]["yes"]
+    computers = sorted((state for state in leanings if state not in table.seats), key=leanings.get)
+    skipped = computers[MEMBERS_LISTED:]
+    return tuple(
+        move
+        for move in question.moves
+        if move.order is None or move.order.kind not in ("offer", "lobby") or move.order.whom not in skipped
+    )
 
 
 def without_forecasts(data: Any) -> Any:

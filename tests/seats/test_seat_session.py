@@ -212,3 +212,18 @@ def test_a_damaged_record_in_a_save_is_named(tmp_path):
     game.notes["schedule"] = {"ask": ["everything"]}
     with pytest.raises(SaveError, match=r"one.article4 is damaged: notes.schedule.ask.0"):
         Table.load(saves.save(game, tmp_path / "one.article4"))
+
+
+def test_in_a_large_council_unlisted_offers_are_counted_and_stay_legal(monkeypatch):
+    monkeypatch.setattr("sim.seats.session.MEMBERS_LISTED", 2)
+    session = at_vote()
+    view, legal = session.view(), [move.id for move in session.table.question.moves]
+    assert f"\n{len(legal) - len(view.moves)} more moves" in view.text
+    assert "lobby:ARM" in view.moves and "lobby:RUS" not in view.moves  # Armenia wavers, and Russia does not
+    assert set(legal) < set(session.view(initiatives=True).moves) and session.play("lobby:RUS").is_legal
+
+
+def test_a_scenarios_own_indicators_are_shown():
+    session = SeatSession(Table.start("siberia", "SIB", ask=("hand",)))
+    labels = [one.entry.label["en"] for one in session.game.indicators("SIB")]
+    assert labels and all(f"{label}: " in session.view().text for label in labels)

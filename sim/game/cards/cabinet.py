@@ -4,6 +4,8 @@ Up to three cards are dealt on the first of a month. Ministers settle those that
 (`sim.orders.card_actions`), so a replay reproduces the game. Answers are evaluated in `sim.game.cards.evaluation`.
 """
 
+from datetime import date
+
 from sim.game.cards import dealing
 from sim.game.cards.card_orders import order_of
 from sim.game.cards.declining import implied_refusals, keep_refusals
@@ -114,6 +116,15 @@ class Cabinet(ReleasedCalls):
         if act.answer:
             self.give_orders(name, act.answer, act.whom)
         self.act(act)
+
+    def last_day_in_office(self) -> date | None:
+        """Return the day on which the player's government fell, or None. Later falls of its successors do not count."""
+        ledger, course = self.ledger, self.game.course
+        if ledger.fallen is None:
+            return None
+        acts = zip(course.entries, course.order_days, strict=True)
+        retired = (day - 1 for act, day in acts if act.get("part") == "retired" and act["state"] == self.state)
+        return date.fromordinal(min([ledger.fallen.day, *(day for day in retired if day > ledger.followed_on)]))
 
     def follow(self) -> Refusal | None:
         """Continue as the successor government."""

@@ -86,12 +86,11 @@ def changes(cabinet: AdvisersView, act: Act | None) -> Moves:
     game = cabinet.game
     if act is None or not (any(act.moves) or cabinet.effects_of(act)[1] or has_initiative(cabinet, act)):
         return 0.0, 0.0, 0.0
-    space = world_after(cabinet, act)
+    space, before = world_after(cabinet, act), game.space
     if has_initiative(cabinet, act):
-        call(apply_due_initiatives, space.world, game.setting)
-    before = game.space.fork()
-    if has_initiative(cabinet, act):  # today's other orders are not this answer's doing
-        call(apply_due_initiatives, before.world, game.setting)
+        before = before.fork()  # today's other orders are not this answer's doing
+        for one in (space, before):
+            call(apply_due_initiatives, one.world, game.setting)
     return read_meters(space.world, game.setting, cabinet.place).since(read_meters(before.world, game.setting, cabinet.place))
 
 

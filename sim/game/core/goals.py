@@ -89,6 +89,10 @@ class Goal(NamedTuple):
         """The title of an ending in which it is missed."""
         return self.entry.missed
 
+    def as_on(self, day: date) -> "Goal":
+        """Return the goal as open if it was decided after a day, and otherwise unchanged."""
+        return self._replace(result="open", decided=None) if self.decided is not None and self.decided > day else self
+
     def forfeited(self, day: date) -> "Goal":
         """Return an open goal as lost on a day, and any other unchanged."""
         return self._replace(result="lost", decided=day, value=0.0) if self.is_open else self

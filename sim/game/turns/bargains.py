@@ -1,14 +1,14 @@
 """Offers, demands and initiatives as moves."""
 
 from collections.abc import Iterable, Iterator
-from functools import cache, partial
+from functools import cache, cached_property, partial
 
 from sim.game.diplomacy.available_orders import Action
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.diplomacy.offers import Offer, OfferDesk
 from sim.game.session import Game
 from sim.game.turns import descriptions
-from sim.game.turns.questions import Description, Move
+from sim.game.turns.questions import Description, Facts, Move
 from sim.orders import deal_orders
 from sim.orders.ask import Ask
 from sim.orders.order import Order
@@ -21,15 +21,31 @@ class PriceList(OfferDesk):
     is_polled = False
 
     def reset(self, reading: MotionFork | None) -> None:
-        """Weigh the votes once. Nothing is drafted in the fork, so it never needs restoring."""
+        """Weigh the votes once. Listing drafts nothing in the fork, so it never needs restoring."""
         if not self.is_polled:
             super().reset(reading)
             self.is_polled = True
 
     def appraised(self, ask: Ask, reading: MotionFork | None, base: float, gains: dict[bool, float]) -> Offer:
         """Return an offer with only its order and any refusal filled in."""
-        refusal = deal_orders.check_turn(self.space, ask)
-        return Offer(self.order_of(ask), self.names.states[ask.whom], "", "", ask.value, 0.0, "", 0.0, 0.0, (), refusal)
+        refusal, order = deal_orders.check_turn(self.space, ask), self.order_of(ask)
+        self.asks[order] = ask
+        return Offer(order, self.names.states[ask.whom], "", "", ask.value, 0.0, "", 0.0, 0.0, (), refusal)
+
+    @cached_property
+    def asks(self) -> dict[Order, Ask]:
+        """The offers and demands found so far."""
+        return {}
+
+    def numbers(self, order: Order) -> Facts:
+        """Return the terms of a found offer and its chance of acceptance, as `OfferDesk.appraised` would give them."""
+        ask, world, real = self.asks[order], self.fork.world, self.space.world
+        place = deal_orders.drafted(self.fork, self.setting, ask)
+        chance, refused = float(world.deals["probability"][place]), self.best_refused(ask)
+        world.deals[place], world.promises[place] = real.deals[place], real.promises[place]
+        give, get = (deals.TERMS[term] for term in deals.EXCHANGES[ask.option])
+        acceptance = max(0.0, chance - refused) / (1.0 - refused) if refused < 1.0 else 0.0
+        return {"whom": order.whom, "give": give, "get": get, "million": order.value, "acceptance": round(acceptance, 3)}
 
 
 def offer_id(order: Order) -> str:
@@ -63,9 +79,9 @@ def vote_bargains(game: Game, seat: str, serial: int) -> Iterator[Move]:
     made = made_today(game, seat, serial)
     for offer in (*found, *desk.demands(serial, None)):
         if offer.refusal is None and (offer.order.kind, offer.whom, offer.order.option) not in made:
-            yield Move(
-                offer_id(offer.order), "offer", partial(game.give, offer.order), partial(describe, offer.order), offer.order
-            )
+            order = offer.order
+            make, numbers = partial(game.give, order), partial(desk.numbers, order)
+            yield Move(offer_id(order), "offer", make, partial(describe, order), order, estimate=numbers)
 
 
 def proposals(game: Game, seat: str) -> Iterator[Move]:

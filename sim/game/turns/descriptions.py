@@ -24,6 +24,11 @@ from sim.vocab import deals
 from sim.vocab.cards import ASKED, LEVELS
 
 NO_EFFECT = "no immediate effect"
+ARRANGEMENTS = {
+    "no_caveat": "let your troops take any task", "guard_only": "forbid your troops to attack",
+    "no_combat": "keep your troops out of combat", "offer_lift": "offer to fly the troops of {whom}",
+    "withdraw_lift": "withdraw the offer to fly the troops of {whom}", "unit": "choose what to send: {label}",
+}  # fmt: skip
 
 
 def state_name(game: Game, state: str) -> str:
@@ -32,7 +37,7 @@ def state_name(game: Game, state: str) -> str:
 
 
 def situation(game: Game, seat: str) -> Description:
-    """Describe the date and a seat's meters, resources, open goals and debts."""
+    """Describe the date and a seat's meters, resources, indicators, open goals and debts."""
     goals = [goal_facts(game, goal) for goal in game.goals(seat)]
     lines = [f"{game.today}. You govern {state_name(game, seat)} ({seat})."]
     facts: dict[str, Any] = {"score": round(game.score(seat), 1), "goals": goals, "owed": owed(game, seat)}
@@ -43,9 +48,23 @@ def situation(game: Game, seat: str) -> Description:
         lines[0] += f" {', '.join(f'{name.capitalize()} {level:.0f}' for name, level in meters.items())}."
         lines[0] += f" Influence {influence:g}. Money {ledger.money:.1f} (1 is {amount(cabinet.month_money)} million USD)."
         facts |= {"meters": meters, "influence": influence, "money": round(float(ledger.money), 2)}
+    if shown := indicators(game, seat):
+        lines.append(" ".join(f"{one['label']}: {one['text']}." for one in shown))
+        facts["indicators"] = shown
     lines += [goal_line(goal) for goal in goals if goal["result"] == "open"]
-    lines += [f"You owe your part of a deal until {one['until']}: {one['text']}." for one in facts["owed"]]
+    lines += [f"You still owe your part of this deal, which runs until {one['until']}: {one['text']}." for one in facts["owed"]]
     return Description("\n".join(lines), facts)
+
+
+def indicators(game: Game, seat: str) -> list[Facts]:
+    """Return the scenario's own indicators, each with its value as a number and as text."""
+    found: list[Facts] = []
+    for one in game.indicators(seat) if game.scenario.indicators else ():
+        label, unit = (localised_text(text, "", game.names.language) for text in (one.entry.label, one.entry.unit))
+        total = "" if one.out_of is None else f" of {round(one.out_of, 1):g}"
+        text = ("yes" if one.value else "no") if one.is_truth else f"{round(one.value, 1):g}{total} {unit}".strip()
+        found.append({"label": label, "value": round(one.value, 2), "text": text})
+    return found
 
 
 def goal_facts(game: Game, goal: Goal) -> Facts:
@@ -154,10 +173,10 @@ def answer(cabinet: Cabinet, name: str, answer: str) -> Description:
         elif found.against:
             note = f" {state_name(game, found.against)} would block it."
     costs = [f"{amount(by)} {what}" for what, by in (("influence", offer.influence), ("money", offer.treasury)) if by > 0]
-    price = f"costs {' and '.join(costs)}" if costs else "free"
-    price += f", brings {amount(-offer.treasury)} money" if offer.treasury < 0 else ""
-    price += f", result on {offer.day}" if entry.days and not is_appeal else ""
-    label = f"{card.say(entry.title)} ({price})"
+    terms = [f"costs {' and '.join(costs)}"] if costs else []
+    terms += [f"brings {amount(-offer.treasury)} money"] if offer.treasury < 0 else []
+    terms += [f"result on {offer.day}"] if entry.days and not is_appeal else []
+    label = card.say(entry.title) + (f" ({', '.join(terms)})" if terms else "")
     later = f" Later: {card.say(entry.later)}" if entry.later is not None else ""
     works = listed((*offer.effects[int(is_appeal) :], changes_text(offer.works, entry.works.season)))
     fails = listed((*offer.effects_on_failure, changes_text(offer.fails, entry.fails.season if entry.fails else 0)))
@@ -188,8 +207,11 @@ def decision(game: Game, decision: OpenDecision) -> Description:
             {"state": one.state, "troops": round(one.troops), "caveat": one.caveat, "arrives": one.arrives.isoformat()}
             for one in game.contingents(decision.subject)
         ]
-        lines = [f"You are asked for {decision.value:.0f} troops. The contingents, if all are sent:"]
-        lines += ["{state}: {troops} troops, caveat: {caveat}, arriving {arrives}.".format(**one) for one in force]
+        lines = [
+            f"You are asked for {decision.value:.0f} troops, which cost money and readiness while they are away.",
+            "If all send theirs:",
+        ]
+        lines += ["{state}: {troops} troops, {caveat}, arriving {arrives}.".format(**one) for one in force]
         return Description("\n".join(map(display_name, lines)), {**facts, "contingents": force})
     where = f" ({decision.organisation})" if decision.organisation else ""
     return Description(f"Decide: {display_name(decision.kind)}{where}.", facts)
@@ -201,9 +223,10 @@ def decision_on_card(game: Game, asked: OpenDecision, card: str) -> Description:
     return on_card.then(terms) if "contingents" in terms.facts else on_card._replace(facts={**on_card.facts, **terms.facts})
 
 
-def arrangement(label: str) -> Description:
-    """Describe a change to a contingent."""
-    return Description(str(label), {})
+def arrangement(game: Game, order: Order, label: str) -> Description:
+    """Describe a change to a contingent. For a choice of unit, `label` is its name."""
+    words = ARRANGEMENTS.get(order.option, "{label}").format(whom=state_name(game, order.whom or order.state), label=label)
+    return Description(f"before you answer, {words}", {})
 
 
 def offer(game: Game, offer: Offer) -> Description:
@@ -235,7 +258,7 @@ def motion(game: Game, seat: str, serial: int) -> Description:
     }  # fmt: skip
     by = f", proposed by {state_name(game, seen.proposer)}" if seen.proposer else ""
     lines = [f"The {seen.organisation} votes today on motion {serial}{by}: {seen.words}.", f"Rule: {seen.rule.text}."]
-    lines += [f"There will be no vote: {seen.refusal.text}."] if seen.refusal is not None else []
+    lines += [f"As things stand, there will be no vote: {seen.refusal.text}."] if seen.refusal is not None else []
     promises = game.promises_on(serial, seat)
     lines += [one.warning for one in promises]
     players = [state for state in leanings if state in game.seats.people and game.in_office(state)]

@@ -53,7 +53,16 @@ def orders_today(game: Game, battle: Battle) -> list[Order]:
 
 
 def theatre(game: Game, battle: Battle) -> Description:
-    """Describe a fight: its locations with the enemy last seen there, the units of the seat's side, and the staff's forecast."""
+    """Describe a fight's positions and, before the first order of a turn, the staff's forecast and advice."""
+    text, facts, _ = positions(game, battle)
+    if facts["orders"]:  # the advice takes thousands of rollouts, so it is given once a turn
+        return Description(text, {"fight": facts})
+    staff = staff_report(battle)
+    return Description(f"{text}\n{staff.text}", {"fight": {**facts, **staff.facts}}, text)
+
+
+def positions(game: Game, battle: Battle) -> Description:
+    """Describe a fight's locations with the enemy last seen there, and the units of the seat's side."""
     seen, rows = theatre_of(game, battle), battle.space.world.formations[battle.slot]
     is_enemy = rows["side"] == 1 - battle.side
     places = [
@@ -87,11 +96,7 @@ def theatre(game: Game, battle: Battle) -> Description:
         "crisis": battle.serial, "defends": defends, "dead": round(seen.dead), "places": places, "units": units,
         "orders": [*map(command_id, given)], "free_orders": free,
     }  # fmt: skip
-    text = "\n".join(lines)
-    if given:  # the advice takes thousands of rollouts, so it is given once a turn
-        return Description(text, {"fight": facts})
-    staff = staff_report(battle)
-    return Description(f"{text}\n{staff.text}", {"fight": {**facts, **staff.facts}}, text)
+    return Description("\n".join(lines), facts)
 
 
 def staff_report(battle: Battle) -> Description:

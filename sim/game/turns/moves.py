@@ -1,13 +1,13 @@
 """The legal moves of each kind of turn. Listing is cheap; wording and chances wait until someone reads them."""
 
 from collections.abc import Iterable, Iterator
-from functools import partial
+from functools import cache, partial
 
 from sim.game.battles.battle import Battle, fight
 from sim.game.cards.cabinet import Cabinet
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion, refusal_of
 from sim.game.session import Game
-from sim.game.turns import descriptions, fight_descriptions
+from sim.game.turns import descriptions, estimates, fight_descriptions
 from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.questions import FIGHT, VOTE, Move
 from sim.orders.dispatch import OpenDecision
@@ -29,12 +29,14 @@ def card_moves(cabinet: Cabinet, only: str = "") -> Iterator[Move]:
             continue
         orders = (one.order.kind for one in cabinet.cards[name].answers.values() if one.order is not None)
         asked = next((kind for kind in orders if kind in DECLINES), "")  # an answer without an order declines it
+        left = cache(partial(estimates.if_left, cabinet, name))
         for answer, entry in cabinet.answers(name).items():
             if not cabinet.refusal(name, answer):
                 category = CATEGORIES.get(entry.order.kind if entry.order is not None else asked, "card")
                 describe = partial(descriptions.answer, cabinet, name, answer)
                 make, option = partial(cabinet.take, name, answer), entry.order.option if entry.order is not None else ""
-                yield Move(f"{name}:{answer}", category, make, describe, ends_turn=bool(only), option=option)
+                numbers = partial(estimates.answer, cabinet, name, answer, left)
+                yield Move(f"{name}:{answer}", category, make, describe, ends_turn=bool(only), option=option, estimate=numbers)
 
 
 def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
@@ -68,7 +70,7 @@ def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move
         for order, label, refusal in game.contingent_moves(decision.subject, str(decision.state)):
             if not refusal:
                 about = [order.whom] if order.whom else [f"{order.value:g}"] if order.value else []
-                id, describe = ":".join((order.kind, order.option, *about)), partial(descriptions.arrangement, label)
+                id, describe = ":".join((order.kind, order.option, *about)), partial(descriptions.arrangement, game, order, label)
                 yield Move(id, "contingent", partial(game.give, order), describe, order)
 
 

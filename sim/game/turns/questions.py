@@ -70,6 +70,7 @@ class Move:
         order: The order that it gives, if it is a single one.
         option: The option that it chooses in an open decision, directly or on a card.
         ends_turn: Whether the question is closed afterwards. Otherwise it is put again, with the remaining moves.
+        estimate: Computes `numbers`, where that is much faster than `describe`.
     """
 
     id: str
@@ -79,6 +80,7 @@ class Move:
     order: Order | None = field(default=None, repr=False)
     ends_turn: bool = False
     option: str = ""
+    estimate: Callable[[], Facts] | None = field(default=None, repr=False)
 
     @cached_property
     def description(self) -> Description:
@@ -94,6 +96,11 @@ class Move:
     def facts(self) -> Facts:
         """The prices, chances and effects that the screen shows for the move."""
         return self.description.facts
+
+    @cached_property
+    def numbers(self) -> Facts:
+        """The part of `facts` that is quick to compute: no words, and for an offer on a motion no `gain`."""
+        return self.facts if self.estimate is None else self.estimate()
 
 
 @dataclass(eq=False)

@@ -1,0 +1,216 @@
+"""The game as a PettingZoo AEC environment. Import it through its versioned name, `sim.seats.article4_v0`."""
+
+import operator
+from collections.abc import Collection, Iterable
+from copy import copy, deepcopy
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+from gymnasium import logger, spaces
+from pettingzoo import AECEnv
+
+from sim.game.turns.questions import KINDS, IllegalMove, Move
+from sim.game.turns.table import Table
+from sim.seats import features
+from sim.seats.pages import FEWEST_SLOTS, TURN_PAGE, slots_of
+
+SLOTS = 128
+Observation = dict[str, np.ndarray]
+
+
+class Article4Env(AECEnv):
+    """One game for one or more seats. The agents are the ids of their states.
+
+    An action is a slot (`sim.seats.pages`), and `infos[agent]["moves"]` maps the legal slots to the ids of their moves.
+    The observation is described in `sim.seats.features`. A reward is the change of the seat's score in points. The first one
+    includes the score at the start, so that the rewards of a game add up to the final score.
+
+    Attributes:
+        table: The game, from the first `reset` on.
+    """
+
+    metadata = {"name": "article4_v0", "render_modes": ["ansi"], "is_parallelizable": False}  # noqa: RUF012
+
+    def __init__(
+        self,
+        world: str = "real-timeline",
+        seats: str | Iterable[str] = "KAZ",
+        bookmark: str = "bloody-january",
+        ask: Collection[str] = KINDS,
+        initiatives: bool = True,
+        slots: int = SLOTS,
+        render_mode: str | None = None,
+        **options: Any,
+    ) -> None:
+        """Define the game. It is loaded by `reset`.
+
+        Args:
+            world: A scenario's id, folder or file.
+            seats: The states that agents govern.
+            bookmark: Where the game starts; "first-day" exists in every scenario.
+            ask: The kinds of question to put. Ministers and commanders answer the others.
+            initiatives: Whether further pages offer the moves that are open at any time, such as tabling a motion.
+            slots: The size of the action space.
+            render_mode: "ansi" makes `render` return the open question as text.
+            options: Further arguments of `Game.start`, such as `length`.
+
+        Raises:
+            ValueError: There is no seat, no bookmark, too few slots, or an unknown render mode.
+        """
+        super().__init__()
+        self.possible_agents = [*dict.fromkeys([seats] if isinstance(seats, str) else seats)]
+        if not self.possible_agents or not bookmark:
+            raise ValueError('the environment needs at least one seat and a bookmark, such as "first-day"')
+        if slots < FEWEST_SLOTS:
+            raise ValueError(f"slots must be at least {FEWEST_SLOTS} (to pass, to move and to turn the page), not {slots}")
+        if render_mode not in (None, *self.metadata["render_modes"]):
+            raise ValueError(f'render_mode must be None or "ansi", not {render_mode!r}')
+        self.world, self.bookmark, self.ask, self.options = world, bookmark, tuple(ask), options
+        self.has_initiatives, self.slots, self.render_mode = initiatives, slots, render_mode
+        self.action_spaces = {seat: spaces.Discrete(slots) for seat in self.possible_agents}
+        self.observation_spaces = {
+            seat: spaces.Dict(
+                observation=spaces.Box(-1.0, 1.0, (features.size_for(slots),), np.float32),
+                action_mask=spaces.Box(0, 1, (slots,), np.int8),
+            )
+            for seat in self.possible_agents
+        }
+        self._seeds = np.random.default_rng()
+
+    def observation_space(self, agent: str) -> spaces.Space:
+        """Return a seat's space of `observation` and `action_mask`."""
+        return self.observation_spaces[agent]
+
+    def action_space(self, agent: str) -> spaces.Space:
+        """Return a seat's space of slots."""
+        return self.action_spaces[agent]
+
+    def reset(self, seed: int | None = None, options: dict[str, Any] | None = None) -> None:
+        """Start the game with this seed. Without one, the seed is the next of a sequence that the last given seed determines.
+
+        Args:
+            options: `{"load": path}` continues a saved game of the same seats instead. Other keys are ignored.
+
+        Raises:
+            ValueError: The seats, bookmark or seed are invalid (`Game.start`), or the save is (`SaveError`).
+            ScenarioError: The scenario is invalid.
+        """
+        if seed is not None:
+            self._seeds = np.random.default_rng(seed)
+        if options and "load" in options:
+            table = Table.load(options["load"], self.ask)
+            if set(table.game.cabinets) != set(self.possible_agents):
+                saved, own = (", ".join(seats) or "nobody" for seats in (table.game.cabinets, self.possible_agents))
+                raise ValueError(f"{options['load']} deals cards to {saved}, but the seats of this environment are {own}")
+        else:
+            seed = int(self._seeds.integers(2**63)) if seed is None else seed
+            table = Table.start(self.world, self.possible_agents, self.bookmark, seed, self.ask, **self.options)
+        self.table, self.agents = table, [*self.possible_agents]
+        self.rewards, self._cumulative_rewards, self._paid = (dict.fromkeys(self.agents, 0.0) for _ in range(3))
+        self.terminations, self.truncations = (dict.fromkeys(self.agents, False) for _ in range(2))
+        self._skip_agent_selection = None
+        self._turns, self._refused = 0, {}
+        self._show()
+        self._settle([seat for seat in self.agents if self._is_out(seat)])
+
+    def observe(self, agent: str) -> Observation:
+        """Return a seat's features and its mask of legal slots. Only the seat that is asked sees a question and moves."""
+        question = self.table.question
+        moves = self._moves if question is not None and question.seat == agent else {}
+        mask = np.zeros(self.slots, np.int8)
+        mask[[0, *moves]] = 1
+        return {"observation": features.encode(self.table, agent, moves, self.slots), "action_mask": mask}
+
+    def step(self, action: int | None) -> None:
+        """Play the move in a slot for the selected seat. A seat whose game has ended takes None.
+
+        If the rules refuse a listed move, nothing changes, its slot is masked, and `infos[agent]["refused"]` says why.
+
+        Raises:
+            IllegalMove: The slot is masked. Nothing has changed.
+        """
+        seat = self.agent_selection
+        if self.terminations[seat] or self.truncations[seat]:
+            self._was_dead_step(action)
+            return
+        move = self._move_in(action)
+        self._cumulative_rewards[seat] = 0.0
+        if move is TURN_PAGE:
+            self._turns += 1
+        else:
+            try:
+                self.table.play(move)
+                self._turns, self._refused = 0, {}
+            except IllegalMove as error:
+                self._refused[move.id] = error.reason
+        self._show()
+        self._clear_rewards()
+        self._settle(() if move is TURN_PAGE else self.agents)
+
+    def render(self) -> str | None:
+        """Return the open question with its slots as text."""
+        if self.render_mode is None:
+            logger.warn('render() shows nothing unless the environment is made with render_mode="ansi"')
+            return None
+        question = self.table.question
+        if question is None:
+            return "The game is over. " + ", ".join(f"{seat}: {self.table.score(seat):.1f}" for seat in self.possible_agents)
+        moves = (f"{slot}. {move.id}: {move.text}" for slot, move in self._moves.items())
+        return "\n".join([question.describe_seat().text, question.matter.text, *moves])
+
+    def close(self) -> None:
+        """Do nothing, because the environment holds no resources."""
+
+    def clone(self, blind: bool = False, sample: int = 0) -> "Article4Env":
+        """Return an independent environment in the same state. See `Table.clone` for `blind` and `sample`."""
+        new = copy(self)
+        vars(new).update(deepcopy({name: value for name, value in vars(self).items() if name not in ("table", "_moves")}))
+        new.table = self.table.clone(blind, sample)
+        new._moves = new._page()
+        return new
+
+    def __deepcopy__(self, memo: dict[int, Any]) -> "Article4Env":
+        """Make `copy.deepcopy` work, also through wrappers."""
+        if hasattr(self, "table"):
+            return self.clone()
+        new = copy(self)
+        vars(new).update(deepcopy(vars(self), memo))
+        return new
+
+    def save(self, path: str | Path) -> Path:
+        """Write the game as an ordinary save, and return its path. Raises SaveError if that fails."""
+        return self.table.save(path)
+
+    def _move_in(self, action: int | None) -> Move:
+        try:
+            return self._moves[operator.index(action)]  # type: ignore[arg-type]
+        except (KeyError, TypeError):
+            legal = tuple(f"{slot} ({move.id})" for slot, move in self._moves.items())
+            raise IllegalMove(str(action), "no legal move is in that slot", legal) from None
+
+    def _page(self) -> dict[int, Move]:
+        question = self.table.question
+        return {} if question is None else slots_of(question, self.slots, self.has_initiatives, self._turns, self._refused)
+
+    def _is_out(self, seat: str) -> bool:
+        return self.table.question is None or self.table.game.is_out(seat)
+
+    def _show(self) -> None:
+        """Advance to the next question, select its seat and fill the slots."""
+        question, self._moves = self.table.question, self._page()
+        day = self.table.game.today.isoformat()
+        self.infos = {seat: {"day": day, "moves": {}} for seat in self.agents}
+        self.agent_selection = self.agents[0] if question is None else question.seat
+        if question is not None:
+            info = {"kind": question.kind, "moves": {slot: move.id for slot, move in self._moves.items()}}
+            self.infos[question.seat] |= info | ({"refused": dict(self._refused)} if self._refused else {})
+
+    def _settle(self, seats: Iterable[str]) -> None:
+        """Pay some seats the change of their scores, and end the games of those that are out."""
+        for seat in seats:
+            score = self.table.score(seat)
+            self.rewards[seat], self._paid[seat] = score - self._paid[seat], score
+            self.terminations[seat] = self._is_out(seat)
+        self._accumulate_rewards()
+        self._deads_step_first()

@@ -1,0 +1,96 @@
+"""Measure what the PettingZoo environment adds to the headless game. The target is a ratio of at most 1.5.
+
+    python tests/bench/programs/bench_environment.py [--seeds 3] [--repeats 2]
+
+Random moves are recorded once. Then a `Table` plays their ids, and the environment plays their slots and builds the observation
+before each. Both are timed in turn, in CPU seconds and including the start of the game, and the best of the repeats counts.
+"""
+
+import argparse
+import sys
+import time
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[3]))
+
+from sim.game.turns.baselines import RandomPlayer
+from sim.game.turns.questions import KINDS
+from sim.game.turns.table import Table
+from sim.seats import article4_v0
+from sim.seats.pages import MORE
+
+STARTS = (("KAZ",), ("KAZ", "RUS"))
+MODES = {"without fights": tuple(kind for kind in KINDS if kind != "fight"), "all questions": KINDS}
+
+
+def record(env: Any, seed: int) -> list[tuple[int, str]]:
+    """Let `RandomPlayer` play a game. Return the slot and id of each action, with the turns of the page that it needs."""
+    player, actions = RandomPlayer(seed), []
+    env.reset(seed=seed)
+    for seat in env.agent_iter():
+        if env.terminations[seat]:
+            env.step(None)
+            continue
+        wanted = player(env.table).id
+        while True:
+            slots = {id: slot for slot, id in env.infos[seat]["moves"].items()}
+            id = wanted if wanted in slots else MORE
+            actions.append((slots[id], id))
+            env.step(slots[id])
+            if id == wanted:
+                break
+    return actions
+
+
+def headless(env: Any, seed: int, actions: list[tuple[int, str]]) -> str:
+    table = Table.start(env.world, env.possible_agents, env.bookmark, seed, env.ask)
+    for _, id in actions:
+        if id != MORE:
+            table.play(id)
+    assert table.question is None
+    return table.game.digest()
+
+
+def stepped(env: Any, seed: int, actions: list[tuple[int, str]]) -> str:
+    env.reset(seed=seed)
+    slots = iter(actions)
+    for _ in env.agent_iter():
+        _, _, is_over, _, _ = env.last()
+        env.step(None if is_over else next(slots)[0])
+    return env.table.game.digest()
+
+
+def timed(play: Callable[[], str]) -> tuple[float, str]:
+    began = time.process_time()
+    digest = play()
+    return time.process_time() - began, digest
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--seeds", type=int, default=3)
+    parser.add_argument("--repeats", type=int, default=2)
+    parser.add_argument("--only", choices=MODES, help="measure one mode")
+    arguments = parser.parse_args()
+    for mode in [arguments.only] if arguments.only else MODES:
+        steps, seconds = 0, [0.0, 0.0]
+        for seed in range(1, arguments.seeds + 1):
+            env = article4_v0.env(seats=STARTS[(seed - 1) % len(STARTS)], ask=MODES[mode])
+            actions = record(env, seed)
+            rounds = [
+                [timed(partial(play, env, seed, actions)) for play in (headless, stepped)] for _ in range(arguments.repeats)
+            ]
+            assert len({digest for one in rounds for _, digest in one}) == 1, "the two played different games"
+            steps += len(actions)
+            seconds = [total + min(one[way][0] for one in rounds) for way, total in enumerate(seconds)]
+        print(
+            f"{mode}: {steps} steps; headless {seconds[0]:.2f} s, environment {seconds[1]:.2f} s "
+            f"({steps / seconds[1]:.0f} steps a CPU second); ratio {seconds[1] / seconds[0]:.2f}"
+        )
+
+
+if __name__ == "__main__":
+    main()
