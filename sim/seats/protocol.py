@@ -39,7 +39,7 @@ class Start(Request):
 
     seats: list[str] | None = Field(None, description='The ids of the states to govern, such as ["KAZ"].')
     bookmark: str | None = Field(None, description="The id of the date at which to begin.")
-    seed: int | None = Field(None, ge=0, lt=2**64, description="The random seed.")
+    seed: int | None = Field(None, ge=0, description="The random seed.")
     restart: bool = Field(False, description="Give up the game in progress, which stays saved, and begin another.")
 
 

@@ -178,3 +178,20 @@ def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
     assert any(event.kind == "deal made" and event.who == "KAZ" for event in game.events)
     assert any((entry["kind"], entry["state"], entry.get("by")) == ("offer", "KAZ", "person") for entry in game.course.entries)
     assert [message["text"] for message in game.notes["seats"]["messages"]] == ["Nobody reads this."]
+
+
+@pytest.mark.slow
+def test_mcp_answers_a_line_that_is_not_json_and_saves_at_a_signal(tmp_path):
+    hello = {"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}}
+    calls = [{"name": "start", "arguments": {}}, {"name": "play", "arguments": {"move": APPEAL}}]
+    messages = [{"id": 0, "method": "initialize", "params": hello}, {"method": "notifications/initialized"}]
+    messages += [{"id": number, "method": "tools/call", "params": call} for number, call in enumerate(calls, 1)]
+    lines = ['{"jsonrpc": ', *(json.dumps({"jsonrpc": "2.0", **message}) for message in messages)]
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True, "cwd": ROOT}
+    with subprocess.Popen(command(*JANUARY, "--mcp", "--saves", tmp_path), **pipes) as process:
+        print(*lines, sep="\n", file=process.stdin, flush=True)
+        first, *_, last = (json.loads(process.stdout.readline()) for _ in range(4))
+        process.send_signal(signal.SIGINT)
+        assert process.wait(60) == 130 and process.stdout.read() == ""
+    assert "not JSON" in first["error"]["message"] and (last["id"], last["result"]["isError"]) == (2, False)
+    assert saves.load(tmp_path / "game-001.article4").cabinets["KAZ"].ledger.answers == {"the-airport-is-gone": "call"}
