@@ -283,7 +283,7 @@ def action(game: Game, action: Action) -> Description:
     """Describe an initiative, with influence in the unit that the seat's situation uses."""
     price, order = action.price, action.order
     influence = season_price(price.influence) if game.cabinets else price.influence
-    text = str(price.text).replace(f"{price.influence:g} points of influence", f"costs {influence:g} influence")
+    text = f"costs {influence:g} influence" + ", and a favour owed" * (order.kind == "lobby") if influence else str(price.text)
     verb = "propose: " if order.kind == "propose" else "propose an amendment: " if order.option == "table_amendment" else ""
     facts = {"whom": order.whom, "price": text, "influence": influence, "million": price.money}
     return Description(f"{verb}{action.label} ({text})", facts)
