@@ -4,13 +4,14 @@
 bookmarks:
   the-union-that-stayed:
     day: 1991-12-09
-    until: 1994-12-31
+    until: 1999-12-31
+    evening: 2024-12-31
     title: {en: "The Union That Stayed", ru: "Союз, который остался"}
     line: {en: "One army, two presidents in Moscow. Who pays?", ru: "Одна армия, два президента в Москве. Кто платит?"}
     story: {en: "Eight republics have signed a Union instead of ending one. It has a president, a million soldiers and cash for a year. Russia collects most of the taxes. A garrison that goes unpaid for six months will obey whoever feeds it.", ru: "Восемь республик подписали Союз, вместо того чтобы покончить с прежним. У него есть президент, миллион солдат и денег на год. Почти все налоги собирает Россия. Гарнизон, полгода не видевший жалованья, подчинится тому, кто его накормит."}
     scene: square
     heat: 2
-    more: false
+    more_share: 0.4
     places:
       Semipalatinsk: [80.25, 50.41]
       Kazan: [49.12, 55.79]

@@ -8,18 +8,19 @@ events:
   warheads:
     title: {en: "Moscow and Washington ask Kyiv about the missiles on its soil", ru: "Москва и Вашингтон спрашивают Киев о ракетах на его земле"}
     hazard: 2
-    when: "present(UNI) and fired(taxes) and days_since(taxes) > 330 and not member(UKR, USS)"
+    when: "(not present(UNI) or (fired(taxes) and days_since(taxes) > 330)) and not member(UKR, USS)"
     do:
       - choice:
           state: UKR
           title: {en: "Warheads and gas", ru: "Боеголовки и газ"}
-          text: {en: "You host 176 missiles that you cannot fire, and burn gas that you cannot pay for. The Union offers to settle both matters. The Americans offer to settle one.", ru: "У вас 176 ракет, которые вы не можете запустить, и газ, за который не можете заплатить. Союз предлагает решить оба вопроса. Американцы только один."}
+          text: {en: "You host 176 missiles that you cannot fire, and burn gas that you cannot pay for. Moscow offers to settle both matters. The Americans offer to settle one.", ru: "У вас 176 ракет, которые вы не можете запустить, и газ, за который не можете заплатить. Москва предлагает решить оба вопроса. Американцы только один."}
           days: 14
           recorded: disarm
           options:
             associate:
               title: {en: "Associate with the Union", ru: "Стать ассоциированным членом Союза"}
               text: {en: "Cheap gas and a shared fleet. The warheads leave.", ru: "Дешёвый газ и общий флот. Боеголовки вывозят. Россияне видят в Союзе смысл."}
+              condition: "not flag(union-ended)"
               weight: "0.2 + variable(gas-debt) + variable(goodwill)"
               do:
                 - observer: {organisation: USS, state: UKR}
@@ -31,6 +32,17 @@ events:
                 - shift: {revenue: union, by: 40}
                 - shift: {affinity: [UKR, RUS], by: 0.25, lasting: true}
                 - shift: {legitimacy: UKR, by: -0.08}
+            trade:
+              title: {en: "Trade them to Russia for gas", ru: "Обменять их у России на газ"}
+              text: {en: "The warheads leave, and the debt is cancelled.", ru: "Боеголовки вывозят, долг списывают."}
+              condition: "flag(union-ended)"
+              weight: "0.5 + variable(gas-debt)"
+              do:
+                - garrison: {id: ukrainian-rockets, troops: 0}
+                - set: {variable: gas-debt, to: 0}
+                - shift: {affinity: [UKR, RUS], by: 0.15, lasting: true}
+                - shift: {dependence: [UKR, RUS], by: 0.1, lasting: true}
+                - shift: {legitimacy: UKR, by: -0.05}
             disarm:
               title: {en: "Disarm for Western guarantees", ru: "Разоружиться под гарантии Запада"}
               text: {en: "Warheads leave, dollars come, and gas is at world prices.", ru: "Боеголовки вывозят, приходят доллары. За газ вы платите по мировой цене."}
@@ -53,7 +65,7 @@ events:
 
   loose-warheads:
     title: {en: "Loose warheads: the 43rd Rocket Army swears an oath to Kyiv, and Washington stops all lending", ru: "Боеголовки без хозяина: 43-я ракетная армия присягает Киеву, Вашингтон прекращает кредиты"}
-    when: "present(UNI) and commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0"
+    when: "(present(UNI) or chosen(warheads) == 'keep') and commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0"
     do:
       - set: {flag: western-loans, to: false}
       - shift: {affinity: [UKR, USA], by: -0.35, lasting: true}
@@ -109,7 +121,7 @@ events:
           days: 14
           options:
             cut:
-              title: {en: "Close it", ru: "Перекрыть"}
+              title: {en: "Close the valve", ru: "Перекрыть вентиль"}
               text: {en: "Ukraine freezes and pays. The West takes its side.", ru: "Украина мёрзнет и платит. Запад встаёт на её сторону."}
               weight: "0.8 + variable(nationalists)"
               do:
@@ -193,18 +205,18 @@ events:
   caspian-oil:
     title: {en: "The Tengiz field is ready to export, and has no pipeline", ru: "Тенгиз готов к экспорту, а трубы нет"}
     hazard: 0.5
-    when: "year >= 1996 and member(KAZ, USS)"
+    when: "year >= 1996"
     do:
       - choice:
           state: KAZ
           title: {en: "Which way does the oil go?", ru: "Куда пойдёт нефть?"}
-          text: {en: "A pipe to the north is cheap, pays the Union a fee, and has a Russian hand on the valve. A pipe to China means five years of debt, and then you need nobody.", ru: "Труба на север дешева, приносит Союзу плату за транзит, и вентиль у неё в русских руках. Труба в Китай означает пять лет долгов, зато потом вам никто не нужен."}
+          text: {en: "A pipe to the north is cheap, pays Moscow a fee, and has a Russian hand on the valve. A pipe to China means five years of debt, and then you need nobody.", ru: "Труба на север дёшева, приносит Москве плату за транзит, а на вентиле русская рука. Труба в Китай означает пять лет долгов, зато потом вам никто не нужен."}
           days: 14
           recorded: north
           options:
             north:
               title: {en: "North, through Russia", ru: "На север, через Россию"}
-              text: {en: "The Union earns the fees, and Russia has a stake in it.", ru: "Союз получает плату, а у России появляется резон его беречь."}
+              text: {en: "Moscow earns the fees, and Russia has a stake in it.", ru: "Плату за транзит получает Москва, и у России появляется свой интерес."}
               weight: "0.3 + (opinion(KAZ, USS) + variable(goodwill)) + affinity(KAZ, RUS)"
               do:
                 - shift: {revenue: union, by: 50}
@@ -213,7 +225,7 @@ events:
                 - shift: {dependence: [KAZ, RUS], by: 0.1, lasting: true}
             east:
               title: {en: "East, to China", ru: "На восток, в Китай"}
-              text: {en: "The oil is yours. People ask what the Union is for.", ru: "Нефть ваша. Россияне спрашивают, зачем тогда Союз, а со временем спросят и казахи."}
+              text: {en: "The oil is yours. People ask what Moscow is for.", ru: "Нефть ваша. Люди спрашивают, зачем нужна Москва."}
               weight: "0.7 + affinity(KAZ, CHN) + grievance(KAZ, RUS)"
               do:
                 - set: {flag: kazakh-oil, to: true}
@@ -265,7 +277,7 @@ events:
           recorded: quit
           options:
             stay:
-              title: {en: "Stay", ru: "Остаться"}
+              title: {en: "Stay in the alliance", ru: "Остаться в договоре"}
               text: {en: "The guarantee stands.", ru: "Гарантия остаётся."}
               weight: "0.3 + affinity(UZB, RUS) + crises(UZB)"
               do: [{shift: {debt: [RUS, UZB], by: 0.1}}]
@@ -281,7 +293,7 @@ events:
                 - shift: {legitimacy: UZB, by: 0.04}
 
   fergana-rising:
-    title: {en: "The Fergana valley rises over the pensions that Moscow used to pay", ru: "Ферганская долина восстаёт из-за пенсий, которые раньше платила Москва"}
+    title: {en: "The Fergana valley rises over unpaid pensions", ru: "Ферганская долина восстаёт из-за невыплаченных пенсий"}
     hazard: {per_year: 0.07, times: "2.2 - 2.5 * legitimacy(UZB)"}
     when: "not member(UZB, USS) or transfer(UZB, union) <= 55"
     once: false
@@ -291,7 +303,7 @@ events:
   # Karabakh
 
   karabakh-war:
-    title: {en: "War for Karabakh: Azerbaijan against a signatory of the security treaty", ru: "Война за Карабах: Азербайджан против участника договора о безопасности"}
+    title: {en: "Azerbaijan opens an offensive in Karabakh", ru: "Азербайджан начинает наступление в Карабахе"}
     hazard: 4
     when: "fired(treaty_signed_1992) and year < 1995 and affinity(ARM, AZE) < 0.2"
     crisis:
@@ -497,7 +509,7 @@ events:
                 - shift: {variable: goodwill, by: -0.03}
                 - shift: {variable: nato_weight, by: 0.04}
             release:
-              title: {en: "Let it go", ru: "Отпустить"}
+              title: {en: "Let Chechnya go", ru: "Отпустить Чечню"}
               text: {en: "Russia is smaller, and others have seen it.", ru: "Россия стала меньше, и другие это видели."}
               weight: 0.07
               do:
@@ -505,7 +517,7 @@ events:
                 - occupy: {piece: RU-CE, by: null}
                 - shift: {variable: tatar-ambition, by: 0.5}
   chechen-war:
-    title: {en: "War in Chechnya", ru: "Война в Чечне"}
+    title: {en: "Battle for Grozny", ru: "Бои за Грозный"}
     on: {what: option_chosen, crisis: chechnya}
     requires: "chosen(chechnya) == 'war'"
     crisis:

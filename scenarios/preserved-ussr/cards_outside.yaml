@@ -373,7 +373,7 @@ cards:
     seats: [UKR]
     rate: 0.06
     calls: threat
-    when: "commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0"
+    when: "chosen(warheads) == 'keep' and commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0"
     place: capital
     speaker: {office: chief of staff}
     title: {en: "Warheads do not keep", ru: "Боеголовки не хранятся вечно"}

@@ -733,7 +733,7 @@ cards:
   valley-bazaars:
     bookmark: the-union-that-stayed
     seats: [UZB]
-    rate: 0.06
+    rate: 0.02
     calls: home
     when: "not member(UZB, USS) or transfer(UZB, union) <= 65"
     place: Namangan

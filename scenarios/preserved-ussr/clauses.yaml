@@ -139,7 +139,7 @@ events:
   # Each year
 
   year-of-inflation:
-    title: {en: "Another year of prices that double. People blame the Union's rouble", ru: "Ещё год, когда цены удваиваются. Винят союзный рубль"}
+    title: {en: "Prices double again, and people blame the Union's rouble", ru: "Цены снова удваиваются, и люди винят союзный рубль"}
     when: "month == 1 and not flag(union-ended) and variable(currency-clause) > 0 and variable(inflation) > 0.5"
     once: false
     do:

@@ -66,7 +66,7 @@ events:
     cooldown: 900
     crisis: {kind: terror, target: KGZ, aggressor: AFG, intensity: 0.5, external: 0.6, clarity: 0.7, decay: 0.35}
   terror_in_spite:
-    title: {en: "A bomb that the shared files did not foresee", ru: "Взрыв, которого не предвидели и общие папки"}
+    title: {en: "Bombs in Kazakhstan, despite the allies' shared intelligence", ru: "Взрывы в Казахстане, несмотря на обмен разведданными"}
     hazard: 0.02
     when: "flag(intelligence_shared)"
     once: false
@@ -84,7 +84,7 @@ events:
 
   rights-groups:
     for: [BLR, KAZ, KGZ, TJK, UZB]
-    title: {en: "{it}: rights groups accuse the allies' troops of guarding a government against its people", ru: "{it}: правозащитники обвиняют союзные войска в том, что те охраняют власть от народа"}
+    title: {en: "Rights groups accuse the allies' troops in {it} of guarding a government against its people", ru: "{it}: правозащитники обвиняют союзные войска в том, что те охраняют власть от народа"}
     on: {what: crisis_ended, state: it, kind: unrest}
     once: false
     requires: "troops_hosted(it) > 0"

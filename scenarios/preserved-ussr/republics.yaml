@@ -52,7 +52,7 @@ templates:
           - shift: {contribution: [it, union], by: less}
           - shift: {readiness: it, by: -0.05}
       mutiny:
-        title: {en: "{it}: officers of the Union garrison, three months unpaid, block the railway", ru: "{it}: офицеры союзного гарнизона, три месяца без жалованья, перекрывают железную дорогу"}
+        title: {en: "The Union garrison in {it}, three months unpaid, blocks the railway", ru: "{it}: офицеры союзного гарнизона, три месяца без жалованья, перекрывают железную дорогу"}
         when: "member(RUS, USS) and commands(UNI, troops) and pays(UNI, troops) and back_pay(troops) >= 3"
         once: false
         cooldown: 1100
@@ -66,7 +66,7 @@ templates:
               days: 14
               options:
                 pay:
-                  title: {en: "Pay them yourself", ru: "Заплатить самим"}
+                  title: {en: "Take over their pay", ru: "Заплатить самим"}
                   text: {en: "While you pay, they obey you. Your budget feels it.", ru: "Если платить и дальше, они подчинятся вам. Бюджет это почувствует."}
                   weight: "1.6 - (opinion(it, USS) + variable(goodwill))"
                   do:
@@ -112,7 +112,7 @@ templates:
                     - shift: {legitimacy: it, by: 0.04}
                     - shift: {grievance: [RUS, it], by: 0.08}
                 own:
-                  title: {en: "Issue your own currency", ru: "Ввести свою валюту"}
+                  title: {en: "Issue a national currency", ru: "Ввести свою валюту"}
                   text: {en: "You lose the transfers, and leaving becomes thinkable.", ru: "Дотаций больше не будет, а выход становится мыслимым."}
                   weight: "0.7 + variable(inflation) - (opinion(it, USS) + variable(goodwill))"
                   do:
@@ -124,7 +124,7 @@ templates:
       # Leaving
 
       referendum:
-        title: {en: "{it}: crowds demand a vote on independence", ru: "{it}: толпы требуют референдума о независимости"}
+        title: {en: "{it} faces crowds that demand a vote on independence", ru: "{it}: толпы требуют референдума о независимости"}
         hazard: {per_year: 0.4, times: "(1 + 0.5 * variable(forced-secessions)) * (1.2 - clause(USS, exit_months) / 80)"}
         when: "member(it, USS) and (opinion(it, USS) + variable(goodwill)) < 0.40 and not flag(marshals)"
         once: false
@@ -178,7 +178,7 @@ templates:
                     - shift: {opinion: [it, USS], by: 0.2}
                     - shift: {variable: goodwill, by: -0.02}
                 force:
-                  title: {en: "Order the garrison out", ru: "Вывести гарнизон на улицы"}
+                  title: {en: "Send the garrison into the streets", ru: "Вывести гарнизон на улицы"}
                   text: {en: "It stays for now. Western loans stop. Republics recoil.", ru: "Пока она остаётся. Западные кредиты прекращаются, все республики в ужасе."}
                   condition: "commands(UNI, troops)"
                   weight: "0.25 * variable(army-clause)"

@@ -60,6 +60,8 @@ include:
   - cards_moscow.yaml
   - cards_republics.yaml
   - cards_outside.yaml
+  - cards_presidency.yaml
+  - cards_decades.yaml
   - reference.yaml
 history: living
 span: {from: 1991-12-09, to: 2024-12-31}

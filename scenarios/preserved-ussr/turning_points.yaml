@@ -8,7 +8,7 @@ events:
   taxes:
     title: {en: "Russia's parliament takes up the Union's first budget", ru: "Парламент России берётся за первый союзный бюджет"}
     hazard: 12
-    when: "present(UNI) and variable(tax-clause) > 0"
+    when: "present(UNI) and variable(tax-clause) > 0 and days_since(union_signed_1991) > 20"
     do:
       - choice:
           state: RUS
@@ -102,7 +102,7 @@ events:
       - shift: {grievance: [UNI, RUS], by: 0.15}
 
   defiance:
-    title: {en: "Russia has sent the Union nothing for two months", ru: "Россия два месяца ничего не перечисляет Союзу"}
+    title: {en: "Russia withholds its payments for a second month", ru: "Россия второй месяц не платит Союзу"}
     after: russia-withholds
     delay: 60
     once: false
@@ -716,7 +716,7 @@ events:
               weight: "0.5 * dependence(it, RUS)"
               do: [{shift: {legitimacy: it, by: -0.04}}]
             quit:
-              title: {en: "Leave it", ru: "Выйти"}
+              title: {en: "Leave the alliance", ru: "Выйти из договора"}
               text: {en: "You are on your own.", ru: "Теперь вы сами по себе."}
               weight: "1.2 + grievance(it, RUS)"
               do:

@@ -4,7 +4,8 @@
 
 shares      The share of each ending when the computer governs everywhere.
 turns       For each choice (default: all), the ending that its options move most. Each option is forced in the same seeds, and
-            only the seeds that reach the choice count. The target is 10 points.
+            only the seeds that reach the choice count. A pattern such as '*-secession' forces the copies of a template together.
+            The target is 10 points.
 strategies  For each ending, the best script found for one government: a fixed option for some of its own choices, without cards.
             Scripts are searched on some seeds and measured on others. The target is four endings in half of the seeds.
 
@@ -17,6 +18,7 @@ import sys
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from fnmatch import filter as matching
 from pathlib import Path
 from typing import NamedTuple
 
@@ -35,7 +37,10 @@ from sim.world.layout import Setting  # noqa: E402
 MOST_SHARE, LEAST_SHARE, SEEN = 0.40, 0.03, 6
 LEAST_MOVE = 0.10
 REACHED, REACHABLE = 0.5, 4
-CLOSE = 0.1
+HOPEFUL, SAFE = 0.2, 0.6
+"""The shares between which a script is worth refining."""
+ROUNDS, VARIED = 2, 0.3
+"""The rounds of refinement, and the chance that a run of one replaces an option of the script by a random one."""
 FRESH = 100_000
 """The first seed on which a script is measured. The search uses lower ones."""
 OVERWHELMING = 1e12
@@ -116,8 +121,10 @@ def turns(campaign: Campaign, runs: int, names: Iterable[str]) -> bool:
     free = campaign.outcomes({}, range(1, 5 * runs + 1))
     is_met = True
     for name in names:
-        seeds = [seed for seed, one in enumerate(free, 1) if name in one.reached][:runs]
-        by_option = {option: campaign.outcomes({name: option}, seeds) for option in campaign.choices[name].options}
+        events = matching(campaign.choices, name)
+        seeds = [seed for seed, one in enumerate(free, 1) if one.reached.intersection(events)][:runs]
+        options = campaign.choices[events[0]].options
+        by_option = {option: campaign.outcomes(dict.fromkeys(events, option), seeds) for option in options}
         spreads = {
             ending: sorted((share(outcomes, ending), option) for option, outcomes in by_option.items())
             for ending in campaign.endings
@@ -131,12 +138,16 @@ def turns(campaign: Campaign, runs: int, names: Iterable[str]) -> bool:
     return is_met
 
 
-def scripts_of(campaign: Campaign, state: str, runs: int) -> dict[str, Script]:
-    """Return a government's script for each ending: the options with which it came most often in runs with random options."""
+def scripts_of(campaign: Campaign, state: str, runs: int, around: Script | None = None) -> dict[str, Script]:
+    """Return a government's script for each ending: the options with which it came most often in runs with random options.
+
+    With `around`, most options are those of that script. This finds the ones that only help in its company.
+    """
     own = {name: [*choice.options] for name, choice in campaign.choices.items() if choice.state == state}
     dice, tried, came = random.Random(0), Counter[tuple[str, str]](), Counter[tuple[str, str, str]]()
     for seed in range(1, runs + 1):
         script = {name: dice.choice(options) for name, options in own.items()}
+        script |= {name: option for name, option in (around or {}).items() if dice.random() > VARIED}
         (outcome,) = campaign.outcomes(script, [seed])
         for name in outcome.reached & own.keys():
             tried[name, script[name]] += 1
@@ -151,14 +162,17 @@ def scripts_of(campaign: Campaign, state: str, runs: int) -> dict[str, Script]:
     }
 
 
-def improved(campaign: Campaign, script: Script, ending: str, seeds: range) -> Script:
-    """Return a script that is close to the target after trying every other option once. Others are not worth the time."""
+def improved(campaign: Campaign, state: str, script: Script, ending: str, runs: int) -> Script:
+    """Return the best script found near a given one. A script that is hopeless or good enough is not worth the time."""
+    seeds = range(1, runs + 1)
     best = share(campaign.outcomes(script, seeds), ending)
-    for name in [*script] if abs(best - REACHED) <= CLOSE else ():
-        for option in campaign.choices[name].options:
-            other = {**script, name: option}
-            if other != script and (value := share(campaign.outcomes(other, seeds), ending)) > best:
-                script, best = other, value
+    for _ in range(ROUNDS):
+        if not HOPEFUL <= best < SAFE:
+            break
+        other = scripts_of(campaign, state, 5 * runs, script)[ending]
+        if (value := share(campaign.outcomes(other, seeds), ending)) <= best:
+            break
+        script, best = other, value
     return script
 
 
@@ -171,7 +185,7 @@ def strategies(campaign: Campaign, runs: int) -> bool:
     trial, reached = range(1, runs // 5 + 2), 0
     for ending in campaign.endings if states else ():
         state = max(states, key=lambda one: share(campaign.outcomes(scripts[one][ending], trial), ending))
-        script = improved(campaign, scripts[state][ending], ending, range(1, runs + 1))
+        script = improved(campaign, state, scripts[state][ending], ending, runs)
         value = share(campaign.outcomes(script, range(FRESH, FRESH + runs)), ending)
         reached += value >= REACHED
         print(f"{ending:24} {value:4.0%}  {state}: {' '.join(f'{name}={option}' for name, option in script.items())}")
@@ -190,7 +204,7 @@ def main() -> int:
     campaign = Campaign(given.world)
     if not campaign.endings:
         parser.error(f"{given.world} has no endings")
-    if unknown := [name for name in given.choices or () if name not in campaign.choices]:
+    if unknown := [name for name in given.choices or () if not matching(campaign.choices, name)]:
         parser.error(f"{', '.join(unknown)}: no such choice; there are {', '.join(campaign.choices)}")
     parts = {
         "shares": lambda: shares(campaign, 5 * given.runs),

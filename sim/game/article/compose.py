@@ -42,7 +42,7 @@ def compose(timeline: Timeline) -> Article:
 
 def _title(timeline: Timeline) -> str:
     """Return the organisation's full name or, if it is yet to get that name, what it is called on the last day."""
-    is_early = any(since > timeline.last_day for since in timeline.names.texts.get(("shorts", timeline.scenario.focus), {}))
+    is_early = any(since > timeline.last_day for since in timeline.names.texts.get(("shorts", timeline.subject), {}))
     name = timeline.called(timeline.last_day) if is_early else timeline.names.text("organisations", timeline.focus)
     return sentence_case(name.removeprefix("the ").removeprefix("The "))
 

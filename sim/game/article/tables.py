@@ -124,7 +124,7 @@ def appointee(timeline: Timeline, event: int) -> int | None:
     """Return the state whose candidate a scripted event makes secretary general, or None if it appoints nobody."""
     if event < len(timeline.names.events):
         for body in bodies(timeline.scenario.events[timeline.names.events[event]].do):
-            if isinstance(body, Office) and (body.organisation, body.office) == (timeline.scenario.focus, "secretary"):
+            if isinstance(body, Office) and (body.organisation, body.office) == (timeline.subject, "secretary"):
                 return timeline.names.state(body.to)
     return None
 

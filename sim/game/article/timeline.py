@@ -44,6 +44,8 @@ class Timeline:
     players: tuple[str, ...] = ()
     ending: NamedEnding | None = None
     """The named ending, if the history is complete and the scenario has one for it."""
+    about: str | None = None
+    """The id of the organisation to describe. By default the union that the map draws as a country, or else the one in focus."""
 
     @property
     def world(self) -> World:
@@ -58,12 +60,18 @@ class Timeline:
     @cached_property
     def focus(self) -> int:
         """The index of the organisation that the article is about."""
-        return int(self.world.now["focus"][0])
+        chosen = self.about or self.scenario.map.union
+        return self.names.organisation(chosen) if chosen else int(self.world.now["focus"][0])
+
+    @property
+    def subject(self) -> str:
+        """The id of that organisation."""
+        return self.names.organisations[self.focus]
 
     @property
     def entry(self) -> OrganisationEntry:
         """The scenario's entry for that organisation."""
-        return self.scenario.organisations[self.names.organisations[self.focus]]
+        return self.scenario.organisations[self.subject]
 
     @cached_property
     def last_names(self) -> Names:

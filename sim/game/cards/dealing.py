@@ -4,12 +4,13 @@ Each card whose facts hold comes with a monthly chance, so the number of cards f
 to fill a hand.
 """
 
+from collections import Counter
 from collections.abc import Iterator
 from datetime import date
 
 from sim.game.cards.card_orders import decision_for
 from sim.game.cards.catalog import hottest
-from sim.game.cards.generic_cards import FoundCard
+from sim.game.cards.generic_cards import CHOICE, FoundCard
 from sim.game.cards.meters import unit
 from sim.game.cards.protocols import AdvisersView
 from sim.game.cards.roles import Roles
@@ -28,6 +29,8 @@ SEEN = 0.5
 """Factor on the chance of a card that the player saw in a recent game."""
 REAL = 0.8
 """A minor card is dealt only if this share of all answers dealt still gives an order or has an effect."""
+URGENT = 0.4
+"""The monthly chance from which a generic card is dealt even if generic cards have had their share (`more_share`)."""
 RESTS, BACK, AGAIN, ANEW = 6, 9, 15, 36
 """Months until a card may return: with a new wording, after being left to ministers, a generic one, and any other."""
 
@@ -48,6 +51,8 @@ def chosen(cabinet: AdvisersView) -> list[tuple[str, str]]:
         if len(found) == HAND:
             break
         if cabinet.cards[name].minor and not has_room_for_minor(cabinet, [name, *(other for other, _ in found)]):
+            continue
+        if not has_room_for_generic(cabinet, name, [other for other, _ in found]):
             continue
         whom = binding(cabinet, name, roles)
         if whom is not None:
@@ -82,6 +87,15 @@ def has_room_for_minor(cabinet: AdvisersView, more: list[str]) -> bool:
         answers = cabinet.cards[name].answers.values() if name in cabinet.cards else ()
         real, total = real + times * sum(one.is_real for one in answers), total + times * len(answers)
     return real >= REAL * total
+
+
+def has_room_for_generic(cabinet: AdvisersView, name: str, hand: list[str]) -> bool:
+    """Return whether a card may join a hand under the bookmark's limit on generic cards. Seats without own cards have none."""
+    if name in cabinet.own or not cabinet.own or (cabinet.cards[name].rate or 0.0) >= URGENT:
+        return True
+    dealt = Counter(cabinet.ledger.times) + Counter([name, *hand])
+    generic = sum(times for other, times in dealt.items() if other not in cabinet.own and not other.startswith(CHOICE))
+    return generic <= cabinet.game.scenario.bookmarks[cabinet.bookmark].more_share * dealt.total()
 
 
 def in_time(card: CardEntry, day: date) -> bool:

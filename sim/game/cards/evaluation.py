@@ -51,7 +51,7 @@ class Advisers:
         own = {name: card for name, card in scenario.cards.items() if card.is_for(begun.bookmark, state)}
         saved = begun.cards.get(state, {})
         found = with_saved_cards(generic_cards(), saved, scenario.cards)
-        wants_more = scenario.bookmarks[begun.bookmark].more
+        wants_more = scenario.bookmarks[begun.bookmark].more and scenario.states[state].territory  # they assume a country
         more = {name: card for name, card in found.items() if wants_more or name.startswith(ASKED) or name in saved}
         self.cards: dict[str, CardEntry] = {**choice_cards(scenario), **more, **own}
         self.generic_cards = {name: card for name, card in found.items() if name not in own}

@@ -21,6 +21,7 @@ class AdvisersView(Protocol):
 
     game: GameView
     state: str
+    bookmark: str
     place: int
     language: str
     text_languages: str

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import Field, model_validator
 
-from sim.scenario.models.common import Day, Identifier, Strict
+from sim.scenario.models.common import Day, Identifier, Share, Strict
 from sim.scenario.models.crises import At
 from sim.scenario.models.objectives import END, GoalEntry, Level100
 from sim.scenario.models.pictures import SCENES, Scene
@@ -84,6 +84,9 @@ class BookmarkEntry(Strict):
     heat: Annotated[int, Field(ge=1, le=3)] = Field(2, description="difficulty, shown as flames")
     places: dict[str, At] = Field(default_factory=dict, description="card locations other than capitals and towns")
     more: bool = Field(True, description="whether the game adds generic cards that suit any state")
+    more_share: Share = Field(
+        1.0, description="the largest share of generic cards among a seat's cards; urgent ones, as in a war, may exceed it"
+    )
     seats: Annotated[dict[Identifier, SeatStart], Field(min_length=1)]
 
     @model_validator(mode="after")
