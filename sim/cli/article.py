@@ -1,5 +1,6 @@
 """`article4 article`: write the encyclopedia article of a saved game or of a run."""
 
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
 
@@ -17,6 +18,9 @@ def command(
     overrides: SetOption = None,
     language: Annotated[Language, typer.Option(help="The language of the article.")] = Language.en,
     out: Annotated[Path | None, typer.Option(help="The page to write; default NAME.html in the current folder.")] = None,
+    about: Annotated[
+        str | None, typer.Option(metavar="ID", help="The organisation to describe; default the map's union, or the one in focus.")
+    ] = None,
 ) -> int:
     """Write the history of a saved game, or of one run of a scenario, as an encyclopedia article.
 
@@ -43,9 +47,12 @@ def command(
     except (saves.SaveError, TimelineError) as error:
         print_notice(f"error: {error}")
         return FAULT
+    if about is not None and about not in timeline.names.organisations:
+        known = ", ".join(timeline.names.organisations)
+        raise typer.BadParameter(f"the scenario has no organisation {about!r}; it has {known}", param_hint="'--about'")
     out = out or Path(f"{name}.html")
     try:
-        write_article(timeline, out, language.value)
+        write_article(replace(timeline, about=about), out, language.value)
     except OSError as error:
         print_notice(f"error: the article cannot be written to {out}: {error.strerror or error}; name another file with --out")
         return FAULT

@@ -10,6 +10,7 @@ from sim.game.article.timeline import Timeline
 from sim.game.article.words import long_date, say
 from sim.game.core.snapshot import Snapshot
 from sim.gui.map.atlas import SEA, Atlas
+from sim.gui.map.blocs import united_in
 from sim.gui.map.projections import Albers, NaturalEarth, Projection, unwrapped
 from sim.gui.map.territory import Territory
 from sim.vocab import kinds
@@ -26,13 +27,17 @@ SPECK = 12.0
 """A coloured state that is narrower than this, in pixels, gets a ring."""
 WATER, LAND, BORDER = "#dce9f2", "#cfcfc8", "#ffffff"
 FILLS = {"members": "#2e7040", "inactive": "#8fbf7f", "signatories": "#7a5fb0", "associates": "#4f8fc9", "former": "#d9913d"}
+UNION, BESIDE_UNION, WASTELAND = "#b5332e", "#dfa8a3", "#8c7a55"
+"""The scenario's union in its own article and in that of another organisation, and land that nobody governs."""
 
 
 def article_map(timeline: Timeline) -> Figure | None:
     """Return the map of the members on the last day, or None if no state concerned has land in the atlas."""
     roster, ids = Roster(timeline), timeline.names.states
     territory = Territory(timeline.scenario.map, ids)
-    atlas, owners = territory.atlas, territory.in_run(Snapshot(timeline.space, timeline.last_names))[0]
+    snapshot, union = Snapshot(timeline.space, timeline.last_names), timeline.scenario.map.union
+    atlas, owners = territory.atlas, territory.in_run(snapshot)[0]
+    fills = FILLS | ({"members": UNION} if union == timeline.subject else {})
     groups = {
         "former": roster.former, "associates": roster.having(kinds.OBSERVER, kinds.PARTNER), "signatories": roster.signatories,
         "members": roster.members, "inactive": roster.inactive,
@@ -45,22 +50,31 @@ def article_map(timeline: Timeline) -> Figure | None:
     if not shown:
         return None
     view = View(np.concatenate([ring for state in shown for ring in _homeland(timeline, state, rings[state])]))
+    legend = [(fill, say(timeline.language, key)) for key, fill in fills.items() if key in keys.values()]
     shapes = [_shape(view.path(ring for state in rings if state not in keys for ring in rings[state]), LAND)]
+    for fill, label, lands in (
+        (WASTELAND, say(timeline.language, "wasteland"), timeline.scenario.map.wastelands),
+        (BESIDE_UNION, timeline.names.words("organisations", union or ""), sorted(united_in(snapshot, union))),
+    ):
+        if path := view.path(ring for land in lands if land not in keys for ring in rings.get(land, ())):
+            shapes.append(_shape(path, fill, label))
+            legend.append((fill, label))
     for state, key in keys.items():
-        shapes.append(_shape(view.path(rings[state]), FILLS[key], timeline.state(timeline.names.state(state))))
-    shapes.append(f'<path d="{view.path(_borders(atlas, owners), "")}" fill="none" stroke="{BORDER}" stroke-width="1.2"/>')
+        shapes.append(_shape(view.path(rings[state]), fills[key], timeline.state(timeline.names.state(state))))
+    borders = view.path(_borders(atlas, owners), "")
+    shapes.append(f'<path d="{borders}" fill="none" stroke="{BORDER}" stroke-width="1.2"/>')
     shapes.append(_shape(view.path(map(atlas.lakes.line, range(len(atlas.lakes)))), WATER))
     for state, key in keys.items():
         points = view.pixels(max(rings[state], key=len))
         if np.ptp(points, axis=0).max() < SPECK:
             x, y = points.mean(axis=0)
-            shapes.append(f'<circle cx="{x:.0f}" cy="{y:.0f}" r="9" fill="none" stroke="{FILLS[key]}" stroke-width="2.5"/>')
+            shapes.append(f'<circle cx="{x:.0f}" cy="{y:.0f}" r="9" fill="none" stroke="{fills[key]}" stroke-width="2.5"/>')
     caption = say(timeline.language, "map", date=long_date(timeline.language, timeline.last_day))
     svg = (
         f'<svg viewBox="0 0 {WIDTH} {HEIGHT}" role="img" aria-label="{escaped(caption)}" stroke-linejoin="round">'
         f'<rect width="{WIDTH}" height="{HEIGHT}" fill="{WATER}"/>{"".join(shapes)}</svg>'
     )
-    return Figure(svg, caption, tuple((fill, say(timeline.language, key)) for key, fill in FILLS.items() if key in keys.values()))
+    return Figure(svg, caption, tuple(legend))
 
 
 def _homeland(timeline: Timeline, state: str, rings: list[np.ndarray]) -> list[np.ndarray]:

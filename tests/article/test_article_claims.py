@@ -20,7 +20,7 @@ from sim.report.sentences import script_text
 from sim.scenario.evaluate import read_out
 from sim.vocab import kinds
 
-RUNS = [("real-timeline", 3), ("siberia", 3), ("preserved-ussr", 2)]
+RUNS = [("real-timeline", 3), ("siberia", 3), ("preserved-ussr", 2), ("preserved-ussr", 5)]
 DATE = re.compile(rf"\b(?:(\d\d?) )?({MONTHS['en'].replace(' ', '|')})(?: (\d{{4}}))?\b")
 
 
@@ -41,7 +41,7 @@ def paragraphs(article):
 
 def without_authors_words(text, rows, timeline):
     """Remove the titles, messages and options of the cited events, which the scenario's author vouches for."""
-    names = timeline.names
+    names, seen = timeline.names, set()
     for row in rows:
         event, number = int(row.subject), int(row.detail)
         written = {
@@ -49,7 +49,9 @@ def without_authors_words(text, rows, timeline):
             kinds.E_MESSAGE: names.message(event, number),
             kinds.E_CHOSEN: script_text(names, "options", event, number),
         }.get(int(row.kind), "")
-        for part in filter(None, re.split(r"\. |\.$", written)):
+        is_new = written not in seen  # states that choose alike share a sentence
+        seen.add(written)
+        for part in filter(None, re.split(r"\. |\.$", written)) if is_new else ():
             assert part.casefold() in text.casefold()
             text = re.sub(re.escape(part), "", text, count=1, flags=re.I)
     return text
@@ -71,6 +73,8 @@ def test_the_dates_states_and_numbers_of_each_sentence_are_those_of_its_events(w
         if first.kind in (kinds.E_OUTCOME, kinds.E_MOBILISED, kinds.E_EXERCISE):
             allowed = {round(float(row.value)) for row in rows} | {date.fromordinal(int(row.day)).year for row in rows}
             allowed |= {len(rows), round(sum(float(row.value) for row in rows if row.kind == kinds.E_ARRIVED))}
+            arrivals = [row for row in rows if row.kind == kinds.E_ARRIVED]  # a state may send its troops in several parts
+            allowed |= {round(sum(float(row.value) for row in arrivals if row.who == one.who)) for one in arrivals}
             for figure in re.findall(r"\d[\d,]*\d|\d", DATE.sub("", text)):
                 assert int(figure.replace(",", "")) in allowed, claim.text
                 checked["numbers"] += 1
@@ -94,6 +98,7 @@ def test_nothing_important_is_missing_and_nothing_routine_is_told(world, seed):
     assert not cited & {int(row.serial) for row in timeline.rows if row.kind in (kinds.E_POLL, kinds.E_SESSION, kinds.E_CHAIR)}
     statuses = timeline.world.seats["status"][timeline.focus]
     seated = {timeline.state(state) for state, status in enumerate(statuses) if status in (*kinds.IN, kinds.SUSPENDED)}
+    seated -= {"The Union presidency"}
     if timeline.world.organisations["in_force"][timeline.focus] <= timeline.last_day and seated:
         assert {row.cells[0].text for row in section(article, "members").rows} == seated
     forces = {int(row.subject) for row in timeline.own(kinds.E_ARRIVED) if row.value >= 1}

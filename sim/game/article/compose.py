@@ -21,10 +21,13 @@ MOST_NAMED = 12
 
 
 def compose(timeline: Timeline) -> Article:
-    """Return the article about the organisation in focus, in the language of the timeline."""
+    """Return the article about the timeline's organisation, in the language of the timeline."""
     roster, language = Roster(timeline), timeline.language
     stories, members = Stories(timeline, roster), tables.membership(timeline, roster)
-    sections = (history(stories), tables.operations(stories), tables.charter(stories), members, tables.secretaries(timeline))
+    sections = (
+        history(stories), tables.operations(stories), tables.garrisons(timeline), tables.charter(stories), members,
+        tables.secretaries(timeline),
+    )  # fmt: skip
     kept = tuple(one for one in sections if one.paragraphs or one.rows or one.sections)
     listed_states = {row.anchor for table in members.sections for row in table.rows}
     anchors = {
@@ -63,7 +66,11 @@ def _identity(timeline: Timeline, roster: Roster) -> Iterator[Claim]:
     key = {0: "was", 1: "is rump"}.get(len(members), "is" if len(members) <= MOST_NAMED else "is large")
     last = long_date(language, timeline.last_day)
     fields = {"name": name, "kind": kind, "n": len(members), "states": _states(timeline, members), "date": last}
-    yield Claim(say(language, key if roster.is_founded else "proposed", **fields))
+    if (end := roster.dissolution) is None:
+        yield Claim(say(language, key if roster.is_founded else "proposed", **fields))
+    else:
+        fields |= {"n": len(roster.former), "date": long_date(language, end["day"])}
+        yield Claim(say(language, "dissolved", **fields), serials([end]))
     if first := _founders(timeline, roster):
         day = int(first[0]["day"])
         states = _states(timeline, (int(row["who"]) for row in first), day)
@@ -77,7 +84,10 @@ def _identity(timeline: Timeline, roster: Roster) -> Iterator[Claim]:
             yield Claim(closed(say(language, key, n=len(inactive), states=_states(timeline, inactive))))
     if former := roster.former:
         ends = serials(one.ended for one in roster.spells if one.ended is not None and one.state in former)
-        yield Claim(closed(say(language, "has left", n=len(former), states=_states(timeline, former))), ends)
+        yield Claim(
+            closed(say(language, "has left" if end is None else "members were", n=len(former), states=_states(timeline, former))),
+            ends,
+        )
 
 
 def _founders(timeline: Timeline, roster: Roster) -> list[np.record]:
@@ -102,7 +112,10 @@ def _record(stories: Stories) -> Iterator[Claim]:
     appeals = [row for row in timeline.own(kinds.E_APPEAL) if row["detail"] > kinds.CONSULTATION]
     since = year_of(min([max(timeline.first_day, roster.in_force), *(int(row["day"]) for row in appeals)]))
     crises = len({int(row["subject"]) for row in appeals})
-    yield Claim(say(language, "appeals" if appeals else "no appeals", year=since, n=crises), serials(appeals))
+    is_for_help = bool(appeals) or timeline.entry.kind != "union"  # nobody expects a union to be asked
+    if is_for_help:
+        key = ("appeals" if appeals else "no appeals") + (" then" if roster.dissolution is not None else "")
+        yield Claim(say(language, key, year=since, n=crises), serials(appeals))
     if forces := roster.operations:
         largest = max(forces, key=lambda force: force.troops)
         day = int(largest.raised["day"])
@@ -111,11 +124,11 @@ def _record(stories: Stories) -> Iterator[Claim]:
             state=timeline.the_state(largest.raised["who"], day), year=year_of(day),
         )  # fmt: skip
         yield Claim(text, serials([*(force.raised for force in forces), *largest.arrivals]))
-    else:
+    elif is_for_help:
         yield Claim(say(language, "no troops"))
-    fights = [one for one in stories.told if one.dead >= 1.0 and roster.is_member(int(one.opened["who"]), one.day)]
+    fights = [one for one in stories.told if one.dead >= 1.0 and any(roster.is_member(state, one.day) for state in one.fighters)]
     if (worst := max(fights, key=lambda one: one.dead, default=None)) is not None and worst.outcome is not None:
-        state, span = timeline.the_state(worst.opened["who"], worst.day), years(worst.day, int(worst.outcome["day"]))
+        state, span = _states(timeline, worst.fighters, worst.day), years(worst.day, int(worst.outcome["day"]))
         text = say(language, "deadliest", state=state, years=span, dead=number(language, worst.dead))
         yield Claim(text, serials([worst.opened, worst.outcome]), worst.anchor, span)
 
@@ -145,9 +158,11 @@ def _infobox(timeline: Timeline, roster: Roster, sections: set[str]) -> Iterator
         yield line("founded", say(language, "by", year=year_of(roster.in_force)))
     else:
         yield line("status", say(language, "not founded"))
-    if roster.members and timeline.entry.headquarters:
+    if (end := roster.dissolution) is not None:
+        yield line("dissolved on", table_date(language, end["day"]), events=serials([end]))
+    if timeline.entry.headquarters and (roster.members or end is not None):
         yield line("seat", in_language(timeline.entry.headquarters, language))
-    if roster.is_founded:
+    if roster.is_founded and end is None:
         yield line("members", f"{len(roster.members)}: {names(roster.members)}" if roster.members else say(language, "none"))
     associates = roster.having(kinds.OBSERVER, kinds.PARTNER)
     suspended = [one for one in roster.inactive if one not in roster.members]
@@ -159,7 +174,7 @@ def _infobox(timeline: Timeline, roster: Roster, sections: set[str]) -> Iterator
         yield line("leading", timeline.state(state["leading"]))
     if state["secretary"] >= 0 and roster.members and ("secretaries" in sections or not _gets_office_later(timeline)):
         yield line("secretary", say(language, "from state", state=timeline.the_state(state["secretary"])), "secretaries")
-    if roster.is_founded:
+    if roster.operations or (roster.is_founded and timeline.entry.kind != "union"):
         yield line("operations", str(len(roster.operations) or say(language, "none")), "operations")
     if timeline.ending is not None:
         yield line("ending", in_language(timeline.ending.title, language))

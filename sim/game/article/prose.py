@@ -38,7 +38,7 @@ IN_THE_ORGANISATION = {
     kinds.E_IN_FORCE: ("", "договор вступает в силу"),
     kinds.E_SIGNED: ("", "{who} <подписывает|подписывают> договор"),
 }
-"""English and Russian sentences that replace the chronicle's for the organisation that the article is about."""
+"""English and Russian sentences that replace the chronicle's. The Russian ones suit only the article's organisation."""
 
 
 FULLER_RUSSIAN = (
@@ -139,6 +139,14 @@ class Writer:
             state = self.timeline.the_state(row["who"], item.day)
             key = "decision" if item.text.casefold().startswith(f"{state} ".casefold()) else "chooses"
             yield Claim(closed(say(self.language, key, state=state, option=option.rstrip("."))), serials([row]))
+        by_option: dict[str, list[np.record]] = {}
+        for row in item.echoes:
+            option = script_text(self.timeline.names, "options", int(row["subject"]), int(row["detail"]), self.language)
+            by_option.setdefault(option.rstrip("."), []).append(row)
+        for place, (option, rows) in enumerate(by_option.items()):
+            states = listed([self.timeline.the_state(row["who"], item.day) for row in rows], self.language)
+            text = say(self.language, "choose" if place else "choose too", n=len(rows), states=states, option=option)
+            yield Claim(closed(text), serials(rows))
 
     def _sentences(self, item: Item, story: Story | None) -> list[str]:
         """Return the sentences of an item that the engine reported, without its date."""
@@ -159,13 +167,15 @@ class Writer:
             states = listed([*dict.fromkeys(timeline.the_state(one["who"], item.day) for one in item.rows)], language)
             former, troops = timeline.the_state(row["whom"], item.day), number(language, sum(one["value"] for one in item.rows))
             return [say(language, "garrisons", former=former, n=len(item.rows), troops=troops, states=states)]
+        if item.kind in (kinds.E_GARRISON_CHANGED, kinds.E_GARRISON_PAID) and language == "en":
+            return [re.sub(r"(command|pay) of (?![Tt]he |a )(?=\S+ \S)", r"\1 of the ", text, count=1)]
         if item.kind == kinds.E_AMENDED:
             clauses = (describe_clause(int(one["detail"]), float(one["value"]), timeline.names, language) for one in item.rows)
             return [say(language, "amends", whose=whose, clauses="; ".join(dict.fromkeys(clauses)))]
         if item.kind == kinds.E_DEAL and (request := int(row["detail"]) % deals.TERM_BASE):
             payments = listed([self._payment(one) for one in item.rows], language)
             return [say(language, "deal", giver=who, payments=payments, request=term_words(request, language))]
-        if is_own and (template := IN_THE_ORGANISATION.get(item.kind, ("", ""))[language == "ru"]):
+        if (is_own or language == "en") and (template := IN_THE_ORGANISATION.get(item.kind, ("", ""))[language == "ru"]):
             states = listed([timeline.the_state(one["who"], item.day) for one in item.rows], language)
             return [re.sub(r"<(.*)\|(.*)>", r"\1" if len(item.rows) == 1 else r"\2", template).format(who=states, whose=whose)]
         if story is not None and language == "ru":  # the heading already says where
@@ -237,6 +247,7 @@ class Writer:
         """Date one of the engine's sentences."""
         if self.language == "ru" and any(text.startswith(f"{name}:") for name in self.proper):
             return self._date_after(text, day, is_exact)
+        text = text.replace(" is now held by ", " passes to ").replace(" now has ", " comes under ")  # "now" would fight the date
         text = text if text.startswith(self.proper) else text[0].lower() + text[1:]
         when = self._when(day, is_exact)
         return closed(f"{when}, {text}" if when and text.startswith("because") else f"{when} {text}")

@@ -55,7 +55,14 @@ class Roster:
         self.statuses: list[int] = timeline.world.seats["status"][timeline.focus, : len(timeline.names.states)].tolist()
         self.in_force = int(timeline.world.organisations["in_force"][timeline.focus])
         self.is_founded = self.in_force <= timeline.last_day
-        self.changes = [row for row in timeline.own(*STATUS_CHANGES) if row["who"] >= 0]
+        states = timeline.scenario.states
+        self.own_governments = {timeline.names.state(name) for name in timeline.entry.members if not states[name].territory}
+        """The governments without territory that have a seat. They are the organisation's organs rather than its members."""
+        for state in self.own_governments:
+            self.statuses[state] = kinds.OUTSIDE
+        self.changes = [
+            row for row in timeline.own(*STATUS_CHANGES) if row["who"] >= 0 and row["who"] not in self.own_governments
+        ]
         self.spells = self._spells(timeline)
         self.forces: dict[int, Force] = {}
         """The forces of every organisation, by serial."""
@@ -122,6 +129,12 @@ class Roster:
         gone = [one.state for one in self.spells if one.ended is not None and one.ended["day"] >= self.in_force]
         return [state for state in dict.fromkeys(gone) if self.statuses[state] not in SEATED]
 
+    @property
+    def dissolution(self) -> np.record | None:
+        """The row with which the last member left, or None if the organisation still has one or was never founded."""
+        ends = [one.ended for one in self.spells if one.ended is not None and one.ended["day"] >= self.in_force]
+        return max(ends, key=lambda row: int(row["serial"])) if ends and not (self.members or self.inactive) else None
+
     def is_member(self, state: int, day: int) -> bool:
         """Return whether a state was a member on a day, counting the days on which it came and went."""
         return any(
@@ -133,4 +146,6 @@ class Roster:
 
     def concerns(self, state: int, day: int) -> bool:
         """Return whether a state's own affairs on a day belong in the article."""
+        if state in self.own_governments:
+            return True
         return self.is_member(state, day) if day >= self.in_force else state in self.circle

@@ -37,6 +37,8 @@ NEW_MAP = (kinds.E_SPLIT, kinds.E_MERGED, kinds.E_DISSOLVED, kinds.E_APPEARED)
 AUTHORED = (kinds.E_HAPPENED, kinds.E_MESSAGE)
 GREAT_WAR = 1000.0
 """Deaths from which a conflict among outsiders is told."""
+DEADLY = 100.0
+"""Deaths from which a conflict belongs in the article of a union that did not take it up."""
 LINGERS = 31
 """Days after its end for which an event that names a crisis still belongs to it."""
 OPEN_CRISIS = re.compile(r"(?<!not )crisis_open\(([\w-]+)\)")
@@ -51,6 +53,8 @@ class Item:
     rows: list[np.record]
     """All the rows that it reports; the first one gives its kind and day."""
     choice: np.record | None = None
+    echoes: tuple[np.record, ...] = ()
+    """The choices of other states to which the same thing happened soon afterwards."""
 
     @property
     def first(self) -> np.record:
@@ -94,6 +98,11 @@ class Story:
     def parties(self) -> set[int]:
         """The state in crisis and its attacker, if there is one."""
         return {int(self.opened["who"]), int(self.opened["whom"])} - {-1}
+
+    @property
+    def fighters(self) -> set[int]:
+        """The parties without the sponsor of a rising."""
+        return self.parties if self.opened["detail"] in (kinds.AGGRESSION, kinds.BORDER_CLASH) else {int(self.opened["who"])}
 
     @property
     def dead(self) -> float:
@@ -152,7 +161,7 @@ class Stories:
         for story in self.crises.values():
             if not self._is_notable(story):
                 for item in (story.opening, *story.items):
-                    if item is not None and item.kind in AUTHORED:
+                    if item is not None and item.kind in AUTHORED and not (roster.own_governments and item.choice is None):
                         self._file(item)
         for items in (self.affairs, self.background):
             items.sort(key=lambda item: int(item.first["serial"]))
@@ -223,6 +232,8 @@ class Stories:
         named, effects = self._named_by(subject), self._effects(subject)
         states = self._states_in(named)
         for story in reversed(self.crises.values()):
+            if item.choice is not None and 0 <= story.day - item.day <= LINGERS and self._decided_by(story) == subject:
+                return story
             if story.is_open(item.day, LINGERS) and story.event >= 0 and self.timeline.names.events[story.event] in named:
                 return story
             if (
@@ -233,6 +244,12 @@ class Stories:
             ):
                 return story
         return next((story for story in decided if effects & {"leader", "leader_exit"} and story.opened["who"] in states), None)
+
+    def _decided_by(self, story: Story) -> int:
+        """Return the event whose choice opened a crisis, or -1."""
+        names = self.timeline.names
+        hook = self.timeline.scenario.events[names.events[story.event]].on if story.event >= 0 else None
+        return names.event(hook.crisis) if hook is not None and hook.what == "option_chosen" else -1
 
     def story_of_force(self, serial: int) -> Story | None:
         """Return the crisis for which a force was voted, or None if it was sent without one."""
@@ -270,6 +287,8 @@ class Stories:
             return True
         is_near = bool(story.parties & self.roster.circle) and int(story.opened["subject"]) not in self.collector.elsewhere
         is_war = story.opened["detail"] == kinds.AGGRESSION or (story.ended is None and story.opened["detail"] in FOUGHT)
+        if self.roster.own_governments:  # a country's article leaves its alliance's small business to the alliance's
+            return is_near and (story.dead >= DEADLY or (is_war and story.ended is None))
         return is_near and (bool(acted) or story.dead >= 1.0 or is_war)
 
     def _file(self, item: Item) -> None:
@@ -279,12 +298,33 @@ class Stories:
             self._file_authored(item)
         elif self._is_routine(item):
             return
-        elif row["organisation"] == timeline.focus:
+        elif row["organisation"] == timeline.focus or self._is_of_its_government(item):
             self.affairs.append(item)
         elif row["organisation"] >= 0 and item.kind not in (kinds.E_JOINED, kinds.E_LEFT):
             return
         elif item.kind in NEW_MAP or self._concerns(item, (int(one[side]) for one in item.rows for side in ("who", "whom"))):
             self.background.append(item)
+
+    def _is_of_its_government(self, item: Item) -> bool:
+        """Return whether an item is about the organisation's own government, or about the pay of a garrison that it may lose."""
+        own = self.roster.own_governments
+        return bool(own) and (
+            item.kind == kinds.E_GARRISON_PAID or not own.isdisjoint(map(int, item.first[["who", "whom"]].item()))
+        )
+
+    def _is_affair(self, event: int) -> bool:
+        """Return whether a scripted event is the organisation's business.
+
+        Nearly every event in a union's scenario shifts somebody's support for it. There, an event has to act on the union or
+        to depend on it.
+        """
+        timeline = self.timeline
+        if not self.roster.own_governments or not 0 <= event < len(timeline.names.events):
+            return timeline.subject in self._named_by(event)
+        entry = timeline.scenario.events[timeline.names.events[event]]
+        own = {timeline.subject, *(timeline.names.states[state] for state in self.roster.own_governments)}
+        effects = _strings(entry.model_dump(mode="json", include={"do"}, exclude_unset=True), skip="shift")
+        return not own.isdisjoint({*effects, *re.findall(r"[\w-]+", f"{entry.when} {entry.requires}")})
 
     def _concerns(self, item: Item, states: Iterable[int]) -> bool:
         return any(self.roster.concerns(state, item.day) for state in states)
@@ -293,7 +333,9 @@ class Stories:
         row = item.first
         if item.kind in (kinds.E_PASSED, kinds.E_FAILED):
             one = self.collector.rulings.get(int(row["subject"]))
-            return one is None or one.ruling.business not in (deals.NO_BUSINESS, deals.AMENDMENT)
+            if one is None or (one.ruling.instrument == kinds.STATEMENT and one.ruling.crisis <= 0):
+                return True  # the chronicle does not know what it says
+            return one.ruling.business not in (deals.NO_BUSINESS, deals.AMENDMENT)
         if item.kind == kinds.E_DEAL:
             return int(row["detail"]) % deals.TERM_BASE in (deals.YES, deals.NO, deals.SUPPORT)
         if item.kind == kinds.E_LEADER_LEFT:
@@ -309,7 +351,7 @@ class Stories:
         if "office" in effects and "chair" in named and effects <= {"office", "amend"}:
             return
         is_about_leader = bool(effects & {"leader", "leader_exit"})
-        if short in item.text or (names.organisations[self.timeline.focus] in named and not is_about_leader):
+        if short in item.text or (self._is_affair(event) and not is_about_leader):
             self.affairs.append(item)
         elif is_about_others and effects <= {"observer", "partner", "lapse"}:
             return
@@ -342,10 +384,10 @@ class Stories:
         return {name, *values, *OPEN_CRISIS.findall(f"{entry.when} {entry.requires}")}
 
 
-def _strings(value: Any) -> Iterator[str]:
-    """Yield the strings in nested lists and mappings."""
+def _strings(value: Any, skip: str = "") -> Iterator[str]:
+    """Yield the strings in nested lists and mappings, except those under the key `skip`."""
     if isinstance(value, str):
         yield value
     elif isinstance(value, dict | list):
-        for one in value.values() if isinstance(value, dict) else value:
-            yield from _strings(one)
+        for one in (one for key, one in value.items() if key != skip) if isinstance(value, dict) else value:
+            yield from _strings(one, skip)

@@ -1,4 +1,4 @@
-"""The tables of an article: operations, changes of the charter, members and secretaries general."""
+"""The tables of an article: operations, garrisons, changes of the charter, members and secretaries general."""
 
 from collections.abc import Iterable
 from itertools import groupby
@@ -53,6 +53,17 @@ def operations(stories: Stories) -> Section:
     return _table(timeline, "operations", ("host", "from", "until", "force", "troops", "contingents"), rows)
 
 
+def garrisons(timeline: Timeline) -> Section:
+    """Return the table of the scenario's garrisons that still have troops, with the government that each obeys."""
+    names, rows = timeline.names, []
+    for place, row in enumerate(timeline.world.garrisons[: len(names.garrisons)]):
+        if row["troops"] >= 1.0:
+            location, commander = timeline.state(row["location"]), timeline.state(row["commander"])
+            cells = (names.text("garrisons", place), location, number(timeline.language, row["troops"]), commander)
+            rows.append(TableRow(tuple(map(Claim, cells))))
+    return _table(timeline, "garrison table", ("garrison", "host", "troops", "commander"), rows)._replace(anchor="garrisons")
+
+
 def _occasion(stories: Stories, row: np.record) -> Claim:
     """Return the title of the scripted event that made an amendment, if there is one."""
     timeline, effects = stories.timeline, stories.collector.effects
@@ -84,6 +95,8 @@ def _began(timeline: Timeline, roster: Roster, spell: Spell) -> Claim:
     """Return the first day of a membership. Nobody is a member before the treaty takes effect."""
     if roster.in_force > timeline.first_day and (spell.began is None or spell.began["day"] < roster.in_force):
         return Claim(table_date(timeline.language, roster.in_force), serials(timeline.own(kinds.E_IN_FORCE)))
+    if spell.began is None and timeline.entry.in_force is not None and roster.in_force == timeline.first_day:
+        return Claim(table_date(timeline.language, roster.in_force))
     if spell.began is None:
         return Claim(say(timeline.language, "by", year=year_of(timeline.first_day)))
     return _day(timeline, spell.began)

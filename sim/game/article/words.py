@@ -27,6 +27,9 @@ TEXTS = {
     "secretaries": ("Secretaries general", "Генеральные секретари"),
     "secretary": ("Secretary general", "Генеральный секретарь"), "sources": ("Sources", "Источники"),
     "founded": ("Founded", "Основание"), "treaty signed": ("Treaty signed", "Договор подписан"),
+    "dissolved on": ("Dissolved", "Распад"), "aftermath": ("Aftermath", "После распада"),
+    "garrison table": ("Garrisons on the last day", "Гарнизоны на последний день"), "garrison": ("Garrison", "Гарнизон"),
+    "commander": ("Obeys", "Кому подчиняется"), "wasteland": ("Wasteland", "Пустошь"),
     "seat": ("Seat", "Штаб-квартира"),
     "leading": ("Leading power", "Ведущая держава"), "ending": ("Outcome", "Итог"), "as of": ("As of", "По состоянию на"),
     "state": ("State", "Государство"), "since": ("Since", "С"), "from": ("From", "С"), "until": ("Until", "По"),
@@ -34,7 +37,7 @@ TEXTS = {
     "occasion": ("Occasion", "Основание"), "host": ("Place", "Место"), "force": ("Force", "Силы"),
     "troops": ("Troops", "Численность"), "contingents": ("Contingents", "Контингенты"),
     "nationality": ("Nominated by", "Страна"), "note": ("Note", "Примечание"), "none": ("None", "Нет"),
-    "map": ("The organisation on {date}", "Организация на {date}"), "not founded": ("Not founded", "Не основана"),
+    "map": ("Membership on {date}", "Состав на {date}"), "not founded": ("Not founded", "Не основана"),
     "from state": ("From {state}", "{state}"),
     "by": ("{year} or earlier", "{year} или ранее"), "present": ("present", "наст. время"),
     "background": ("Other events", "Другие события"),
@@ -54,6 +57,11 @@ TEXTS = {
     "is large": ("{name} is {kind} of {n} states.", "{name} — {kind} из {n} <государства|государств|государств>."),
     "is rump": ("{name} is {kind} whose only member is {states}.", "{name} — {kind} с единственным членом: {states}."),
     "was": ("{name} was {kind} that has no members left.", "{name} — {kind}; членов не осталось."),
+    "dissolved": (
+        "{name} was {kind} of {n} <state|states> that lasted until {date}.",
+        "{name} — {kind} из {n} <государства|государств|государств>; история этого объединения закончилась {date}.",
+    ),
+    "members were": ("Its <only member was|members were> {states}.", "В его состав <входило государство|входили>: {states}."),
     "proposed": (
         "{name} is a proposed organisation whose treaty had not taken effect by {date}.",
         "{name} — проект организации, договор о которой не вступил в силу на {date}.",
@@ -70,13 +78,18 @@ TEXTS = {
         "С {year} года за помощью к организации обращались в {n} <кризисе|кризисах|кризисах>.",
     ),
     "no appeals": ("Since {year} no state has asked it for help.", "С {year} года за помощью к организации никто не обращался."),
-    "no troops": ("It has sent no troops in that time.", "Войска за это время не направлялись."),
+    "appeals then": (
+        "From {year} it was asked for help in <one crisis|{n} crises>.",
+        "С {year} года за помощью к организации обращались в {n} <кризисе|кризисах|кризисах>.",
+    ),
+    "no appeals then": ("From {year} no state asked it for help.", "С {year} года за помощью к организации никто не обращался."),
+    "no troops": ("It sent no troops in that time.", "Войска за это время не направлялись."),
     "one force": (
-        "It has sent troops once: {troops} to {state} in {year}.",
+        "It sent troops once: {troops} to {state} in {year}.",
         "Войска направлялись один раз: {state}, {year} год, {troops} чел.",
     ),
     "forces": (
-        "It has sent troops {n} times; the largest force, of {troops}, went to {state} in {year}.",
+        "It sent troops {n} times; the largest force, of {troops}, went to {state} in {year}.",
         "Войска направлялись {n} <раз|раза|раз>; крупнейшая операция — {state}, {year} год, {troops} чел.",
     ),
     "deadliest": (
@@ -89,6 +102,11 @@ TEXTS = {
     "on": ("On {date}", "{date}"), "in": ("In {date}", "В {date}"), "same day": ("The same day", "В тот же день"),
     "next day": ("The next day", "На следующий день"), "same month": ("That month", "В том же месяце"),
     "chooses": ("{state} decides: “{option}”.", "{state} решает: «{option}»."),
+    "choose": ("{states} <decides|decide>: “{option}”.", "{states} <решает|решают>: «{option}»."),
+    "choose too": (
+        "Faced with the same, {states} <decides|decide>: “{option}”.",
+        "В таком же положении {states} <решает|решают>: «{option}».",
+    ),
     "decision": ("Its decision is: “{option}”.", "Решение: «{option}»."),
     "garrisons": (
         "{former} loses command of {n} garrisons with {troops} troops to {states}",
@@ -120,6 +138,7 @@ TEXTS = {
         "The organisation holds {n} exercises in this period; the largest, in {state} in {year}, has {troops} troops.",
         "За этот период учения проходят {n} <раз|раза|раз>; крупнейшие — {state}, {year} год, {troops} чел.",
     ),
+    "dissolution": ("dissolution", "распад"),
     "foundation": ("foundation", "основание"), "enlargement": ("enlargement", "расширение"),
     "departure": ("departure of {state}", "{state} выходит"), "departures": ("departures", "выход участников"),
     "operation": ("operation in {state}", "операция ({state})"), "conflict": ("conflict in {state}", "конфликт ({state})"),
