@@ -107,6 +107,18 @@ events:
     once: false
     do: [{shift: {variable: gas-debt, by: 0.08}}]
 
+  # What Kyiv buys off returns, so a few good years do not settle the next thirty.
+  gas-paid-off: {when: "variable(gas-debt) < 0", once: false, do: [{set: {variable: gas-debt, to: 0}}]}
+  crimea-calm: {when: "variable(crimean-unrest) < 0", once: false, do: [{set: {variable: crimean-unrest, to: 0}}]}
+  gas-debt-returns:
+    when: "month == 1 and status(UKR, USS) == 'outside' and variable(gas-debt) < 0.25"
+    once: false
+    do: [{shift: {variable: gas-debt, by: 0.1}}]
+  crimea-stirs:
+    when: "month == 1 and status(UKR, USS) == 'outside' and variable(crimean-unrest) < 0.28"
+    once: false
+    do: [{shift: {variable: crimean-unrest, by: 0.08}}]
+
   gas-valve:
     title: {en: "Ukraine's gas debt falls due in midwinter", ru: "Срок украинского долга за газ приходится на середину зимы"}
     hazard: 1.2
@@ -349,7 +361,6 @@ events:
             between:
               title: {en: "Pay for posts between them", ru: "Оплатить линию постов между ними"}
               text: {en: "The fighting slackens, and the posts stay in the budget.", ru: "Бои стихают, а посты остаются в бюджете."}
-              condition: "balance(union) >= 100"
               weight: 1.0
               do:
                 - intensify: {of: karabakh-war, by: -0.3}
@@ -534,7 +545,7 @@ events:
         grozny: {kind: town, name: {en: "Grozny", ru: "Грозный"}, at: [45.7, 43.3], worth: 0.6, piece: RU-CE}
         gudermes: {kind: town, name: {en: "Gudermes", ru: "Гудермес"}, at: [46.1, 43.35], worth: 0.4}
   chechnya-lost:
-    title: {en: "Russia's troops leave Chechnya", ru: "Российские войска уходят из Чечни"}
+    title: {en: "Russia withdraws from Chechnya, which now governs itself", ru: "Россия уходит из Чечни, и та правит собой сама"}
     when: "not place_held(grozny) and not crisis_open(chechen-war)"
     do:
       - set: {flag: chechnya-lost, to: true}

@@ -508,8 +508,9 @@ cards:
     bookmark: the-union-that-stayed
     seats: [KAZ]
     since: 2008-01-01
-    rate: 0.02
+    rate: 0.05
     calls: home
+    when: "month >= 8"
     place: Aktau
     speaker: {office: minister}
     title: {en: "The oilmen sit down", ru: "Нефтяники садятся на площади"}
@@ -717,8 +718,9 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UZB]
     since: 2005-01-01
-    rate: 0.1
+    rate: 0.3
     once: true
+    when: "month >= 9 and month <= 11"
     place: capital
     speaker: {office: foreign minister}
     title: {en: "School closes in September", ru: "В сентябре школы закрыты"}
@@ -1502,8 +1504,9 @@ cards:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB, UKR, ARM, RUS]
     since: 1995-01-01
-    rate: 0.012
+    rate: 0.04
     calls: home
+    when: "month >= 7 and month <= 9"
     place: capital
     speaker: {office: minister}
     title: {en: "No rain since April", ru: "С апреля ни капли"}
@@ -1671,8 +1674,8 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UKR]
     since: 1994-01-01
-    rate: 0.04
-    when: "status(UKR, USS) == 'outside'"
+    rate: 0.25
+    when: "month >= 11 and status(UKR, USS) == 'outside'"
     place: capital
     speaker: {office: minister of energy}
     title: {en: "Next year's price", ru: "Цена на будущий год"}

@@ -235,7 +235,7 @@ events:
       - choice:
           state: UNI
           title: {en: "A surplus", ru: "Профицит"}
-          text: {en: "The Union has put three billion aside, and every republic has a plan for it. Whatever you promise now will still be owed in a bad year.", ru: "Союз отложил три миллиарда, и у каждой республики есть на них планы. Обещанное сейчас придётся платить и в плохой год."}
+          text: {en: "The Union has put billions aside, and the republics have taken back all but a reserve. They also have plans for next year's surplus. Whatever you promise now will still be owed in a bad year.", ru: "Союз отложил миллиарды, и республики разобрали всё, кроме резерва. Есть у них планы и на будущий излишек. Обещанное сейчас придётся платить и в плохой год."}
           days: 14
           options:
             south:

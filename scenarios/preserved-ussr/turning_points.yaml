@@ -8,7 +8,7 @@ events:
   taxes:
     title: {en: "Russia's parliament takes up the Union's first budget", ru: "Парламент России берётся за первый союзный бюджет"}
     hazard: 12
-    when: "present(UNI) and variable(tax-clause) > 0 and days_since(union_signed_1991) > 20"
+    when: "present(UNI) and variable(tax-clause) > 0 and fired(union_signed_1991) and days_since(union_signed_1991) > 20"
     do:
       - choice:
           state: RUS
@@ -384,6 +384,7 @@ events:
       - shift: {opinion: [TKM, USS], by: -0.08}
       - shift: {opinion: [KAZ, USS], by: -0.04}
   election-refused:
+    title: {en: "The council rejects a direct election of the Union's president", ru: "Совет отвергает прямые выборы президента Союза"}
     on: {what: vote_failed, organisation: USS, matter: statement}
     once: false
     requires: "flag(election-tabled)"

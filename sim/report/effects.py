@@ -38,7 +38,11 @@ class Viewpoint(NamedTuple):
 
     def organisation(self, place: float) -> str:
         """Return the short name of an organisation."""
-        return self.say(display_name(self.names.organisations[int(place)]))
+        name = self.names.organisations[int(place)]
+        shorts = [text.get("en", name) for text in self.names.texts.get(("shorts", name), {}).values()]
+        if self.names.language == "en" and len(shorts) == 1 and name not in shorts[0]:  # other languages would have to decline it
+            return shorts[0]
+        return self.say(display_name(name))
 
     def title(self, event: float) -> str:
         """Return the title of an event, or a placeholder if it has none."""

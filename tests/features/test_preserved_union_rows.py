@@ -12,7 +12,7 @@ from features.branching import Life, as_it_was, branches, finished, lives, share
 
 from sim.engine.run import Run
 from sim.game.review.card_contradictions import contradictions
-from sim.game.turns.baselines import RandomPlayer
+from sim.game.turns.baselines import judgement
 from sim.game.turns.table import Table
 from sim.scenario.build import Start, build
 from sim.scenario.load import examine_text, load
@@ -84,10 +84,10 @@ def test_a_council_vote_moves_the_army_clause() -> None:
 
 def test_republics_leave_when_they_lose_faith() -> None:
     left = [0.0, 0.0]
-    for pair in branches(UNION, "1993-01-01", [variable("goodwill", -0.3), variable("goodwill", 0.1)], "2000-01-01", seeds=10):
+    for pair in branches(UNION, "1993-01-01", [variable("goodwill", -0.3), variable("goodwill", 0.1)], "2000-01-01", seeds=40):
         for place, life in enumerate(pair):
             left[place] += life.value("count(members(USS), population(it) > 1000000)")
-    assert left[0] < left[1] - 20, left
+    assert left[0] < left[1] - 2 * 40, left
 
 
 def test_no_political_crisis_keeps_a_date() -> None:
@@ -153,10 +153,29 @@ def test_a_variant_that_names_a_removed_event_gets_a_warning() -> None:
     assert found.loaded is not None and [fault.key for fault in found.faults] == ["retired-entry"] * 2
 
 
+def test_ukraine_and_kazakhstan_have_their_turning_points_after_an_early_end() -> None:
+    early = forced("taxes=stop", "defiance=emergency", "emergency=resist", seeds=12)
+    early = [life for life in early if life.holds("fired(garrison-war-lost)")]
+    assert early
+    for life in early:
+        assert life.holds("fired(warheads) and chosen(warheads) != 'associate' and fired(caspian-oil)")
+
+
+def test_an_option_that_is_not_available_is_not_blamed_on_a_treaty() -> None:
+    table = Table.start(UNION, "UKR", bookmark=BOOKMARK, seed=3, ask=("decision",))
+    while not any(card.name == "asked-choose-warheads" for card in table.game.cabinet.hand):
+        table.play("pass")
+    assert str(table.game.cabinet.refusal("asked-choose-warheads", "trade", "")) == "not possible as things stand"
+
+
 @pytest.mark.parametrize("seat", ["UNI", "RUS", "KAZ", "UZB", "UKR", "ARM"])
-def test_a_seat_is_dealt_mostly_its_own_cards_and_they_are_true(seat: str) -> None:
+def test_a_seat_is_busy_for_33_years_mostly_with_its_own_cards_and_they_are_true(seat: str) -> None:
     table = Table.start(UNION, seat, bookmark=BOOKMARK, seed=3, length="evening", ask=("hand", "card", "decision", "vote"))
-    table.play_out(RandomPlayer(3))
-    dealt = table.game.cabinet.ledger.times
-    own = sum(times for name, times in dealt.items() if name in table.game.scenario.cards or name.startswith("asked-choose-"))
-    assert own > sum(dealt.values()) / 2 and not contradictions(table.game)
+    table.play_out(judgement)
+    game = table.game
+    dealt = game.cabinet.ledger.times
+    own = sum(times for name, times in dealt.items() if name in game.scenario.cards or name.startswith("asked-choose-"))
+    assert own > sum(dealt.values()) / 2 and not contradictions(game)
+    assert date.fromordinal(game.last_day).year == 2024 and sum(dealt.values()) >= 1.5 * (game.today.year - 1992)
+    has_generic = any(name not in game.scenario.cards and not name.startswith("asked-") for name in dealt)
+    assert has_generic == game.scenario.states[seat].territory

@@ -86,6 +86,8 @@ def order_of(cabinet: AdvisersView, entry: OrderEntry, whom: str) -> CardOrder:
             return CardOrder(None, action)
         why = action.refusal.text if action.refusal is not None else ""
         return CardOrder(action.order, why, action.price.influence, action.price.money, action.label)
+    if decision is not None and entry.kind == "choose":
+        return CardOrder(None, Message("not possible as things stand"))
     if decision is not None:
         return CardOrder(None, Message("your treaty commitment leaves you no choice"))
     return CardOrder(None, "" if entry.declines or entry.option == "stay" else Message("that decision is not open today"))

@@ -89,9 +89,15 @@ def has_room_for_minor(cabinet: AdvisersView, more: list[str]) -> bool:
     return real >= REAL * total
 
 
+def _is_rationed(cabinet: AdvisersView, name: str) -> bool:
+    """Return whether a card counts against a bookmark's limit on generic cards. Seats without own cards have no limit."""
+    is_generic = bool(cabinet.own) and name not in cabinet.own and (cabinet.cards[name].rate or 0.0) < URGENT
+    return is_generic and cabinet.game.scenario.bookmarks[cabinet.bookmark].more_share < 1.0
+
+
 def has_room_for_generic(cabinet: AdvisersView, name: str, hand: list[str]) -> bool:
-    """Return whether a card may join a hand under the bookmark's limit on generic cards. Seats without own cards have none."""
-    if name in cabinet.own or not cabinet.own or (cabinet.cards[name].rate or 0.0) >= URGENT:
+    """Return whether a card may join a hand under the bookmark's limit on generic cards."""
+    if not _is_rationed(cabinet, name):
         return True
     dealt = Counter(cabinet.ledger.times) + Counter([name, *hand])
     generic = sum(times for other, times in dealt.items() if other not in cabinet.own and not other.startswith(CHOICE))
@@ -191,6 +197,8 @@ def rests(cabinet: AdvisersView, name: str) -> bool:
         return False
     if ledger.times[name] % (1 + len(cabinet.cards[name].again)):
         rest = RESTS
+    elif _is_rationed(cabinet, name):
+        rest = ANEW * ledger.times[name]  # or the few that fit a seat would fill the whole share
     else:
         rest = AGAIN if name not in cabinet.own else BACK if ledger.answers.get(name) == LEFT else ANEW
     return cabinet.cards[name].once or ledger.month - last < rest
