@@ -169,6 +169,9 @@ garrisons:
 
 map:
   union: USS
+  place_names:   # the renamings of 1992 were under way before the treaty; the later ones came with independence
+    Tselinograd: {1992-07-06: {en: "Akmola", ru: "Акмола"}}
+    Chimkent: {1992-09-08: {en: "Shymkent", ru: "Шымкент"}}
   pieces:
     RU-TA: {name: {en: "Tatarstan", ru: "Татарстан"}}
     RU-CE: {name: {en: "Chechnya", ru: "Чечня"}}

@@ -1345,8 +1345,8 @@ cards:
     speaker: {office: ambassador, of: KAZ}
     title: {en: "Another president in trouble", ru: "Ещё один президент в беде"}
     text:
-      en: "Kazakhstan's government faces the kind of rising that you faced in 2020. If the alliance saves it, there is a precedent for saving you. If you speak first and loudest, Astana will owe you as well as Moscow."
-      ru: "Против властей Казахстана поднялось такое же восстание, как против вас в 2020 году. Если союз их спасёт, появится прецедент и для вашего спасения. Если выступить первым и громче всех, Астана будет обязана не только Москве, но и вам."
+      en: "Kazakhstan's government faces the kind of rising that you faced in 2020. If the alliance saves it, there is a precedent for saving you. If you speak first and loudest, Kazakhstan will owe you as well as Moscow."
+      ru: "Против властей Казахстана поднялось такое же восстание, как против вас в 2020 году. Если союз их спасёт, появится прецедент и для вашего спасения. Если выступить первым и громче всех, Казахстан будет обязан не только Москве, но и вам."
     stake: {en: "A precedent that you may need", ru: "Прецедент, который вам пригодится"}
     answers:
       alert:

@@ -1594,7 +1594,7 @@ cards:
     stake: {en: "A favour from your richest neighbour", ru: "Услуга самому богатому соседу"}
     answers:
       station:
-        title: {en: "Put a company on alert, and tell Astana", ru: "Поднять роту по тревоге и сообщить Астане"}
+        title: {en: "Put a company on alert, and tell Kazakhstan", ru: "Поднять роту по тревоге и сообщить Казахстану"}
         act: pledge
         works:
           says: {en: "Your troops are readier to move. Kazakhstan owes you a favour.", ru: "Ваши войска готовы выступить быстрее. Казахстан вам обязан."}
@@ -2057,12 +2057,12 @@ cards:
     speaker: {office: secretary general, line: {en: "You chair us. It is your signature, and their aircraft.", ru: "Председатель вы. Подпись ваша, самолёты их."}}
     title: {en: "You are in the chair", ru: "Председатель сейчас вы"}
     text:
-      en: "Kazakhstan is in revolt, and you chair the alliance. If Astana asks for troops, you must announce the answer. You came to power through street protests, and the alliance has never sent you a soldier. This is the moment to name a price."
-      ru: "В Казахстане восстание, а в союзе председательствуете вы. Если Астана попросит войск, ответ объявлять вам. Вы сами пришли к власти с улицы, а вам союз не прислал ни одного солдата. Сейчас самое время назвать цену."
+      en: "Kazakhstan is in revolt, and you chair the alliance. If Kazakhstan asks for troops, you must announce the answer. You came to power through street protests, and the alliance has never sent you a soldier. This is the moment to name a price."
+      ru: "В Казахстане восстание, а в союзе председательствуете вы. Если Казахстан попросит войск, ответ объявлять вам. Вы сами пришли к власти с улицы, а вам союз не прислал ни одного солдата. Сейчас самое время назвать цену."
     stake: {en: "A favour to call in when you are attacked", ru: "Долг, который пригодится при нападении"}
     answers:
       sign:
-        title: {en: "Sign a pledge of support to Astana", ru: "Подписать обещание поддержать Астану"}
+        title: {en: "Sign a pledge of support to Kazakhstan", ru: "Подписать обещание поддержать Казахстан"}
         act: pledge
         works:
           says: {en: "Kazakhstan and Russia owe you a favour. Your own voters are ashamed of you.", ru: "Казахстан и Россия вам обязаны. Вашим избирателям за вас стыдно."}
@@ -2076,7 +2076,7 @@ cards:
         act: law
         costs: {influence: 2}
         works:
-          says: {en: "Your amendment is before the council. Astana dislikes your timing.", ru: "Ваша поправка внесена в совет. Астане не нравится выбранный момент."}
+          says: {en: "Your amendment is before the council. Kazakhstan dislikes your timing.", ru: "Ваша поправка внесена в совет. Казахстану не нравится выбранный момент."}
           do:
             - propose_amendment: {organisation: CSTO, by: ARM, set: {in_case_of: {border: force}}}
             - shift: {grievance: [KAZ, ARM], by: 0.08}
@@ -2084,13 +2084,13 @@ cards:
         title: {en: "Call it Kazakhstan's internal affair", ru: "Назвать это внутренним делом Казахстана"}
         act: talk
         works:
-          says: {en: "Armenians enjoy the revenge. Astana and Moscow will remember it.", ru: "Армяне рады реваншу. Астана и Москва это запомнят."}
+          says: {en: "Armenians enjoy the revenge. Kazakhstan and Moscow will remember it.", ru: "Армяне рады реваншу. Казахстан и Москва это запомнят."}
           home: 5
           do:
             - shift: {grievance: [KAZ, ARM], by: 0.25}
             - shift: {grievance: [RUS, ARM], by: 0.1}
             - shift: {opinion: [ARM, CSTO], by: -0.05}
-    leave: {says: {en: "Ministers will sign a pledge of support to Astana.", ru: "Министры решат подписать обещание поддержать Астану."}, answer: sign}
+    leave: {says: {en: "Ministers will sign a pledge of support to Kazakhstan.", ru: "Министры решат подписать обещание поддержать Казахстан."}, answer: sign}
 
   five-principles:
     bookmark: bloody-january
@@ -2260,7 +2260,7 @@ cards:
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "Your text is before the council. Astana and Minsk resent having to choose.", ru: "Ваш текст внесён в совет. Астане и Минску не нравится, что надо выбирать."}
+          says: {en: "Your text is before the council. Kazakhstan and Minsk resent having to choose.", ru: "Ваш текст внесён в совет. Казахстану и Минску не нравится, что надо выбирать."}
           home: 2
           do:
             - propose: {organisation: CSTO, by: ARM, matter: statement, about: ARM, names: AZE, falls_short: 0.0}

@@ -183,8 +183,8 @@ cards:
     speaker: {office: commander, line: {en: "Everybody is here. I have counted twice.", ru: "Все здесь. Я пересчитал дважды."}}
     title: {en: "Home from Kazakhstan", ru: "Домой из Казахстана"}
     text:
-      en: "Your soldiers are back from Kazakhstan. For once the alliance was called and came. You can give it the credit, keep the glory for yourself, or make sure that Astana remembers who helped."
-      ru: "Ваши солдаты вернулись из Казахстана. На этот раз союз позвали, и он пришёл. Можно отдать заслугу ему, оставить славу себе или позаботиться, чтобы Астана помнила, кто помог."
+      en: "Your soldiers are back from Kazakhstan. For once the alliance was called and came. You can give it the credit, keep the glory for yourself, or make sure that Kazakhstan remembers who helped."
+      ru: "Ваши солдаты вернулись из Казахстана. На этот раз союз позвали, и он пришёл. Можно отдать заслугу ему, оставить славу себе или позаботиться, чтобы Казахстан помнил, кто помог."
     stake: {en: "What you make of a success", ru: "Как распорядиться успехом"}
     answers:
       allies:
@@ -206,7 +206,7 @@ cards:
           do:
             - shift: {opinion: [KAZ, CSTO], by: -0.04}
       nothing:
-        title: {en: "Remind Astana of its debt", ru: "Напомнить Астане о долге"}
+        title: {en: "Remind Kazakhstan of its debt", ru: "Напомнить Казахстану о долге"}
         act: talk
         works:
           says: {en: "Kazakhstan owes you a favour, and dislikes being told so.", ru: "Казахстан вам обязан, и напоминание ему неприятно."}

@@ -6,6 +6,25 @@
 
 map:
   projection: albers
+  # Names and dates are model-labelled from memory.
+  former_capitals:
+    Astana: {name: {en: Almaty, ru: Алма-Ата}, latitude: 43.24, longitude: 76.95, until: 1997-12-10}
+  place_names:
+    Astana:
+      1961: {en: Tselinograd, ru: Целиноград}
+      1992-07-06: {en: Akmola, ru: Акмола}
+      1998-05-06: {en: Astana, ru: Астана}
+      2019-03-23: {en: Nur-Sultan, ru: Нур-Султан}
+      2022-09-19: {en: Astana, ru: Астана}
+    Almaty: {1921: {en: Alma-Ata, ru: Алма-Ата}, 1993-01-28: {en: Almaty, ru: Алма-Ата}}
+    Shymkent: {1924: {en: Chimkent, ru: Чимкент}, 1992-09-08: {en: Shymkent, ru: Шымкент}}
+    Aktobe: {1891: {en: Aktyubinsk, ru: Актюбинск}, 1999-03-11: {en: Aktobe, ru: Актобе}}
+    Taraz: {1938: {en: Dzhambul, ru: Джамбул}, 1993-05-04: {en: Zhambyl, ru: Жамбыл}, 1997-01-08: {en: Taraz, ru: Тараз}}
+    Kyzylorda: {1925: {en: Kzyl-Orda, ru: Кзыл-Орда}, 1997-06-17: {en: Kyzylorda, ru: Кызылорда}}
+    Kurgan-Tyube: {2018-01-22: {en: Bokhtar, ru: Бохтар}}
+    Isfana: {2022-03-18: {en: Razzakov, ru: Раззаков}}
+    Turkmenabat: {1940: {en: Chardzhou, ru: Чарджоу}, 1999: {en: Turkmenabat, ru: Туркменабат}}
+    Serhetabat: {1890: {en: Kushka, ru: Кушка}, 2000: {en: Serhetabat, ru: Серхетабад}}
   pieces:
     UA-CRIMEA:
       source: "changes hands in sevastopol_2014"

@@ -26,7 +26,7 @@ from sim.orders.troop_orders import theatre_of
 from sim.report.events import ChronicleEvent
 from sim.report.motions import describe_motion
 from sim.report.ruling_view import RulingView, decided
-from sim.report.theatres import TheatreView, place_names, seen_theatre
+from sim.report.theatres import TheatreView, dated_place_names, place_names, seen_theatre
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
@@ -152,9 +152,17 @@ class GameReadings(Bargaining, GameClock):
         return None if slot < 0 else seen_theatre(self.space.world, slot, self.names, self.place_names, self.names.language)
 
     @cached_property
+    def _places_by_era(self) -> dict[tuple[str, ...], Mapping[int, Mapping[Any, str]]]:
+        return {}
+
+    @property
     def place_names(self) -> Mapping[int, Mapping[Any, str]]:
-        """The names of the theatre locations, by index."""
-        return place_names(self.scenario)
+        """Today's names of the theatre locations, by index."""
+        entry, today = self.scenario.map, self.today
+        era = tuple(str(entry.name_on({"en": name}, today)) for name in entry.place_names)
+        if era not in self._places_by_era:
+            self._places_by_era[era] = dated_place_names(place_names(self.scenario), entry, today)
+        return self._places_by_era[era]
 
     def agenda(self, state: str) -> list[Matter]:
         """Return a state's matters for this month with their choices, most important first."""

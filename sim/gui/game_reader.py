@@ -33,6 +33,7 @@ from sim.orders.order import Order
 from sim.orders.prices import free_influence, free_money
 from sim.report.events import ChronicleEvent
 from sim.report.names import sentence_case
+from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.start_dates import day_of_beginning
 from sim.vocab import kinds
 from sim.vocab.calendar import DAYS_IN_YEAR
@@ -302,7 +303,7 @@ class GameQueries:
 
     def capital(self, state: str) -> str:
         """Return the name of a state's capital, used to refer to its government."""
-        return localised_name(self.game.scenario.states[state].capital.name)
+        return localised_name(capital_on(self.game.scenario, state, self.game.today).name)
 
     def watch(self) -> Ticket:
         """The forecast of this month, which every part of the screen reads."""

@@ -1,9 +1,11 @@
 """Translate the names of places, states and organisations into the interface language."""
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any
 
 from sim.gui.i18n import chosen, names_in
+from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 
@@ -26,9 +28,17 @@ def translated(names: Names) -> Names:
     return names.in_language(chosen["language"], names_in(chosen["language"]), chosen["scenario"])
 
 
+def capitals_on(scenario: Scenario, day: date) -> dict[str, tuple[str, tuple[float, float]]]:
+    """Return the translated name, longitude and latitude of each state's capital on a day."""
+    capitals = {state: capital_on(scenario, state, day) for state in scenario.states}
+    return {state: (localised_name(one.name), (one.longitude, one.latitude)) for state, one in capitals.items()}
+
+
 def towns_in(scenario: Scenario) -> Mapping[str, str]:
     """Map the English names of a scenario's capitals and towns to its own translations in the interface language."""
     language = chosen["language"]
     states = scenario.states.values()
     texts = [*(state.capital.name for state in states), *(town.name for state in states for town in state.towns.values())]
+    texts += [one.name for one in scenario.map.former_capitals.values()]
+    texts += [text for dated in scenario.map.place_names.values() for text in dated.values()]
     return {text["en"]: text[language] for text in texts if "en" in text and language in text}

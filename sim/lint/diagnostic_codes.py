@@ -364,6 +364,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "swap them",
     ),
     CodeInfo("land-of-two", "meaning", "a map piece is assigned to two states", "assign it to only one"),
+    CodeInfo("unknown-place-name", "meaning", "dated names of a place that the scenario lacks", "use the place's English name"),
     CodeInfo("shift-of-nothing", "meaning", "an effect that changes nothing", "give it an amount, or remove it"),
     CodeInfo(
         "amends-nothing",

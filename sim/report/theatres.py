@@ -4,12 +4,14 @@ Reports of the enemy's next move are correct two times in three. The view shows 
 """
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any, NamedTuple
 
 import numpy as np
 
 from sim.compiler import call
 from sim.scenario.models.battlefields import sites_anywhere, sites_of
+from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.theatre.losses import theatre_is_pogrom
@@ -87,6 +89,17 @@ def place_names(scenario: Scenario) -> PlaceNames:
     for event in scenario.events.values():
         if event.crisis is not None:
             found |= {site.number: site.name for site in sites_of(scenario, event.crisis)}
+    return found
+
+
+def dated_place_names(places: PlaceNames, entry: MapEntry, day: date) -> PlaceNames:
+    """Return the names of locations as they are on a day. A feature such as "airport at Astana" follows its town."""
+    found = dict(places)
+    for number, name in places.items() if entry.place_names else ():
+        feature, at, town = name.get("en", "").rpartition(" at ")
+        if town in entry.place_names:
+            dated = entry.name_on({"en": town} if at else dict(name), day)
+            found[number] = {"en": f"{feature} at {dated.get('en', town)}"} if at else dated
     return found
 
 

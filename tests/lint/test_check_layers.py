@@ -73,6 +73,7 @@ CASES = (
     ("swapped-coordinates", changed("latitude: 55.0, longitude: 37.0", "latitude: 42, longitude: 47")
         + "map: {shown_as: {ALF: [RU-ROS]}}\n"),
     ("land-of-two", MINIMAL + "map: {shown_as: {BET: [RU-ROS], GAM: [RU-STA, RU-ROS]}}\n"),
+    ("unknown-place-name", MINIMAL + "map: {place_names: {Nowhere: {2000: Somewhere}}}\n"),
     ("shift-of-nothing", changed("by: -0.05}\n  invasion", "by: 0}\n  invasion")),
     ("amends-nothing", changed("do:\n      - leader:", AMENDED)),
     ("default-given", MINIMAL + "parameters: {vote_solidarity: %s}\n"),

@@ -28,7 +28,7 @@ def order(serial, option, value=0.0, state="KAZ"):
 def test_the_theatre_is_seen_with_names_sides_and_chances(january):
     game, serial = january
     seen, ends = game.theatre(serial), game.ends(serial)
-    assert [place.name for place in seen.places] == ["Almaty", "Almaty airport", "Astana", "Taraz"]
+    assert [place.name for place in seen.places] == ["Almaty", "Almaty airport", "Nur-Sultan", "Taraz"]
     assert seen.sides[0].name == "Kazakhstan" and seen.sides[1].name == "protesters"
     assert 0.95 <= sum(ends.values()) <= 1.01 and ends["held"] > 0.4
     assert "Almaty" in as_text(seen, ends) and "how it may end: held" in as_text(seen, ends)

@@ -37,7 +37,7 @@ TEXTS = {
     "occasion": ("Occasion", "Основание"), "host": ("Place", "Место"), "force": ("Force", "Силы"),
     "troops": ("Troops", "Численность"), "contingents": ("Contingents", "Контингенты"),
     "nationality": ("Nominated by", "Страна"), "note": ("Note", "Примечание"), "none": ("None", "Нет"),
-    "map": ("Membership on {date}", "Состав на {date}"), "not founded": ("Not founded", "Не основана"),
+    "map": ("The organisation on {date}", "Организация на {date}"), "not founded": ("Not founded", "Не основана"),
     "from state": ("From {state}", "{state}"),
     "by": ("{year} or earlier", "{year} или ранее"), "present": ("present", "наст. время"),
     "background": ("Other events", "Другие события"),

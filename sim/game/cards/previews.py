@@ -50,6 +50,7 @@ def presented(cabinet: AdvisersView, name: str, whom: str) -> DealtCard:
         )  # fmt: skip
     left = cabinet.ministers_act(name, whom)
     spot = spot_of(game.scenario, card) or spot_in(cabinet, whom or cabinet.state, card.place)
+    spot = spot._replace(name=localised_text(game.scenario.map.name_on({"en": spot.name}, game.today), spot.name))
     return DealtCard(
         name, card, spot, whom, placeholders(cabinet, name, card, whom), tuple(offers), changes(cabinet, left), left.treasury,
         settled, cabinet.text_languages or cabinet.language, effects_of(cabinet, left),

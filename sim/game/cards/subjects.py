@@ -11,6 +11,7 @@ from sim.game.core.protocols import GameView
 from sim.orders.dispatch import OpenDecision
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.battlefields import distance_degrees
+from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.schema import StateEntry
 from sim.vocab import kinds
 from sim.vocab.cards import CAPITAL, EDGE
@@ -47,13 +48,12 @@ def feared_by(game: GameView, place: int) -> int:
 
 def spot_in(cabinet: AdvisersView, state: str, place: str) -> Spot:
     """Return the map location of a card that has none of its own: at home, or in the state that it concerns."""
-    if place == CAPITAL:
-        return towns_of(cabinet.game.scenario.states[cabinet.state])[0]
     if place == EDGE:
         if state not in cabinet.edges:
             cabinet.edges[state] = edge_of(cabinet.game.scenario.states, state)
         return cabinet.edges[state]
-    return towns_of(cabinet.game.scenario.states[state])[0]
+    capital = capital_on(cabinet.game.scenario, cabinet.state if place == CAPITAL else state, cabinet.game.today)
+    return Spot(localised_text(capital.name, ""), capital.longitude, capital.latitude)
 
 
 def towns_of(entry: StateEntry) -> list[Spot]:

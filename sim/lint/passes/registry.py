@@ -33,6 +33,7 @@ from sim.lint.passes.names import (
     verdicts_of_players,
 )
 from sim.lint.passes.outcomes import presumed_outcomes
+from sim.lint.passes.place_names import unknown_dated_places
 from sim.lint.passes.texts import answers_that_read_the_same, missing_translations, texts_without_words
 from sim.lint.passes.units import figures_in_another_unit
 from sim.scenario.errors import Diagnostic
@@ -62,6 +63,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     payments_in_dollars,
     payments_to_oneself,
     lands_of_the_map,
+    unknown_dated_places,
     land_of_two_states,
     swapped_capitals,
     swapped_points,

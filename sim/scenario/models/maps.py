@@ -1,10 +1,11 @@
 """Schema of a scenario's map: its projection, and the dated ownership of its pieces."""
 
+from datetime import date
 from typing import Annotated, Any, Literal, NamedTuple
 
 from pydantic import BeforeValidator, Field, WithJsonSchema, model_validator
 
-from sim.scenario.models.common import Identifier, Moment, Strict, Text
+from sim.scenario.models.common import Called, Day, Identifier, Moment, Strict, Text, first_day_of
 from sim.scenario.models.pictures import LongText
 
 Projection = Literal["albers", "natural_earth", "equirectangular"]
@@ -78,6 +79,15 @@ class LandEntry(Strict):
     wasteland: bool = Field(False, description="nobody governs it: it is hatched and has no borders inside")
 
 
+class FormerCapital(Strict):
+    """The city from which a state was governed before its `capital`. Distances are still measured from the `capital`."""
+
+    name: Text
+    latitude: Annotated[float, Field(ge=-90, le=90)]
+    longitude: Annotated[float, Field(ge=-180, le=180)]
+    until: Day = Field(description="the day on which the government moves")
+
+
 class Region(NamedTuple):
     """A `BorderEntry` with its id and defaults, as a hashable value."""
 
@@ -129,6 +139,23 @@ class MapEntry(Strict):
     background: dict[Identifier, BackgroundEntry] = Field(
         default_factory=dict, description="each organisation's members that are not states of the scenario; used only on the map"
     )
+
+    place_names: dict[str, Called] = Field(
+        default_factory=dict,
+        description=(
+            "the names that a capital, town or other place has by date, keyed by its English name elsewhere in the scenario. "
+            "Before the first date it keeps that name"
+        ),
+    )
+    former_capitals: dict[str, FormerCapital] = Field(
+        default_factory=dict, description="earlier seats of government, keyed by the English name of the later capital"
+    )
+
+    def name_on(self, name: Text, day: date) -> Text:
+        """Return what a place is called on a day, given its name elsewhere in the scenario."""
+        dated = self.place_names.get(name.get("en", ""), {})
+        begun = [moment for moment in dated if first_day_of(moment) <= day]
+        return dated[max(begun, key=first_day_of)] if begun else name
 
     @property
     def regions(self) -> Regions:

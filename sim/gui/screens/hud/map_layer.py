@@ -20,7 +20,7 @@ from sim.gui.map.territory import Territory, first_view, projection_of
 from sim.gui.map.territory_styles import membership
 from sim.gui.map.view import MapView, PointerTarget
 from sim.gui.number_format import format_number
-from sim.gui.place_names import localised_name, translate_place
+from sim.gui.place_names import capitals_on, localised_name, translate_place
 from sim.gui.screens.common.legend import legend, mode_bar
 from sim.gui.screens.common.quantity_labels import quantity_name
 from sim.gui.screens.hud.timeline import Timeline
@@ -54,10 +54,6 @@ class MapLayer:
         self.timeline = Timeline()
         self.mode = 0
         self.little = True
-        self.capitals: dict[str, tuple[str, Place]] = {
-            code: (localised_name(entry.capital.name), (entry.capital.longitude, entry.capital.latitude))
-            for code, entry in scenario.states.items()
-        }
         self.placed = adapter.with_places(scenario)
         self.sites = {name: base.at for name, base in scenario.bases.items() if base.at is not None}
         self.landless = frozenset(code for code, entry in scenario.states.items() if not entry.territory)
@@ -79,6 +75,12 @@ class MapLayer:
         self.read_at = 0.0
         self.rests: tuple[str, tuple[float, float], float] | None = None
         """The hovered country, the pointer position, and when the pointer stopped there."""
+
+    @property
+    def capitals(self) -> dict[str, tuple[str, Place]]:
+        """The name and location of each state's capital on the day shown."""
+        view = self.view
+        return view.read(("capitals", i18n.chosen["language"]), lambda: capitals_on(view.game.scenario, view.game.today))
 
     def close(self) -> None:
         """Stop the workers."""
