@@ -36,7 +36,7 @@ endings:
     condition: "members(CSTO) == 6 and member(RUS, CSTO) and member(ARM, CSTO) and member(BLR, CSTO) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)"
   common-market:
     title: {en: "A Common Market", ru: "Общий рынок"}
-    text: {en: "Each republic has its own army, and pays it in the same roubles. Nobody would die for this Union, and nobody wants to leave it.", ru: "У каждой республики своя армия, и платят ей одними и теми же рублями. За такой Союз никто не умрёт, но и уходить из него незачем."}
+    text: {en: "Each republic has its own army, and pays it in the same roubles. Nobody would die for this Union, and few want to leave it.", ru: "У каждой республики своя армия, и платят ей одними и теми же рублями. За такой Союз никто не умрёт, но и уходить из него незачем."}
     condition: "count(members(USS), population(it) > 1000000) >= 5 and variable(currency-clause) == 2 and variable(army-clause) < 2 and commands(RUS, russian-districts)"
   permanent-negotiation:
     title: {en: "The Permanent Negotiation", ru: "Вечные переговоры"}

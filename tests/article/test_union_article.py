@@ -59,6 +59,12 @@ def test_republics_in_the_same_situation_share_a_sentence():
     assert any(text.startswith("Faced with the same") for text in told)
 
 
+def test_garrisons_that_return_on_one_day_share_a_sentence():
+    timeline = timeline_of(("taxes=concede", "oath=divide", "presidency=election", "russia-alone=stay", "new-treaty=army"))
+    taken = [text for text in sentences(compose(timeline)) if "presidency takes command of" in text]
+    assert len(taken) == 1 and "garrisons with" in taken[0] and "from Russia, Belarus" in taken[0]
+
+
 def test_the_map_has_the_colours_of_the_union_and_the_wastelands():
     union = timeline_of(STANDS)
     for timeline, fill, label in (

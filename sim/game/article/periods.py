@@ -95,15 +95,18 @@ def _within(stories: Stories, items: list[Item], days: range) -> list[Item]:
         like = [at for at, one in enumerate(found) if item.day - one.day <= ECHO and _situation(stories, one) == situation]
         if situation and like and item.choice is not None and item.text != found[like[0]].text:
             found[like[0]] = replace(found[like[0]], echoes=(*found[like[0]].echoes, item.choice))
-        elif found and item.kind in MERGED and _change(item) == _change(found[-1]):
+        elif found and item.kind in MERGED and _is_same_change(found[-1], item):
             found[-1] = replace(found[-1], rows=[*found[-1].rows, *item.rows])
         else:
             found.append(item)
     return found
 
 
-def _change(item: Item) -> tuple[int, ...]:
-    return item.kind, item.day, int(item.first["whom"])
+def _is_same_change(earlier: Item, item: Item) -> bool:
+    """Return whether two changes of one day and kind affect the same state: garrisons that it loses, or that it gains."""
+    sides = ("whom", "who") if item.kind == kinds.E_GARRISON_CHANGED else ("whom",)
+    is_shared = any(all(row[side] == item.first[side] for row in earlier.rows) for side in sides)
+    return (earlier.kind, earlier.day) == (item.kind, item.day) and is_shared
 
 
 def _groups(items: list[Item]) -> Iterator[list[Item]]:

@@ -164,9 +164,7 @@ class Writer:
         if item.kind == kinds.E_GONE:
             return [say(language, "withdraws", whose=whose, state=who)]
         if item.kind == kinds.E_GARRISON_CHANGED and len(item.rows) > 1:
-            states = listed([*dict.fromkeys(timeline.the_state(one["who"], item.day) for one in item.rows)], language)
-            former, troops = timeline.the_state(row["whom"], item.day), number(language, sum(one["value"] for one in item.rows))
-            return [say(language, "garrisons", former=former, n=len(item.rows), troops=troops, states=states)]
+            return [self._garrisons(item)]
         if item.kind in (kinds.E_GARRISON_CHANGED, kinds.E_GARRISON_PAID) and language == "en":
             return [re.sub(r"(command|pay) of (?![Tt]he |a )(?=\S+ \S)", r"\1 of the ", text, count=1)]
         if item.kind == kinds.E_AMENDED:
@@ -181,6 +179,17 @@ class Writer:
         if story is not None and language == "ru":  # the heading already says where
             text = text.removeprefix(f"{timeline.state(row['whom'], item.day)} и {who}: ").removeprefix(f"{who}: ")
         return [DEAD.sub(r", with \1 dead", text)]
+
+    def _garrisons(self, item: Item) -> str:
+        """Sum up the garrisons that one state loses or gains on a day."""
+        language, rows = self.language, item.rows
+        takers, losers = (
+            [*dict.fromkeys(self.timeline.the_state(row[side], item.day) for row in rows)] for side in ("who", "whom")
+        )
+        return say(
+            language, "garrisons" if len(losers) == 1 else "garrisons taken", former=listed(losers, language), n=len(rows),
+            troops=number(language, sum(row["value"] for row in rows)), states=listed(takers, language),
+        )  # fmt: skip
 
     def _payment(self, row: np.record) -> str:
         payment = payment_words(int(row["detail"]) // deals.TERM_BASE, float(row["value"]), self.language)

@@ -336,8 +336,8 @@ class Stories:
             if one is None or (one.ruling.instrument == kinds.STATEMENT and one.ruling.crisis <= 0):
                 return True  # the chronicle does not know what it says
             return one.ruling.business not in (deals.NO_BUSINESS, deals.AMENDMENT)
-        if item.kind == kinds.E_DEAL:
-            return int(row["detail"]) % deals.TERM_BASE in (deals.YES, deals.NO, deals.SUPPORT)
+        if item.kind == kinds.E_DEAL:  # trades of votes, and promises that ask for nothing
+            return int(row["detail"]) % deals.TERM_BASE in (0, deals.YES, deals.NO, deals.SUPPORT)
         if item.kind == kinds.E_LEADER_LEFT:
             return row["detail"] == kinds.TERM_ENDED
         return item.kind in OF_A_CRISIS or (item.kind == kinds.E_RENEWED and row["who"] < 0)

@@ -112,6 +112,10 @@ TEXTS = {
         "{former} loses command of {n} garrisons with {troops} troops to {states}",
         "{former} теряет командование гарнизонами ({n}, всего {troops} чел.), теперь ими распоряжаются: {states}",
     ),
+    "garrisons taken": (
+        "{states} takes command of {n} garrisons with {troops} troops from {former}",
+        "{states} принимает командование гарнизонами ({n}, всего {troops} чел.), прежде ими распоряжались: {former}",
+    ),
     "no appeal": ("{state} does not ask for help.", "{state} за помощью не обращается."),
     "tally": ("The vote is {yes} to {no}.", "Итог голосования: {yes} за, {no} против."),
     "tally abstaining": (
