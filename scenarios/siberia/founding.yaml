@@ -13,7 +13,7 @@ events:
     source: "siberian.yaml, timeline 2009-12-12"
 
   terms:
-    title: {en: "The treaty's clause on other blocs", ru: "Статья договора о других блоках"}
+    title: {en: "The drafters debate whether members may deal with other blocs", ru: "Составители договора спорят, можно ли участникам иметь дело с другими блоками"}
     at: 2009-12-14
     do:
       - choice:
@@ -27,7 +27,7 @@ events:
     source: "siberian.yaml, charter: no other alliances or groups of states"
 
   guarantee:
-    title: {en: "The treaty's clause on where it applies", ru: "Статья договора о том, где он действует"}
+    title: {en: "The drafters debate where the treaty applies", ru: "Составители договора спорят, где он действует"}
     at: 2009-12-28
     do:
       - choice:
@@ -37,7 +37,7 @@ events:
           recorded: everywhere
           options:
             everywhere: {title: {en: "Everywhere, Manchuria too", ru: "Везде, и в Маньчжурии"}, text: {en: "You may call on the allies against China.", ru: "Союзников можно будет позвать против Китая."}, weight: "variable(politburo) / 20", do: [{shift: {opinion: [DOM, CSTO], by: -0.06}}, {shift: {opinion: [CUB, CSTO], by: -0.06}}, {shift: {opinion: [NIC, CSTO], by: -0.06}}]}
-            americas: {title: {en: "Only in the Americas", ru: "Только в Америке"}, text: {en: "Signatures come easily. China will be tempted.", ru: "Подпишут охотно. У Китая появится соблазн."}, weight: 0.8, do: [{set: {flag: americas-only, to: true}}, {set: {variable: china-emboldened, to: 1}}, {shift: {variable: politburo, by: -6}}, {shift: {opinion: [DOM, CSTO], by: 0.1}}, {shift: {opinion: [CUB, CSTO], by: 0.1}}, {shift: {opinion: [NIC, CSTO], by: 0.1}}]}
+            americas: {title: {en: "Only in the Americas", ru: "Только в Америке"}, text: {en: "Signatures come easily. China will be tempted.", ru: "Подпишут охотно. У Китая появится соблазн."}, weight: 0.8, do: [{set: {flag: americas-only, to: true}}, {shift: {variable: china-emboldened, by: 1}}, {shift: {variable: politburo, by: -6}}, {shift: {opinion: [DOM, CSTO], by: 0.1}}, {shift: {opinion: [CUB, CSTO], by: 0.1}}, {shift: {opinion: [NIC, CSTO], by: 0.1}}]}
     source: "siberian.yaml, charter: aggression against one is aggression against all"
 
   cuban-demand:
@@ -63,7 +63,7 @@ events:
           text: {en: "Cuba wants a third of your merchant fleet pledged by treaty. Any later cut would be a breach. The other two allies are watching how you bargain.", ru: "Куба хочет закрепить за собой по договору треть вашего торгового флота. Любое сокращение станет нарушением. Два других союзника смотрят, как вы торгуетесь."}
           recorded: grant
           options:
-            grant: {title: {en: "Write it in", ru: "Вписать"}, weight: "4 * affinity(SIB, CUB)", do: [{set: {variable: cuban-clause, to: 1}}, {shift: {variable: politburo, by: -3}}, {shift: {opinion: [CUB, CSTO], by: 0.08}}]}
+            grant: {title: {en: "Write it in", ru: "Вписать"}, weight: "4 * affinity(SIB, CUB)", do: [{shift: {variable: cuban-clause, by: 2}}, {shift: {variable: politburo, by: -3}}, {shift: {opinion: [CUB, CSTO], by: 0.08}}]}
             refuse: {title: {en: "The text is final", ru: "Текст окончательный"}, weight: "(100 - variable(politburo)) / 35", do: [{shift: {variable: refusals, by: 1}}, {shift: {variable: politburo, by: 4}}, {shift: {grievance_with: [CUB, CSTO], by: 0.45}}, {shift: {grievance: [CUB, SIB], by: 0.35}}]}
 
   dominican-demand:
@@ -92,7 +92,7 @@ events:
             grant: {title: {en: "Send it for the sugar", ru: "Послать его за сахаром"}, weight: "5 * affinity(SIB, DOM)", do: [{set: {flag: sugar-convoy, to: true}}, {shift: {opinion: [DOM, CSTO], by: 0.2}}, {shift: {dependence: [DOM, SIB], by: 0.1, lasting: true}}, {shift: {legitimacy: DOM, by: 0.03}}]}
             refuse: {title: {en: "The text is final", ru: "Текст окончательный"}, weight: "0.4 + 7 * variable(refusals)", do: [{shift: {variable: refusals, by: 1}}, {shift: {variable: politburo, by: 3}}, {shift: {grievance_with: [DOM, CSTO], by: 0.4}}, {shift: {grievance: [DOM, SIB], by: 0.3}}]}
   sugar-ends:
-    title: {en: "The sugar convoy has sailed for the last time", ru: "Сахарный конвой сделал последний рейс"}
+    title: {en: "The sugar convoy sails for the last time", ru: "Сахарный конвой делает последний рейс"}
     when: "flag(sugar-convoy) and days_since(sugar-clause) > 730 and days_since(sugar-price) > 730"
     once: false
     do: [{set: {flag: sugar-convoy, to: false}}]
@@ -124,20 +124,20 @@ events:
             refuse: {title: {en: "The text is final", ru: "Текст окончательный"}, weight: "0.2 + 5 * variable(refusals)", do: [{shift: {variable: refusals, by: 1}}, {shift: {variable: politburo, by: 3}}, {shift: {grievance_with: [NIC, CSTO], by: 0.45}}, {shift: {grievance: [NIC, SIB], by: 0.35}}]}
 
   visit-cuba:
-    title: {en: "Tuleyev in Nueva Gerona", ru: "Тулеев в Нуэва-Хероне"}
+    title: {en: "Tuleyev visits Nueva Gerona", ru: "Тулеев приезжает в Нуэва-Херону"}
     at: 2010-02-03
     do: [invite: {organisation: CSTO, state: CUB}]
     source: "siberian.yaml, timeline 2010-02: visits to the allies; the days are judgements"
   visit-dominican:
-    title: {en: "Tuleyev in Santo Domingo", ru: "Тулеев в Санто-Доминго"}
+    title: {en: "Tuleyev visits Santo Domingo", ru: "Тулеев приезжает в Санто-Доминго"}
     at: 2010-02-05
     do: [invite: {organisation: CSTO, state: DOM}]
   visit-nicaragua:
-    title: {en: "Tuleyev in Managua", ru: "Тулеев в Манагуа"}
+    title: {en: "Tuleyev visits Managua", ru: "Тулеев приезжает в Манагуа"}
     at: 2010-02-08
     do: [invite: {organisation: CSTO, state: NIC}]
   visit-costa-rica:
-    title: {en: "Tuleyev in San José", ru: "Тулеев в Сан-Хосе"}
+    title: {en: "Tuleyev visits San José", ru: "Тулеев приезжает в Сан-Хосе"}
     at: 2010-02-10
     do: [{shift: {affinity: [CRI, SIB], by: 0.03}}]
     source: "siberian.yaml, others_say (author discussion, 2010-02-17): an observer and not a member"
@@ -207,7 +207,7 @@ events:
             observe: {title: {en: "Send an observer", ru: "Послать наблюдателя"}, weight: "max(0, 1 + 10 * affinity(CRI, SIB) + 10 * threat(CRI, NCY))", do: [{shift: {affinity: [CRI, BRA], by: -0.03}}]}
             decline: {title: {en: "Stay away", ru: "Остаться в стороне"}, weight: "affinity(CRI, BRA)", do: [{shift: {affinity: [CRI, BRA], by: 0.1, lasting: true}}, {shift: {affinity: [CRI, SIB], by: -0.1, lasting: true}}]}
   observer-costa-rica:
-    title: {en: "Costa Rica sits in as an observer", ru: "Коста-Рика садится наблюдателем"}
+    title: {en: "Costa Rica becomes an observer", ru: "Коста-Рика становится наблюдателем"}
     on: {what: option_chosen, crisis: observer-question}
     requires: "chosen(observer-question) == 'observe'"
     do: [observer: {organisation: CSTO, state: CRI}]
@@ -225,7 +225,7 @@ events:
     source: "siberian.yaml, timeline 2010-04-13; its three members stand for it"
 
   force-created:
-    title: {en: "A rapid reaction force: the first brigade", ru: "Силы быстрого реагирования: первая бригада"}
+    title: {en: "The first brigade of the rapid reaction force is formed", ru: "Сформирована первая бригада сил быстрого реагирования"}
     at: 2010-10-01
     requires: "in_force(CSTO) and member(SIB, CSTO)"
     do:
@@ -239,14 +239,14 @@ events:
     do: [ask_base: {base: nueva-gerona}]
     source: "siberian.yaml, ksor: base Nueva Gerona"
   brigades-complete:
-    title: {en: "Three brigades stand", ru: "Три бригады в строю"}
+    title: {en: "The rapid reaction force reaches three brigades", ru: "В силах быстрого реагирования уже три бригады"}
     at: 2011-04-01
     requires: "fired(force-created) and member(CUB, CSTO)"
     do: [{shift: {interoperability: CSTO, by: 0.06}}, {shift: {credibility: CSTO, by: 0.02}}]
     source: "siberian.yaml, timeline: two more brigades since"
 
   command:
-    title: {en: "The command of the joint force", ru: "Командование объединёнными силами"}
+    title: {en: "The joint force needs a commander", ru: "Объединённым силам нужен командующий"}
     after: force-created
     delay: 30
     do:
@@ -268,10 +268,15 @@ events:
               do: [{propose_amendment: {organisation: CSTO, by: SIB, set: {votes: {use_of_force: majority}}}}]
             national: {title: {en: "Each commands its own", ru: "Каждый командует своими"}, weight: 0.5, do: [{shift: {variable: politburo, by: 4}}, {shift: {interoperability: CSTO, by: -0.15}}, {shift: {credibility: CSTO, by: -0.08}}]}
   cuban-candidate:
-    title: {en: "A Cuban general for the joint force", ru: "Кубинский генерал для объединённых сил"}
+    title: {en: "Siberia nominates a Cuban general to command the joint force", ru: "Сибирь выдвигает кубинского генерала в командующие объединёнными силами"}
     on: {what: option_chosen, crisis: command}
     requires: "chosen(command) == 'cuban'"
     do: [propose: {organisation: CSTO, by: SIB, about: CUB, text: {en: "A Cuban general is to command the joint force", ru: "Объединёнными силами командует кубинский генерал"}}]
+  cuban-own-bid:
+    title: {en: "Cuba asks the council for the command of the joint force", ru: "Куба просит у совета командование объединёнными силами"}
+    when: "flag(cuba-asks-command)"
+    once: false
+    do: [{set: {flag: cuba-asks-command, to: false}}, {set: {flag: cuban-bid, to: true}}, {propose: {organisation: CSTO, by: CUB, about: CUB, burden: 2, text: {en: "A Cuban general is to command the joint force", ru: "Объединёнными силами командует кубинский генерал"}}}]
   cuban-general:
     title: {en: "A Cuban general takes command of the joint force", ru: "Объединённые силы возглавил кубинский генерал"}
     on: {what: vote_passed, state: CUB, matter: statement, organisation: CSTO}

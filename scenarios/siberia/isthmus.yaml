@@ -18,8 +18,8 @@ templates:
       holders: 3000
       fire: 1.0
       places:
-        sapoa: {kind: crossing, name: {en: "The Sapoá crossing", ru: "Переправа Сапоа"}, at: [-85.62, 11.24], status: contested}
-        cardenas: {kind: villages, name: {en: "The lake villages", ru: "Приозёрные сёла"}, at: [-85.5, 11.2]}
+        sapoa: {kind: crossing, name: {en: "Sapoá", ru: "Сапоа"}, at: [-85.62, 11.24], status: contested}
+        cardenas: {kind: villages, name: {en: "Cárdenas", ru: "Карденас"}, at: [-85.5, 11.2]}
         rivas-town: {kind: town, name: {en: "Rivas", ru: "Ривас"}, at: [-85.83, 11.44], behind: sapoa}
         granada: {kind: city, name: {en: "Granada", ru: "Гранада"}, at: [-85.96, 11.93], behind: rivas-town}
   invasion:
@@ -38,7 +38,7 @@ templates:
       loyalty: 0.4
       fire: 1.0
       places:
-        la-cruz: {kind: crossing, name: {en: "The Liberia road", ru: "Дорога на Либерию"}, at: [-85.5, 10.75], status: contested}
+        la-cruz: {kind: crossing, name: {en: "La Cruz", ru: "Ла-Крус"}, at: [-85.5, 10.75], status: contested}
         liberia: {kind: town, name: {en: "Liberia", ru: "Либерия"}, at: [-85.44, 10.63], inhabitants: 9000, behind: la-cruz}
 
 events:
@@ -76,7 +76,7 @@ events:
     requires: "not at_war(NIC, NCY)"
     source: "siberian.yaml, operations: first joint operation, by context after April 2010 and before the force"
   rebels-main-body:
-    title: {en: "The rebels' main body follows", ru: "Подходят главные силы мятежников"}
+    title: {en: "The rebels' main body crosses into Nicaragua", ru: "Главные силы мятежников входят в Никарагуа"}
     after: rebels-nicaragua
     delay: 14
     requires: "crisis_open(rebels-nicaragua) and not flag(amnesty)"
@@ -150,8 +150,8 @@ events:
       holders: 1200
       fire: 0.3
       places:
-        upala: {kind: villages, name: {en: "The farms of Upala", ru: "Фермы Упалы"}, at: [-85.02, 10.9], status: contested}
-        arenal: {kind: dam, name: {en: "The Arenal dam", ru: "Плотина Ареналь"}, at: [-84.76, 10.47]}
+        upala: {kind: villages, name: {en: "Upala", ru: "Упала"}, at: [-85.02, 10.9], status: contested}
+        arenal: {kind: dam, name: {en: "Arenal Dam", ru: "Плотина Ареналь"}, at: [-84.76, 10.47]}
     source: "siberian.yaml, operations: help went to both sides of the border"
   offer-to-costa-rica:
     title: {en: "The organisation offers Costa Rica peacekeepers, and turns to the League", ru: "Организация предлагает Коста-Рике миротворцев и обращается к Лиге"}
@@ -332,7 +332,7 @@ events:
       holders: 3500
       fire: 1.0
       places:
-        tempisque: {kind: crossing, name: {en: "The Tempisque ferry", ru: "Паром на Темписке"}, at: [-85.25, 10.25], status: contested}
+        tempisque: {kind: crossing, name: {en: "Tempisque Ferry", ru: "Паром на Темписке"}, at: [-85.25, 10.25], status: contested}
         liberia: {kind: town, name: {en: "Liberia", ru: "Либерия"}, at: [-85.44, 10.63], inhabitants: 9000, behind: tempisque}
   guanacaste-lost:
     title: {en: "Nicaragua gives up Nicoya", ru: "Никарагуа оставляет Никою"}

@@ -5,12 +5,17 @@
 states:
   SIB: {lift: 6}
   BRA: {lift: 3}
+  CUB: {lift: 3}
+  DOM: {lift: 1}
 
 routes:
   pacific: {name: {en: "The Pacific route", ru: "Тихоокеанский путь"}, from: SIB, to: [NIC, CRI], days: 25}
   canal: {name: {en: "The Panama Canal", ru: "Панамский канал"}, from: SIB, to: [CUB, DOM], days: 35, through: [BRA], condition: "not flag(canal-closed)"}
   railway: {name: {en: "The Nicaraguan railway", ru: "Никарагуанская железная дорога"}, from: SIB, to: [CUB, DOM], days: 38, through: [NIC], condition: "flag(railway-open) and flag(railway-siberian)"}
   horn: {name: {en: "The route around Cape Horn", ru: "Путь вокруг мыса Горн"}, from: SIB, to: [CUB, DOM], days: 70, lift_factor: 2}
+  # The islands' own coasters. Without these routes their troops would be flown, by aircraft from Siberia.
+  cuban-coasters: {name: {en: "The sea route from Cuba", ru: "Морской путь с Кубы"}, from: CUB, to: [NIC, CRI, DOM], days: 4}
+  dominican-coasters: {name: {en: "The sea route from Santo Domingo", ru: "Морской путь из Санто-Доминго"}, from: DOM, to: [NIC, CRI], days: 5}
 
 stocks:
   cuba-fuel: {name: {en: "Cuba's fuel", ru: "Топливо Кубы"}, state: CUB, amount: 4, capacity: 4, use: 1}
@@ -36,10 +41,12 @@ indicators:
   convoys: {label: {en: "Convoys wanted", ru: "Нужно конвоев"}, expression: "lift_wanted(SIB)", out_of: "lift(SIB)", states: [SIB, CUB, DOM, NIC], text: {en: "Oil, garrisons and troops share Siberia's convoys. When there are too few, the Dominicans go short first.", ru: "Нефть, гарнизоны и войска делят сибирские конвои. Когда их не хватает, первыми страдают доминиканцы."}}
   politburo: {label: {en: "Politburo", ru: "Политбюро"}, expression: "variable(politburo)", states: [SIB], warn_below: 40, text: {en: "Falls with subsidies, casualties and lost land. Below 30 the leader is replaced.", ru: "Падает из-за субсидий, потерь и утраты земель. Ниже 30 руководителя снимают."}}
   oil-convoys: {label: {en: "Oil convoys", ru: "Конвои с нефтью"}, expression: "supply(cuba-oil) + supply(nicaragua-oil) + supply(dominican-oil)", states: [SIB], text: {en: "With more than two, the Politburo's support falls every November.", ru: "Если их больше двух, поддержка Политбюро падает каждый ноябрь."}}
+  allied-fuel: {label: {en: "Lowest allied fuel", ru: "Мин. запас союзников"}, expression: "min(stock(cuba-fuel), min(stock(nicaragua-fuel), stock(dominican-fuel)))", unit: {en: "months", ru: "мес."}, states: [SIB], warn_below: 2, text: {en: "The smallest reserve among Cuba, Nicaragua and the Dominican Republic. Below one month the lights go out, and that ally may sign for southern oil.", ru: "Наименьший запас у Кубы, Никарагуа и Доминиканской Республики. Когда топлива меньше чем на месяц, гаснет свет, и союзник может подписать контракт на нефть Юга."}}
   cuba-fuel: {label: {en: "Fuel", ru: "Топливо"}, expression: "stock(cuba-fuel)", out_of: "stock_capacity(cuba-fuel)", unit: {en: "months", ru: "мес."}, states: [CUB], warn_below: 2, text: {en: "Below one month the lights go out.", ru: "Когда остаётся меньше месяца, гаснет свет."}}
   nicaragua-fuel: {label: {en: "Fuel", ru: "Топливо"}, expression: "stock(nicaragua-fuel)", out_of: "stock_capacity(nicaragua-fuel)", unit: {en: "months", ru: "мес."}, states: [NIC], warn_below: 2, text: {en: "Below one month the lights go out.", ru: "Когда остаётся меньше месяца, гаснет свет."}}
   dominican-fuel: {label: {en: "Fuel", ru: "Топливо"}, expression: "stock(dominican-fuel)", out_of: "stock_capacity(dominican-fuel)", unit: {en: "months", ru: "мес."}, states: [DOM], warn_below: 2, text: {en: "Below one month the lights go out.", ru: "Когда остаётся меньше месяца, гаснет свет."}}
   canal-quarrel: {label: {en: "Canal quarrel", ru: "Спор о канале"}, expression: "variable(canal-quarrel)", states: [SIB, CUB, DOM], text: {en: "From 2 points the Confederation may close the canal. Each further point makes it likelier.", ru: "Начиная с 2 очков Конфедерация может закрыть канал. С каждым очком это вероятнее."}}
+  canal-open: {label: {en: "Canal open", ru: "Канал открыт"}, expression: "not flag(canal-closed)", states: [SIB, CUB, DOM], warn_below: 1, text: {en: "While it is closed, oil for the islands goes by Siberia's railway across Nicaragua if there is one, or else around Cape Horn in twice the ships.", ru: "Пока он закрыт, нефть идёт на острова по сибирской железной дороге через Никарагуа, если она есть, а иначе вокруг мыса Горн на вдвое большем числе судов."}}
   nicoya-trust: {label: {en: "Trust in Nicoya", ru: "Доверие Никои"}, expression: "variable(nicoya-trust)", states: [CRI, NIC], text: {en: "With 4 points Nicoya accepts autonomy within Costa Rica. It also makes raids rarer.", ru: "При 4 очках Никоя согласится на автономию в составе Коста-Рики. Набеги тоже становятся реже."}}
 
 templates:
@@ -99,7 +106,7 @@ events:
   unrest-dominican: {like: riots, with: {it: DOM, tank: dominican-fuel}, title: {en: "Blackout riots in Santo Domingo", ru: "Бунты в темноте в Санто-Доминго"}}
 
   nicaragua-restocks:
-    title: {en: "Nicaragua, which runs on steam, refills its small tanks", ru: "Никарагуа, живущая на паре, пополняет свои небольшие резервуары"}
+    note: "Bookkeeping, and so untitled: a Nicaragua that runs on steam refills its small tanks by itself."
     when: "stock(nicaragua-fuel) < 2.5 and stock_use(nicaragua-fuel) > 0 and stock_use(nicaragua-fuel) < 0.05"
     once: false
     do: [{shift: {stock: nicaragua-fuel, by: 4}}]
@@ -122,7 +129,7 @@ events:
             cuba:
               title: {en: "Take a convoy from Cuba", ru: "Забрать конвой у Кубы"}
               condition: "supply(cuba-oil) >= 1"
-              weight: "stock(cuba-fuel) * supply(cuba-oil) / 2 - 2 * variable(cuban-clause)"
+              weight: "stock(cuba-fuel) * supply(cuba-oil) / 2 - variable(cuban-clause)"
               do: [{set: {flag: cuban-tankers-taken, to: true}}, {shift: {supply: cuba-oil, by: -1}}, {shift: {grievance: [CUB, SIB], by: 0.1}}]
             dominican:
               title: {en: "Take the Dominican convoy", ru: "Забрать доминиканский конвой"}
@@ -167,7 +174,7 @@ events:
           text: {en: "A convoy for Santo Domingo has not sailed, because everyone else was ahead of it. The only other seaworthy hulls carry the winter's coal to Magadan and Kamchatka.", ru: "Конвой в Санто-Доминго не вышел: все остальные оказались в очереди раньше. Других годных судов нет, кроме тех, что везут зимний уголь в Магадан и на Камчатку."}
           options:
             colliers: {title: {en: "Take the northern colliers", ru: "Забрать северные угольщики"}, condition: "lift(SIB) < 8", weight: "max(0, variable(politburo) - 40) / 10", do: [{shift: {lift: SIB, by: 1}}, {shift: {variable: politburo, by: -10}}, {shift: {legitimacy: SIB, by: -0.03}}]}
-            cuba: {title: {en: "Halve Cuba's oil", ru: "Вдвое урезать нефть Кубе"}, condition: "supply(cuba-oil) >= 2", weight: "1 - 0.7 * variable(cuban-clause)", do: [{shift: {supply: cuba-oil, by: -1}}, {shift: {grievance: [CUB, SIB], by: 0.2}}]}
+            cuba: {title: {en: "Halve Cuba's oil", ru: "Вдвое урезать нефть Кубе"}, condition: "supply(cuba-oil) >= 2", weight: "1 - 0.35 * variable(cuban-clause)", do: [{shift: {supply: cuba-oil, by: -1}}, {shift: {grievance: [CUB, SIB], by: 0.2}}]}
             queue: {title: {en: "Let the Dominicans wait", ru: "Пусть доминиканцы ждут"}, weight: "1.2 - affinity(SIB, DOM)", do: [{shift: {grievance: [DOM, SIB], by: 0.15}}]}
 
   # The Confederation must admit every flag except in war. Repairs to the locks are its way round that.
@@ -204,7 +211,7 @@ events:
               do:
                 - {set: {flag: bloc-war, to: true}}
                 - {shift: {variable: politburo, by: 5}}
-                - crisis: {kind: border_clash, target: BRA, aggressor: SIB, intensity: 0.65, external: 1.0, clarity: 0.9, men: 3000, holders: 5000, places: {balboa: {kind: port, name: {en: "Balboa", ru: "Бальбоа"}, at: [-79.57, 8.95]}, miraflores: {kind: crossing, name: {en: "The Miraflores locks", ru: "Шлюзы Мирафлорес"}, at: [-79.59, 9.0]}}}
+                - crisis: {kind: border_clash, target: BRA, aggressor: SIB, intensity: 0.65, external: 1.0, clarity: 0.9, men: 3000, holders: 5000, places: {balboa: {kind: port, name: {en: "Balboa", ru: "Бальбоа"}, at: [-79.57, 8.95]}, miraflores: {kind: crossing, name: {en: "Miraflores", ru: "Мирафлорес"}, at: [-79.59, 9.0]}}}
   canal-reopens:
     title: {en: "The repairs to the locks are declared complete", ru: "Ремонт шлюзов объявлен оконченным"}
     when: "flag(canal-closed) and fired(canal-answer) and days_since(canal-question) > 365"

@@ -21,10 +21,3 @@ def next_matter(cabinet: Cabinet) -> int:
 def is_quiet(cabinet: Cabinet) -> bool:
     """Return whether nothing is due within `NEAR` days."""
     return next_matter(cabinet) - cabinet.game.day > NEAR
-
-
-def has_quiet_month(cabinet: Cabinet) -> bool:
-    """Return whether nothing but the results of answers is due before next month."""
-    game = cabinet.game
-    fights = (next_turn(game, serial) for serial in led_by(game, cabinet.state))
-    return min([next_call(cabinet), *fights]) >= next_month(game.day) and not cabinet.waiting()

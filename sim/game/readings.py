@@ -10,6 +10,7 @@ from sim.game.core import event_details
 from sim.game.core.clock import GameClock
 from sim.game.core.meters import Cause, causes_of, explain_meters
 from sim.game.core.monthly_samples import History
+from sim.game.core.motion_texts import written_motion
 from sim.game.core.setup import GameStart
 from sim.game.core.snapshot import Snapshot
 from sim.game.core.trust_ledger import TrustLedger, trust_ledger
@@ -57,7 +58,7 @@ class GameReadings(Bargaining, GameClock):
         if len(told) == self.seen_events:
             return told
         motions = self.space.world.proposals
-        ruled = {int(row.serial): describe_motion(row, self.names) for row in motions[motions["stage"] == kinds.PROPOSAL_OPEN]}
+        ruled = {int(row.serial): self.motion_title(row) for row in motions[motions["stage"] == kinds.PROPOSAL_OPEN]}
         ruled |= {one.serial: one.motion for one in self.rulings}
         for one in event_details.events_with_context(
             self.course.events[len(told) : self.seen_events], self.names, ruled, self.rulings, told
@@ -70,8 +71,17 @@ class GameReadings(Bargaining, GameClock):
         """The council rulings so far on this branch, oldest first."""
         ruled = self._ruled.setdefault(self.course.number, [])
         del ruled[self.seen_rulings :]
-        ruled.extend(decided(row, self.names) for row in self.course.rulings[len(ruled) : self.seen_rulings])
+        for one in self.course.rulings[len(ruled) : self.seen_rulings]:
+            seen = decided(one, self.names)
+            ruled.append(seen._replace(motion=self._written(one.ruling, seen.asked_on) or seen.motion))
         return ruled
+
+    def motion_title(self, row: np.record) -> str:
+        """Describe a row of `proposals`, in the scenario's own words if it gives any."""
+        return self._written(row, int(row.opened)) or describe_motion(row, self.names)
+
+    def _written(self, motion: np.record, tabled: int) -> str:
+        return written_motion(self.scenario, self.names, self.course.events, motion, tabled)
 
     @property
     def history(self) -> History:

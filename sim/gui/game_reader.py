@@ -185,10 +185,15 @@ class GameQueries:
     def motion(self, serial: int) -> MotionReading:
         """Return the evaluation of a pending motion."""
         game, aims = self.game, self.aims(serial)
-        return self.read(
-            ("motion", serial, id(aims)),
-            lambda: motion_view.read(game.seen_by(self.seat), game.setting, game.names, serial, aims),
-        )
+
+        def find() -> MotionReading:
+            found, rows = (
+                motion_view.read(game.seen_by(self.seat), game.setting, game.names, serial, aims),
+                game.space.world.proposals,
+            )
+            return found._replace(words=game.motion_title(rows[rows["serial"] == serial][0]))
+
+        return self.read(("motion", serial, id(aims)), find)
 
     def levers(self, serial: int, state: str, about: str = "") -> list[Lever]:
         """Return a state's ways to influence a motion and the vote of member `about`. Empty while AI votes are pending."""

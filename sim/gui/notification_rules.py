@@ -17,6 +17,7 @@ class Group(NamedTuple):
 
 GROUPS: tuple[Group, ...] = (
     Group("message", "pause", ("message",)),
+    Group("story", "note", ("event happened", "option chosen", "route closed", "route opened")),
     Group("crisis", "pause", ("crisis opened",)),
     Group("escalation", "note", ("clash escalated", "ceasefire", "crisis ended")),
     Group("vote", "pause", ("proposal opened",)),
@@ -24,7 +25,8 @@ GROUPS: tuple[Group, ...] = (
     Group("force", "note", ("force mobilised", "force arrived", "force gone", "contribution refused")),
     Group(
         "membership", "note",
-        ("joined", "left", "did not renew", "notice of withdrawal", "froze participation", "returned to participation",
+        ("signed", "did not sign", "invitation declined", "treaty in force",
+         "joined", "left", "did not renew", "notice of withdrawal", "froze participation", "returned to participation",
          "suspended", "expelled", "applied to join", "vote lost", "seat inherited", "state dissolved", "state merged",
          "state split", "state renamed"),
     ),

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 from sim.game.core.event_details import is_swallowed
 from sim.game.session import Game
 from sim.gui.game_reader import GameQueries
+from sim.gui.headlines import headlines
 from sim.gui.i18n import translate
 from sim.gui.notification_rules import kinds_with_policy
 from sim.report.events import ChronicleEvent
@@ -81,9 +82,14 @@ class NotificationState(GameQueries):
         if self.game.cabinet is not None:  # a card game does not pause when a war starts, so notify instead
             noted += tuple(kind for kind in kinds_with_policy(policies, "pause") if kind != TAKEN_UP)
         rungs = [one for one in events if one.kind == INADMISSIBLE]  # of successive rejections, show only the last
-        told = [one for one in events if one.kind in noted and one not in rungs[:-1] and not self.is_nobodys(one)]
+        told = [one for one in self.headlines(events) if one.kind in noted and one not in rungs[:-1]]
         for event in told[-3:]:
             self.tell(". ".join(filter(None, (event.text, self.vote_message(event)))), event.lane)
+
+    def headlines(self, events: list[ChronicleEvent]) -> list[ChronicleEvent]:
+        """Return the events of whole days that are news to the player, each told once."""
+        told = headlines(events, self.game.scenario, self.game.names, self.seat)
+        return [one for one in told if not self.is_nobodys(one)]
 
     def is_nobodys(self, event: ChronicleEvent) -> bool:
         """Return whether an event is not news: a fight absorbed by a larger one of the same states, or an outsider's appeal."""

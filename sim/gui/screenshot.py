@@ -110,12 +110,20 @@ def render_screen(wanted: ScreenshotRequest) -> App:
         return with_ending(app, game)
     screen = GameScreen(app, game)
     app.push(screen)
+    if game.cabinet is not None and name not in ("", "none"):
+        settle_questions(app, screen)
     open_place(screen, "actions" if name == "agenda" else name, about)
     app.settle(4)
     settle_forecasts(app, screen.view)
     screen.ground.wait()
     app.settle(4)
     return app
+
+
+def settle_questions(app: App, screen: GameScreen) -> None:
+    """Let a card game deal its cards and put the day's questions, which would otherwise close the panel that is asked for."""
+    app.settle(3)
+    screen.view.asked_card, screen.view.dialog = "", None
 
 
 def game_of(wanted: ScreenshotRequest) -> Game:

@@ -63,6 +63,10 @@ class EventContext(NamedTuple):
         return with_article(name) if self.language == "en" else name
 
 
+THOUSANDS = {"en": ",", "ru": "\N{NO-BREAK SPACE}"}
+"""The separator of thousands. In Russian a comma is the decimal mark."""
+
+
 def motion_words_of(told: EventContext) -> str:
     """Describe the motion that an event is about, as far as its row identifies it."""
     row, names = told.row, told.names
@@ -152,7 +156,7 @@ WORDS: dict[str, Callable[[EventContext], str]] = {
     "promise": lambda told: term_words(int(told.row.detail), told.language),
     "strength": strength_words,
     "share": lambda told: percent(float(told.row.value)),
-    "troops": lambda told: f"{told.row.value:,.0f}" if told.row.value >= 0.5 else "",
+    "troops": lambda told: f"{told.row.value:,.0f}".replace(",", THOUSANDS[told.language]) if told.row.value >= 0.5 else "",
     "clause": lambda told: (
         "" if told.row.who >= 0 else describe_clause(int(told.row.detail), float(told.row.value), told.names, told.language)
     ),

@@ -24,6 +24,13 @@ POGROM = "pogrom"
 PlaceNames = Mapping[int, Mapping[Any, str]]
 """Location names by location number and language."""
 
+RUSSIAN_SITES = {
+    "airport": "аэропорт", "barracks": "казармы", "bridge": "мост", "crossing": "переход", "pass": "перевал", "road": "дорога",
+    "government quarter": "правительственный квартал", "television": "телецентр", "valley": "долина", "villages": "сёла",
+    "water intake": "водозабор",
+}  # fmt: skip
+"""The kinds of location that a generated battlefield names after a town (`sim.scenario.models.battlefields.site_at`)."""
+
 
 class PlaceSeen(NamedTuple):
     """A location: its name, its status, and the strength (troops times skill) of both sides there."""
@@ -109,7 +116,7 @@ def seen_theatre(
     """Return the view of the theatre in row `slot` of the world state."""
     theatre, today = world.theatres[slot], int(world.now["day"][0])
     event, turn = int(theatre.event), int(theatre.turn)
-    called = [place_name(places, int(row.number), language) for row in world.theatre_places[slot]]
+    called = [place_name(places, int(row.number), language, names.known) for row in world.theatre_places[slot]]
     return TheatreView(
         crisis=int(theatre.crisis),
         title=names.text("events", event, language) if event >= 0 else "",
@@ -127,10 +134,16 @@ def seen_theatre(
     )
 
 
-def place_name(places: PlaceNames, number: int, language: str) -> str:
-    """Return the name of a location, or "" if it has none."""
-    texts = places.get(number, {})
-    return texts.get(language) or next(iter(texts.values()), "")
+def place_name(places: PlaceNames, number: int, language: str, known: Mapping[str, str] | None = None) -> str:
+    """Return the name of a location, or "" if it has none. `known` translates towns that have only an English name."""
+    texts, known = places.get(number, {}), known or {}
+    if name := texts.get(language):
+        return name
+    name = next(iter(texts.values()), "")
+    kind, _, town = name.partition(" at ")
+    if language == "ru" and kind in RUSSIAN_SITES:
+        return f"{RUSSIAN_SITES[kind]} ({known.get(town, town)})"
+    return known.get(name, name)
 
 
 def seen_places(world: World, slot: int, called: list[str]) -> list[PlaceSeen]:

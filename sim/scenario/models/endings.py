@@ -5,7 +5,7 @@ from pydantic import Field
 from sim.scenario.models.common import Day, Identifier, Strict, Text
 from sim.scenario.models.objectives import Expression
 
-MOST_INDICATORS = 4
+MOST_INDICATORS = 6
 """The most indicators that one seat can be shown."""
 
 

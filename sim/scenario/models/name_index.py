@@ -5,7 +5,7 @@ a cursor into the dated events. Everything else is in file order.
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -64,6 +64,8 @@ class Names:
     supplies: tuple[str, ...] = ()
     budgets: tuple[str, ...] = ()
     garrisons: tuple[str, ...] = ()
+    known: Mapping[str, str] = field(default_factory=dict)
+    """Translations into `language`, by English text, for names that the scenario gives only in English."""
 
     def with_renames(self, rows: Iterable[Any]) -> "Names":
         """Return the names after further chronicle rows, which have to be passed once and in order. `on` gives earlier ones."""
@@ -129,7 +131,7 @@ class Names:
                 return {key: with_it(one) for key, one in text.items()} if any(isinstance(key, int) for key in text) else text
             return text
 
-        return replace(self, texts={key: with_it(text) for key, text in self.texts.items()}, language=language)
+        return replace(self, texts={key: with_it(text) for key, text in self.texts.items()}, language=language, known=known)
 
     @classmethod
     def of(cls, scenario: Scenario) -> "Names":

@@ -194,7 +194,7 @@ def test_what_happens_without_a_question_is_notified():
     view.messages.clear()
     view.note([event for event in game.events if event.date == date(2022, 2, 24)], False)
     told = " ".join(message.text for message in view.messages)
-    assert "Russia attacks Ukraine" in told and "ends" not in told, "a smaller fight that goes on in a larger one has not ended"
+    assert "Russia invades Ukraine" in told and "ends" not in told, "a smaller fight that goes on in a larger one has not ended"
     stage.app.close()
 
 

@@ -30,7 +30,8 @@ def news_of(front: BattleView, before: TheatreView | None) -> News | None:
     """Return the battle's introduction if it is new, else the most valuable location that changed hands, else None."""
     seen = front.seen
     if before is None:
-        return News("flame", "danger", seen.title or translate("The fight"), beginning_words(seen, front.is_challenger))
+        about = beginning_words(seen, front.is_challenger, front.battle.is_party)
+        return News("flame", "danger", seen.title or translate("The fight"), about)
     if before.turn >= seen.turn:
         return None
     changed = [

@@ -269,7 +269,8 @@ def ally_row(ui: Ui, view: View, ally: Ally, nth: int, box: Box) -> None:
     draw_face(ui, face_of(view, ally.state)[0], hue, box.x, box.y, size, view.flag(ally.state))
     x, room, text = box.x + size + 18, box.w - size - 18, 18 if large else 15
     y = box.y + size / 2 - text * 1.45
-    name = ui.text(x, y, view.state_name(ally.state), text + 1, c.text, "medium", most=room * 0.42)
+    spare = max(room * 0.42, room - 14 - ui.text_width(ally_deed(ally), text - 1))
+    name = ui.text(x, y, view.state_name(ally.state), text + 1, c.text, "medium", most=spare)
     ui.text(x + name + 14, y + 1, ally_deed(ally), text - 1, hue, most=room - name - 14)
     ui.text(x, box.y + size / 2 + 1, ally_line(ally, nth), text - 1, c.second, most=room)
 

@@ -222,6 +222,7 @@ class BattleView:
         serving = (listed["owner"] == int(one.owner)) & (listed["since"] <= today) & (listed["until"] >= today)
         if int(one.deployment):
             serving &= listed["force"] == instrument_of(battle.space, int(one.deployment))
+            serving &= np.isin(listed["deployment"], (0, int(one.deployment)))  # a unit cannot be in two places
         own = sorted(np.flatnonzero(serving), key=lambda unit: -float(listed["personnel"][unit]))
         place = 0 if int(one.deployment) else row - words.FIRST[2]
         if int(one.owner) < 0 or place >= len(own):

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from functools import partial
 
 from sim.game.cards.cabinet import Cabinet
+from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard, Offer
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
@@ -125,6 +126,7 @@ class EventCard:
         ui.icon("map-pin", left + 11, box.y + 24, 15, c.text)
         ui.text(left + 32, box.y + 22, where, 14, c.text, "medium")
         cross = Box(box.right - 46, box.y + 14, 32, 32)
+        ui.box(cross, (10, 17, 26, 225), 16)  # the picture may be light
         if button(ui, "event.back", cross, icon="x", quiet=True):
             self.put_back()
         top = scene.bottom - (62 if low else 76)
@@ -187,7 +189,8 @@ class EventCard:
         )
         ui.box(box, ground, 7, c.gold if chosen else c.line, 1.6 if chosen else 1.0)
         more, whole = self.larger, box
-        has_later = offer.entry.later is not None and not chosen and box.h >= ROOMY
+        later = aside_of(card, offer)
+        has_later = bool(later) and not chosen and box.h >= ROOMY
         if not chosen and more:  # centre the text in its row
             box = box._replace(y=box.y + max(0.0, (box.h - (84 if has_later else 60)) / 2))
         ui.circle(box.x + 27, box.y + 27, 14, c.gold if chosen else c.pressed)
@@ -206,8 +209,7 @@ class EventCard:
             ink = c.third if offer.refusal else c.second
             ui.text(box.x + 54, box.y + 30 + more, moved, ui.fitting(moved, 14 + more, room), ink, most=room)
         if has_later:
-            ui.icon("calendar", box.x + 54, box.y + 57 + more, 15, c.third)
-            later = card.say(offer.entry.later)
+            ui.icon("info" if offer.entry.later is None else "calendar", box.x + 54, box.y + 57 + more, 15, c.third)
             ui.text(box.x + 76, box.y + 54 + more, later, ui.fitting(later, 14 + more, box.w - 92), ink, most=box.w - 92)
         y = box.y + (21 if narrow else 0)
         self.price(ui, offer, columns[0], y + 10)
@@ -296,9 +298,10 @@ class EventCard:
             y += min(step, 20.0)
         lower = self.instead(offer)
         good = lower or card.say(entry.works.says)  # the meter changes are shown above
-        ui.icon("scale" if lower else "check", box.x, y + 2, 16, c.gold if lower else c.good)
-        ui.text(box.x + 26, y, good, ui.fitting(good, size, box.w - 26), c.text, most=box.w - 26)
-        y += step
+        if good != card.say(entry.title):  # an option of a choice may have no text but its title
+            ui.icon("scale" if lower else "check", box.x, y + 2, 16, c.gold if lower else c.good)
+            ui.text(box.x + 26, y, good, ui.fitting(good, size, box.w - 26), c.text, most=box.w - 26)
+            y += step
         lost = self.doomed(offer)
         if entry.fails is not None or lost:
             ill = lost or card.say(entry.fails.says if entry.fails is not None else "")
@@ -328,7 +331,7 @@ class EventCard:
         ui.icon("user-round", box.x, y + 2, 16, c.third)
         for place, line in enumerate(lines):
             ui.text(box.x + 24, y + (20 if len(lines) < 3 else 15) * place, line, size, c.third, most=box.w - 316)
-        verb = card.say(offer.entry.button) if offer.entry.button is not None else translate("Accept")
+        verb = card.say(offer.entry.button) if offer.entry.button is not None else translate("Confirm")
         spot = Box(box.right - 276, box.y, 276, 46)
         why = translate_term(offer.refusal) if self.chosen != NONE else translate("choose an answer first")
         if self.chosen == NONE:
@@ -345,6 +348,14 @@ class EventCard:
             return
         self.card = ""
         self.view.changed_at = self.view.app.now  # `screens.hearing` plays the sound for the answer
+
+
+def aside_of(card: DealtCard, offer: Offer) -> str:
+    """Return what an unselected answer says below its effects: what comes later, or the author's text for a choice's option."""
+    entry = offer.entry
+    if entry.later is not None:
+        return card.say(entry.later)
+    return card.say(entry.works.says) if card.name.startswith(CHOICE) and entry.works.says != entry.title else ""
 
 
 def sentence_of(phrases: Iterable[str]) -> str:

@@ -7,6 +7,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.subjects import towns_of
 from sim.gui.date_format import format_with_pattern
+from sim.gui.headlines import CHOSEN, HAPPENED, OPENED
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -22,6 +23,9 @@ TOLD = 4
 """Number of past events listed."""
 REFUSED = EVENTS[kinds.E_INADMISSIBLE].name
 """Inadmissible appeals changed nothing and are not listed."""
+STORY = (HAPPENED, CHOSEN, OPENED, *(EVENTS[kind].name for kind in (kinds.E_OUTCOME, kinds.E_SIGNED, kinds.E_LEFT)))
+STORY_DAYS = 300
+"""The kinds of event that are listed beside a scenario's choice, and how far back."""
 NAMED = re.compile(r"\b(?:crisis_open|fired)\(([\w-]+)\)")
 """Matches the events that a card's condition refers to."""
 
@@ -42,6 +46,9 @@ def led_to(view: View, cabinet: Cabinet, card: DealtCard) -> list[ChronicleEvent
             return []
         if card.whom and card.whom != view.seat:  # troops are requested for another state: show its events
             return [one for one in events if card.whom in one.states][-TOLD:]
+        if asked.kind == "choose":  # a turning point follows from the story so far
+            recent = view.headlines([one for one in events if one.day > view.game.day - STORY_DAYS])
+            return [one for one in recent if one.kind in STORY][-TOLD:]
         if asked.kind == "appeal":
             return [one for one in events if one.lane != "other" and one.subject == asked.subject][-TOLD:]
         return [one for one in events if one.organisation == asked.organisation and view.seat in one.states][-TOLD:]
@@ -75,20 +82,21 @@ def draw_story(ui: Ui, story: str, box: Box) -> None:
     c = ui.colours
     high = ui.paragraph_height(box.w - 34, story, 15)
     ui.panel(box._replace(h=high + 62), 8)
+    ui.block("event.before", box._replace(h=high + 62))
     ui.text(box.x + 17, box.y + 12, translate("How it came to this").upper(), 13, c.second, "bold", spacing=1.2)
     ui.paragraph(Box(box.x + 17, box.y + 42, box.w - 34, high), story, 15, c.text)
 
 
-def draw_events(ui: Ui, told: list[ChronicleEvent], box: Box) -> None:
-    """Draw the past events as a short timeline."""
+def draw_events(ui: Ui, told: list[ChronicleEvent], box: Box, title: str = "", id: str = "event.before") -> None:
+    """Draw past events as a short timeline, by default as those that led to a card."""
     c = ui.colours
     lines = [ui.lines_of(one.text, box.w - 128, 14) for one in told]
     while len(lines) > 1 and 52 + sum(14 + 19 * len(one) for one in lines) > box.h:
         told, lines = told[1:], lines[1:]  # drop an event instead of truncating it
     high = sum(14 + 19 * len(one) for one in lines)
     ui.panel(box._replace(h=52 + high), 8)
-    ui.block("event.before", box._replace(h=52 + high))
-    ui.text(box.x + 17, box.y + 12, translate("How it came to this").upper(), 13, c.second, "bold", spacing=1.2)
+    ui.block(id, box._replace(h=52 + high))
+    ui.text(box.x + 17, box.y + 12, (title or translate("How it came to this")).upper(), 13, c.second, "bold", spacing=1.2)
     y = box.y + 44
     for place, (one, written) in enumerate(zip(told, lines, strict=True)):
         last = place == len(told) - 1

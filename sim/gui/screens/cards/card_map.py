@@ -23,6 +23,8 @@ NEAR = 12.0
 """Capitals within this many degrees of the player's are kept in view while a month passes."""
 BESIDE = 18.0
 """Card locations within this many degrees of the capital are kept in view; farther ones get a marker at the edge."""
+FAR_BORDER, WIDEST = 4.0, 12000.0
+"""Far from any second capital, the view is this many times as wide as the way to it, up to a limit in km."""
 SHARES = [step / 24 for step in range(25)]
 Point = tuple[float, float]
 LOWEST = 0.54
@@ -78,10 +80,16 @@ class CardMap:
         places = [(card.spot.longitude, card.spot.latitude) for card in hand]
         home = self.ground.capitals[self.cabinet.state][1]
         if len(hand) == 1:
-            self.ground.map.show(ui, places if self.reaches(places[0]) else [home], area, seen, 1700.0)
+            shown = places[0] if self.reaches(places[0]) else home
+            self.ground.map.show(ui, [shown], area, seen, self.span(shown, 1700.0))
             return
         near = [one for one in places if math.dist(one, home) < BESIDE] or places
-        self.ground.map.show(ui, [*near, home], area, seen, 1900.0)
+        self.ground.map.show(ui, [*near, home], area, seen, self.span(near[0], 1900.0))
+
+    def span(self, spot: Point, least: float) -> float:
+        """Return the km to show around a place: at least `least`, and enough to take in a border in a very large country."""
+        capitals = sorted(distance(spot, place) for _, place in self.ground.capitals.values())
+        return min(WIDEST, FAR_BORDER * capitals[1]) if len(capitals) > 1 and capitals[1] > least else least
 
     def reaches(self, spot: Point) -> bool:
         """Return whether a location is within the map's extent. A map of Eurasia has Blagoveshchensk but not New York."""
@@ -90,14 +98,20 @@ class CardMap:
         return extent.left <= x <= extent.right and extent.low <= y <= extent.top
 
     def look_home(self, ui: Ui, area: Box) -> None:
-        """Move the camera to the player's country, once per month, then leave it to the player."""
+        """Move the camera to the player's region once per month. A country without close neighbours is shown with its allies."""
         wanted = (self.view.game.course.number, "home", len(self.cabinet.ledger.past))
         if wanted == self.shown_for or self.ground.map.camera is None:
             return
         self.shown_for = wanted
         home = self.ground.capitals[self.cabinet.state][1]
         near = [place for _, place in self.ground.capitals.values() if math.dist(place, home) < NEAR]
-        self.ground.map.show(ui, near, area, area.inset(area.w * 0.24, area.h * 0.14), 2600.0)
+        if len(near) == 1:
+            seats = self.view.game.scenario.bookmarks[self.cabinet.bookmark].seats
+            others = [
+                self.ground.capitals[one][1] for one in (*seats, *self.view.snapshot.members()) if one in self.ground.capitals
+            ]
+            near += filter(self.reaches, others)
+        self.ground.map.show(ui, near, area, area.inset(area.w * 0.24, area.h * 0.14), self.span(home, 2600.0))
 
     def sign(self, ui: Ui, area: Box, card: DealtCard) -> None:
         """Draw the marker of the card being answered."""

@@ -7,7 +7,6 @@ the month. A month without cards passes automatically.
 from collections.abc import Callable
 from functools import partial
 
-from sim.game.auto_speed import has_quiet_month
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.meters import unit
@@ -27,6 +26,7 @@ from sim.gui.screens.cards.goal_panel import GoalWatch, goals_box
 from sim.gui.screens.cards.goal_result import NAME as AIM
 from sim.gui.screens.cards.goal_result import fallen_due
 from sim.gui.screens.cards.month_summary import month_box, month_height
+from sim.gui.screens.cards.news_box import LEAST, latest_news, news_box
 from sim.gui.screens.cards.results import Results
 from sim.gui.screens.common.card_text import format_meter_changes
 from sim.gui.screens.hud.map_layer import MapLayer
@@ -42,6 +42,7 @@ RAISED = 30.0
 """How far the selected card is raised."""
 MONTH_HIGH = 410.0
 """Maximum height of the month box."""
+NEWS_HIGH = 340.0
 RISES = 0.5
 """Duration of the dealing animation in seconds."""
 SURE = 30.0
@@ -56,6 +57,8 @@ class CardTable:
     def __init__(self, view: View, ground: MapLayer, cabinet: Cabinet) -> None:
         self.view, self.cabinet = view, cabinet
         self.raised = 0
+        self.settled = 0
+        """How many cards were settled when the selection last moved by itself."""
         self.event = EventCard(view, cabinet)
         self.results = Results(view, ground, cabinet)
         self.map = CardMap(view, ground, cabinet)
@@ -129,9 +132,11 @@ class CardTable:
             view.leave()
             if self.hand():
                 ui.sounds.append("decision")
+        if len(cabinet.ledger.settled) != self.settled:  # move on to a card that still needs an answer
+            self.settled = len(cabinet.ledger.settled)
+            self.raised = next((place for place, card in enumerate(self.hand()) if card.settled is None), self.raised)
         if not cabinet.ledger.hand:
             running = self.was_running
-            view.tell(translate("Nothing in {month} needs you: your ministers can handle it.", month=month_name(view.game.today)))
             self.start_month()
             view.paused = not running
 
@@ -183,9 +188,7 @@ class CardTable:
         cost = format_meter_changes((after.threat - before.threat, after.home - before.home, after.trust - before.trust))
         if cost:
             self.view.tell(translate("Left to your ministers: {cost}", cost=cost))
-        if has_quiet_month(self.cabinet):
-            self.view.tell(translate("No more cards are due before next month."))
-        self.event.card = ""
+        self.event.card, self.asked_at = "", -SURE  # a confirmation holds for one month only
         self.view.paused, self.was_running = False, None
         game = self.view.game
         self.view.handing = next((state for state, cabinet in game.cabinets.items() if cabinet.is_open), None)
@@ -258,6 +261,9 @@ class CardTable:
                 stay(ui, f"table.card.{place}", box, partial(draw_card, ui, self, dealt, box, place))
         elif not self.is_open:
             self.map.look_home(ui, area)
+            below = Box(left.x, left.bottom + 10, left.w, min(NEWS_HIGH, area.bottom - left.bottom - 30))
+            if not view.guided and below.h >= LEAST and (news := latest_news(view)):
+                stay(ui, "table.news", below, lambda: news_box(ui, news, below))
             self.results.draw(ui, area)
 
     def own_moves(self, ui: Ui, box: Box) -> None:

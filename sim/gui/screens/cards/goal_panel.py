@@ -83,7 +83,7 @@ def goals_box(watch: GoalWatch, ui: Ui, box: Box) -> None:
 def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, box: Box) -> None:
     """Draw one goal. Its fact gets as many lines as the row has room for, and is always in the tooltip."""
     c, game = ui.colours, watch.view.game
-    title, when = goal_text(game, goal, goal.title), format_month(goal.decided or goal.day, True)
+    title, when = goal_text(game, goal, goal.title), format_month(goal.decided or goal.day)
     room = box.w - ui.text_width(when, 13) - 8
     ui.text(box.x, box.y, title, ui.fitting(title, 15, room, "medium", 12), c.text, "medium", most=room)
     ui.text(box.right, box.y + 1, when, 13, c.third, align="right")

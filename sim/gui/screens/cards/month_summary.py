@@ -19,6 +19,7 @@ from sim.gui.screens.cards.results import asked_for, result_words, went_well
 from sim.gui.screens.common.card_text import (
     LEVEL_WORDS,
     format_meter_changes,
+    meters_of,
 )
 from sim.gui.screens.common.cause_text import ICONS, MeterChange, colour_of, grave_meters, last_month
 from sim.gui.screens.common.icons import signed
@@ -167,7 +168,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         told_rows(table, ui, one, Box(inner.x, y, inner.w, 22.0 * rows), is_titled)
         y, room = y + 22 * rows, room - rows
     if is_first(cabinet) and room >= len(LEVEL_MEANINGS):
-        y = meanings(ui, Box(inner.x, y, inner.w, 0))
+        y = meanings(ui, meters_of(cabinet), Box(inner.x, y, inner.w, 0))
     elif not told and room > 0:
         coming = ledger.due and translate_plural("{n} result is pending.", "{n} results are pending.", len(ledger.due))
         ui.text(inner.x, y, coming or translate("No recent results."), 14, c.third, most=inner.w)
@@ -187,13 +188,13 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         ui.text(start.right - 10, start.bottom - 19, ui.hint("pause"), 12, c.third, "medium", "right")
 
 
-def meanings(ui: Ui, box: Box) -> float:
+def meanings(ui: Ui, meters: tuple[str, ...], box: Box) -> float:
     """Draw a one-line explanation of each meter. Return the y coordinate below."""
     y = box.y
-    for level, meaning in LEVEL_MEANINGS.items():
+    for level in meters:
         ui.icon(ICONS[level], box.x, y + 3, 14, ui.colours.second)
         used = ui.text(box.x + 24, y, translate(LEVEL_WORDS[level]), 14, ui.colours.text, "medium")
-        words, room = translate(meaning), box.w - 34 - used
+        words, room = translate(LEVEL_MEANINGS[level]), box.w - 34 - used
         ui.text(box.x + 32 + used, y, words, ui.fitting(words, 14, room, least=12), ui.colours.second, most=room)
         y += 22
     return y

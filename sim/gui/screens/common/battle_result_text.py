@@ -70,17 +70,21 @@ TAKER_BEGINNING_WORDS = {
     "clash": "One of your border posts is exchanging fire with the other side.",
 }
 """One-sentence introductions to a battle, for the holder and for the challenger."""
+GUEST_BEGINNING_WORDS = {
+    "protest": "Crowds have turned against the government that you came to help.",
+    "power": "Armed men are trying to overthrow the government that you came to help.",
+}
+"""The introductions that differ for a player whose troops serve abroad."""
 OLD_WORDS = {"land": "This war began before you took office. Each side keeps what it holds when it ends."}
 OLD = 8
 """Number of turns after which a battle that the player first sees is described as inherited."""
 
 
-def beginning_words(seen: TheatreView, is_challenger: bool) -> str:
-    """Return the introduction to a battle and the player's options in it."""
-    about = (TAKER_BEGINNING_WORDS if is_challenger else {}).get(seen.aim) or BEGINNING_WORDS.get(
-        seen.aim, BEGINNING_WORDS["raid"]
-    )
-    if seen.aim == "land" and seen.turn > OLD:
+def beginning_words(seen: TheatreView, is_challenger: bool, is_party: bool = True) -> str:
+    """Return the introduction to a battle and the player's options in it. A player who is no party to it has sent troops."""
+    own = TAKER_BEGINNING_WORDS if is_challenger else {} if is_party else GUEST_BEGINNING_WORDS
+    about = own.get(seen.aim) or BEGINNING_WORDS.get(seen.aim, BEGINNING_WORDS["raid"])
+    if seen.aim == "land" and seen.turn > OLD and is_party:
         about = OLD_WORDS["land"]
     if seen.aim == "pogrom":
         return f"{translate(about)} {translate('You have two free orders a night. Each shows how many lives it saves.')}"
@@ -210,8 +214,8 @@ LINE_WORDS = {
     "came": ("“Give us something to guard, we said. You did.”", "“We were there before the coffee was.”",
              "“Write the number down. We did.”", "“Your bread is good. We have guarded a great deal of it.”",
              "“Our cook would like to stay.”", "“One of ours can swear in your language now.”"),
-    "late": ("“We are on our way. Is there anything left?”", "“Our aeroplane has found you. You have found quiet.”",
-             "“The pilot asks whether you still need him.”", "“Keep the soup warm. We are nearly there.”"),
+    "late": ("“We are on our way. Is there anything left?”", "“We came a long way to find it quiet.”",
+             "“Our colonel asks whether you still need him.”", "“Keep the soup warm. We are nearly there.”"),
     "stayed": ("“We voted for you. We did not say when.”", "“Our parliament is still counting.”",
                "“Our men are willing. Our boots are not.”", "“We sent a telegram. It was a long one.”",
                "“The treaty says must. It does not say on which day.”", "“We have counted our men. All of them are at work.”"),
@@ -302,7 +306,7 @@ def what_stays(after: Aftermath) -> list[tuple[str, str, str]]:
     elif after.asked and holds and not any(ally.part == "late" for ally in after.allies):
         found.append(("shield", "bad", translate("You appealed, and nobody came. Both sides will remember.")))
     if after.staying and holds:
-        guests = translate_plural("{n} allied soldier is in your country.", "{n} allied soldiers are in your country.",
+        guests = translate_plural("{n} allied soldier is here or on the way.", "{n} allied soldiers are here or on the way.",
                           after.staying, n=format_number(after.staying))  # fmt: skip
         found.append(("plane-landing", "gold", guests))
     return found

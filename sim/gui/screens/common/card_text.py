@@ -147,3 +147,8 @@ def odds_colour(ui: Ui, chance: float) -> Colour:
     """Return the colour for a chance."""
     c = ui.colours
     return c.good if chance >= LIKELY else c.gold if chance >= 0.35 else c.bad
+
+
+def meters_of(cabinet: Cabinet) -> tuple[str, ...]:
+    """Return the meters that a government is shown. One without territory cannot be invaded or overthrown."""
+    return tuple(LEVEL_WORDS) if cabinet.game.scenario.states[cabinet.state].territory else ("trust",)

@@ -265,4 +265,4 @@ def story_of(view: View, one: "OpenDecision") -> str:
 
 def motion_title(view: View, place: int) -> str:
     """What a motion asks, in a line."""
-    return sentence_case(describe_motion(view.snapshot.world.proposals[place], view.game.names))
+    return sentence_case(view.game.motion_title(view.snapshot.world.proposals[place]))

@@ -24,6 +24,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
 from sim.gui.kit.scenes import NIGHT, draw_night, draw_scene
 from sim.gui.kit.widgets import button
+from sim.gui.map.blocs import united_in
 from sim.gui.save_slots import save_folder
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.emblem import emblem
@@ -204,7 +205,8 @@ class Epilogue:
         self.maps.draw(ui, [Box(cell.x, cell.y + 24, cell.w, cell.h - 54) for cell in cells])
         for place, ((title, outcome), cell) in enumerate(zip(self.histories, cells, strict=True)):
             ui.text(cell.x, cell.y, title.upper(), 13, c.second if place else c.gold, "bold", spacing=1.2, most=cell.w)
-            members = translate_plural("{n} member", "{n} members", len(outcome.snapshot.members()))
+            united = united_in(outcome.snapshot, self.game.scenario.map.union)  # the map shows a union, where there is one
+            members = translate_plural("{n} member", "{n} members", len(united or outcome.snapshot.members()))
             ui.text(cell.x, cell.bottom - 26, members, 14, c.text, "medium", most=cell.w)
         changed = sum(row.difference.is_yours for row in self.rows)
         ui.paragraph(Box(topic.x, topic.y + 20, topic.w - 16, topic.h - 24), self.summary(changed), 17, c.text)

@@ -17,6 +17,8 @@ from sim.vocab.theatre import KM_A_DEGREE
 
 ACROSS = (1500.0, 6200.0)
 """Minimum and maximum map width in km."""
+OVERSEAS = 60.0
+"""Degrees of longitude beyond which an ally does not fit on one small map with the player's country."""
 MARGIN = 1.7
 """Size of the view relative to the spread of the members' capitals."""
 ALLIED = {kinds.MEMBER: "member", kinds.LEAVING: "member", kinds.FROZEN: "suspended", kinds.SUSPENDED: "suspended",
@@ -91,7 +93,7 @@ class AllianceMaps:
         )
 
     def view(self) -> tuple[tuple[float, float], float]:
-        """Return the centre and width that show the capitals of the members in any history around the player's country."""
+        """Return the centre and width that show the members' capitals: those around the player's, unless most lie overseas."""
         scenario = self.game.scenario
         members = [code for snapshot in self.snapshots for code in snapshot.members()]
         members += sorted({code for snapshot in self.snapshots for code in united_in(snapshot, scenario.map.union)})
@@ -99,7 +101,9 @@ class AllianceMaps:
         codes = {*members, home}
         places = np.array([(scenario.states[code].capital.longitude, scenario.states[code].capital.latitude) for code in codes])
         own = scenario.states[home].capital
-        near = np.abs(places[:, 0] - own.longitude) < 60.0  # an overseas ally would force a world map
+        near = np.abs(places[:, 0] - own.longitude) < OVERSEAS
+        if 2 * near.sum() < len(near) and np.ptp(places[~near, 0]) < OVERSEAS:
+            near = ~near
         low, high = places[near].min(axis=0), places[near].max(axis=0)
         longitude, latitude = map(float, (low + high) / 2)
         wide, tall = (high - low) * KM_A_DEGREE

@@ -69,7 +69,7 @@ def rows_of(view: GameQueries, differences: list[Difference], outcomes: list[Out
         key = difference.key
         known = [outcome.facts.get(key) for outcome in outcomes]
         first = next(fact for fact in known if fact is not None)
-        when = format_month(date.fromordinal(first.day), True) if first.day else ""
+        when = format_month(date.fromordinal(first.day)) if first.day else ""
         cells = tuple(result_words(view, key, fact) for fact in known)
         agrees = tuple(outcome.agrees(key, outcomes[0].value(key)) for outcome in outcomes)
         rows.append(Row(difference, topic_words(view, key, first), when, cells, agrees))
@@ -90,7 +90,7 @@ def topic_words(view: GameQueries, key: Key, fact: Fact) -> str:
     if category == facts.LAND:
         piece = names.text("pieces", names.place("pieces", ids[0]))
         return translate("Owner of {land}", land=piece) if ids[1] == "owner" else translate("Control of {land}", land=piece)
-    group = translate_term(ids[0])
+    group = names.called(names.organisation(ids[0]), view.game.day).removeprefix("the ")
     if category == facts.CLAUSE:
         return translate("Charter: {organisation}", organisation=group)
     if category == facts.SECRETARY:

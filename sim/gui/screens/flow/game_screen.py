@@ -38,6 +38,8 @@ if TYPE_CHECKING:
     from sim.gui.app import App
 
 SPEEDS = 5
+COUNCIL_WITH_STRIP = 760.0
+"""The height from which the council leaves room for the scenario's indicators."""
 STARTLED = 0.5
 """Seconds for which input is ignored after something opens automatically, because it was meant for the previous view."""
 
@@ -198,7 +200,8 @@ class GameScreen:
         if self.view.panel == PANEL and self.operations.front is not None:
             return self.operations.room(screen)
         if self.view.panel == "council" and self.view.shown in self.view.motions():
-            places = council_layout(screen, bool(self.outliner_open))
+            strip = strip if high >= COUNCIL_WITH_STRIP else {}
+            places = council_layout(screen, bool(self.outliner_open), STRIP * len(strip)) | strip
             self.view.beside = "stakes" in places
             return places
         roomy = wide >= 1360 and high >= 760

@@ -39,6 +39,7 @@ from sim.gui.settings import won_on
 from sim.history.recorded_decisions import RecordError
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.bookmarks import BookmarkEntry
+from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import shipped
 from sim.vocab.kinds import CRISES_MODES
@@ -268,7 +269,8 @@ class OpeningScreen:
         x = box.x + 18
         if box.h > 240 and mark.seats:
             for code in mark.seats:
-                x += ui.flag(flag_code(code, day=mark.day), x, box.bottom - 30, 12) + 10
+                flag = flag_code(code, svg_of(self.read[self.world].states[code].flag), mark.day)
+                x += ui.flag(flag, x, box.bottom - 30, 12) + 10
             for flame in range(3):
                 ui.icon("flame", box.right - 74 + 20 * flame, box.bottom - 32, 16, c.bad if flame < mark.heat else c.edge)
             told = translate(HEAT_WORDS[mark.heat])

@@ -1,6 +1,8 @@
 """The opening screen's right column: the bookmark's story, the playable states and the start button."""
 
-from sim.game.core.bookmarks import FIRST_DAY, bookmarks_of, with_seats
+import re
+
+from sim.game.core.bookmarks import FIRST_DAY, bookmarks_of, last_day, with_seats
 from sim.game.core.players import DIFFICULTIES
 from sim.gui.date_format import format_day, format_month
 from sim.gui.game_reader import to_come
@@ -30,6 +32,10 @@ from sim.scenario.models.start_dates import day_of_beginning
 from sim.vocab.kinds import CRISES_MODES
 
 CRISES_WORDS = {"scripted": "as it happened", "drawn": "random crises", "both": "both"}
+CREDIT = 34.0
+"""The least height of a scenario's credit. The rest of a long one yields to the seats and goals."""
+TILE_WITH_LINE = 46.0
+"""The height from which a state's tile shows its line."""
 SUGGESTED = 4
 """The most states that get a tile when a game starts on the first day. The others are in the list below the tiles."""
 
@@ -49,16 +55,17 @@ def details(ui: Ui, opening: MenuState, written: Scenario, world: ScenarioSummar
     title = scenario_text(mark.title, "")
     ui.text(inner.x, inner.y + 22, title, ui.fitting(title, 30, inner.w, "bold", 17), c.text, "bold", most=inner.w)
     credit = localised_name(scenario.credit)
-    below = 24 + 42 * len(shown) + 44 + 48 + 74 + (ui.paragraph_height(inner.w, credit, 13) + 6 if credit else 0.0)
+    aims = {} if opening.watching else mark.seats[opening.seat].aims
+    foot = 82.0 + 24 + 28 * len(aims) + 20 + HIGH + 6 + 44
+    below = 24 + 42 * len(shown) + 44 + 48 + 74 + (CREDIT if credit else 0.0)
     y = story(ui, story_text(mark), Box(inner.x, inner.y + 68, inner.w, inner.h - 82 - below)) + 14
     if credit:
-        y += ui.paragraph(Box(inner.x, y - 6, inner.w, 80), credit, 13, c.third) + 6
+        spare = inner.bottom - y - 24 - (TILE_WITH_LINE + 8) * len(shown) - foot
+        y += credit_lines(ui, credit, Box(inner.x, y - 6, inner.w, max(CREDIT, spare))) + 6
     wide = 46.0 + ui.text_width(translate("Hot seat"), 14)
     ui.text(inner.x, y, translate("Choose your country").upper(), 13, c.second, "bold", spacing=1.2, most=inner.w - wide - 6)
     opening.shared = toggle(ui, "opening.shared", Box(inner.right - wide, y - 5, wide, 26), translate("Hot seat"), opening.shared)
     y += 24
-    aims = {} if opening.watching else mark.seats[opening.seat].aims
-    foot = 82.0 + 24 + 28 * len(aims) + 20 + HIGH + 6 + 44
     high = min(88.0, max(34.0, (inner.bottom - y - foot) / len(shown) - 8))
     for code in shown:
         office, hue = government_of(scenario, code, opening.chosen)
@@ -73,7 +80,7 @@ def details(ui: Ui, opening: MenuState, written: Scenario, world: ScenarioSummar
         y += 24
         for aim in [*aims.values()][:lines]:
             ui.icon("target", inner.x, y + 3, 15, c.gold)
-            when = format_month(aim.day)
+            when = format_month(min(aim.day, last_day(scenario, mark, opening.length)))
             title, room = scenario_text(aim.title, ""), inner.w - 32 - ui.text_width(when, 13)
             ui.text(inner.x + 24, y, title, ui.fitting(title, 16, room, "regular", 13), c.text, most=room)
             ui.text(inner.right, y + 2, when, 13, c.third, align="right")
@@ -91,7 +98,7 @@ def details(ui: Ui, opening: MenuState, written: Scenario, world: ScenarioSummar
     options = translate("Choose crises and seed")
     if button(ui, "opening.options", Box(start.right + 8, start.y, 46, 66), icon="dices", tell=lambda: Tip(options)):
         opening.dialog = "options"
-    words = translate("Watch only") if opening.watching else translate("Begin as {state}", state=name)
+    words = translate("Watch only") if opening.watching else translate("Begin as {state}", state=re.sub("^The ", "the ", name))
     if button(
         ui,
         "opening.begin",
@@ -115,6 +122,16 @@ def story(ui: Ui, text: str, box: Box) -> float:
         ui.text(box.x, box.y + 19 * place, line, size, ui.colours.text, most=box.w + 2)
     explain(ui, "opening.story", box, lambda: Tip(translate("The situation"), note=text))
     return box.y + 19 * len(lines)
+
+
+def credit_lines(ui: Ui, text: str, box: Box) -> float:
+    """Draw as much of a credit as fits, with the whole of it in a tooltip. Return the height used."""
+    lines = ui.lines_within(max(1, int(box.h // 17)), text, box.w, 12)
+    for place, line in enumerate(lines):
+        ui.text(box.x, box.y + 17 * place, line, 12, ui.colours.third, most=box.w + 2)
+    if " ".join(lines) != text:
+        explain(ui, "opening.credit", box._replace(h=17.0 * len(lines)), lambda: Tip(translate("Source"), note=text))
+    return 17.0 * len(lines)
 
 
 def other_seats(ui: Ui, opening: MenuState, world: ScenarioSummary, box: Box) -> None:
@@ -171,14 +188,17 @@ def seat_box(
     ui.box(box, mix_colours(c.panel, c.gold, 0.14) if on else c.raised if hit.hovered else mix_colours(c.panel, c.raised, 0.4), 8,
            c.gold if on else c.line, 2.0 if on else 1.0)  # fmt: skip
     size = box.h - 16
-    draw_face(ui, *face, box.x + 10, box.y + 8, size, flag)
+    if box.h >= TILE_WITH_LINE:
+        draw_face(ui, *face, box.x + 10, box.y + 8, size, flag)
+    else:  # the flag would cover so small a portrait
+        ui.flag(flag, box.x + 12, box.centre[1] - 7, 14)
     x = box.x + size + 26
     said, room = scenario_text(seat.line, ""), box.right - x - 8
     appears = scenario.states[code].appears
     if appears is not None and appears > mark.day:
         said = f"{to_come(name, day_of_beginning(scenario, code))}."
     said = "" if said == name else said
-    lines = ui.lines_within(2 if box.h > 66 else 1, said, room, 14) if said and box.h >= 46 else []
+    lines = ui.lines_within(2 if box.h > 66 else 1, said, room, 14) if said and box.h >= TILE_WITH_LINE else []
     y = box.y + (box.h - 24 - 19 * len(lines)) / 2
     ui.text(x, y, name, 18, c.text, "medium", most=box.right - x - 10)
     for place, line in enumerate(lines):

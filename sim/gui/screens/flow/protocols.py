@@ -18,6 +18,7 @@ class MenuState(Protocol):
     read: dict[str, Scenario]
     world: str
     chosen: str
+    length: str
     seat: str
     shared: bool
     beside: set[str]

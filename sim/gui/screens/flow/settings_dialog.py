@@ -154,6 +154,7 @@ def play(ui: Ui, app: "App", area: Box) -> None:
 
 MESSAGE_WORDS = {
     "message": "A message from the scenario's author", "crisis": "A crisis begins",
+    "story": "An event of the scenario, or another government's choice",
     "escalation": "Fighting escalates, pauses or ends", "vote": "A motion is tabled",
     "ruling": "A council or an arbiter has decided",
     "force": "A force moves, arrives or goes",
@@ -171,7 +172,7 @@ def messages(ui: Ui, app: "App", area: Box) -> None:
     words = translate("What happens when … (your own decisions always pause the game)")
     ui.text(area.x, area.y, words, 13, ui.colours.third, most=area.w)
     for place, group in enumerate(GROUPS):
-        y = area.y + 28 + place * 38
+        y = area.y + 28 + place * 36
         name = translate(MESSAGE_WORDS[group.name])
         ui.text(area.x, y + 7, name, 14, ui.colours.second, "medium", most=area.w - 260)
         at = POLICIES.index(policy_of(group, s.policies))

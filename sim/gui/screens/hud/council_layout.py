@@ -11,14 +11,14 @@ BESIDE = (430.0, 600.0)
 OUTLINER = 268.0
 
 
-def council_layout(screen: Box, with_outliner: bool) -> dict[str, Box]:
-    """Return the boxes of the council screen by name."""
+def council_layout(screen: Box, with_outliner: bool, strip: float = 0.0) -> dict[str, Box]:
+    """Return the boxes of the council screen by name, below a strip of indicators that is `strip` high."""
     wide, high = screen.w, screen.h
-    top = HEIGHT + 12
+    top = HEIGHT + strip + 12
     left = GAP + (OUTLINER + GAP if with_outliner else 0.0)
     panel_wide = min(max(NARROWEST, min(WIDEST, 0.54 * wide)), wide - left - GAP)
     panel = Box(wide - GAP - panel_wide, top, panel_wide, high - top - GAP)
-    places = {"screen": screen, "map": Box(0, HEIGHT, wide, high - HEIGHT), "panel": panel}
+    places = {"screen": screen, "map": Box(0, HEIGHT + strip, wide, high - HEIGHT - strip), "panel": panel}
     if with_outliner:
         places["outliner"] = Box(GAP, top, OUTLINER, panel.h)
     beside = panel.x - GAP - left

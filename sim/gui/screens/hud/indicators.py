@@ -14,7 +14,7 @@ from sim.gui.view_state import View
 
 STRIP = 30.0
 """The strip's height."""
-GAP = 36.0
+GAP = 28.0
 
 
 def indicators_of(view: View) -> tuple[Indicator, ...]:
@@ -47,8 +47,9 @@ def indicator_strip(ui: Ui, view: View, box: Box) -> None:
     ui.fill((box.x, box.bottom - 1, box.w, 1), c.edge)
     ui.block("indicators", box)
     shown = [(one, scenario_text(one.entry.label), value_words(one)) for one in indicators_of(view)]
-    most = box.w / max(1, len(shown)) - GAP
-    widths = [min(most, ui.text_width(label, 13) + 8 + ui.text_width(value, 15, "bold")) for _, label, value in shown]
+    widths = [ui.text_width(label, 13) + 8 + ui.text_width(value, 15, "bold") for _, label, value in shown]
+    most = box.w if sum(widths) + GAP * len(shown) <= box.w else box.w / len(shown) - GAP
+    widths = [min(most, width) for width in widths]
     x = box.x + (box.w - sum(widths) - GAP * (len(shown) - 1)) / 2
     for (one, label, value), width in zip(shown, widths, strict=True):
         room = min(ui.text_width(value, 15, "bold"), 0.7 * width if width == most else width)

@@ -272,6 +272,9 @@ def unit_state(view: View, place: int) -> tuple[str, str]:
     if force is not None:
         row = view.snapshot.world.deployments[force]
         stage, host = int(row["stage"]), view.code(int(row["host"]))
+        arrives = view.snapshot.world.contingents["arrives"][force, view.snapshot.world.units["owner"][place]]
+        if stage == kinds.IN_PLACE and arrives > view.game.day:  # other contingents came sooner
+            stage = kinds.MOVING
         return STAGE_ICONS[stage], f"{translate(STAGE_WORDS[stage])} · {view.state_name(host)}"
     ready = float(view.snapshot.world.units["readiness"][place])
     return ("circle-check", translate("ready")) if ready >= READY else ("wrench", translate("refitting"))

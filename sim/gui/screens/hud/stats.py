@@ -19,7 +19,7 @@ from sim.gui.kit.theme import Colour
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.number_format import format_number
-from sim.gui.screens.common.card_text import LEVEL_WORDS, format_budget, money_words
+from sim.gui.screens.common.card_text import LEVEL_WORDS, format_budget, meters_of, money_words
 from sim.gui.screens.common.cause_text import ICONS, grave_meters
 from sim.gui.screens.common.icons import signed
 from sim.gui.screens.common.meter_tooltips import meter_tip
@@ -146,6 +146,8 @@ def month_stats(ui: Ui, view: View, cabinet: Cabinet) -> list[Stat]:
     tell = partial(influence_tip, cabinet)
     found = [Stat("influence", name, "landmark", c.gold, float(ledger.left), shown, [], 0, True, tell, ledger.capacity)]
     for place, (level, colour) in enumerate(zip(LEVEL_WORDS, (c.bad, c.blue, c.good), strict=True)):
+        if level not in meters_of(cabinet):
+            continue
         value, series = ledger.levels[place], [levels[place] for levels in past]
         found.append(
             Stat(

@@ -10,6 +10,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain, key_cap
+from sim.gui.map.blocs import united_in
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.emblem import emblem
@@ -85,9 +86,10 @@ def title(ui: Ui, view: View, room: float) -> None:
         if hit.clicked:
             view.open("state", view.seat)
         return
-    whose = view.organisation_name(view.focus)
+    shown = str(scenario.map.union) if united_in(view.snapshot, scenario.map.union) else view.focus
+    whose = view.organisation_name(shown)
     if ui.text_width(whose, 16, "bold") > room:
-        whose = view.game.names.called(view.snapshot.focus, view.game.day).removeprefix("the ")
+        whose = view.game.names.called(view.game.names.organisation(shown), view.game.day).removeprefix("the ")
     ui.text(58, 6, whose, 16, c.text, "bold", most=room)
     who = view.state_name(view.seat) if view.seat else translate("watching")
     x = 58.0

@@ -15,7 +15,7 @@ from sim.gui.screens.common.panel import Flow, body, empty_panel, head, headline
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.vocab import kinds
-from sim.vocab.contingents import AIR, CAVEATS
+from sim.vocab.contingents import AIR, CAVEATS, SEA
 
 ANSWER_WORDS = ("no answer yet", "contributes", "refuses")
 
@@ -116,6 +116,8 @@ def contingents(ui: Ui, view: View, place: int, flow: Flow) -> None:
 def arrangement_words(view: View, row) -> str:
     """Describe a contingent's caveat, arrival and lift."""
     parts = [translate_term(CAVEAT_TITLES[CAVEATS[int(row["caveat"])]]), day_text(int(row["arrives"]))]
+    if int(row["route"]) == SEA:
+        parts.append(translate("by sea"))
     if int(row["lifter"]) >= 0 and int(row["route"]) == AIR:
         parts.append(translate("Lift: {state}.", state=view.state_name(view.code(int(row["lifter"])))))
     return " · ".join(parts)

@@ -56,7 +56,7 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
         old = next((ruling for ruling in reversed(view.game.rulings) if ruling.serial == serial), None)
         if old is not None and view.count is not None:
             counted = translate("The votes are being counted.")  # showing the ruling would reveal the result
-            empty_panel(ui, view, box, "gavel", translate("{name} council", name=old.organisation), counted)
+            empty_panel(ui, view, box, "gavel", council_name(view, old.organisation), counted)
             return
         if old is not None:
             view.panel, view.shown = "vote", serial
@@ -71,7 +71,7 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
         view,
         box,
         "gavel",
-        translate("{name} council", name=translate_term(motion.organisation)),
+        council_name(view, motion.organisation),
         translate("motion {n} of {of}", n=place, of=len(pending)),
     )
     switch(ui, view, pending, place - 1, Box(box.right - 190, box.y + 6, 0, 24))
@@ -101,6 +101,12 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
     ui.line(box.x + 16, foot, box.right - 16, foot)
     standing(ui, view, motion, Box(box.x + 16, foot + 6, box.w - 32, 48))
     buttons(ui, view, motion, Box(box.x + 16, box.bottom - 48, box.w - 32, 38))
+
+
+def council_name(view: View, organisation: str) -> str:
+    """Name a council by its organisation's short name of the day, not by the id."""
+    names = view.game.names
+    return translate("{name} council", name=names.called(names.organisation(organisation), view.game.day).removeprefix("the "))
 
 
 def parts(ui: Ui, box: Box, count: int) -> tuple[str, float]:

@@ -8,7 +8,7 @@ from sim.report.rulings import AIMS
 
 FOR_WORDS = {
     "habit": ("We can carry that.", "No reason to say no.", "It is what we sit here for."),
-    "solidarity": ("A neighbour asks. That is enough.", "You would do it for us.", "We do not leave friends alone."),
+    "solidarity": ("A friend asks. That is enough.", "You would do it for us.", "We do not leave friends alone."),
     "shared threat": ("It is our trouble too. Hurry.", "Today there, tomorrow here.", "What burns there is felt here."),
     "patrons pull": ("If everybody signs, we sign.", "Our friends would like us to agree.", "There was a call. We agree."),
     "opinion": ("Our people ask what we are waiting for.", "At home they will applaud.", "Nobody at home will mind."),
@@ -28,7 +28,7 @@ FOR_WORDS = {
 """Lines for an aye, by reason."""
 AGAINST_WORDS = {
     "habit": ("You ask for a great deal.", "That is more than we signed up for.", "Not everything needs this council."),
-    "solidarity": ("We have had warmer neighbours.", "Why should we, and why for you?", "Ask your friends."),
+    "solidarity": ("We have had warmer friends.", "Why should we, and why for you?", "Ask your friends."),
     "patrons pull": ("We have been asked to think it over.", "Our friends advise patience.", "There was a call. We cannot."),
     "ties to aggressor": ("We trade with the other side too.", "They are friends of ours as well.", "We will not name a friend."),
     "sovereignty": ("No foreign boots on that soil.", "Today there. Tomorrow here?", "That is for a country to settle itself."),
@@ -51,6 +51,8 @@ PROPOSING_WORDS = ("It is our motion. We stand by it.", "We ask you to agree.", 
 """Lines for the proposer of a motion without a crisis."""
 OF_TROOPS = ("No foreign boots on that soil.", "Try telling that to a conscript's mother.", "There is nobody left to send.")
 """Lines that make no sense where no soldiers are asked for."""
+OF_DUTY = FOR_WORDS["legality"][0]
+"""A line that is true only of troops for a member."""
 AWAY_WORDS = ("(an empty chair)", "(nobody has come)", "(the chair stays empty)")
 """Placeholders for absent members."""
 
@@ -78,4 +80,6 @@ def wordings_of(motion: MotionReading, voter: Voter) -> list[str]:
         return [*PROPOSING_WORDS]
     words = FOR_WORDS if agrees else AGAINST_WORDS
     found = [line for name, value in voter.terms if (value > 0.0) == agrees for line in words.get(name, ())]
+    is_owed = motion.matter == "use_of_force" and any(one.state == motion.target for one in motion.voters)
+    found = found if is_owed else [line for line in found if line != OF_DUTY]
     return found if motion.matter == "use_of_force" else [line for line in found if line not in OF_TROOPS]

@@ -13,11 +13,14 @@ from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
+from sim.scenario.models.name_index import ITS_OWN_RULES
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
 
 BALLOT_SECONDS = 0.4
 ROW = 34.0
+BALLOT = 164.0
+"""Width of a vote with the icons of its motives."""
 UNSAID = "circle-help"
 """The icon for an undisclosed motive."""
 EXPECTED = 0.6
@@ -45,7 +48,7 @@ def draw_count(ui: Ui, view: View) -> None:
         ui.sounds.append("ballot")
     ui.memory["count.laid"] = laid
     high = min(ui.screen.h - 40, 250 + ROW * ((len(votes) + 1) // 2))
-    with dialog(ui, "count", title_of(ruling), 760, high, "gavel", closable=over) as opened:
+    with dialog(ui, "count", title_of(ruling), 820, high, "gavel", closable=over) as opened:
         inner = opened.inner
         tally(ui, ruling, votes[:laid], Box(inner.x, inner.y, inner.w, 60), over)
         area = Box(inner.x, inner.y + 74, inner.w, inner.h - 74 - 96)
@@ -120,16 +123,20 @@ def ballot(ui: Ui, view: View, vote: VoteReason, box: Box, laid: bool) -> None:
     """Draw one member's ballot, hidden or revealed."""
     c = ui.colours
     ui.flag(view.flag(vote.state), box.x, box.y + 8, 13)
-    ui.text(box.x + 26, box.y + 4, view.state_name(vote.state), 15, c.text if laid else c.third, "medium", most=120)
+    name, room = view.state_name(vote.state), box.w - 26 - BALLOT
+    ui.text(
+        box.x + 26, box.y + 4, name, ui.fitting(name, 15, room, "medium", 12), c.text if laid else c.third, "medium", most=room
+    )
+    left = box.right - BALLOT + 4
     if not laid:
-        ui.box((box.x + 150, box.y + 4, 92, 22), c.raised, 11, c.line)
+        ui.box((left, box.y + 4, 92, 22), c.raised, 11, c.line)
         return
-    pill(ui, box.x + 150, box.y + 4, vote.choice, known=True)
+    pill(ui, left, box.y + 4, vote.choice, known=True)
     id = f"count.vote.{vote.state}"
     ui.hit(id, box, text=view.state_name(vote.state), state=vote.choice)
     icons = [TERM_ICONS.get(name, "circle") for name in weighed(vote)]
     for place, icon in enumerate([UNSAID, *icons][:3] if undisclosed_motive(vote) else icons[:3]):
-        ui.icon(icon, box.x + 252 + place * 20, box.y + 8, 14, c.second)
+        ui.icon(icon, left + 102 + place * 20, box.y + 8, 14, c.second)
     ui.focus_ring(id, box)
     explain(ui, id, box, lambda: vote_tip(view, vote))
 
@@ -185,7 +192,8 @@ def verdict(ui: Ui, view: View, ruling: RulingView, box: Box) -> None:
         else translate("Inadmissible: {why}", why=ruling.refused)
     )
     wide = ui.text(box.x + 42, box.y + 5, words, 18, colour, "bold")
-    ui.text(box.x + 56 + wide, box.y + 9, translate_citation(ruling.article), 14, c.second)
+    if ruling.article != ITS_OWN_RULES:  # the scenario cites no article
+        ui.text(box.x + 56 + wide, box.y + 9, translate_citation(ruling.article), 14, c.second)
     ui.paragraph(Box(box.x, box.y + 46, box.w - 170, 40), follows(view, ruling), 13, c.second)
 
 

@@ -1,0 +1,140 @@
+"""A campaign on screen: its story is told, its motions are named, and its maps show something."""
+
+from datetime import date
+
+import pytest
+from gui.stage import Stage
+
+from sim.game.session import Game
+from sim.game.storage.saves import save
+from sim.game.turns.questions import CARD, DECISION
+from sim.game.turns.schedule import Schedule
+from sim.gui.headlines import headlines
+from sim.gui.screens.common.battle_result_text import beginning_words
+from sim.gui.screens.flow.epilogue_maps import AllianceMaps
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screenshot import ScreenshotRequest, advance_to, render_screen
+from sim.report.theatres import RUSSIAN_SITES, place_name
+from sim.scenario.models.battlefields import LAYOUTS, OF_TOWNS
+from sim.vocab import kinds
+from sim.world.law import procedure_clause
+
+
+@pytest.fixture(autouse=True)
+def own_home(tmp_path, monkeypatch):
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+
+
+def campaign(seat: str, until: date | None = None) -> Game:
+    game = Game.start("siberia", 2, {seat: "person"}, bookmark="an-ocean-away", overrides=("choices.command=cuban",))
+    if until is not None:
+        advance_to(game, until)
+    return game
+
+
+def on_stage(game: Game) -> Stage:
+    return Stage(lambda app: GameScreen(app, game), size=(1280, 720), reduced_motion=True)
+
+
+def test_each_part_of_the_story_is_told_once():
+    game = campaign("CUB", date(2010, 10, 5))
+    told = [one.text for one in headlines(game.events, game.scenario, game.names, "CUB")]
+    assert "Tuleyev visits Managua" in told
+    assert told.count("Rebels of Nicoya cross into Nicaragua") == 1 and "Armed men from Nicoya enter Nicaragua" not in told
+    assert sum(one.startswith("Three thousand rebels gather in Nicoya. Nicaragua decides: ") for one in told) == 1
+    assert "Three thousand rebels gather in Nicoya" not in told, "it is told with the choice"
+    assert not any("Cuba decides" in one for one in told) and "Cedar and Palm 2010" not in told
+
+
+def test_the_story_stays_on_screen_while_time_passes():
+    stage = on_stage(campaign("CRI", date(2010, 2, 11)))
+    stage.step(count=4)
+    assert stage.has("NEWS") and stage.has("Tuleyev visits San José") and not stage.app.top.view.messages
+    stage.app.close()
+
+
+def test_a_confirmation_starts_one_month_only():
+    stage = on_stage(campaign("SIB"))
+    stage.step(count=4, seconds=0.3)
+    table = stage.app.top.table
+    assert stage.has("Three signatures")
+    stage.key("space")
+    assert table.is_open and table.is_asked(stage.ui)
+    stage.key("space")
+    assert not table.is_open and not table.is_asked(stage.ui)
+    stage.app.close()
+
+
+def test_a_turning_point_shows_what_its_author_says_of_each_option():
+    stage = on_stage(campaign("SIB", date(2009, 12, 21)))
+    stage.app.top.view.open_next_decision()
+    stage.step(count=4, seconds=0.3)
+    assert stage.has("A contract with the South will be a breach.") and stage.has("Members may buy southern oil")
+    stage.app.top.view.tell("A long notification, wide enough to reach the story that stands to the left of the card. " * 2)
+    stage.step(count=2)
+    story, toast = stage.ui.place_of("event.before"), next(one for one in stage.ui.notes if "A long notification" in one.text)
+    assert toast.box.y > story.bottom
+    stage.app.close()
+
+
+@pytest.mark.parametrize("seat", ["CUB", "DOM", "NIC"])
+def test_a_founder_is_asked_to_sign_and_not_to_apply(seat):
+    game = campaign(seat, date(2010, 2, 2))
+    schedule = Schedule(game, (CARD, DECISION))
+    while not (asked := [one for one in game.waiting(seat) if one.kind == "membership"]):
+        assert game.today < date(2010, 2, 12)
+        schedule.pass_time(game.day + 1)
+    assert game.cabinet.ask(asked[0]) == "asked-membership-founding"
+    assert game.cabinet.take("asked-membership-founding", "sign") is None
+    advance_to(game, date(2010, 2, 20))
+    assert any(one.kind == "signed" and one.who == seat for one in game.events)
+
+
+def test_a_scripted_statement_goes_by_its_text():
+    game, text = campaign("SIB", date(2010, 11, 2)), "A Cuban general is to command the joint force"
+    while not (rows := [row for row in game.space.world.proposals if row.serial in game.motions()]):
+        assert game.today < date(2010, 11, 20)
+        advance_to(game, date.fromordinal(game.day + 1))
+    assert game.motion_title(rows[0]) == text
+    advance_to(game, date(2010, 11, 25))
+    assert [one.motion for one in game.rulings].count(text) == 1 and game.rulings[0].motion != text
+
+
+def test_the_islands_troops_are_not_flown_in_from_siberia():
+    game = campaign("SIB", date(2010, 5, 18))
+    sent = game.space.world.contingents[game.space.world.deployments["serial"] > 0]
+    sent = sent[sent["troops"] > 0]
+    assert len(sent) >= 2 and (sent["lifter"] < 0).all()
+
+
+def test_the_endings_maps_show_the_allies_of_a_distant_leader():
+    game = campaign("SIB", date(2010, 6, 1))
+    maps = AllianceMaps(game, "SIB", [game.snapshot])
+    (longitude, latitude), _ = maps.view()
+    maps.close()
+    assert -90 < longitude < -65 and 10 < latitude < 25
+
+
+def test_an_ally_is_not_told_that_its_own_government_is_attacked():
+    game = campaign("SIB", date(2010, 5, 12))
+    seen = game.theatre(next(one.subject for one in game.events if one.kind == "crisis opened" and one.who == "NIC"))
+    assert "your government" in beginning_words(seen, False) and "your government" not in beginning_words(seen, False, False)
+
+
+def test_generated_battlefields_have_russian_names():
+    named = {feature.kind.replace("_", " ") for layout in LAYOUTS for feature in layout if feature.kind not in OF_TOWNS}
+    assert named == set(RUSSIAN_SITES)
+    places = {1: {"en": "pass at Malakal"}, 2: {"en": "Malakal"}}
+    assert [place_name(places, one, "ru", {"Malakal": "Малакаль"}) for one in places] == ["перевал (Малакаль)", "Малакаль"]
+
+
+def test_a_screenshot_of_a_save_shows_the_council_and_its_warning_about_a_goal(tmp_path):
+    game = Game.start("real-timeline", 1, {"KAZ": "person", "RUS": "person"}, bookmark="bloody-january")
+    rule = procedure_clause(kinds.USE_OF_FORCE, "rule")
+    order = next(one.order for one in game.proposals("RUS") if one.order.kind == "amend" and one.order.subject == rule)
+    assert game.give(order) is None
+    save(game, tmp_path / "game.article4")
+    panel = f"council:{max(game.motions())}"
+    app = render_screen(ScreenshotRequest("real-timeline", panel=panel, save=tmp_path / "game.article4", size=(1280, 720)))
+    assert "Harms a goal of yours" in app.ui.texts()
+    app.close()
