@@ -140,7 +140,10 @@ def report_losses(world, theatre):
                     for state in range(world.states.shape[0]):
                         contingent = world.contingents[force, state]
                         if contingent.answer == 1 and row_of(world, theatre, world.deployments[force].serial, state) == index:
-                            world.setbacks[state].soldiers_lost += KILLED * contingent.troops * max(0.0, 1.0 - left)
+                            lost = contingent.troops * max(0.0, 1.0 - left)
+                            world.setbacks[state].soldiers_lost += KILLED * lost
+                            if contingent.arrives < NEVER:
+                                world.states[state].troops_abroad = max(0.0, world.states[state].troops_abroad - lost)
                             contingent.troops *= min(1.0, left)
 
 
