@@ -7,7 +7,8 @@ These names, their arguments and the columns of their results are stable across 
 when the result objects are garbage-collected. Where several texts are expected, one string will do; a date may be ISO text.
 
 The exceptions are exported here too: `ScenarioError` (invalid scenario or override), `BatchError` (unusable result folder),
-`RecordError` (invalid historical record) and `OrderRefused` (an `AllianceModel` rejects an order or edit).
+`RecordError` (invalid historical record), `OrderRefused` (an `AllianceModel` rejects an order or edit) and `AgentError` (one of
+your `agents` failed).
 """
 
 import datetime
@@ -22,18 +23,19 @@ import polars as pl
 from sim.batch.errors import BatchError
 from sim.engine.run import Run
 from sim.experiments import batches, partitions, replication
+from sim.experiments.agents import Agents, with_agents
 from sim.experiments.comparisons import ComparisonRequest, ComparisonResult, run_comparison
 from sim.experiments.display import Display
 from sim.experiments.display import Unwatched as Unwatched
+from sim.experiments.hindcasts import run_hindcast
 from sim.experiments.options import ExecutionOptions, RunOptions, Texts, as_date, as_texts, uncertainty, usable_cores
 from sim.experiments.reports import write_report
 from sim.experiments.results import Comparison, Results, Swept, comparison_of, swept_of
 from sim.experiments.sweeps import SweepRequest, plan_sweep, run_sweep
 from sim.hindcast.questions import questions_of, read_occasions, record_of
 from sim.hindcast.runner import Hindcast
-from sim.hindcast.runner import hindcast as forecast_all
 from sim.history.recorded_decisions import RecordError
-from sim.model import AllianceModel, OrderRefused
+from sim.model import AgentError, AllianceModel, OrderRefused
 from sim.report.events import event_from_row
 from sim.report.motions import motion_descriptions
 from sim.scenario.build import build
@@ -56,6 +58,7 @@ def run(
     crises: str = "scripted",
     uncertain: Texts = (),
     as_recorded_until: Day | None = None,
+    agents: Agents = None,
 ) -> pl.DataFrame:
     """Simulate a scenario once and return its events.
 
@@ -64,7 +67,7 @@ def run(
         seed: The random seed. The same scenario and seed always give the same events.
         until: The last day to simulate. Defaults to the end of the scenario.
         change: Overrides as `path=value`, such as `"parameters.vote_habit=0.8"`.
-        crises, uncertain, as_recorded_until: As for `batch`.
+        crises, uncertain, as_recorded_until, agents: As for `batch`.
 
     Returns:
         One row per event, with the columns `date`, `kind`, `who`, `whom`, `organisation` and `text`.
@@ -76,6 +79,7 @@ def run(
     start = build(load(world, as_texts(change)), crises=crises, uncertain=uncertainty(uncertain))
     if as_recorded_until is not None:
         start = batches.follow_record(start, os.fspath(world), str(as_date(as_recorded_until, "--from")))
+    start, _ = with_agents(start, agents)
     rows, names = [], start.names
     for part in Run(start, seed).live(None if until is None else as_date(until, "--until").toordinal() + 1):
         names = names.with_renames(part.events)
@@ -109,6 +113,7 @@ def batch(
     fresh: bool = False,
     cluster: str | None = None,
     shard: str | None = None,
+    agents: Agents = None,
 ) -> Results | Any:
     """Simulate a scenario many times with consecutive seeds.
 
@@ -129,6 +134,8 @@ def batch(
         fresh: Replace other results in `out`.
         cluster: The address of a Dask scheduler to simulate on.
         shard: Simulate only one partition, such as `"3/16"`, into `out`. `merge` joins them.
+        agents: Your subclass of `State` for all states, or a mapping from state ids, with `"*"` for the rest. A class may be
+            given as `"file.py:Class"`. They run in worker processes.
 
     Returns:
         The `Results`, with the tables and summary of the batch; None with `shard`.
@@ -139,7 +146,7 @@ def batch(
         ValueError: Another argument is invalid.
     """
     options = RunOptions(runs, seed, crises, uncertainty(uncertain), series, _iso(as_recorded_until, "--from"))
-    planned = batches.plan(os.fspath(world), as_texts(change), options, Display())
+    planned = batches.plan(os.fspath(world), as_texts(change), options, Display(), agents)
     (folder, owner), way = _folder(out, shard), _execution(jobs, fresh, cluster, shard)
     if shard is not None:
         batches.run_partition(planned, folder, folder, Display(), way)
@@ -165,6 +172,7 @@ def compare(
     fresh: bool = False,
     cluster: str | None = None,
     shard: str | None = None,
+    agents: Agents = None,
 ) -> Comparison | Any:
     """Run several scenarios with the same seeds and compare each with the first.
 
@@ -177,6 +185,7 @@ def compare(
         out: The result folder, with one subfolder per scenario. Defaults to a temporary one.
         change: Overrides as `path=value` for all scenarios, or `B:path=value` for one; A is the first.
         factorial: Separate two effects, given four scenarios: neither change, the first, the second, both.
+        agents: As for `batch`. The keys `"B"` and `"B:KAZ"` apply a class to one scenario only.
         crises, uncertain, series, as_recorded_until, jobs, fresh, cluster, shard: As for `batch`.
 
     Returns:
@@ -188,7 +197,7 @@ def compare(
         ValueError: Another argument is invalid.
     """
     options = RunOptions(runs, seed, crises, uncertainty(uncertain), series, _iso(as_recorded_until, "--from"))
-    request = ComparisonRequest(_names((first, *others)), as_texts(change), options, seeds_parted, factorial)
+    request = ComparisonRequest(_names((first, *others)), as_texts(change), options, seeds_parted, factorial, agents)
     folder, owner = _folder(out, shard)
     result = run_comparison(request, folder, Display(), _execution(jobs, fresh, cluster, shard))
     return None if result is None else comparison_of(result, owner)
@@ -212,6 +221,7 @@ def sweep(
     fresh: bool = False,
     cluster: str | None = None,
     shard: str | None = None,
+    agents: Agents = None,
 ) -> Swept | Any:
     """Run scenarios at many parameter values, with the same seeds everywhere, and rank the parameters by influence.
 
@@ -226,7 +236,7 @@ def sweep(
         out: The result folder, in which an interrupted sweep resumes. Defaults to a temporary one.
         table: A file with your own points, one column per parameter, instead of `vary`.
         outcomes: The statistics, measures or endings (`ending_ID`) to analyse. Defaults to all measures and endings.
-        change, crises, jobs, fresh, cluster, shard: As for `batch`.
+        change, crises, jobs, fresh, cluster, shard, agents: As for `batch`.
 
     Returns:
         `Swept`: the runs, the design points and the influence of each parameter; None with `shard`.
@@ -239,7 +249,7 @@ def sweep(
     names = _names([worlds] if isinstance(worlds, str | os.PathLike) else worlds)
     request = SweepRequest(
         names, as_texts(vary), design=design, table=_path(table), points=points, runs=runs, seed=seed,
-        until=_iso(until, "--until"), outcomes=as_texts(outcomes), overrides=as_texts(change), crises=crises,
+        until=_iso(until, "--until"), outcomes=as_texts(outcomes), overrides=as_texts(change), crises=crises, agents=agents,
     )  # fmt: skip
     folder, _owner = _folder(out, shard)
     findings = run_sweep(plan_sweep(request, Display()), folder, Display(), _execution(jobs, fresh, cluster, shard))
@@ -281,18 +291,30 @@ def pack(folder: World, *, out: World | None = None, worlds: Mapping[str, World]
     return replication.pack(Path(folder), _path(out), {name: os.fspath(one) for name, one in (worlds or {}).items()}, Display())
 
 
-def unpack(archive: World, *, out: World | None = None, verify: bool = False, cluster: str | None = None) -> Path:
+def unpack(
+    archive: World, *, out: World | None = None, verify: bool = False, cluster: str | None = None, agents: Agents = None
+) -> Path:
     """Extract a replication archive into the new folder `out`, by default named after it, and return that folder.
 
+    `agents` names the classes with which results were made, for `verify`; code in an archive is never run.
     Raises BatchError if the archive is damaged or, with `verify`, if simulating it again does not reproduce its results.
     """
-    folder = Path(out or Path(archive).stem)
-    if failures := replication.unpack(Path(archive), folder, verify, Display(), _execution(None, False, cluster, None)):
+    folder, way = Path(out or Path(archive).stem), _execution(None, False, cluster, None)
+    if failures := replication.unpack(Path(archive), folder, verify, Display(), way, agents):
         raise BatchError("\n".join(failures))
     return folder
 
 
-def hindcast(world: World, runs: int = 1000, seed: int = 1, *, record: World | None = None, jobs: int | None = None) -> Hindcast:
+def hindcast(
+    world: World,
+    runs: int = 1000,
+    seed: int = 1,
+    *,
+    record: World | None = None,
+    jobs: int | None = None,
+    agents: Agents = None,
+    cluster: str | None = None,
+) -> Hindcast:
     """Forecast each recorded crisis from just before its start, and score the forecasts against the record.
 
     Args:
@@ -301,6 +323,7 @@ def hindcast(world: World, runs: int = 1000, seed: int = 1, *, record: World | N
         seed: The seed of the first run.
         record: The record file. Defaults to the record of the scenario, or of one that it extends.
         jobs: The number of threads. Defaults to the number of CPUs.
+        agents, cluster: As for `batch`. The agents forecast each crisis too; `agents` in the result compares them.
 
     Returns:
         The forecasts and their scores, alongside those of the baseline models.
@@ -315,7 +338,8 @@ def hindcast(world: World, runs: int = 1000, seed: int = 1, *, record: World | N
     file = Path(record) if record is not None else record_of(str(world))
     occasions = read_occasions(file)
     questions = questions_of(start, occasions, file)
-    return forecast_all(start, occasions, questions, range(seed, seed + runs), jobs or usable_cores())
+    seeds, way = range(seed, seed + runs), _execution(jobs, False, cluster, None)
+    return run_hindcast(start, occasions, questions, seeds, way, agents=agents)
 
 
 def forecast(
@@ -383,6 +407,6 @@ def _path(path: World | None) -> Path | None:
 
 
 __all__ = [
-    "AllianceModel", "BatchError", "Comparison", "OrderRefused", "RecordError", "Results", "ScenarioError", "Swept",
+    "AgentError", "AllianceModel", "BatchError", "Comparison", "OrderRefused", "RecordError", "Results", "ScenarioError", "Swept",
     "batch", "compare", "forecast", "hindcast", "merge", "pack", "report", "run", "sweep", "unpack",
 ]  # fmt: skip

@@ -3,6 +3,7 @@
 from typing import Any
 
 from sim.mesa.agents import Organisation, State
+from sim.mesa.decisions import Decision
 from sim.mesa.model import (
     AllianceModel,
     Crisis,
@@ -14,11 +15,13 @@ from sim.mesa.model import (
     Refusal,
     start_of,
 )
+from sim.mesa.news import CouncilRuling, Offer
 from sim.utils.deprecation import moved_attribute
+from sim.utils.user_code import AgentError
 
 __all__ = [
-    "AllianceModel", "Crisis", "Event", "Motion", "OpenDecision", "OrderRefused", "Organisation", "Policy", "Refusal", "State",
-    "start_of",
+    "AgentError", "AllianceModel", "CouncilRuling", "Crisis", "Decision", "Event", "Motion", "Offer", "OpenDecision",
+    "OrderRefused", "Organisation", "Policy", "Refusal", "State", "start_of",
 ]  # fmt: skip
 
 

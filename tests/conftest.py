@@ -59,8 +59,8 @@ wait for a window or a browser are spaced out, because a core is idle while two 
 """
 
 NOT_QUICK = (
-    "authoring", "batch", "calibration", "cli", "compiler", "features", "game", "hindcast", "lint", "model", "gui",
-    "promises", "study",
+    "agents", "authoring", "batch", "calibration", "cli", "compiler", "features", "game", "hindcast", "lint", "model",
+    "gui", "promises", "study",
     "released", "utils", "scenario/test_document_cache.py", "scenario/test_strict_yaml.py",
 )  # fmt: skip
 """Tests that start processes, compile, draw, play games, simulate many runs or stress the YAML reader.

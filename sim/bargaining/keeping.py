@@ -5,10 +5,11 @@ from sim.bargaining.offers import KEEPING, accepts, conclude
 from sim.bargaining.wants import can_deliver_base
 from sim.charter.charter_07_joint_measures_and_bases import answer_base
 from sim.compiler import rule
-from sim.vocab import deals, kinds
+from sim.vocab import deals, kinds, questions
 from sim.vocab.arithmetic import logistic
 from sim.vocab.calendar import NEVER
 from sim.world.bases import set_base
+from sim.world.consultation import begin_decision, end_question, note_chance, note_deal, noted
 from sim.world.deals import deal_slot, is_base, settle_promise
 from sim.world.pools import close_decision
 from sim.world.promises import bond, covers_force, deals_to_scan
@@ -27,7 +28,26 @@ def answer_deals(world: WorldRows, setting: SettingRows) -> None:
         decision = world.decisions[question]
         if decision.serial > 0 and (decision.kind == kinds.DEAL or decision.kind == kinds.KEEP):
             if decision.deadline <= world.now[0].day:
+                record_question(world, setting, question)
                 apply_answer(world, setting, question)
+
+
+@rule
+def record_question(world: WorldRows, setting: SettingRows, question: int) -> None:
+    """Record an unanswered decision on an offer or a promised base as a question, if its state is consulted."""
+    decision = world.decisions[question]
+    deal = deal_slot(world, decision.subject)
+    if deal < 0 or decision.option >= 0:
+        return
+    side = deals.GIVE if decision.state == world.deals[deal].giver else deals.GET
+    if decision.kind == kinds.KEEP and world.promises[deal, side].status != deals.OWED:
+        return
+    row = begin_decision(world, question)
+    if row >= 0:
+        note_deal(world, row, deal)
+        is_offer = decision.kind == kinds.DEAL
+        note_chance(world, 1, world.deals[deal].probability if is_offer else chance_to_keep(world, setting, deal, side))
+        end_question(world)
 
 
 @rule
@@ -55,15 +75,23 @@ def apply_answer(world: WorldRows, setting: SettingRows, question: int) -> None:
 
 
 @rule
-def keeps_base(world: WorldRows, setting: SettingRows, deal: int, side: int) -> bool:
-    """Return True if a government delivers a promised base. It sets the promise's weight against what the base costs it."""
+def chance_to_keep(world: WorldRows, setting: SettingRows, deal: int, side: int) -> float:
+    """Return the probability that a government delivers a promised base: the promise's weight against what the base costs it."""
     promise = world.promises[deal, side]
     cost = prices.promise_cost(
         world, setting, world.deals[deal].organisation, promise.debtor, promise.term, subject=promise.subject, value=0.0
     )
+    weight = noted(world, questions.PROMISES, bond(world, setting, promise))
+    return logistic(weight + noted(world, questions.BASE, -cost))
+
+
+@rule
+def keeps_base(world: WorldRows, setting: SettingRows, deal: int, side: int) -> bool:
+    """Return True if a government delivers a promised base."""
+    promise = world.promises[deal, side]
     cause = derive_key(world.bases[promise.subject].number, promise.term, KEEPING)
     u = float(random_uniform(world.now[0].seed, L_DEAL, cause, world.states[promise.debtor].number, 0))
-    return u < logistic(bond(world, setting, promise) - cost)
+    return u < chance_to_keep(world, setting, deal, side)
 
 
 @rule

@@ -7,6 +7,7 @@ from sim.compiler import rule
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import logistic, ratio
 from sim.vocab.calendar import year_of
+from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance, note_deal
 from sim.world.deals import NO_OR_YES, is_vote, log_deal, open_deal, refuse, set_term, strike
 from sim.world.pools import open_decision, proposal_slot
 from sim.world.rng import L_DEAL, derive_key, random_uniform
@@ -90,7 +91,7 @@ def submit(world: WorldRows, setting: SettingRows, deal: int) -> None:
     record, get = world.deals[deal], world.promises[deal, deals.GET]
     other = record.taker if record.proposer == record.giver else record.giver
     if world.states[other].played == 0:
-        conclude(world, setting, deal, accepts(world, deal))
+        conclude(world, setting, deal, reply(world, deal, other))
         return
     deadline = world.now[0].day + ANSWER_DAYS
     for question in range(world.now[0].decisions_used):
@@ -107,6 +108,23 @@ def submit(world: WorldRows, setting: SettingRows, deal: int) -> None:
     if question >= 0:
         decision = world.decisions[question]
         decision.whom, decision.value, decision.probability = record.proposer, record.money, record.probability
+
+
+@rule
+def reply(world: WorldRows, deal: int, state: int) -> bool:
+    """Return a computer state's immediate answer to an offer: the one that its agent gave in advance, else the built-in one."""
+    record = world.deals[deal]
+    given = advance_answer(world, kinds.REPLY, state, record.number, record.proposer)
+    if given >= 0:
+        return given == 1
+    if is_consulted(world, state, kinds.DEAL):
+        row = begin_question(
+            world, kinds.DEAL, state, record.number, whom=record.proposer, organisation=record.organisation, legal=NO_OR_YES
+        )
+        note_deal(world, row, deal)
+        note_chance(world, 1, record.probability)
+        end_question(world)
+    return accepts(world, deal)
 
 
 @rule

@@ -123,6 +123,8 @@ OF_A_STATE = {
     "status": Column("", "the state's membership status in the organisation in focus; `ended` if it no longer exists"),
     "vote": Column("", "the state's vote; null if it was not on the council"),
     "p": Column("share", "the probability that the state would vote yes"),
+    "agent": Column("", "the state's agent cast the vote; `p` is then what the built-in judgement would have done"),
+    "motive": Column("logit", "the named motive that the state's agent added to its vote"),
     "opinion": Column("share", "domestic support for the organisation in focus on 31 December"),
     "grievance": Column("index", "disappointment with the organisation in focus on 31 December"),
     "stability": Column("index", "stability of the state on 31 December"),

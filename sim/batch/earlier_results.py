@@ -15,6 +15,7 @@ from typing import Any
 import numpy as np
 
 from sim.batch import shards
+from sim.batch.agent_records import agent_options
 from sim.batch.assembly import sink_table, write_frame, write_run_metadata, write_summary, years_table
 from sim.batch.data_dictionary import Column
 from sim.batch.layout import CARD, EARLIER, FILES, LABELS, REPORT, REQUEST, SCENARIO_COPY, SHARDS, YEARS
@@ -36,7 +37,7 @@ PROGRAM = ("format", "article4", "versions", "luck", "rules")
 
 
 def is_outdated(before: Data, now: Data) -> bool:
-    """Return whether `before` is the same command as `now`, made by another installation or from another shipped scenario.
+    """Return whether `before` is the same command as `now`, made by another installation, shipped scenario or agent source.
 
     An edit of the user's own scenario alone does not count: undoing the edit lets the batch continue.
     """
@@ -46,13 +47,14 @@ def is_outdated(before: Data, now: Data) -> bool:
 
 
 def is_other_program(before: Data, now: Data) -> bool:
-    """Return whether two requests were made by different installations."""
-    return any(before.get(key) != now.get(key) for key in PROGRAM)
+    """Return whether two requests were made by different installations, or by different versions of the same agents."""
+    is_edited = "agents" in before and "agents" in now and before["agents"] != now["agents"]
+    return is_edited or any(before.get(key) != now.get(key) for key in PROGRAM)
 
 
 def _command(request: Data) -> tuple[Any, ...]:
     options = (request.get(key) for key in ("overrides", "crises", "seeds", "series", "as_recorded_until"))
-    return request["scenario"]["id"], sampled_inputs(request), *options
+    return request["scenario"]["id"], sampled_inputs(request), agent_options(request), *options
 
 
 def new_subfolder(folder: Path) -> Path:
@@ -69,7 +71,7 @@ def new_subfolder(folder: Path) -> Path:
 def moved_notice(folder: Path, target: Path) -> str:
     """Return the message for a user whose earlier results were set aside."""
     return (
-        f"{folder} held runs of another version of Article 4, its libraries or the scenario. "
+        f"{folder} held runs of another version of Article 4, its libraries, the scenario or your agents. "
         f"They are kept as separate results in {target}; all runs are simulated again."
     )
 

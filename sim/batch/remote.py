@@ -9,7 +9,7 @@ import threading
 from collections.abc import Callable, Mapping
 from concurrent.futures import CancelledError, Executor
 from functools import lru_cache
-from typing import Protocol
+from typing import Protocol, TypeVar
 
 import numpy as np
 
@@ -20,6 +20,7 @@ from sim.batch.worker import LocalWorker
 from sim.compiler.sources import rules_digest
 from sim.scenario.build import Start
 from sim.scenario.portable_start import Opening, opening_of
+from sim.utils.user_code import AgentError
 from sim.world.rng import SCHEME
 
 RUNS_AT_ONCE = 400
@@ -54,7 +55,10 @@ class Workers(Protocol):
         """Raise BatchError if no worker is left."""
 
 
-def call_remotely(workers: Workers, task: Callable[..., bytes], *arguments: object) -> bytes:
+Result = TypeVar("Result")
+
+
+def call_remotely(workers: Workers, task: Callable[..., Result], *arguments: object) -> Result:
     """Run a task on a worker and wait for its result. Raises BatchError if the cluster cannot run it."""
     try:
         waiting = workers.executor.submit(task, *arguments)
@@ -114,4 +118,9 @@ def simulate(opening: bytes, seeds: np.ndarray, packing: Packing, asked_by: Mapp
     begun = _opened(opening)
     if getattr(_own, "begun", None) is not begun:
         _own.begun, _own.lane = begun, LocalWorker(begun)
-    return packing.pack(_own.lane.live(seeds), begun.names)
+    try:
+        return packing.pack(_own.lane.live(seeds), begun.names)
+    except AgentError as error:
+        if error.finished is not None:
+            error.finished = EncodedRuns(seeds[: len(error.finished.runs)], packing.pack(error.finished, begun.names))
+        raise

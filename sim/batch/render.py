@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import Any
 
+from sim.batch.agent_records import agent_options
 from sim.batch.intervals import share
 from sim.batch.request import sampled_inputs, seed_span
 from sim.presentation.numbers import humanise, number, percentage, with_interval
@@ -57,6 +58,8 @@ def headline(summary: Data) -> str:
         line += f", {' and '.join(drawn[word] for word in sampled_inputs(summary))} sampled from their ranges"
     if summary["overrides"]:
         line += f", with {', '.join(summary['overrides'])}"
+    if agents := agent_options(summary):
+        line += f", agents {', '.join(agents)}"
     if faulted:
         line += f"; {faulted:,} of them ended with an error and are excluded below"
     return single_line(line)

@@ -14,6 +14,7 @@ from typing import Any
 import numpy as np
 
 from sim import __version__
+from sim.batch.agent_records import Record, as_field
 from sim.batch.limits import LARGEST_SEED
 from sim.compiler.sources import rules_digest
 from sim.utils.escaping import as_json
@@ -45,6 +46,8 @@ class Request:
     """The date until which history follows the record, or None if the run is stochastic from its first day."""
     scenario_files: Mapping[str, bytes] = field(default_factory=dict, compare=False, repr=False)
     """The copy of the scenario for the result folder, by relative path."""
+    agents: tuple[Record, ...] = ()
+    """The record of the user's agents."""
 
     def __post_init__(self) -> None:
         if self.runs < 1:
@@ -72,6 +75,7 @@ class Request:
             "seeds": {"first": self.first_seed, "runs": self.runs},
             "series": self.series,
             **({} if self.since is None else {"as_recorded_until": self.since}),
+            **as_field(self.agents),
         }
 
 

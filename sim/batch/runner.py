@@ -29,6 +29,7 @@ from sim.batch.yearly_totals import Tally
 from sim.engine.compiling import compile_rules, is_compiled
 from sim.scenario.build import Start
 from sim.utils.atomic_files import FULL, write_atomically
+from sim.utils.user_code import AgentError
 from sim.world.uncertainty import PARAMETERS, RUNS_A_DRAW, draw_of, drawn_parameters, with_sampled_parameters
 
 TICK = 0.1
@@ -102,6 +103,8 @@ class Batch:
         self.timing.jobs, self.timing.chunk = jobs, chunk
         self.timing.runs_found = self._folder.done()
         gaps = within(self._folder.gaps(), share)
+        if gaps and self._request.agents and self._start.agents is None:
+            raise BatchError("these runs need their agents: name them with --agents")
         if gaps:
             try:
                 self._folder.write_labels(labels_of(self._start, self._measures))
@@ -219,12 +222,15 @@ class Batch:
         return work.result()
 
     def _explained(self, failure: BaseException, done: int) -> BaseException:
-        """Convert a write failure to a user-facing error. Other exceptions are returned unchanged."""
+        """Convert a failure to write, or that of an agent, to a user-facing error. Others are returned unchanged."""
         if self._folder.is_gone:
             return BatchError(
                 f"{self._folder.path} was deleted while the batch was writing to it, including all finished runs; run the "
                 "same command again to start over"
             )
+        if isinstance(failure, AgentError):
+            kept = f"{done} of {self._request.runs} runs are saved in {self._folder.path}"
+            return AgentError(f"{failure}\n{kept}; once the agent is fixed, the same command keeps them apart and starts again")
         if not isinstance(failure, OSError):
             return failure
         path = Path(failure.filename) if failure.filename else self._folder.path

@@ -15,6 +15,7 @@ import numpy as np
 import polars as pl
 
 from sim.batch import reliability, yearly_totals
+from sim.batch.agent_records import as_field, stored_agents
 from sim.batch.intervals import Estimate, mean, share
 from sim.batch.measures import MeasureSpec
 from sim.batch.parameter_uncertainty import uncertainty_range
@@ -165,6 +166,7 @@ class SummaryAccumulator:
             "crises": asked["crises"],
             "uncertain": asked["uncertain"],
             "seeds": asked["seeds"],
+            **as_field(stored_agents(asked), with_sources=False),
             **self.counts(runs),
             "statistics": [_row(statistic, next(columns), drawn) for statistic in statistics],
             "measures": [_row(measure, next(columns), drawn) for measure in measures if not measure.is_ending],

@@ -16,6 +16,7 @@ import numpy as np
 
 from sim.batch.shard_encoding import EncodedRuns
 from sim.batch.worker import RunResults
+from sim.utils.user_code import AgentError
 
 PIECE = 0.4
 """Target simulation time of a chunk, in seconds, when writing is fast. This much work is lost if the process is killed."""
@@ -145,6 +146,17 @@ class WorkerPool:
         for thread in self._threads:
             thread.join(max(0.0, end - time.monotonic()))
 
+    def _simulate(self, place: Worker, piece: tuple[int, int], go_on: Callable[[int], bool]) -> RunResults | EncodedRuns:
+        """Simulate a chunk. If an agent fails, save the runs before it."""
+        try:
+            return place.live(self._seeds(*piece), go_on)
+        except AgentError as error:
+            if error.finished is not None:
+                self._keep(piece[0], piece[0] + len(error.finished.runs) - 1, error.finished)
+                with self._counted:
+                    self.kept += len(error.finished.runs)
+            raise
+
     def _live(self, number: int, place: Worker) -> None:
         """Simulate and save chunks until the queue is empty."""
 
@@ -158,7 +170,7 @@ class WorkerPool:
                 if piece is None:
                     return
                 began = time.monotonic()
-                lived = place.live(self._seeds(*piece), go_on)
+                lived = self._simulate(place, piece, go_on)
                 runs, simulated = len(lived.runs), time.monotonic()
                 if runs == 0:
                     return  # stopped before the first run was finished

@@ -9,9 +9,11 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.batch_loop import Harvest, harvest, simulate_runs
+from sim.batch.agent_runs import CollectedRun, check_reproducible
+from sim.engine.batch_loop import Harvest, harvest, simulate_runs, with_room
 from sim.scenario.build import Start
 from sim.scenario.portable_start import Opening
+from sim.utils.user_code import AgentError
 from sim.world.uncertainty import PARAMETERS, draw_of, with_sampled_parameters
 
 MEMORY = 20_000_000
@@ -47,6 +49,7 @@ class LocalWorker:
 
     def __init__(self, start: Start | Opening) -> None:
         """Copy the initial state shared by all runs."""
+        self._initial, self._is_checked = start, False
         self._start = start.space.buffer
         self._space = start.space.fork()
         self._given = start.setting
@@ -66,10 +69,15 @@ class LocalWorker:
 
         `go_on` is called after each run, sometimes twice, with the number of runs finished. When it returns False, the runs
         finished so far are returned: the first ones of `seeds`.
+
+        Raises:
+            AgentError: An agent failed. Its `finished` holds the results of the earlier seeds, if there are any.
         """
         room = int(len(seeds) * self._rulings_a_run * 1.25) + SPARE
         found = harvest(max(1, len(seeds)), self._years, self._states, room)
         readings = self._room_for_readings(len(seeds))
+        if self._initial.agents is not None:
+            return self._live_with_agents(seeds, go_on, found, readings)
         done = filled = 0
         wanted = True
 
@@ -84,10 +92,30 @@ class LocalWorker:
                 self._space, self._start, self._setting, seeds[:end], done, filled, found, readings, asked
             )
             if done < end and wanted:
-                found = _with_room(found, 2 * found.rulings.shape[0])
+                found = with_room(found, 2 * found.rulings.shape[0])
         if done > 0:
             self._rulings_a_run = max(1.0, filled / done)
         return _lived(found, done, filled, readings, int(self._space.world.now["focus"][0]))
+
+    def _live_with_agents(
+        self, seeds: np.ndarray, go_on: Callable[[int], bool], found: Harvest, readings: np.ndarray
+    ) -> RunResults:
+        agents, focus, done, filled = self._initial.agents, int(self._space.world.now["focus"][0]), 0, 0
+        assert agents is not None
+        try:
+            for seed in seeds.tolist():
+                run = CollectedRun(self._initial, seed, found, done, filled)
+                run.complete(readings[done])
+                if agents.is_reproducible and not self._is_checked:
+                    check_reproducible(self._initial, seed, run.space.digest(), agents.label)
+                    self._is_checked = True
+                found, done, filled = run.into, done + 1, run.filled
+                if not go_on(done):
+                    break
+        except AgentError as error:
+            error.finished = _lived(found, done, filled, readings, focus) if done else None
+            raise
+        return _lived(found, done, filled, readings, focus)
 
     def _same_weights(self, seeds: np.ndarray, first: int) -> int:
         """Sample the parameters for `seeds[first]` if required, and return the end index of the runs that share them."""
@@ -100,17 +128,6 @@ class LocalWorker:
     def _room_for_readings(self, runs: int) -> np.ndarray:
         """Allocate the readings array with one row per run, and at least one."""
         return np.zeros((max(1, runs), self._setting.asked.shape[0]))
-
-
-def _with_room(found: Harvest, rulings: int) -> Harvest:
-    """Return the result buffers with capacity for `rulings` rulings."""
-    more = harvest(1, found.years.shape[1], found.seats.shape[2], rulings)
-    filled = found.rulings.shape[0]
-    more.rulings[:filled] = found.rulings
-    more.ruling_runs[:filled] = found.ruling_runs
-    more.votes[:filled] = found.votes
-    kept = (found.runs, found.years, found.seats, found.deployments)
-    return Harvest(*kept, more.rulings, more.ruling_runs, more.votes, found.deals, found.promises)
 
 
 def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: int) -> RunResults:

@@ -7,7 +7,16 @@ import typer
 
 from sim.batch.limits import LARGEST_SEED, MOST_RUNS
 from sim.cli.common import DONE, FAULT
-from sim.cli.options import AsRecordedOption, ClusterOption, Crises, FromOption, SeriesOption, ShardOption, UncertainOption
+from sim.cli.options import (
+    AgentsOption,
+    AsRecordedOption,
+    ClusterOption,
+    Crises,
+    FromOption,
+    SeriesOption,
+    ShardOption,
+    UncertainOption,
+)
 from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, recorded_until, uncertainty, usable_cores
 
 MOST_JOBS = 256
@@ -44,6 +53,7 @@ def command(
     quiet: Annotated[bool, typer.Option("--quiet", help="Print only errors (and JSON, if requested).")] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print the summary as JSON instead of tables.")] = False,
     tables: Annotated[bool, typer.Option("--tables", help="Print every table of the summary.")] = False,
+    agents: AgentsOption = None,
 ) -> int:
     """Run many simulations, store the results in a folder and summarise them.
 
@@ -58,7 +68,7 @@ def command(
     screen, way = Screen(quiet), ExecutionOptions(jobs or usable_cores(), chunk, fresh, cluster=cluster, shard=shard)
     batches = {}
     for scenario in scenarios:  # all are validated before the first run
-        batch = plan(scenario, overrides or (), options, screen)
+        batch = plan(scenario, overrides or (), options, screen, agents)
         if batches.setdefault(batch.request.scenario, batch) is not batch:
             raise OptionError(f"two scenarios have the id {batch.request.scenario}", "SCENARIOS...")
     comparison = None

@@ -50,11 +50,12 @@ def report_failure(error: Exception) -> int | None:
     from sim.batch.errors import BatchError, Interrupted
     from sim.history.recorded_decisions import RecordError
     from sim.scenario.errors import ScenarioError
+    from sim.utils.user_code import AgentError, UserCodeError
 
     if isinstance(error, ScenarioError) or (isinstance(error, RecordError) and error.faults):
         print_notice(str(error))
         return FAULT
-    if isinstance(error, BatchError | RecordError):
+    if isinstance(error, BatchError | RecordError | AgentError | UserCodeError):
         print_notice(f"error: {error}")
         return FAULT
     if isinstance(error, Interrupted):

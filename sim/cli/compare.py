@@ -57,6 +57,14 @@ def command(
     as_recorded: AsRecordedOption = False,
     shard: ShardOption = None,
     cluster: ClusterOption = None,
+    agents: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--agents",
+            metavar="[B:][IDS=]FILE.py:CLASS",
+            help="Run your own subclass of State in all scenarios, or in one (A is the first). Repeatable.",
+        ),
+    ] = None,
 ) -> int:
     """Run several scenarios with the same seeds; report their differences and first divergence.
 
@@ -68,7 +76,7 @@ def command(
     from sim.study.serialisation import as_data
 
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
-    request = ComparisonRequest(tuple(worlds), tuple(overrides or ()), options, partings, factorial)
+    request = ComparisonRequest(tuple(worlds), tuple(overrides or ()), options, partings, factorial, agents)
     way = ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
     result = run_comparison(request, out, Screen(quiet), way)
     if result is not None and as_json:

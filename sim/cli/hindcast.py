@@ -12,7 +12,9 @@ from sim.batch.limits import LARGEST_SEED
 from sim.cli.batch import MOST_JOBS, usable_cores
 from sim.cli.common import DONE
 from sim.cli.options import (
+    AgentsOption,
     AsRecordedOption,
+    ClusterOption,
     FromOption,
     JsonOption,
     QuietOption,
@@ -22,6 +24,7 @@ from sim.cli.options import (
     pinned,
 )
 from sim.cli.output import TableOutput, print_notice, show_progress, write_json
+from sim.experiments.options import ExecutionOptions, OptionError
 
 if TYPE_CHECKING:
     from sim.presentation.tables import Block
@@ -65,13 +68,17 @@ def command(
     overrides: SetOption = None,
     as_json: JsonOption = False,
     quiet: QuietOption = False,
+    agents: AgentsOption = None,
+    cluster: ClusterOption = None,
 ) -> int:
     """Forecast the historical record and score the forecasts against baseline models.
 
     Each crisis is forecast twice: from recorded history up to the day before it began, and from freely simulated history (with
     `--from DATE --as-recorded`, simulated from that date). Whether the target asked for help and how the organisation
-    responded are scored separately. No forecast sees its own recorded outcome.
+    responded are scored separately. No forecast sees its own recorded outcome. With --agents, your agents forecast each crisis
+    too, and are compared with the built-in judgement.
     """
+    from sim.experiments.hindcasts import run_hindcast
     from sim.hindcast.alliances import forecast_alliances
     from sim.hindcast.cases import read_cases
     from sim.hindcast.page import save_hindcast, write_page
@@ -83,7 +90,6 @@ def command(
         record_of,
         world_with,
     )
-    from sim.hindcast.runner import hindcast
     from sim.hindcast.scores import Panel
     from sim.hindcast.tables import (
         alliance_blocks,
@@ -100,6 +106,8 @@ def command(
         if not quiet:
             show_progress(done, of, what)
 
+    if alliances is not None and (agents or cluster):
+        raise OptionError("the cases of other organisations have no states for your agents to govern", "--alliances")
     start, seeds = build(world_with(scenario, events, tuple(overrides or ()))), range(seed, seed + runs)
     if alliances is not None:
         cases, beside = read_cases(alliances), alliances_beside(scenario)
@@ -115,7 +123,8 @@ def command(
         first = None if since is None else date.fromisoformat(since).toordinal()
         questions = questions_of(start, occasions, file, first)
         compile_first(quiet)
-        found = hindcast(start, history_with(scenario, occasions), questions, seeds, jobs or usable_cores(), origin, progress)
+        way = ExecutionOptions(jobs or usable_cores(), cluster=cluster)
+        found = run_hindcast(start, history_with(scenario, occasions), questions, seeds, way, origin, progress, agents)
         begins = since or start.scenario.span.first
         told = f"{runs:,} runs from each forecast origin, and as many from {begins}; seeds from {seed}; {date.today()}."
         tables, panels, values, forecasts = blocks(found), calibration(found), as_values(found), forecasts_by_id(found)
@@ -124,7 +133,8 @@ def command(
         print_notice(f"{page}: wrote the tables and the chart")
     if report is not None:
         options = {"--record": record, "--events": events, "--alliances": alliances, "--from": since, "--report": report}
-        said = _command([scenario, "--runs", str(runs), "--seed", str(seed)], options, as_recorded, overrides or ())
+        named = [word for agent in agents or () for word in ("--agents", agent)]
+        said = _command([scenario, "--runs", str(runs), "--seed", str(seed), *named], options, as_recorded, overrides or ())
         save_hindcast(report, said, told, tables, panels)
         print_notice(f"{report}: `article4 report {shlex.quote(str(report))}` shows the forecasts")
     print_results(tables, values, as_json, out, forecasts)

@@ -50,6 +50,14 @@ ShardOption = Annotated[
 ClusterOption = Annotated[
     str | None, typer.Option("--cluster", metavar="ADDRESS", help="Simulate on a Dask cluster, such as tcp://10.0.0.1:8786.")
 ]
+AgentsOption = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--agents",
+        metavar="[IDS=]FILE.py:CLASS",
+        help="Run your own subclass of State for all states, or for those named, as in KAZ,KGZ=rule.py:Rule. Repeatable.",
+    ),
+]
 SeriesOption = Annotated[bool, typer.Option("--series", help="Also write series.parquet, with one row per run and year.")]
 
 
@@ -60,6 +68,13 @@ def pinned(start: "Start", scenario: str, since: str | None, as_recorded: bool, 
     from sim.experiments.batches import follow_record
 
     return follow_record(start, scenario, day, record)
+
+
+def with_own_agents(start: "Start", agents: list[str] | None) -> "Start":
+    """Return the initial state with the agents of `--agents`, if there are any."""
+    from sim.experiments.agents import with_agents
+
+    return with_agents(start, agents)[0]
 
 
 def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None, quiet: bool) -> "Start":

@@ -8,6 +8,7 @@ import typer
 
 from sim.cli.common import DONE, FAULT
 from sim.cli.options import (
+    AgentsOption,
     AsRecordedOption,
     Crises,
     CrisesOption,
@@ -20,6 +21,7 @@ from sim.cli.options import (
     beginning,
     first_day,
     pinned,
+    with_own_agents,
 )
 from sim.cli.output import print_notice, show_folded, show_line, write_json
 from sim.experiments.options import day_within
@@ -59,10 +61,11 @@ def command(
     ] = False,
     language: Annotated[Language, typer.Option(help="The language of the chronicle.")] = Language.en,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print the digest alone, and errors.")] = False,
+    agents: AgentsOption = None,
 ) -> int:
     """Run one simulation and print its chronicle. Identical runs end with the same digest."""
     start = beginning(scenario, overrides, crises, uncertain, quiet)
-    start = pinned(start, scenario, since, as_recorded)
+    start = with_own_agents(pinned(start, scenario, since, as_recorded), agents)
     last = start.scenario.span.last.toordinal() if until is None else day_within(until, "--until", start)
     run = first_day(start, seed, quiet)
     parts = parts_until(run, last + 1)

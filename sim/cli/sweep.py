@@ -10,7 +10,7 @@ import typer
 from sim.batch.limits import MOST_POINTS
 from sim.cli.batch import MOST_JOBS
 from sim.cli.common import DONE
-from sim.cli.options import ClusterOption, Crises, SetOption, ShardOption
+from sim.cli.options import AgentsOption, ClusterOption, Crises, SetOption, ShardOption
 from sim.cli.output import TableOutput, print_notice, write_json
 from sim.experiments.options import ExecutionOptions, usable_cores
 
@@ -64,6 +64,7 @@ def command(
     as_json: Annotated[bool, typer.Option("--json", help="Print the findings as JSON instead of tables.")] = False,
     shard: ShardOption = None,
     cluster: ClusterOption = None,
+    agents: AgentsOption = None,
 ) -> int:
     """Run scenarios over a range of model parameter values and report which parameters affect the outcomes.
 
@@ -86,6 +87,7 @@ def command(
         outcomes=tuple(outcome or ()),
         overrides=tuple(overrides or ()),
         crises=crises.value,
+        agents=agents,
     )
     screen, way = Screen(quiet), ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
     findings = run_sweep(plan_sweep(request, screen), out, screen, way)

@@ -18,12 +18,19 @@ def command(
     ] = False,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print nothing but errors.")] = False,
     cluster: ClusterOption = None,
+    agents: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--agents",
+            metavar="FILE.py:CLASS",
+            help="With --verify: an agent that the results used. Code in an archive never runs unless you name it. Repeatable.",
+        ),
+    ] = None,
 ) -> int:
     """Extract a replication archive. With --verify, rerun it from its own scenarios and compare the tables."""
     from sim.cli.batch_screen import Screen
     from sim.experiments.replication import unpack
 
-    failures = unpack(
-        archive, out or Path(archive.stem), verify, Screen(quiet), ExecutionOptions(usable_cores(), cluster=cluster)
-    )
+    way = ExecutionOptions(usable_cores(), cluster=cluster)
+    failures = unpack(archive, out or Path(archive.stem), verify, Screen(quiet), way, agents)
     return FAULT if failures else DONE

@@ -55,7 +55,7 @@ RUN_ROW = np.dtype(
         ],
     )
 )
-VOTE_ROW = np.dtype((np.record, [("choice", "i8"), ("probability", "f8")]))
+VOTE_ROW = np.dtype((np.record, [("choice", "i8"), ("probability", "f8"), ("own_motive", "f8"), ("chosen_by", "i8")]))
 DEPLOYMENTS_KEPT = 24
 """Maximum deployments stored per run. Further ones are counted in `lost_deployments`."""
 DEALS_KEPT = 96
@@ -107,6 +107,17 @@ def harvest(runs: int, years: int, states: int, rulings: int) -> Harvest:
         np.zeros((runs, DEALS_KEPT), record(DEALS)),
         np.zeros((runs, DEALS_KEPT, 2), record(PROMISES)),
     )
+
+
+def with_room(found: Harvest, rulings: int) -> Harvest:
+    """Return the result buffers with capacity for `rulings` rulings."""
+    more = harvest(1, found.years.shape[1], found.seats.shape[2], rulings)
+    filled = found.rulings.shape[0]
+    more.rulings[:filled] = found.rulings
+    more.ruling_runs[:filled] = found.ruling_runs
+    more.votes[:filled] = found.votes
+    kept = (found.runs, found.years, found.seats, found.deployments)
+    return Harvest(*kept, more.rulings, more.ruling_runs, more.votes, found.deals, found.promises)
 
 
 @rule
@@ -173,6 +184,8 @@ def drain_rulings(world, harvested, number, filled):
         for state in range(world.states.shape[0]):
             harvested.votes[filled, state].choice = world.ruling_votes[source, state].choice
             harvested.votes[filled, state].probability = world.ruling_votes[source, state].probability
+            harvested.votes[filled, state].own_motive = world.ruling_votes[source, state].own_motive
+            harvested.votes[filled, state].chosen_by = world.ruling_votes[source, state].chosen_by
         filled += 1
         harvested.runs[number].rulings += 1
         now.rulings_drained += 1
@@ -217,6 +230,21 @@ def record_statistics(world, harvested, number):
 
 
 @entry
+def collect(world: World, harvested: Harvest, number: int, filled: int) -> int:
+    """Drain a run's deals, events and rulings into the results. Return the filled ruling rows, or -1 if they ran out."""
+    record_deals(world, harvested, number)
+    drain_chronicle(world, harvested.deployments[number], harvested.runs[number])
+    return drain_rulings(world, harvested, number, filled)
+
+
+@entry
+def collect_final(world: World, setting: Setting, harvested: Harvest, readings: Reals, number: int) -> None:
+    """Store the statistics and readings of a run that has ended."""
+    record_statistics(world, harvested, number)
+    readings_now(world, setting, readings)
+
+
+@entry
 def simulate_run(world: World, setting: Setting, harvested: Harvest, readings: Reals, number: int, filled: int) -> int:
     """Simulate a run to its last day and store its results, draining the ring buffers whenever they fill.
 
@@ -235,13 +263,10 @@ def simulate_run(world: World, setting: Setting, harvested: Harvest, readings: R
         begin(world, setting)
     while why == TO_BE_DRAINED or (why == AT_THE_DAY and now.day <= now.last_day):
         why = simulate_until(world, setting, min(now.day + DEALS_READ_DAYS, now.last_day + 1), OF_NOBODY)
-        record_deals(world, harvested, number)
-        drain_chronicle(world, harvested.deployments[number], harvested.runs[number])
-        filled = drain_rulings(world, harvested, number, filled)
+        filled = collect(world, harvested, number, filled)
         if filled < 0:
             return -1
-    record_statistics(world, harvested, number)
-    readings_now(world, setting, readings)
+    collect_final(world, setting, harvested, readings, number)
     return filled
 
 

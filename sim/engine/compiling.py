@@ -15,7 +15,7 @@ from sim.compiler.decorators import PLAIN, USUAL, Entry
 from sim.compiler.digests import named
 from sim.compiler.registry import RULES, Rule
 from sim.compiler.sources import PACKAGE
-from sim.engine import batch_loop, branches, crisis_rollouts, day, motions, risks
+from sim.engine import batch_loop, branches, crisis_rollouts, day, look_ahead, motions, risks
 from sim.orders import edits, initiatives, prices
 from sim.theatre import order_preview, outlook
 from sim.utils.gc_control import others_freeze
@@ -32,6 +32,7 @@ ENTRY_MODULES = (
     risks,
     day,
     batch_loop,
+    look_ahead,
     edits,
     prices,
     initiatives,

@@ -9,6 +9,7 @@ from sim.compiler.tables import WORDS
 from sim.world.fields import Table
 from sim.world.layout import SETTING, WORLD, Setting, World
 from sim.world.tables.history import SPARE
+from sim.world.tables.questions import COPY
 
 TARGET = Path(sim.world.__file__).with_name("row_types.py")
 FAMILIES = {World.__name__: WORLD, Setting.__name__: SETTING}
@@ -40,7 +41,7 @@ class Rows(Protocol[Index, Item]):
 def row_name(table: str) -> str:
     """Return the name of a table's row type: `CrisisRow` for `crises`, `TheatreSideRow` for `theatre_sides`."""
     plural, singular = next((pair for pair in PLURAL_ENDINGS if table.endswith(pair[0])), ("", ""))
-    return (table.removeprefix(SPARE).removesuffix(plural) + singular).title().replace("_", "") + "Row"
+    return (table.removeprefix(SPARE).removeprefix(COPY).removesuffix(plural) + singular).title().replace("_", "") + "Row"
 
 
 def _row_class(family: str, table: Table) -> Iterator[str]:
@@ -75,7 +76,7 @@ def module_source(families: Mapping[str, Sequence[Table]] = FAMILIES) -> str:
     parts, owners = [HEADER], {}
     for family, tables in families.items():
         for table in tables:
-            if table.name.startswith(SPARE):  # it has the rows of the table that it is named after
+            if table.name.startswith((SPARE, COPY)):  # it has the rows of the table that it is named after
                 continue
             name = row_name(table.name)
             if name in owners:

@@ -8,14 +8,17 @@ from datetime import date
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from sim.batch.agent_records import stored_agents
 from sim.batch.cluster import cluster_at
 from sim.batch.folder import Folder
 from sim.batch.planning import plan_batch
 from sim.batch.request import Request, sampled_inputs, seed_span
 from sim.batch.runner import Batch
 from sim.engine.compiling import compile_pieces, has_pieces
+from sim.experiments.agents import Agents, with_agents
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, RunOptions, day_within, partition_name, share_of, uncertainty
+from sim.experiments.processes import local_processes
 from sim.hindcast.questions import RECORD, history_with, read_occasions, record_beside, record_of
 from sim.history.replay_record import as_recorded, recorded_options
 from sim.scenario.build import Start
@@ -53,13 +56,15 @@ def follow_record(start: Start, world: str, since: str, record: Path | None = No
     return as_recorded(start, history_with(world, read_occasions(record or record_of(world))), day)
 
 
-def plan(world: str, overrides: Iterable[str], options: RunOptions, display: Display) -> PlannedBatch:
-    """Return the batch of a scenario, given by id or path. Raises ScenarioError, and as `follow_record` does."""
+def plan(world: str, overrides: Iterable[str], options: RunOptions, display: Display, agents: Agents = None) -> PlannedBatch:
+    """Return the batch of a scenario, given by id or path. Raises ScenarioError, and as `follow_record` and `with_agents` do."""
     loaded = load_scenario(world, overrides, display)
     start, request = plan_batch(
         loaded, runs=options.runs, seed=options.seed, crises=options.crises, uncertain=options.uncertain, series=options.series
     )
-    return with_record(PlannedBatch(start, request), world, options.since)
+    start, request = with_record(PlannedBatch(start, request), world, options.since)
+    start, records = with_agents(start, agents)
+    return PlannedBatch(start, replace(request, agents=records))
 
 
 def with_record(batch: PlannedBatch, world: str, since: str | None) -> PlannedBatch:
@@ -74,20 +79,28 @@ def with_record(batch: PlannedBatch, world: str, since: str | None) -> PlannedBa
 
 
 def plan_again(asked: Mapping[str, Any], world: str | None = None, display: Display | None = None) -> PlannedBatch:
-    """Rebuild the batch of existing results from their metadata. `world` locates a scenario that is not shipped."""
+    """Rebuild the batch of existing results from their metadata. `world` locates a scenario that is not shipped.
+
+    The request keeps the record of any agents, but their code is not loaded, so the initial state has none.
+    """
     seeds, uncertain = asked["seeds"], uncertainty(sampled_inputs(asked))
     since = asked.get("as_recorded_until")
     options = RunOptions(seed_span(seeds), seeds["first"], asked["crises"], uncertain, asked["series"], since)
-    return plan(world or asked["scenario"]["id"], asked["overrides"], options, display or Display())
+    start, request = plan(world or asked["scenario"]["id"], asked["overrides"], options, display or Display())
+    return PlannedBatch(start, replace(request, agents=stored_agents(asked)))
 
 
 @contextmanager
-def connected(way: ExecutionOptions) -> Iterator[ExecutionOptions]:
-    """Provide the options with the workers of their cluster, if they name one. Raises BatchError if it does not answer."""
-    if way.cluster is None or way.workers is not None:
+def connected(way: ExecutionOptions, has_agents: bool = False) -> Iterator[ExecutionOptions]:
+    """Provide the options with the workers of their cluster, or with local processes for runs with agents.
+
+    Raises:
+        BatchError: The cluster does not answer.
+    """
+    if way.workers is not None or (way.cluster is None and not has_agents):
         yield way
         return
-    with cluster_at(way.cluster) as workers:
+    with local_processes(way.jobs) if way.cluster is None else cluster_at(way.cluster) as workers:
         yield way._replace(workers=workers)
 
 
@@ -104,7 +117,8 @@ def run_batch(start: Start, request: Request, path: Path, screen: Display, way: 
         folder.remove_shards()
         screen.note(f"{path}: already complete, nothing to do")
         return finished
-    with connected(way) as ready, _opened(folder, request.runs, screen, way), screen.batch_listener() as listener:
+    workers = connected(way, start.agents is not None)
+    with workers as ready, _opened(folder, request.runs, screen, way), screen.batch_listener() as listener:
         return Batch(start, request, folder, listener, ready.workers).perform(way.jobs, way.chunk)
 
 
@@ -123,7 +137,8 @@ def run_partition(batch: PlannedBatch, path: Path, out: Path, display: Display, 
 def simulate_range(batch: PlannedBatch, path: Path, share: tuple[int, int], display: Display, way: ExecutionOptions) -> None:
     """Simulate the inclusive range of runs `share` into the folder `path`, without assembling. Raises as `run_batch` does."""
     folder, runs = Folder(path, batch.request), share[1] - share[0] + 1
-    with connected(way) as ready, _opened(folder, runs, display, way), display.batch_listener() as listener:
+    workers = connected(way, batch.start.agents is not None)
+    with workers as ready, _opened(folder, runs, display, way), display.batch_listener() as listener:
         Batch(*batch, folder, listener, ready.workers).simulate(way.jobs, way.chunk, share)
 
 

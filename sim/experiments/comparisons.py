@@ -10,6 +10,7 @@ from sim.batch.compare import STORIES_DATA, STORIES_TABLES, compare_folders
 from sim.batch.layout import CARD
 from sim.batch.render import rules_warning
 from sim.batch.request import FORMAT, json_text
+from sim.experiments.agents import Agents, entries_of
 from sim.experiments.batches import PlannedBatch, connected, plan, run_batch, run_partition
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, check_range
@@ -40,6 +41,8 @@ class ComparisonRequest:
     partings: int = PARTINGS
     """The number of seeds that are searched for the first divergence."""
     factorial: bool = False
+    agents: Agents = None
+    """The user's agents. A letter restricts an entry to one scenario, as for overrides."""
 
     def __post_init__(self) -> None:
         if len(self.worlds) < 2:
@@ -52,6 +55,14 @@ class ComparisonRequest:
         for match in map(FOR_ONE.fullmatch, self.overrides):
             if match and match[1] not in LETTERS[: len(self.worlds)]:
                 raise OptionError(f"there is no scenario {match[1]}: {len(self.worlds)} are named", "--set")
+        for entry in entries_of(self.agents, with_sides=True):
+            if entry.side not in ("", *LETTERS[: len(self.worlds)]):
+                raise OptionError(f"there is no scenario {entry.side}: {len(self.worlds)} are named", "--agents")
+
+    def agents_of(self, index: int) -> Agents:
+        """Return the agents of one scenario."""
+        entries = entries_of(self.agents, with_sides=True)
+        return [entry._replace(side="") for entry in entries if entry.side in ("", LETTERS[index])]
 
     def overrides_of(self, index: int) -> list[str]:
         """Return the overrides of one scenario, without their letter."""
@@ -88,14 +99,17 @@ def run_comparison(request: ComparisonRequest, out: Path, display: Display, way:
     """
     finished = [Path(world) for world in request.worlds if (Path(world) / CARD).is_file()]
     if finished:
-        if len(finished) < len(request.worlds) or request.overrides:
-            message = f"{finished[0]} holds finished results: compare such folders with each other, without --set"
+        if len(finished) < len(request.worlds) or request.overrides or request.agents:
+            message = f"{finished[0]} holds finished results: compare such folders with each other, without --set or --agents"
             raise OptionError(message, "SCENARIO...")
         if way.shard or request.options != RunOptions(request.options.runs, request.options.seed):
             options = "--shard, --crises, --uncertain, --series and --from"
             raise OptionError(f"{finished[0]} holds finished results, to which {options} do not apply", "SCENARIO...")
         return finish_comparison(out, _named(finished), {}, range(0), request.factorial, display)
-    planned = [plan(world, request.overrides_of(index), request.options, display) for index, world in enumerate(request.worlds)]
+    planned = [
+        plan(world, request.overrides_of(index), request.options, display, request.agents_of(index))
+        for index, world in enumerate(request.worlds)
+    ]
     batches = dict(zip(unique_names([batch.request.scenario for batch in planned]), planned, strict=True))
     if run_batches(batches, out, request.partings, request.factorial, display, way) is None:
         return None

@@ -55,7 +55,7 @@ def merge(folder: Path, target: Path, world: str | None, display: Display) -> di
 def _merge_batch(
     folder: Path, target: Path, world: str | None, display: Display, command: str = "article4 batch"
 ) -> tuple[dict[str, Any], Start | None]:
-    """Return the summary and, unless another version simulated the runs, the initial state.
+    """Return the summary and, unless the runs needed another version or the user's agents, the initial state.
 
     If runs are missing, the error tells the user to run `command` again.
     """
@@ -81,7 +81,7 @@ def _merge_batch(
             raise BatchError(missing(gaps, request.runs, shares, command))
     summary = run_batch(start, request, target, display, ExecutionOptions(usable_cores()))
     display.note(f"{target}: {len(shares)} partitions merged; the folders shard-* are no longer needed")
-    return summary, start
+    return summary, None if request.agents else start
 
 
 def _planned(share: Path, asked: dict[str, Any], world: str | None, display: Display) -> PlannedBatch:

@@ -5,9 +5,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
+from sim.batch.agent_records import as_unpacked, source_folder, stored_agents
 from sim.batch.compare import COMPARISON_DATA
 from sim.batch.metadata_reader import has_current_rules, read_json, rules_label
 from sim.batch.request import differences
+from sim.experiments.agents import Agents, matching, with_agents
 from sim.experiments.batches import load_scenario, plan_again, run_batch
 from sim.experiments.comparisons import finish_comparison
 from sim.experiments.display import Display
@@ -35,8 +37,10 @@ def pack(folder: Path, target: Path | None, worlds: Mapping[str, str], display: 
     return target
 
 
-def unpack(file: Path, folder: Path, verify: bool, display: Display, way: ExecutionOptions) -> list[str]:
+def unpack(file: Path, folder: Path, verify: bool, display: Display, way: ExecutionOptions, agents: Agents = None) -> list[str]:
     """Extract an archive into a new folder and, with `verify`, simulate all of it again.
+
+    The source of any agents is written to `agents/` in that folder and is not run. `agents` names the classes to verify with.
 
     Returns:
         One message for each result that was not reproduced.
@@ -47,10 +51,14 @@ def unpack(file: Path, folder: Path, verify: bool, display: Display, way: Execut
     batches = archive.unpack(file, folder)
     sweeps = archived_sweeps(folder)
     display.note(f"{folder}: {contents_label([one.origin for one in (*batches, *sweeps)], len(sweeps))}")
+    for record in (record for one in (*batches, *sweeps) for record in stored_agents(one.card)):
+        (folder / source_folder(record)).mkdir(parents=True, exist_ok=True)
+        for name, text in record.get("sources", {}).items():
+            (folder / source_folder(record) / name).write_bytes(text.encode(errors="replace"))
     if not verify:
         return []
     with tempfile.TemporaryDirectory(prefix="article4-") as temporary:
-        check = _Verification(Path(temporary), display, way)
+        check = _Verification(Path(temporary), display, way, agents, folder)
         for batch in batches:
             check.batch(batch)
         check.comparison(folder / RESULTS)
@@ -62,7 +70,8 @@ def unpack(file: Path, folder: Path, verify: bool, display: Display, way: Execut
 class _Verification:
     """Repeats archived results in a scratch folder and collects those that differ."""
 
-    def __init__(self, scratch: Path, display: Display, way: ExecutionOptions) -> None:
+    def __init__(self, scratch: Path, display: Display, way: ExecutionOptions, agents: Agents, folder: Path) -> None:
+        self._agents, self._folder = agents, folder
         self._scratch, self._display, self._way = scratch, display, way
         self._starts: dict[str, Start] = {}
         self._cards: dict[str, Mapping] = {}
@@ -73,6 +82,7 @@ class _Verification:
         if not self._can_repeat(name, packed):
             return
         start, request = plan_again(rerun_request(card, packed.origin), str(packed.world), self._display)
+        start = self._with_agents(start, card)
         changes = [*differences(card["scenario"], request.asked()["scenario"], "scenario")]
         if changes and has_current_rules(card):
             self._display.warn("\n  ".join([f"{name}: the settings differ on this machine:", *changes]))
@@ -103,16 +113,26 @@ class _Verification:
             self._fail(f"{name}: cannot be verified, its format does not record all options ({rules_label(card)})")
             return
         loaded = {world: load_scenario(path, (), self._display) for world, path in packed.worlds.items()}
-        starts = {world: build(scenario, crises=options["crises"]) for world, scenario in loaded.items()}
+        starts = {world: self._with_agents(build(one, crises=options["crises"]), card) for world, one in loaded.items()}
         plan = replace(plan_of(card), worlds={world: start.digest for world, start in starts.items()})
         again = self._scratch / "sweeps" / packed.name
         run_sweep(PlannedSweep(plan, starts, options), again, self._display, self._way)
         work = f"{name}: {len(starts) * len(plan.points) * plan.runs:,} runs simulated again"
         self._conclude(work, differing_sweep_files(packed.folder, again), "its runs, points and findings")
 
+    def _with_agents(self, start: Start, card: Mapping) -> Start:
+        return with_agents(start, matching(stored_agents(card), self._agents))[0]
+
     def _can_repeat(self, name: str, packed: ArchivedBatch | ArchivedSweep) -> bool:
         if packed.origin is Origin.missing:
             self._fail(f"{name}: cannot be verified, it was {NOTES[Origin.missing]}")
+            return False
+        if matching(stored_agents(packed.card), self._agents) is None:
+            named = " ".join(f"--agents {self._folder / one['name']}" for one in stored_agents(as_unpacked(packed.card)))
+            self._fail(
+                f"{name}: not verified, because it needs the user's own agents. Read their source; if you trust it, "
+                f"unpack again into another folder with --verify {named}"
+            )
             return False
         if not has_current_rules(packed.card):
             self._display.warn(

@@ -13,6 +13,7 @@ from sim.batch.measures import scenario_endings
 from sim.batch.request import FORMAT, json_text
 from sim.batch.scenario_copy import flat_scenario
 from sim.batch.statistics import STATISTICS
+from sim.experiments.agents import Agents, with_agents
 from sim.experiments.batches import connected, load_scenario
 from sim.experiments.display import Display
 from sim.experiments.options import (
@@ -50,6 +51,7 @@ class SweepRequest:
     outcomes: tuple[str, ...] = ()
     overrides: tuple[str, ...] = ()
     crises: str = "scripted"
+    agents: Agents = None
 
     def __post_init__(self) -> None:
         if not self.worlds:
@@ -83,13 +85,14 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         if any(override.partition("=")[0].strip() == f"parameters.{factor.name}" for factor in factors):
             display.warn(f"warning: {override} has no effect, because the sweep varies that parameter")
     titles = {statistic.name: statistic.meaning for statistic in STATISTICS}
-    starts, texts, last, too_late = {}, {}, None, set()
+    starts, texts, last, too_late, records = {}, {}, None, set(), ()
     for world in request.worlds:
         loaded = load_scenario(world, request.overrides, display)
         name = loaded.scenario.id
         if name in starts:
             raise OptionError(f"two scenarios have the id {name}", "SCENARIO...")
-        starts[name], texts[name] = build(loaded, crises=request.crises), flat_scenario(loaded)
+        starts[name], records = with_agents(build(loaded, crises=request.crises), request.agents)
+        texts[name] = flat_scenario(loaded)
         last = None if request.until is None else day_within(request.until, "--until", starts[name])
         titles |= {measure.name: measure.meaning for measure in reached_measures(starts[name], last)}
         titles |= {one.column: f"Ending: {one.meaning}" for one in scenario_endings(loaded.scenario, starts[name].names)}
@@ -102,7 +105,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
     options = {"format": FORMAT, "worlds": request.worlds, "table": request.table and str(request.table), "titles": titles}
     options |= {name: getattr(request, name) for name in ("vary", "points", "outcomes", "overrides", "crises")}
     return PlannedSweep(
-        SweepPlan(digests, design, tuple(factors), values, request.runs, request.seed, last, texts), starts, options
+        SweepPlan(digests, design, tuple(factors), values, request.runs, request.seed, last, texts, records), starts, options
     )
 
 
@@ -137,7 +140,7 @@ def run_sweep(planned: PlannedSweep, out: Path, display: Display, way: Execution
     count = len(planned.plan.points)
     first, last = (0, count - 1) if way.shard is None else share_of(count, way.shard, "point")
     folder = out if way.shard is None else out / partition_name(way.shard)
-    with connected(way) as ready:
+    with connected(way, bool(planned.plan.agents)) as ready:
         sweep = open_sweep(planned, folder, display, way.fresh)
         if ready.workers is None:
             display.compile()

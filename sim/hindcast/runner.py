@@ -7,6 +7,7 @@ from datetime import date
 import numpy as np
 
 from sim.hindcast import baselines
+from sim.hindcast.agent_forecasts import AgentHindcast
 from sim.hindcast.conditional_forecasts import Forecast, ForecastOrigin, Progress, facts_of, forecast_origins, forecasts
 from sim.hindcast.conflict_outcomes import BASE_RATE, FROM_THE_EVE, Fight, ends_scored, fights_of
 from sim.hindcast.hindsight import has_hindsight, without_hindsight
@@ -50,6 +51,8 @@ class Hindcast:
     """Reliability bins of the simulation's appeal forecasts from the forecast origin."""
     bands: tuple[ReliabilityBin, ...]
     """Reliability bins of the response forecasts. Each pair of question and possible response is one observation."""
+    agents: AgentHindcast | None = None
+    """How the user's agents forecast the same crises."""
 
 
 def hindcast(

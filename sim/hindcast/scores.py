@@ -63,12 +63,17 @@ def scored(
         ranks: False to omit the AUC, for a forecaster that gives every question the same forecast.
     """
     whole = chances / chances.sum(axis=1, keepdims=True)
-    log = -np.log(np.maximum(whole[np.arange(len(outcomes)), outcomes], FLOOR))
-    brier = ((whole - np.eye(whole.shape[1])[outcomes]) ** 2).sum(axis=1)
+    log, brier = losses(whole, outcomes)
     hit = (whole.argmax(axis=1) == outcomes).astype(float)
     times = bootstrap_counts(groups)
     ranked = ranking(whole[:, list(yes)].sum(axis=1), np.isin(outcomes, list(yes)), times) if ranks else NOTHING
     return Scores(name, mean(log, times), mean(brier, times), mean(hit, times), ranked)
+
+
+def losses(chances: np.ndarray, outcomes: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+    """Return the log score and the Brier score of each question. The arguments are those of `scored`."""
+    log = -np.log(np.maximum(chances[np.arange(len(outcomes)), outcomes], FLOOR))
+    return log, ((chances - np.eye(chances.shape[1])[outcomes]) ** 2).sum(axis=1)
 
 
 def bootstrap_counts(groups: Sequence[str]) -> np.ndarray:

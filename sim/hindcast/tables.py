@@ -8,6 +8,7 @@ from typing import Any
 import numpy as np
 
 from sim.batch.intervals import Estimate
+from sim.hindcast.agent_forecasts import AgentHindcast
 from sim.hindcast.alliances import RARE, AllianceHindcast
 from sim.hindcast.conflict_outcomes import LONGEST, Fight
 from sim.hindcast.members import STEP, Membership
@@ -42,7 +43,8 @@ LABELS = {
 
 def blocks(found: Hindcast) -> list[Block]:
     """Return all tables of a hindcast, with the scores first."""
-    made = [scores_block("How the organisation responded", found.answers)] if found.answers else []
+    made = [agents_block(found.agents)] if found.agents else []
+    made += [scores_block("How the organisation responded", found.answers)] if found.answers else []
     if found.appeals:
         note = "Where the target had an organisation to turn to; scores as above."
         made.append(scores_block("Whether the target asked for help", found.appeals, note))
@@ -66,6 +68,25 @@ def blocks(found: Hindcast) -> list[Block]:
     if found.bands_of_appeals:
         made.append(bands_block("Reliability of appeal forecasts", found.bands_of_appeals))
     return [*made, questions_block(found), sizes_block(found)] if found.answers else made
+
+
+def agents_block(found: AgentHindcast) -> Block:
+    """Return the paired comparison of the user's agents with the built-in judgement."""
+    rows = [
+        (one.question, one.score, str(one.change.n), fixed(one.built_in, 3), fixed(one.own, 3), _change(one.change), one.verdict)
+        for one in found.comparisons
+    ]
+    note = (
+        f"{found.label} against the built-in judgement, from each forecast origin, with the same seeds. Lower scores are better; "
+        "the interval of the difference is over crises. Only responses and appeals are forecast with your agents: the tables "
+        "below show them in the row that has their name, and the built-in judgement everywhere else."
+    )
+    head = ("question", "score", "crises", "built-in", "yours", "difference", "yours is")
+    return Block("Do your agents forecast better?", note, head, rows, texts=(0, 1, 6))
+
+
+def _change(change: Estimate) -> str:
+    return f"{change.value:+z.3f} ({change.low:+z.3f} to {change.high:+z.3f})"
 
 
 def alliance_blocks(found: AllianceHindcast) -> list[Block]:
@@ -225,6 +246,7 @@ def as_values(found: Hindcast) -> dict[str, Any]:
         for one in found.forecasts
     ]
     return {
+        **({"agents": found.agents.as_values()} if found.agents else {}),
         "questions": questions,
         "answers": [scores_as_values(one) for one in found.answers],
         "appeals": [scores_as_values(one) for one in found.appeals],

@@ -9,6 +9,7 @@ from sim.judgement.membership import judge_invitation, judge_renewal
 from sim.judgement.pledges import SURELY, pledge
 from sim.judgement.vote import judge_vote, leader_leaning
 from sim.vocab import kinds
+from sim.world.consultation import begin_decision, end_question, note_chance
 from sim.world.pools import crisis_slot, deployment_slot, proposal_slot
 from sim.world.rng import derive_key
 
@@ -37,7 +38,12 @@ def answer_due(world, setting):
 def answer_vote(world, setting, question, motion, lead):
     """Evaluate a vote. Its terms are stored even if a player has already chosen."""
     decision = world.decisions[question]
+    is_asked = decision.option < 0 and world.votes[motion, decision.state].choice != kinds.BARRED
+    row = begin_decision(world, question) if is_asked else -1
     choice = judge_vote(world, setting, motion, decision.state, lead)
+    if row >= 0:
+        world.question_votes[row] = world.votes[motion, decision.state]
+        end_question(world)
     if decision.option == kinds.YES:
         pledge(world, setting, motion, decision.state, SURELY)
     decision.probability = world.votes[motion, decision.state].probability
@@ -50,7 +56,10 @@ def answer_vote(world, setting, question, motion, lead):
 def answer(world, setting, question):
     """Answer a decision other than a vote."""
     decision = world.decisions[question]
+    if decision.kind == kinds.CHOOSE:
+        return  # the scenario's own weights decide (`sim.script.choices`)
     option, probability = 0, 0.0
+    begin_decision(world, question)
     if decision.kind == kinds.APPEAL:
         crisis = crisis_slot(world, decision.subject)
         if crisis >= 0:
@@ -82,8 +91,9 @@ def answer(world, setting, question):
             world, setting, decision.organisation, state=decision.state, cause=cause, legal=legal
         )
         option = 1 if move == kinds.APPLY else 0
-    elif decision.kind == kinds.CHOOSE:
-        return  # the scenario's own weights decide (`sim.script.choices`)
+    if decision.kind != kinds.APPEAL and decision.kind != kinds.ESCALATE:  # these two record their own chances
+        note_chance(world, kinds.APPLY if decision.kind == kinds.CHANGE_MEMBERSHIP else 1, probability)
+    end_question(world)
     if (decision.legal >> option) & 1 == 0:
         option = lowest_lawful(decision.legal)
     decision.option = option

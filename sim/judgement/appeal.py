@@ -2,9 +2,10 @@
 
 from sim.compiler import entry, rule
 from sim.judgement.terms import is_home_affair, is_internal, is_nonstate, is_troops, is_war, weight_of
-from sim.vocab import kinds
+from sim.vocab import kinds, questions
 from sim.vocab.arithmetic import clamp, logistic, ratio
 from sim.vocab.theatre import HOLDER, LAND
+from sim.world.consultation import note_chance, noted
 from sim.world.queries import in_force, is_member, member_count
 from sim.world.rng import L_APPEAL, derive_key, random_uniform
 from sim.world.row_types import CrisisRow, SettingRows, TheatreRow, WorldRows
@@ -32,29 +33,32 @@ def appeal_utility(world: WorldRows, setting: SettingRows, crisis: int) -> float
     record = world.crises[crisis]
     state = world.states[record.target]
     organisation = record.organisation
-    utility = p.appeal_habit + p.appeal_need * (record.intensity - 0.5 * state.stability)
+    utility = noted(world, questions.HABIT, p.appeal_habit)
+    utility += noted(world, questions.NEED, p.appeal_need * (record.intensity - 0.5 * state.stability))
     sought = sought_by_target(world, setting, crisis)
     asked = weight_of(setting, kinds.USE_OF_FORCE, sought)
     claim = clamp(ratio(asked, p.weight_material_aid), 0.0, 1.0)  # statements cost no pride and need no legal case
-    utility += p.appeal_modesty * max(0.0, 1.0 - asked)
-    utility += p.appeal_credibility * world.organisations[organisation].credibility
-    utility -= p.appeal_pride * share_of_strength(world, organisation, record.target) * claim
-    utility -= p.appeal_patron * bilateral_support(world, organisation, record.target)
-    utility -= p.appeal_grievance * world.seats[organisation, record.target].grievance
+    utility += noted(world, questions.MODESTY, p.appeal_modesty * max(0.0, 1.0 - asked))
+    utility += noted(world, questions.CREDIBILITY, p.appeal_credibility * world.organisations[organisation].credibility)
+    utility += noted(world, questions.PRIDE, -p.appeal_pride * share_of_strength(world, organisation, record.target) * claim)
+    utility += noted(world, questions.PATRON, -p.appeal_patron * bilateral_support(world, organisation, record.target))
+    utility += noted(world, questions.GRIEVANCE, -p.appeal_grievance * world.seats[organisation, record.target].grievance)
     if record.self_inflicted == 1:
-        utility -= p.appeal_self_inflicted
+        utility += noted(world, questions.SELF_INFLICTED, -p.appeal_self_inflicted)
     if record.treaty_territory == 0:
-        utility -= p.appeal_off_territory * claim
+        utility += noted(world, questions.OFF_TERRITORY, -p.appeal_off_territory * claim)
     if record.aggressor >= 0 and is_member(world, organisation, record.aggressor):
-        utility -= p.appeal_between_members
+        utility += noted(world, questions.BETWEEN_MEMBERS, -p.appeal_between_members)
     if is_internal(record.kind):
-        utility -= p.appeal_closedness * (1.0 - state.democracy) + p.appeal_forsaken * troop_disloyalty(world, record)
-    utility -= p.appeal_confession * confession(record, sought)
+        isolation = p.appeal_closedness * (1.0 - state.democracy) + p.appeal_forsaken * troop_disloyalty(world, record)
+        utility += noted(world, questions.CLOSEDNESS, -isolation)
+    utility += noted(world, questions.CONFESSION, -p.appeal_confession * confession(record, sought))
     if is_nonstate(record.kind):
-        utility += p.appeal_nonstate
+        utility += noted(world, questions.NON_STATE_ENEMY, p.appeal_nonstate)
     if record.treaty_territory == 1:
-        utility += p.appeal_outside * record.external
-    return utility + p.appeal_client * dependence_on_leader(world, organisation, record.target)
+        utility += noted(world, questions.FOREIGN_HAND, p.appeal_outside * record.external)
+    dependence = dependence_on_leader(world, organisation, record.target)
+    return utility + noted(world, questions.DEPENDENCE, p.appeal_client * dependence)
 
 
 @rule
@@ -166,6 +170,6 @@ def judge_appeal(world: WorldRows, setting: SettingRows, crisis: int, legal: int
     probability = logistic(appeal_utility(world, setting, crisis))
     occasion = derive_key(record.occasion, 0, record.appeals)
     u = random_uniform(world.now[0].seed, L_APPEAL, occasion, world.states[record.target].number, 0)
-    if u < probability:
-        return available_instrument(sought_by_target(world, setting, crisis), of_use(record.kind, legal)), probability
-    return kinds.NO_INSTRUMENT, probability
+    instrument = available_instrument(sought_by_target(world, setting, crisis), of_use(record.kind, legal))
+    note_chance(world, instrument, probability)
+    return (instrument if u < probability else kinds.NO_INSTRUMENT), probability

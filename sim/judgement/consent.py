@@ -1,7 +1,9 @@
 """Whether a host admits foreign troops: for a base, for transit, or as a force on its territory."""
 
 from sim.compiler import rule
+from sim.vocab import questions
 from sim.vocab.arithmetic import logistic
+from sim.world.consultation import noted
 from sim.world.queries import at_war_with
 from sim.world.rng import L_CONSENT, derive_key, random_uniform
 
@@ -10,12 +12,13 @@ from sim.world.rng import L_CONSENT, derive_key, random_uniform
 def consent_utility(world, setting, host, guest, need):
     """Return the net utility of consenting, in logits. `need` is the intensity of the host's crisis; 0 for a peacetime base."""
     p = setting.parameters[0]
-    utility = p.consent_habit + p.consent_need * need
+    utility = noted(world, questions.HABIT, p.consent_habit) + noted(world, questions.NEED, p.consent_need * need)
     if guest >= 0 and guest != host:
         pair = world.pairs[host, guest]
-        utility += p.consent_affinity * pair.affinity - p.consent_fear * pair.threat + p.consent_reward * pair.pressure
+        relations = p.consent_affinity * pair.affinity - p.consent_fear * pair.threat + p.consent_reward * pair.pressure
+        utility += noted(world, questions.RELATIONS, relations)
         if at_war_with(world, host, guest):
-            utility -= p.consent_enemy
+            utility += noted(world, questions.ENEMY, -p.consent_enemy)
     return utility
 
 

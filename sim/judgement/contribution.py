@@ -1,8 +1,9 @@
 """Whether a member sends troops to a deployment, and under which caveat."""
 
 from sim.compiler import rule
-from sim.vocab import contingents, deals, kinds
+from sim.vocab import contingents, deals, kinds, questions
 from sim.vocab.arithmetic import logistic
+from sim.world.consultation import noted
 from sim.world.facts import interest_in
 from sim.world.pools import crisis_slot
 from sim.world.promises import pull_to_send
@@ -57,23 +58,26 @@ def contribution_utility(world, setting, force, state):
     seat = world.seats[organisation, state]
     pair = world.pairs[state, deployment.host]
     side = -1.0 if marches_on_its_host(world, force) else 1.0
-    utility = p.contribute_habit + p.contribute_solidarity * pair.affinity * side
+    utility = noted(world, questions.HABIT, p.contribute_habit)
+    utility += noted(world, questions.SOLIDARITY, p.contribute_solidarity * pair.affinity * side)
     burden = 1.0 - p.contribute_lifted if world.contingents[force, state].lifter >= 0 else 1.0
-    utility -= burden * p.contribute_distance * setting.roads[state, deployment.host].distance / p.distance_scale
-    utility -= p.contribute_overstretch * world.states[state].engaged
-    utility += p.contribute_opinion * (seat.opinion - 0.5)
-    utility -= p.contribute_grievance * max(pair.grievance * side, seat.grievance)
+    distance = -burden * p.contribute_distance * setting.roads[state, deployment.host].distance / p.distance_scale
+    utility += noted(world, questions.DISTANCE, distance)
+    utility += noted(world, questions.OVERSTRETCH, -p.contribute_overstretch * world.states[state].engaged)
+    utility += noted(world, questions.OPINION, p.contribute_opinion * (seat.opinion - 0.5))
+    utility += noted(world, questions.GRIEVANCE, -p.contribute_grievance * max(pair.grievance * side, seat.grievance))
     if state == leading:
-        utility += p.contribute_leading
+        utility += noted(world, questions.LEADERSHIP, p.contribute_leading)
     elif is_unled(world, force):
-        utility -= p.contribute_unled
+        utility += noted(world, questions.LEADERSHIP, -p.contribute_unled)
     elif leading >= 0:
-        utility += p.contribute_dependence * world.pairs[state, leading].dependence
-    utility -= p.contribute_enemy * enemy_beside(world, force, state)
-    utility += interest_in(world, state, deals.SEND, deployment.host) + interest_in(world, state, deals.SEND, state)
+        utility += noted(world, questions.DEPENDENCE, p.contribute_dependence * world.pairs[state, leading].dependence)
+    utility += noted(world, questions.ENEMY, -p.contribute_enemy * enemy_beside(world, force, state))
+    interest = interest_in(world, state, deals.SEND, deployment.host) + interest_in(world, state, deals.SEND, state)
+    utility += noted(world, questions.INTEREST, interest)
     if seat.case_by_case == 1:
-        utility -= p.contribute_case_by_case
-    return utility + pull_to_send(world, setting, state, force)
+        utility += noted(world, questions.CASE_BY_CASE, -p.contribute_case_by_case)
+    return utility + noted(world, questions.PROMISES, pull_to_send(world, setting, state, force))
 
 
 @rule

@@ -1,8 +1,9 @@
 """Whether an aggressor escalates, holds or stands down."""
 
 from sim.compiler import rule
-from sim.vocab import kinds
+from sim.vocab import kinds, questions
 from sim.vocab.arithmetic import clamp, log, logistic
+from sim.world.consultation import note_chance, noted
 from sim.world.queries import appeal_organisation, strength
 from sim.world.rng import L_ESCALATION, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
@@ -23,17 +24,20 @@ def escalation_utility(world: WorldRows, setting: SettingRows, crisis: int) -> f
     record = world.crises[crisis]
     aggressor, target = record.aggressor, record.target
     forces = log((1.0 + strength(world, aggressor)) / (1.0 + strength(world, target)))
-    utility = p.escalate_habit + p.escalate_boldness * world.states[aggressor].boldness
-    utility += p.escalate_strength * clamp(forces, -2.0, 2.0)
-    utility += p.escalate_grievance * world.pairs[aggressor, target].grievance
-    utility -= p.escalate_dependence * world.pairs[aggressor, target].dependence
+    utility = noted(world, questions.HABIT, p.escalate_habit)
+    utility += noted(world, questions.BOLDNESS, p.escalate_boldness * world.states[aggressor].boldness)
+    utility += noted(world, questions.STRENGTH, p.escalate_strength * clamp(forces, -2.0, 2.0))
+    utility += noted(world, questions.GRIEVANCE, p.escalate_grievance * world.pairs[aggressor, target].grievance)
+    utility += noted(world, questions.DEPENDENCE, -p.escalate_dependence * world.pairs[aggressor, target].dependence)
     organisation = appeal_organisation(world, target)
     if organisation >= 0:
         news = world.theatres[record.theatre].surprise if record.theatre >= 0 else 0.0  # troops were granted, or refused
-        utility -= p.escalate_deterrence * clamp(deterrence(world, setting, organisation) + news, 0.0, 1.0)
+        deterred = p.escalate_deterrence * clamp(deterrence(world, setting, organisation) + news, 0.0, 1.0)
+        utility += noted(world, questions.DETERRENCE, -deterred)
         leading = world.organisations[organisation].leading
         if leading >= 0 and leading != aggressor:
-            utility -= p.escalate_dependence * world.pairs[aggressor, leading].dependence
+            dependence_on_leader = -p.escalate_dependence * world.pairs[aggressor, leading].dependence
+            utility += noted(world, questions.DEPENDENCE_ON_LEADER, dependence_on_leader)
     return utility
 
 
@@ -46,8 +50,11 @@ def judge_escalation(world: WorldRows, setting: SettingRows, crisis: int, step: 
     u = random_uniform(
         world.now[0].seed, L_ESCALATION, derive_key(record.occasion, 1, step), world.states[record.aggressor].number, 0
     )
+    at_least_hold = logistic(utility + setting.parameters[0].escalate_hold_band)
+    note_chance(world, kinds.DO_ESCALATE, probability)
+    note_chance(world, kinds.HOLD, at_least_hold - probability)
     if u < probability:
         return kinds.DO_ESCALATE, probability
-    if u < logistic(utility + setting.parameters[0].escalate_hold_band):
+    if u < at_least_hold:
         return kinds.HOLD, probability
     return kinds.STAND_DOWN, probability

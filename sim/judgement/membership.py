@@ -2,9 +2,10 @@
 
 from sim.compiler import entry, rule
 from sim.judgement.terms import is_war, outside_fear
-from sim.vocab import deals, kinds
+from sim.vocab import deals, kinds, questions
 from sim.vocab.arithmetic import clamp, exp, hazard_probability, log, logistic
 from sim.vocab.calendar import YEARS_IN_WEEK, week_of
+from sim.world.consultation import noted
 from sim.world.facts import interest_in
 from sim.world.layout import Setting, World
 from sim.world.pools import open_decision
@@ -56,19 +57,24 @@ def tie(world, setting, organisation, state):
     group = world.organisations[organisation]
     seat = world.seats[organisation, state]
     leading = group.leading
-    total = p.tie_threat * outside_fear(world, organisation, state) + p.tie_opinion * (seat.opinion - 0.5)
-    total += p.tie_credibility * (group.credibility - 0.5)
-    total -= p.tie_grievance * seat.grievance + p.tie_patron * world.states[state].outside_patron
-    total += pull_to_stay(world, setting, organisation, state)
+    total = noted(world, questions.THREAT, p.tie_threat * outside_fear(world, organisation, state))
+    total += noted(world, questions.OPINION, p.tie_opinion * (seat.opinion - 0.5))
+    total += noted(world, questions.CREDIBILITY, p.tie_credibility * (group.credibility - 0.5))
+    grievance = noted(world, questions.GRIEVANCE, -p.tie_grievance * seat.grievance)
+    total += grievance + noted(world, questions.PATRON, -p.tie_patron * world.states[state].outside_patron)
+    total += noted(world, questions.PROMISES, pull_to_stay(world, setting, organisation, state))
     if organisation == world.now[0].focus:
-        total += interest_in(world, state, deals.MEMBER, state)
+        total += noted(world, questions.INTEREST, interest_in(world, state, deals.MEMBER, state))
     if leading >= 0 and leading != state:
         pair = world.pairs[state, leading]
-        total += p.tie_dependence * clamp(pair.dependence + 0.5 * pair.pressure, 0.0, 1.0) + p.tie_affinity * pair.affinity
-        total -= p.tie_grievance_leading * pair.grievance + p.tie_size * standing(world, setting, state, leading)
+        dependence = p.tie_dependence * clamp(pair.dependence + 0.5 * pair.pressure, 0.0, 1.0)
+        affinity = p.tie_affinity * pair.affinity
+        total += noted(world, questions.DEPENDENCE, dependence) + noted(world, questions.RELATIONS, affinity)
+        rivalry = p.tie_grievance_leading * pair.grievance + p.tie_size * standing(world, setting, state, leading)
+        total += noted(world, questions.RIVALRY_WITH_LEADER, -rivalry)
         if pair.affinity >= p.welcome_affinity and has_base(world, state, leading):
-            total += p.tie_base  # an unwelcome base adds nothing
-        total -= p.tie_enemy_within * enemy_within(world, setting, organisation, state)
+            total += noted(world, questions.BASE, p.tie_base)  # an unwelcome base adds nothing
+        total += noted(world, questions.ENEMY, -p.tie_enemy_within * enemy_within(world, setting, organisation, state))
     return total
 
 
@@ -92,7 +98,8 @@ def judge_renewal(world, setting, organisation, state, cause):
     resolve = p.renew_resolve
     if world.charters[organisation].renewed_by_signature == 0:
         resolve += p.renew_resolve
-    probability = logistic((1.0 + resolve) * (p.renew_habit + tie(world, setting, organisation, state)))
+    habit = noted(world, questions.HABIT, p.renew_habit)
+    probability = logistic((1.0 + resolve) * (habit + tie(world, setting, organisation, state)))
     u = random_uniform(world.now[0].seed, L_RENEWAL, cause, world.states[state].number, 0)
     return (1 if u < probability else 0), probability
 
@@ -352,8 +359,8 @@ def judge_invitation(world: World, setting: Setting, organisation: int, state: i
     p = setting.parameters[0]
     if setting.traits[state].neutral == 1:
         return kinds.STAY, 0.0
-    need = p.invite_need * (1.0 - world.states[state].stability)
-    probability = logistic(tie(world, setting, organisation, state) + need - p.invite_threshold)
+    need = noted(world, questions.NEED, p.invite_need * (1.0 - world.states[state].stability))
+    probability = logistic(tie(world, setting, organisation, state) + need + noted(world, questions.HABIT, -p.invite_threshold))
     u = random_uniform(
         world.now[0].seed, L_MEMBERSHIP, cause, world.states[state].number, world.organisations[organisation].number
     )

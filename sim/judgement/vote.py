@@ -10,6 +10,7 @@ from sim.judgement.beneficiary import concerned, outlay, service
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, logistic
 from sim.world.aid_costs import part_of_bill
+from sim.world.consultation import note_chance
 from sim.world.pools import crisis_slot
 from sim.world.queries import is_boycotting
 from sim.world.rng import L_VOTE, random_uniform
@@ -147,12 +148,12 @@ def may_not_abstain(world: WorldRows, motion: int, voter: int) -> bool:
 
 @rule
 def total(vote: VoteRow) -> float:
-    """Return the sum of a vote's terms, added in the order of `kinds.VOTE_TERMS`."""
+    """Return the sum of a vote's terms, added in the order of `kinds.VOTE_TERMS`, and an agent's own motive."""
     first = vote.term_habit + vote.term_solidarity + vote.term_shared_threat + vote.term_patrons_pull
     second = vote.term_ties_to_aggressor + vote.term_sovereignty + vote.term_cost + vote.term_overstretch
     third = vote.term_opinion + vote.term_legality + vote.term_credibility + vote.term_reciprocity
     fourth = vote.term_prospects + vote.term_entrapment + vote.term_anticipation
-    return first + second + third + fourth + vote.term_interest + vote.term_promises
+    return first + second + third + fourth + vote.term_interest + vote.term_promises + vote.own_motive
 
 
 @rule
@@ -213,6 +214,9 @@ def judge_vote(world: WorldRows, setting: SettingRows, motion: int, voter: int, 
     utility = weigh(world, setting, motion, voter, leaning)
     pledges.pledge(world, setting, motion, voter, vote_uniform(world, motion, voter, PURSE))
     if is_away(world, motion, voter):
+        note_chance(world, kinds.ABSENT, 1.0)
         return kinds.ABSENT
     yes, bearable = odds(world, setting, motion, voter, utility)
+    note_chance(world, kinds.YES, yes)
+    note_chance(world, kinds.ABSTAIN, bearable - yes)
     return choice_at(yes, bearable, vote_uniform(world, motion, voter, HAND))

@@ -7,10 +7,11 @@ from sim.compiler import rule
 from sim.living import coefficients
 from sim.living.deterrence import allies_strength, belief_in_help
 from sim.living.governments import has_conflict
-from sim.vocab import history, kinds
+from sim.vocab import history, kinds, questions
 from sim.vocab.arithmetic import log, logistic, ratio
 from sim.vocab.calendar import DAYS_IN_YEAR
 from sim.world.chronicle import log_event
+from sim.world.consultation import noted
 from sim.world.queries import strength
 from sim.world.row_types import SettingRows, SituationRow, WorldRows
 
@@ -115,6 +116,16 @@ def attack_chance(situation: SituationRow, setting: SettingRows, risk: int) -> f
         return force
     war = answer_to(situation, setting, history.WAR)
     return force * (war if risk == history.WAR else max(war, answer_to(situation, setting, history.CLASH)))
+
+
+@rule
+def note_attack_motives(world: WorldRows, setting: SettingRows) -> None:
+    """Record the assessed attack's motives for using force, and what deters it from war, in the current question."""
+    situation = world.situation[0]
+    noted(world, questions.HABIT, motive_of(situation, setting, history.FORCE, history.HABIT))
+    for term in range(history.REACH, history.DETERRENCE):
+        noted(world, questions.REACH + term - history.REACH, motive_of(situation, setting, history.FORCE, term))
+    noted(world, questions.DETERRENCE, motive_of(situation, setting, history.WAR, history.DETERRENCE))
 
 
 @rule

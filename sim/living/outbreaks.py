@@ -1,8 +1,9 @@
 """Weigh a risk on its day, and open the attack, uprising, rising or coup that comes of it."""
 
-from sim.compiler import rule
+from sim.compiler import rarely_called, rule
 from sim.dynamics.hazards import decay_of, is_running
-from sim.living.attack import answer_to, assess, assess_allies, attack_chance, log_motives
+from sim.living.attack import answer_to, assess, assess_allies, attack_chance, log_motives, note_attack_motives
+from sim.living.borrowed_rows import borrow_rows, return_rows
 from sim.living.deterrence import FOREIGN_HAND_IN_RISING
 from sim.living.governments import chance_at_home, discontent, uprising_chance, usual_defeat_chance
 from sim.living.record import diverge, fidelity, joint_fidelity, reference_year, unrecorded_chance
@@ -10,6 +11,7 @@ from sim.vocab import history, kinds
 from sim.vocab.arithmetic import exp, share
 from sim.vocab.calendar import NEVER, year_of
 from sim.world.chronicle import log_event
+from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance
 from sim.world.disputes import dispute_between
 from sim.world.lasting import shift_affinity_for_good
 from sim.world.pools import open_crisis
@@ -101,14 +103,49 @@ def may_attack(world: WorldRows, setting: SettingRows, attacker: int, target: in
     return world.states[attacker].present == 1 and world.states[target].present == 1 and not at_war_with(world, attacker, target)
 
 
+@rarely_called
+@rule
+def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dispute: int) -> None:
+    """Record an occasion for an attack as a question, with the chances that `gravest_attack` gives its options."""
+    attacker, target, situation = opening.first, opening.second, world.situation[0]
+    borrow_rows(world)
+    assess(world, setting, attacker, target, dispute)
+    assess_allies(world, setting, attacker, target, dispute, covered=0)
+    weight = joint_fidelity(world, setting, attacker, target)
+    reference = setting.pair_reference[attacker, target, reference_year(world, setting)]
+    force = unrecorded_chance(world, weight, attack_chance(situation, setting, history.FORCE), reference.force)
+    war = unrecorded_chance(world, weight, attack_chance(situation, setting, history.WAR), reference.war)
+    clash = max(war, force * answer_to(situation, setting, history.CLASH))
+    legal = 1 << history.NO_RISK
+    for risk in range(history.FORCE, history.WAR + 1):
+        if can_attack(world, setting, attacker, KINDS[risk], intensity_of(world, opening, risk)):
+            legal |= 1 << risk
+    if legal != 1 << history.NO_RISK:
+        begin_question(world, kinds.ATTACK, attacker, 0, whom=target, organisation=-1, legal=legal)
+        note_chance(world, history.WAR, war)
+        note_chance(world, history.CLASH, clash - war)
+        note_chance(world, history.FORCE, max(0.0, force - clash))
+        note_attack_motives(world, setting)
+        end_question(world)
+    return_rows(world)
+
+
 @rule
 def consider_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
-    """Let a computer state decide on an attack. A player's state attacks only where the scenario has it do so."""
+    """Let a computer state decide on an attack. A player's state attacks only where the scenario has it do so.
+
+    A user's agent is asked about each of its disputes, and about any other attack that the built-in judgement would make.
+    """
     attacker, target = opening.first, opening.second
     dispute = dispute_between(world, attacker, target)
     if world.states[attacker].played == 1 or not may_attack(world, setting, attacker, target, dispute):
         return
     risk = gravest_attack(world, setting, opening, dispute)
+    given = advance_answer(world, kinds.ATTACK, attacker, 0, target)
+    if given >= 0:
+        risk = given
+    elif is_consulted(world, attacker, kinds.ATTACK) and (dispute >= 0 or risk != history.NO_RISK):
+        note_attack(world, setting, opening, dispute)
     if risk == history.NO_RISK or not can_attack(world, setting, attacker, KINDS[risk], intensity_of(world, opening, risk)):
         return
     log_motives(world, setting, attacker, target, risk=risk, event=-1)

@@ -6,30 +6,22 @@ raises `OrderRefused` (a ValueError) and changes nothing. References to states a
 status, a decision rule) as names, and flags as bool.
 """
 
-from collections.abc import Sequence
-from difflib import get_close_matches
-from typing import TYPE_CHECKING, Any, Protocol, cast
+from collections.abc import Collection, Sequence
+from typing import ClassVar, NoReturn, Protocol, cast
 
 from sim.mesa.compat import Agent, Model
+from sim.mesa.decisions import Decision
+from sim.mesa.news import CouncilRuling, Offer
 from sim.mesa.old_charter import old_attributes
 from sim.mesa.protocols import ModelView
-from sim.orders.edits import REFERS
+from sim.mesa.records import Crisis
+from sim.mesa.views import VOCABULARY as VOCABULARY
+from sim.mesa.views import View
+from sim.mesa.views import is_flag as is_flag
+from sim.mesa.views import quantity as quantity
+from sim.orders.edits import Refusal
 from sim.vocab import kinds
-from sim.world.fields import Field, Table
 from sim.world.tables.polity import CHARTERS, ORGANISATIONS, PAIRS, PROCEDURES, SEATS, STATES
-
-VOCABULARY = {
-    ("organisations", "kind"): kinds.ORGANISATION_KINDS,
-    ("seats", "status"): kinds.SEAT_STATUSES,
-    ("charters", "other_alliances"): kinds.OTHER_ALLIANCES,
-    ("procedures", "rule"): kinds.DECISION_RULES,
-}
-"""The names of each enumerated field's values, in numeric order."""
-
-
-def is_flag(field: Field) -> bool:
-    """Return whether a field is boolean."""
-    return field.kind == "i8" and field.span == "0..1"
 
 
 class AgentHost(ModelView, Protocol):
@@ -39,84 +31,11 @@ class AgentHost(ModelView, Protocol):
     def states(self) -> "Sequence[State]": ...
 
 
-class View:
-    """Attribute access to one row of a table. A subclass sets `table` and gets one property per field."""
-
-    table: Table
-    model: AgentHost
-    _stored: tuple[str, ...] = ("model",)
-    """The attributes stored on the instance rather than in the world state."""
-
-    if TYPE_CHECKING:  # the generated field properties
-
-        def __getattr__(self, name: str) -> Any: ...
-
-    def __setattr__(self, name: str, value: Any) -> None:
-        """Set an attribute. Raises AttributeError for an unknown one, which the simulation would never read.
-
-        Private names are allowed, and so is any name on a user's subclass.
-        """
-        kind = type(self)
-        if not (hasattr(kind, name) or name in self._stored or name.startswith("_") or kind.__module__ != __name__):
-            writable = [key for key in dir(kind) if getattr(getattr(kind, key), "fset", None)]
-            near = get_close_matches(name, writable, 1)
-            hint = f"did you mean {near[0]!r}?" if near else f"for data of your own, use a private name such as '_{name}'"
-            raise AttributeError(f"{kind.__name__} has no attribute {name!r} to set; {hint}")
-        super().__setattr__(name, value)
-
-    def __init_subclass__(cls, **options: Any) -> None:
-        """Add a property for each field of the subclass's table."""
-        super().__init_subclass__(**options)
-        if "table" in cls.__dict__:
-            for field in cls.table.fields:
-                if field.kind != "u8":
-                    setattr(cls, field.name, quantity(cls.table, field))
-
-    @property
-    def place(self) -> tuple[int, ...]:
-        """The row's index, with one integer per table dimension."""
-        raise NotImplementedError
-
-    @property
-    def row(self) -> tuple[str, ...]:
-        """The row's ids, as the order log records them."""
-        raise NotImplementedError
-
-
-def quantity(table: Table, field: Field) -> property:
-    """Return a property that reads and writes one field of a view's row."""
-    name, names = field.name, VOCABULARY.get((table.name, field.name))
-    target = REFERS.get((table.name, name))
-    flag, whole = is_flag(field), field.kind == "i8"
-
-    def read(view: View) -> Any:
-        value = getattr(view.model.space.world, table.name)[name][view.place]
-        if not whole:
-            return float(value)
-        if names is not None:
-            return names[value]
-        if target is not None:
-            return view.model.at(target, int(value))
-        return bool(value) if flag else int(value)
-
-    def write(view: View, value: Any) -> None:
-        if names is not None and isinstance(value, str):
-            if value not in names:
-                raise ValueError(f"{name} must be one of {', '.join(names)}, not {value!r}")
-            value = names.index(value)
-        elif target is not None:
-            value = -1 if value is None else value.index if isinstance(value, Named) else value
-        view.model.edit(table.name, view.row, name, value)
-
-    unit = f"Unit: {field.unit}. " if field.unit else ""
-    span = f"Range: {field.span}." if field.span else "Any number."
-    return property(read, write, doc=f"{field.meaning[:1].upper()}{field.meaning[1:]}. {unit}{span}")
-
-
 class Named(View, Agent):  # type: ignore[inconsistent-inheritance]
     """An agent with its own table row and a scenario id."""
 
-    _stored = ("model", "index", "unique_id", "pos")  # the last two are Mesa's
+    model: AgentHost  # type: ignore[bad-override]
+    _stored = ("model", "index")  # and whatever the constructor of Mesa's `Agent` sets, which depends on its version
 
     def __init__(self, model: AgentHost, index: int) -> None:
         """Create the agent for row `index` of its table in `model`."""
@@ -143,11 +62,60 @@ class Named(View, Agent):  # type: ignore[inconsistent-inheritance]
         """Its display name."""
         return self.model.names.text(self.table.name, self.index)
 
+    def remove(self) -> NoReturn:
+        """Raise RuntimeError: the simulation would go on with this agent, whatever Mesa's lists say."""
+        raise RuntimeError(
+            f"{self.code} cannot be removed from a running model. To end a membership, set `state.seat().status = 'left'`; to "
+            "end a state, use the scenario effect `dissolve`; to replace its agent, pass `state_class` to the model"
+        )
+
 
 class State(Named):
-    """A state, with its own variables, its relations to other states and its memberships."""
+    """A state, with its own variables, its relations to other states and its memberships.
+
+    Subclass it to decide for states. The model calls `decide`, `motive`, `step` and the `on_` hooks where they are defined, at
+    the start of a day and only while the state exists.
+    """
 
     table = STATES
+    decides: ClassVar[Collection[str] | None] = None
+    """The kinds of decision for which `decide` is called; None for all. Fewer kinds make a run faster."""
+    motive_name: ClassVar[str] = "own motive"
+    """The name of `motive` in explanations and results."""
+    time_limit: ClassVar[float | None] = 60.0
+    """Seconds that one call of a method may take; None for no limit, as in a debugger."""
+    reproducible: ClassVar[bool] = True
+    """Whether a seed determines its choices. Experiments check this, unless it is False."""
+
+    def decide(self, decision: Decision) -> str | None:
+        """Return one of `decision.options`, or None to leave the decision to the built-in judgement."""
+        return None
+
+    def motive(self, decision: Decision) -> float | None:
+        """Return what to add to the built-in motives of a vote, in logits from -100 to 100. Positive values favour yes."""
+        return None
+
+    def on_ruling(self, ruling: CouncilRuling) -> None:
+        """Hear of a ruling of any council, on the morning after it."""
+
+    def on_crisis(self, crisis: Crisis) -> None:
+        """Hear of a new crisis anywhere, on the morning after it began."""
+
+    def on_offer(self, offer: Offer) -> None:
+        """Hear that an offer to or from this state was accepted or refused."""
+
+    def step(self) -> None:
+        """Act at the start of every day. This makes a run far slower than the other methods do."""
+
+    def order(
+        self, kind: str, option: str, subject: int = 0, value: float = 0.0, whom: "State | str | None" = None
+    ) -> Refusal | None:
+        """Take an initiative today, such as `order("membership", "freeze")`, in the organisation in focus or on a motion.
+
+        Arguments, result and errors are those of `AllianceModel.order`.
+        """
+        other = whom.code if isinstance(whom, State) else whom
+        return self.model.order(self.code, kind, subject, option, value, other, self.model.focus.code)
 
     def seat(self, organisation: "Organisation | str | None" = None) -> "Seat":
         """Return the state's membership in an organisation.

@@ -1,16 +1,25 @@
 """The only module that imports Mesa; it hides the differences between Mesa versions.
 
-Mesa takes a second to import and its API changes between 3.3 and 4, so the project uses only these three classes.
+Mesa takes a second to import and its API changes between 3.3 and 4, so the project uses only these four classes.
 """
 
+import math
 import weakref
 from collections import defaultdict
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import count
+from typing import Any
 
 from mesa import Agent, DataCollector, Model
+from mesa.agent import AgentSet
 
-__all__ = ["Agent", "DataCollector", "Model", "count_ids_weakly"]
+__all__ = [
+    "Agent", "AgentSet", "DataCollector", "Model", "clock_of", "count_ids_weakly", "next_scheduled", "restart_clock", "set_clock",
+]  # fmt: skip
+
+FAR = 10**9
+"""A time that no run reaches."""
 
 
 class WeakCounters(weakref.WeakKeyDictionary):
@@ -28,3 +37,40 @@ def count_ids_weakly() -> None:
     strong = getattr(Agent, "_ids", None)
     if isinstance(strong, defaultdict):
         Agent._ids = WeakCounters(strong)  # type: ignore[bad-assignment]
+
+
+def clock_of(model: Any) -> float:
+    """Return Mesa's clock, by which `DataCollector` indexes its rows: `time` from Mesa 3.4 on, `steps` before."""
+    return model.time if hasattr(model, "time") else model.steps
+
+
+def next_scheduled(model: Any) -> int:
+    """Return the time, rounded up, of the next event that the user has scheduled (Mesa 3.5 and later), or `FAR`."""
+    stepping = vars(model).get("_default_schedule")
+    if stepping is None:
+        return FAR
+    times = [event.time for event in model._event_list.peek_ahead(2) if event is not stepping._current_event]
+    return math.ceil(times[0]) if times else FAR
+
+
+def set_clock(model: Any, time: int) -> None:
+    """Move Mesa's clock forward without calling `step`. Scheduled events that fall due are executed."""
+    stepping = vars(model).get("_default_schedule")
+    try:
+        if stepping is not None and time > model.time:
+            stepping.stop()
+            model._advance_time(float(time))
+    finally:
+        restart_clock(model, time)
+
+
+def restart_clock(model: Any, time: int) -> None:
+    """Set Mesa's clock, with the next step one unit later. From Mesa 3.5 on, `step` is itself a recurring event."""
+    if hasattr(model, "steps"):
+        model.steps = time
+    if hasattr(model, "time"):
+        model.time = float(time)
+    if (stepping := vars(model).get("_default_schedule")) is not None:
+        stepping.stop()
+        stepping.schedule = replace(stepping.schedule, start=None)
+        stepping.start()

@@ -2,6 +2,7 @@
 
 from typing import Any, Protocol
 
+from sim.orders.edits import Refusal
 from sim.scenario.models.name_index import Names
 from sim.world.buffer import StateBuffer
 
@@ -26,3 +27,6 @@ class ModelView(Protocol):
     def at(self, table: str, place: int) -> Any: ...
     def one(self, table: str, named: Any) -> Any: ...
     def edit(self, table: str, row: tuple[str, ...], field: str, value: float) -> None: ...
+    def order(
+        self, state: str, kind: str, subject: int, option: str, value: float, whom: str | None, organisation: str | None
+    ) -> Refusal | None: ...

@@ -11,6 +11,7 @@ from typing import NamedTuple, Protocol
 
 import numpy as np
 
+from sim.orders import agent_orders
 from sim.orders.contingent_orders import arrange_contingent
 from sim.orders.deal_orders import check_answer, enter_answer
 from sim.orders.edits import Refusal
@@ -123,7 +124,11 @@ def order(
         return refusal
     if ask.kind == kinds.CONTRIBUTE and ask.option >= FIRST_CAVEAT:
         return arrange_contingent(space, setting, ask)
+    if ask.kind in agent_orders.KINDS:
+        return agent_orders.take_agent_order(space, ask)
     place = decision_place(space, ask)
+    if place < 0 and ask.kind == kinds.CHANGE_MEMBERSHIP and by == kinds.BY_POLICY:
+        place = planned_move_place(space, ask)
     if place >= 0 and ask.kind in (kinds.DEAL, kinds.KEEP):  # final at once, since the other state acts on it
         refusal = check_answer(space, setting, ask.kind, ask.subject, ask.option) or answer(space, place, ask, by)
         if refusal is None:
@@ -169,7 +174,7 @@ def decision_place(space: StateBuffer, ask: Ask) -> int:
 
     An answer given by a player or policy can be changed until its deadline.
     """
-    rows = space.world.decisions
+    rows = space.world.decisions[: space.world.now["decisions_used"][0]]
     outside = (rows["chosen_by"] == kinds.BY_PERSON) | (rows["chosen_by"] == kinds.BY_POLICY)
     mine = (rows["serial"] > 0) & (rows["state"] == ask.state) & (rows["kind"] == ask.kind)
     mine &= (rows["deadline"] >= today(space)) & ((rows["option"] < 0) | outside)
@@ -182,6 +187,15 @@ def decision_place(space: StateBuffer, ask: Ask) -> int:
         if ask.organisation >= 0:
             mine &= rows["organisation"] == ask.organisation
     found = np.flatnonzero(mine)
+    return int(found[0]) if len(found) else -1
+
+
+def planned_move_place(space: StateBuffer, ask: Ask) -> int:
+    """Return the index of a membership move that the built-in judgement has planned and an order confirms or calls off, or -1."""
+    rows = space.world.decisions
+    mine = (rows["serial"] > 0) & (rows["kind"] == ask.kind) & (rows["state"] == ask.state)
+    mine &= (rows["organisation"] == ask.organisation) & (rows["chosen_by"] == kinds.BY_JUDGEMENT)
+    found = np.flatnonzero(mine & ((rows["legal"] >> kinds.STAY) & (rows["legal"] >> ask.option) & 1 == 1))
     return int(found[0]) if len(found) else -1
 
 

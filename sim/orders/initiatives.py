@@ -25,7 +25,7 @@ from sim.orders.prices import (
 )
 from sim.orders.troop_orders import check_command
 from sim.utils.messages import Message
-from sim.vocab import contingents, deals, kinds, law, theatre
+from sim.vocab import contingents, deals, kinds, law, questions, theatre
 from sim.vocab.calendar import week_of
 from sim.world.buffer import StateBuffer
 from sim.world.chronicle import schedule_wakeup
@@ -62,6 +62,9 @@ OPTIONS: dict[int, tuple[str, ...]] = {
     kinds.DEAL: NO_OR_YES,
     kinds.KEEP: NO_OR_YES,
     kinds.PROPOSE: deals.BUSINESS[: deals.AMENDMENT],
+    kinds.ATTACK: questions.ATTACKS,
+    kinds.REPLY: NO_OR_YES,
+    kinds.MOTIVE: ("add",),
     kinds.CHOOSE: tuple(f"option_{number}" for number in range(1, 13)),
 }
 """The option names for each kind of decision. An option's number is its index."""

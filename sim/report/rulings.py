@@ -35,9 +35,10 @@ class VoteReason(NamedTuple):
     flip: str
 
 
-def terms_of(vote: np.record) -> tuple[tuple[str, float], ...]:
-    """Return the named utility terms of a vote, largest in magnitude first."""
+def terms_of(vote: np.record, own: str = "") -> tuple[tuple[str, float], ...]:
+    """Return the named utility terms of a vote, largest in magnitude first. `own` names the motive that an agent added."""
     pairs = [(display_name(name), float(vote[f"term_{name}"])) for name in kinds.VOTE_TERMS]
+    pairs += [(own or "own motive", float(vote["own_motive"]))] if vote["own_motive"] else []
     return tuple(sorted(pairs, key=lambda pair: -abs(pair[1])))
 
 
@@ -63,14 +64,23 @@ def leanings(ruling: Ruling, names: Names) -> list[VoteReason]:
 
 def _of_those(ruling: Ruling, names: Names, shown: np.ndarray) -> list[VoteReason]:
     """Return the reasons of the members in the mask `shown`, least likely supporters first."""
-    found = [reason_of(ruling.votes[index], names.states[index]) for index in np.flatnonzero(shown).tolist()]
+    states = [(index, names.states[index]) for index in np.flatnonzero(shown).tolist()]
+    found = [
+        reason_of(ruling.votes[index], state, names.words("motives", state), names.words("agents", state))
+        for index, state in states
+    ]
     return sorted(found, key=lambda reason: reason.probability)
 
 
-def reason_of(vote: np.record, state: str) -> VoteReason:
-    """Explain one vote. If the government's objectives decided it, they are listed as the first reason."""
+def reason_of(vote: np.record, state: str, motive: str = "", agent: str = "") -> VoteReason:
+    """Explain one vote. If the government's objectives decided it, they are listed as the first reason.
+
+    `agent` and `motive` are the names of the state's own agent and of its motive, if it has them.
+    """
     choice, by = int(vote["choice"]), int(vote["chosen_by"])
-    terms, utility, chance = terms_of(vote), float(vote["utility"]), float(vote["probability"])
+    terms, utility, chance = terms_of(vote, motive), float(vote["utility"]), float(vote["probability"])
+    if by == kinds.BY_POLICY and agent:
+        return VoteReason(state, kinds.CHOICES[choice], "agent", chance, utility, terms, f"{agent} decided, not these motives")
     if by == kinds.BY_POLICY:
         chance = float(choice == kinds.YES)
         weight = weight_of_aims(utility, chance)

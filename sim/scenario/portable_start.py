@@ -4,12 +4,12 @@
 pickled as bytes and names, and recreates its views when loaded.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import numpy as np
 
-from sim.scenario.build import Start
+from sim.scenario.build import AgentSource, Start
 from sim.scenario.models.name_index import Names
 from sim.world.buffer import BufferLayout, StateBuffer, laid, over, plan, read_only
 from sim.world.layout import Setting
@@ -28,6 +28,7 @@ class Opening:
     setting_buffer: np.ndarray
     names: Names
     digest: str
+    agents: AgentSource | None = None
 
     def world(self, seed: int) -> StateBuffer:
         """Return a new world state for a run with this seed (0 to 2**64 - 1)."""
@@ -43,6 +44,7 @@ class Opening:
             self.setting_buffer.tobytes(),
             self.names,
             self.digest,
+            self.agents,
         )
 
     def __repr__(self) -> str:
@@ -52,13 +54,16 @@ class Opening:
 
 def opening_of(start: Start) -> Opening:
     """Return the `Opening` of a `Start`, which omits the scenario model."""
-    return opening_from_buffers(start.space.buffer, start.space.drawn, start.setting_buffer, start.names, start.digest)
+    opening = opening_from_buffers(start.space.buffer, start.space.drawn, start.setting_buffer, start.names, start.digest)
+    return replace(opening, agents=start.agents)
 
 
-def opening_from_bytes(content: bytes, drawn: BufferLayout, setting_bytes: bytes, names: Names, digest: str) -> Opening:
+def opening_from_bytes(
+    content: bytes, drawn: BufferLayout, setting_bytes: bytes, names: Names, digest: str, agents: AgentSource | None = None
+) -> Opening:
     """Create an `Opening` from copies of its bytes."""
     world, setting = (np.frombuffer(kept, np.uint8).copy() for kept in (content, setting_bytes))
-    return opening_from_buffers(world, drawn, setting, names, digest)
+    return replace(opening_from_buffers(world, drawn, setting, names, digest), agents=agents)
 
 
 def opening_from_buffers(world: np.ndarray, drawn: BufferLayout, setting: np.ndarray, names: Names, digest: str) -> Opening:

@@ -10,6 +10,7 @@ from sim.script.interpreter import truth, value
 from sim.script.opcodes import CHOICE, END
 from sim.vocab import kinds
 from sim.world.chronicle import log_event
+from sim.world.consultation import begin_decision, end_question, note_chance
 from sim.world.pools import close_decision, open_decision
 from sim.world.rng import L_SCRIPT, derive_key, random_uniform
 
@@ -91,6 +92,10 @@ def settle_choice(world, setting, question):
     event, state = decision.subject, decision.state
     line = choice_of(setting, event)
     if decision.option < 0:
+        if begin_decision(world, question) >= 0:  # the weights are recorded, and the reader normalises them
+            for option in range(setting.instructions[line].c):
+                note_chance(world, option, weight(world, setting, line + 1 + option))
+            end_question(world)
         occasion = derive_key(setting.script[event].number, 2, world.events[event].fired)
         u = random_uniform(world.now[0].seed, L_SCRIPT, occasion, world.states[state].number, 0)
         decision.option, decision.probability = weigh_options(world, setting, line, decision.legal, u)

@@ -14,6 +14,7 @@ from datetime import date
 from pathlib import Path, PurePosixPath
 from typing import Any, NamedTuple
 
+from sim.batch.agent_records import as_unpacked, stored_agents
 from sim.batch.array_jobs import SHARE
 from sim.batch.compare import COMPARISON_DATA
 from sim.batch.errors import BatchError
@@ -226,6 +227,8 @@ def _readme(folder: Path, cards: Mapping[str, Card], sweeps: Mapping[str, Card],
     lines = ["# Replication archive", "", f"Simulated with {'; '.join(versions)}.", "To run all of it again and compare:"]
     lines += ["", "    article4 unpack ARCHIVE --verify", "", "The commands, with the scenarios in `worlds/`:", ""]
     lines += [f"    {command}" for command in _commands(folder, cards, sweeps, origins)]
+    if any(stored_agents(card) for card in (*cards.values(), *sweeps.values())):
+        lines += ["", "`article4 unpack` writes the agents' source to `agents/`. It is code: read it before you name it."]
     for name, origin in origins.items():
         if origin in NOTES:
             worlds = [cards[name]["scenario"]["id"]] if name in cards else sweeps[name]["worlds"]
@@ -235,7 +238,7 @@ def _readme(folder: Path, cards: Mapping[str, Card], sweeps: Mapping[str, Card],
 
 def _commands(folder: Path, cards: Mapping[str, Card], sweeps: Mapping[str, Card], origins: Mapping[str, Origin]) -> list[str]:
     """Return the commands that reproduce the results when they are run in the unpacked archive."""
-    asked = {name: rerun_request(card, origins[name]) for name, card in cards.items()}
+    asked = {name: as_unpacked(rerun_request(card, origins[name])) for name, card in cards.items()}
     worlds = {name: card["scenario"]["id"] if origins[name] is Origin.missing else _world(name) for name, card in cards.items()}
     comparison, commands, compared = read_json(folder / COMPARISON_DATA), [], []
     if comparison is not None and "folders" not in comparison and cards.keys() >= {*worlds_in(comparison)}:
@@ -246,7 +249,8 @@ def _commands(folder: Path, cards: Mapping[str, Card], sweeps: Mapping[str, Card
         if options is not None and origins[name] is Origin.stored:
             files = [_world(name, f"{world}.yaml") for world in card["worlds"]]
             table = str(PurePosixPath(RESULTS, name, SCENARIO_COPY, sweep.OWN_POINTS))
-            commands.append(sweep_command(card, options | {"overrides": []}, files, table, str(PurePosixPath(AGAIN, name))))
+            again = str(PurePosixPath(AGAIN, name))
+            commands.append(sweep_command(as_unpacked(card), options | {"overrides": []}, files, table, again))
         elif (findings := read_json(folder / name / sweep.SWEPT)) is not None:
             commands.append(findings["command"])
     return commands

@@ -8,6 +8,7 @@ from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
+from sim.batch.agent_records import agent_options
 from sim.batch.compare import STORIES_DATA
 from sim.batch.layout import SCENARIO_COPY
 from sim.batch.metadata_reader import read_json
@@ -52,7 +53,7 @@ def analysis_options(folder: Path) -> tuple[int, bool]:
 def command_of(card: Card, folder: str = "", world: str = "") -> str:
     """Return the command that reproduces a batch from its run metadata, with an optional output folder and scenario path."""
     words = ["batch", _argument(world or card["scenario"]["id"]), *_seeds(card), *_repeated("--set", card["overrides"])]
-    return _line([*words, *_modes(card)], folder)
+    return _line([*words, *_repeated("--agents", agent_options(card)), *_modes(card)], folder)
 
 
 def comparison_commands(folder: Path, comparison: Card, cards: Mapping[str, Card], worlds: Mapping[str, str]) -> list[str]:
@@ -80,6 +81,7 @@ def comparison_commands(folder: Path, comparison: Card, cards: Mapping[str, Card
             sets = (
                 _repeated("--set", used[0]["overrides"]) if all(one["overrides"] == used[0]["overrides"] for one in used) else []
             )
+            sets += _repeated("--agents", agent_options(used[0]))
             return [_line(["batch", *(_argument(worlds[name]) for name in names), *shared, *sets], AGAIN)]
         return [*batches, _line(["compare", *(f"{AGAIN}/{name}" for name in names), *flags], AGAIN)]
     # A later override replaces an earlier one, so only a common beginning may lose its letters.
@@ -87,6 +89,8 @@ def comparison_commands(folder: Path, comparison: Card, cards: Mapping[str, Card
     common = [column[0] for column in takewhile(lambda column: len(set(column)) == 1, columns)]
     own = [f"{letter}:{text}" for letter, card in zip(LETTERS, used, strict=False) for text in card["overrides"][len(common) :]]
     words = ["compare", *(_argument(worlds[name]) for name in names), *shared, *_repeated("--set", [*common, *own])]
+    sides = zip(LETTERS, used, strict=False)
+    words += _repeated("--agents", [f"{letter}:{text}" for letter, card in sides for text in agent_options(card)])
     return [_line([*words, "--partings", str(partings), *flags], AGAIN)]
 
 
@@ -109,6 +113,7 @@ def sweep_command(card: Card, options: Card, worlds: Sequence[str], table: str |
     if card["until"] is not None:
         words += ["--until", date.fromordinal(card["until"]).isoformat()]
     words += [*_repeated("--outcome", options["outcomes"]), *_repeated("--set", options["overrides"])]
+    words += _repeated("--agents", agent_options(card))
     return _line([*words, *(["--crises", options["crises"]] if options["crises"] != "scripted" else [])], folder)
 
 

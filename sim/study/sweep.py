@@ -20,6 +20,7 @@ import numpy as np
 import polars as pl
 
 from sim import __version__
+from sim.batch.agent_records import Record, agent_options, as_field
 from sim.batch.earlier_results import is_other_program, move_files, new_subfolder
 from sim.batch.errors import BatchError, Interrupted
 from sim.batch.files import write_error_message
@@ -34,6 +35,7 @@ from sim.scenario.build import Start
 from sim.study.factors import Factor
 from sim.study.sweep_worker import Chunk, PointSimulator, simulate_remotely
 from sim.utils.atomic_files import write_atomically
+from sim.utils.user_code import AgentError
 from sim.world.rng import SCHEME
 
 PIECE = 64
@@ -75,6 +77,8 @@ class SweepPlan:
     """The last day as an ordinal, or None for the end of each scenario."""
     scenario_texts: Mapping[str, bytes] = field(default_factory=dict, repr=False)
     """Each scenario as one flat file, for the result folder."""
+    agents: tuple[Record, ...] = ()
+    """The record of the user's agents."""
 
     def seeds(self, point: int = 0) -> np.ndarray:
         """Return the seeds of a point. All points have the same, so a parameter without effect changes no run."""
@@ -95,6 +99,7 @@ class SweepPlan:
             "first_seed": self.first_seed,
             "common_seeds": True,
             "until": self.until,
+            **as_field(self.agents),
             "values": [[float(value) for value in point] for point in self.points],
         }
 
@@ -106,7 +111,7 @@ def _is_outdated(before: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
     def command(card: Mapping[str, Any]) -> tuple[Any, ...]:
         # Not the number of points: a grid with an integer factor has fewer of them than it had in format 1.
         options = (card[key] for key in ("design", "runs_a_point", "first_seed", "until"))
-        return [*card["worlds"]], [factor["name"] for factor in card["factors"]], *options
+        return [*card["worlds"]], [factor["name"] for factor in card["factors"]], agent_options(card), *options
 
     try:
         return before.get("format", 1) <= FORMAT and command(before) == command(now) and is_other_program(before, now)
@@ -256,7 +261,10 @@ class Sweep:
         if workers is None:
             content = simulator.simulate(chunk)
         else:
-            content = call_remotely(workers, simulate_remotely, pickle.dumps((simulator, chunk)), identity())
+            try:
+                content = call_remotely(workers, simulate_remotely, pickle.dumps((simulator, chunk)), identity())
+            except AgentError as error:
+                raise AgentError(f"{error}\nthe finished points are saved in {self._folder}") from None
         write_atomically(self._path(piece), content)
 
     def _points_table(self) -> pl.DataFrame:

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 import numpy as np
 import polars as pl
 
+from sim.batch.agent_records import stored_agents
 from sim.batch.measures import COLUMN
 from sim.batch.metadata_reader import damaged, read_json
 from sim.batch.parquet import scan_table
@@ -57,7 +58,8 @@ def plan_of(card: Mapping[str, Any]) -> SweepPlan:
     """Return the plan that `sweep.json` describes, without the texts of its scenarios."""
     factors = tuple(Factor(one["name"], one["low"], one["high"]) for one in card["factors"])
     values = np.array(card["values"], np.float64)
-    return SweepPlan(card["worlds"], card["design"], factors, values, card["runs_a_point"], card["first_seed"], card["until"])
+    runs = card["runs_a_point"], card["first_seed"], card["until"]
+    return SweepPlan(card["worlds"], card["design"], factors, values, *runs, agents=stored_agents(card))
 
 
 def analyse_sweep(folder: Path) -> SweepFindings:

@@ -7,6 +7,7 @@ from html import escape
 from pathlib import Path
 from typing import Any
 
+from sim.batch.agent_records import agent_options
 from sim.batch.metadata_reader import read_json
 from sim.presentation.numbers import humanise
 from sim.presentation.sensitivity_plots import EffectRow, effect_plot, response_plot
@@ -102,6 +103,7 @@ def _design_sentence(card: Data, options: Data) -> str:
     seeds = f"the same {runs:,} seeds ({first} to {first + runs - 1})" if runs > 1 else f"the seed {first}"
     until = "" if card["until"] is None else f", until {date.fromordinal(card['until'])}"
     settings = [*options["overrides"], *([f"crises {options['crises']}"] if options["crises"] != "scripted" else [])]
+    settings += [f"agents {option}" for option in agent_options(card)]
     sentence = f"The sweep varies {subject} over {card['points']:,} points of {DESIGNS[card['design']]}."
     sentence += f" Every point is simulated with {seeds}{until}."
     return sentence + (f" Other settings: {', '.join(settings)}." if settings else "")

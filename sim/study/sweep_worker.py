@@ -17,6 +17,7 @@ from sim.batch.remote import identity, version_mismatch
 from sim.batch.worker import LocalWorker
 from sim.scenario.build import Start
 from sim.scenario.portable_start import Opening, opening_from_buffers
+from sim.utils.user_code import AgentError
 from sim.world.layout import Setting
 from sim.world.uncertainty import VALUE
 
@@ -57,6 +58,7 @@ class PointSimulator(NamedTuple):
         if until is not None:
             space.world.now["last_day"] = min(until, int(space.world.now["last_day"][0]))
         opening = opening_from_buffers(space.buffer, space.drawn, start.setting_buffer, start.names, start.digest)
+        opening = replace(opening, agents=start.agents)
         return cls(opening, (*reached_measures(start, until), *scenario_endings(start.scenario, start.names)))
 
     def simulate(self, chunk: Chunk) -> bytes:
@@ -68,7 +70,10 @@ class PointSimulator(NamedTuple):
         for point, values in enumerate(chunk.values, start=chunk.first_point):
             for name, value in zip(chunk.parameters, values, strict=True):
                 parameters[name][VALUE] = value
-            results = worker.live(chunk.seeds)
+            try:
+                results = worker.live(chunk.seeds)
+            except AgentError as error:
+                raise AgentError(f"{chunk.world}, point {point}: {error}") from error.__cause__
             frame = tables.runs(results, self.opening.names).with_columns(columns(results, self.measures))
             stored = [name for name in frame.columns if name not in LEFT_OUT and not name.startswith("status_")]
             frames.append(frame.select(pl.lit(chunk.world).alias("world"), pl.lit(point, pl.Int64).alias("point"), *stored))

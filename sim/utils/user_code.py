@@ -35,7 +35,8 @@ def load_object(spec: str) -> Any:
     if place.endswith(".py") and not Path(place).is_file():
         raise UserCodeError(f"cannot load {spec}: there is no file {place}; check the path")
     try:
-        module = _run_file(Path(place).resolve()) if place.endswith(".py") else importlib.import_module(place)
+        file = Path(place).resolve()
+        module = run_source(file, file.read_bytes()) if place.endswith(".py") else importlib.import_module(place)
     except (Exception, SystemExit) as error:
         raise UserCodeError(f"cannot load {spec}: {describe_error(error)}; fix it so that Python can import {place}") from error
     if not hasattr(module, name):
@@ -46,13 +47,12 @@ def load_object(spec: str) -> Any:
     return getattr(module, name)
 
 
-def _run_file(path: Path) -> ModuleType:
-    """Run a file as a module. Its name depends on its content, so an edited file is run again and an unchanged one is not."""
-    source = path.read_bytes()
+def run_source(path: Path, source: bytes) -> ModuleType:
+    """Run the content of a file as a module, unless it has been run already. The file need not exist on this machine."""
     name = f"user_{hashlib.sha256(str(path).encode() + source).hexdigest()[:12]}"
     if name not in sys.modules:
         module = sys.modules[name] = ModuleType(name)
-        module.__file__ = str(path)
+        vars(module).update(__file__=str(path), __source__=source)
         if str(path.parent) not in sys.path:
             sys.path.append(str(path.parent))
         try:
@@ -80,7 +80,17 @@ def _is_users(filename: str) -> bool:
 
 def source_of(thing: Any) -> str | None:
     """Return the text of the file that defines a class or function, or None if it has no file, as in a notebook."""
-    file = getattr(sys.modules.get(getattr(thing, "__module__", "")), "__file__", None)
+    module = sys.modules.get(getattr(thing, "__module__", ""))
+    if hasattr(module, "__source__"):  # what was run, even if the file has been edited since
+        return vars(module)["__source__"].decode(errors="replace")
+    file = getattr(module, "__file__", None)
     if file is None or not file.endswith(".py") or not Path(file).is_file():
         return None
     return Path(file).read_text(encoding="utf-8", errors="replace")
+
+
+class AgentError(Exception):
+    """A user's agent raised an exception, gave an illegal answer or did not return. The message says who, when and what."""
+
+    finished: Any = None
+    """In a batch, the results of the runs that were completed before it in the same chunk."""

@@ -241,6 +241,9 @@ DECISION_KINDS = (
     "deal",
     "keep",
     "propose",
+    "attack",
+    "reply",
+    "motive",
 )
 """The kinds of decision, which are the only ways in which a government acts.
 
@@ -248,6 +251,7 @@ The first six after `none` are answers with a deadline, followed by the initiati
 `choose` answer a scenario's treaty signing or choice. `command` is an order to troops in a crisis. `speak` is an official's
 unrequested statement or mediation; it is recorded under the official's home state. `offer` and `demand` propose a deal, which
 `deal` answers. `keep` decides whether a promised base is delivered. `propose` tables routine business.
+A user's agent answers in advance with `attack` and with `reply` (to an offer), and adds a `motive` of its own to a vote.
 """
 (
     NO_DECISION,
@@ -274,7 +278,10 @@ unrequested statement or mediation; it is recorded under the official's home sta
     DEAL,
     KEEP,
     PROPOSE,
-) = range(24)
+    ATTACK,
+    REPLY,
+    MOTIVE,
+) = range(27)
 
 DECIDERS = ("nobody", "judgement", "person", "policy", "script")
 BY_NOBODY, BY_JUDGEMENT, BY_PERSON, BY_POLICY, BY_SCRIPT = range(5)

@@ -90,6 +90,15 @@ class World(Tables):
     budgets: np.ndarray
     budget_shares: np.ndarray
     garrisons: np.ndarray
+    consulted: np.ndarray
+    inquiry: np.ndarray
+    questions: np.ndarray
+    chances: np.ndarray
+    motives: np.ndarray
+    question_votes: np.ndarray
+    question_deals: np.ndarray
+    question_promises: np.ndarray
+    advance_answers: np.ndarray
     reals: np.ndarray
     wholes: np.ndarray
 

@@ -1,7 +1,7 @@
 """All tables of the world state and the static data, in buffer order (see `sim.world.layout`)."""
 
 from sim.world.fields import Field, Table
-from sim.world.tables import deals, goals, history, resources
+from sim.world.tables import deals, goals, history, questions, resources
 from sim.world.tables.log import CHRONICLE, RULING_VOTES, RULINGS, YEAR_SEATS, YEARS
 from sim.world.tables.polity import (
     BASES,
@@ -113,6 +113,7 @@ WORLD: tuple[Table, ...] = (
     *deals.WORLD_TABLES,
     *goals.WORLD_TABLES,
     *resources.WORLD_TABLES,
+    *questions.WORLD_TABLES,
 )
 
 

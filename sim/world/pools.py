@@ -328,6 +328,7 @@ def clear_vote(vote):
     vote.lobbied = 0.0
     vote.pays = 0.0
     vote.pledge = 0.0
+    vote.own_motive = 0.0
     vote.term_habit = 0.0
     vote.term_solidarity = 0.0
     vote.term_shared_threat = 0.0

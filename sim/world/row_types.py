@@ -459,6 +459,7 @@ class VoteRow:
     lobbied: float
     pays: float
     pledge: float
+    own_motive: float
     term_habit: float
     term_solidarity: float
     term_shared_threat: float
@@ -634,6 +635,7 @@ class RulingVoteRow:
     lobbied: float
     pays: float
     pledge: float
+    own_motive: float
     term_habit: float
     term_solidarity: float
     term_shared_threat: float
@@ -1047,6 +1049,56 @@ class GarrisonRow:
     paid_by_other: float
 
 
+class ConsultedRow:
+    """A row of `world.consulted`."""
+
+    kinds: int
+
+
+class InquiryRow:
+    """A row of `world.inquiry`."""
+
+    count: int
+    skipped: int
+    current: int
+
+
+class QuestionRow:
+    """A row of `world.questions`."""
+
+    kind: int
+    state: int
+    subject: int
+    whom: int
+    organisation: int
+    serial: int
+    legal: int
+    value: float
+
+
+class ChanceRow:
+    """A row of `world.chances`."""
+
+    probability: float
+
+
+class MotiveRow:
+    """A row of `world.motives`."""
+
+    weight: float
+
+
+class AdvanceAnswerRow:
+    """A row of `world.advance_answers`."""
+
+    day: int
+    kind: int
+    state: int
+    subject: int
+    whom: int
+    option: int
+
+
 class WorldTables(Protocol):
     """The tables of a `World`. Annotate with `WorldRows`."""
 
@@ -1192,6 +1244,24 @@ class WorldTables(Protocol):
     def budget_shares(self) -> Rows[tuple[int, int], BudgetShareRow]: ...
     @property
     def garrisons(self) -> Rows[int, GarrisonRow]: ...
+    @property
+    def consulted(self) -> Rows[int, ConsultedRow]: ...
+    @property
+    def inquiry(self) -> Rows[int, InquiryRow]: ...
+    @property
+    def questions(self) -> Rows[int, QuestionRow]: ...
+    @property
+    def chances(self) -> Rows[tuple[int, int], ChanceRow]: ...
+    @property
+    def motives(self) -> Rows[tuple[int, int], MotiveRow]: ...
+    @property
+    def question_votes(self) -> Rows[int, VoteRow]: ...
+    @property
+    def question_deals(self) -> Rows[int, DealRow]: ...
+    @property
+    def question_promises(self) -> Rows[tuple[int, int], PromiseRow]: ...
+    @property
+    def advance_answers(self) -> Rows[int, AdvanceAnswerRow]: ...
     @property
     def reals(self) -> Rows[int, float]: ...
     @property

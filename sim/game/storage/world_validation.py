@@ -9,6 +9,7 @@ from sim.world.buffer import StateBuffer
 from sim.world.fields import Field
 from sim.world.layout import Setting
 from sim.world.tables.history import SPARE
+from sim.world.tables.questions import COPY
 
 REFERENCES = {
     "states": """now.outcome_state states.heir organisations.leading organisations.chair organisations.secretary procedures.veto
@@ -17,9 +18,11 @@ REFERENCES = {
         units.home bases.host bases.holder rulings.target rulings.aggressor chronicle.who chronicle.whom pieces.owner
         pieces.control fading.first fading.second openings.first openings.second deals.giver deals.taker deals.proposer
         promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter voyages.origin
-        garrisons.location garrisons.commander garrisons.payer""",
+        garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
+        advance_answers.whom""",
     "organisations": """now.focus charters.arbiter crises.organisation proposals.organisation decisions.organisation
-        deployments.organisation units.organisation rulings.organisation chronicle.organisation deals.organisation""",
+        deployments.organisation units.organisation rulings.organisation chronicle.organisation deals.organisation
+        questions.organisation""",
     "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event",
     "disputes": "crises.dispute",
     "units": "contingents.unit",
@@ -63,7 +66,7 @@ class WorldValidator:
         return int(getattr(self._setting if table == "grounds" else self._space.world, table).shape[-1])
 
     def _bounds_of(self, table: str, field: Field) -> tuple[int, int]:
-        name = f"{table.removeprefix(SPARE)}.{field.name}"
+        name = f"{table.removeprefix(SPARE).removeprefix(COPY)}.{field.name}"
         if name in _TARGETS:
             low = -1 - self._length("organisations") if name in MAY_BE_ORGANISATIONS else -2 if table == "pieces" else -1
             return max(low, 0) if table == "fading" or name == "now.focus" else low, self._length(_TARGETS[name]) - 1

@@ -67,9 +67,14 @@ class Names:
     known: Mapping[str, str] = field(default_factory=dict)
     """Translations into `language`, by English text, for names that the scenario gives only in English."""
 
+    @property
+    def has_renames(self) -> bool:
+        """Whether the scenario can rename a state."""
+        return ("renames", "0") in self.texts
+
     def with_renames(self, rows: Iterable[Any]) -> "Names":
         """Return the names after further chronicle rows, which have to be passed once and in order. `on` gives earlier ones."""
-        if ("renames", "0") not in self.texts:
+        if not self.has_renames:
             return self
         found = [
             Renaming(int(row["day"]), int(row["serial"]), self.states[row["who"]], str(row["detail"]))
@@ -198,7 +203,7 @@ class Names:
         """Return the scenario's text for an id, falling back to another language and then to "".
 
         In addition to `SORTS`, the type can be `flags` (SVG, by state), `choices` or `choice_texts` (by event), or `messages`,
-        `options` or `option_texts` (by `event/number`, counted from 0).
+        `options`, `option_ids` or `option_texts` (by `event/number`, counted from 0).
         """
         texts = self.texts.get((sort, name), {})
         return texts.get(language or self.language) or next(iter(texts.values()), "")
@@ -322,7 +327,8 @@ def _choice_texts(name: str, event: EventEntry) -> Iterable[tuple[tuple[str, str
     yield ("choices", name), choice.title
     if choice.text:
         yield ("choice_texts", name), choice.text
-    for number, option in enumerate(choice.options.values()):
+    for number, (key, option) in enumerate(choice.options.items()):
+        yield ("option_ids", f"{name}/{number}"), {"id": key}
         yield ("options", f"{name}/{number}"), option.title
         if option.text:
             yield ("option_texts", f"{name}/{number}"), option.text

@@ -5,6 +5,7 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from sim.batch.agent_records import agent_options
 from sim.batch.compare import CONSEQUENCES_DATA
 from sim.batch.files import write_error_message
 from sim.batch.layout import SCENARIO_COPY
@@ -117,6 +118,7 @@ def _option_changes(first: Data | None, second: Data | None, with_overrides: boo
             "--crises": card["crises"],
             "--uncertain": ",".join(sampled_inputs(card)),
             "--from": card.get("as_recorded_until"),
+            "--agents": ", ".join(agent_options(card)),
             "--set": ", ".join(card["overrides"]) if with_overrides else "",
         }
         for card in (first, second)

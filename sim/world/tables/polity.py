@@ -358,6 +358,7 @@ VOTES = Table(
         real("lobbied", "points", "-20..20", "favour that others have spent on this vote"),
         real("pays", "share", UNIT, "probability that it pays its share of the aid that the motion grants"),
         real("pledge", "million USD", "0..", "what it pays if the motion is adopted with its yes"),
+        real("own_motive", "logit", "-100..100", "the term that a user's agent has added"),
         *(real(f"term_{name}", "logit", "", f"the term {name.replace('_', ' ')}") for name in kinds.VOTE_TERMS),
     ),
 )

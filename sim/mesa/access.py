@@ -1,0 +1,216 @@
+"""The part of the Mesa model that reads the world and gives orders. `sim.mesa.model` adds time."""
+
+import datetime
+from typing import Any
+
+import numpy as np
+
+from sim.engine.run import Run
+from sim.mesa.agents import Organisation, State
+from sim.mesa.compat import Model
+from sim.mesa.observation import Observation, observe
+from sim.mesa.old_charter import OLD_FIELDS
+from sim.mesa.records import Crisis, Motion, crisis_from_row, motion_from_row
+from sim.orders.dispatch import OpenDecision, open_decisions
+from sim.orders.edits import Refusal
+from sim.orders.order_log import Desk, NameLookup, OrderRefused
+from sim.scenario.models.name_index import Names
+from sim.vocab import kinds
+from sim.world.buffer import StateBuffer
+
+
+class WorldAccess(Model):
+    """The orders and queries of `AllianceModel`, which documents the attributes."""
+
+    space: StateBuffer
+    names: Names
+    _run: Run
+    _desk: Desk
+    _state_at: list[State]
+    _organisation_at: list[Organisation]
+
+    def _take(self) -> None:
+        """Collect the events and rulings that an order or edit has caused."""
+        raise NotImplementedError
+
+    def _before_offer(self, order: tuple[Any, ...]) -> None:
+        """Let the agent of the other state answer an offer that is about to be made with these arguments of `Desk.order`."""
+        raise NotImplementedError
+
+    @property
+    def day(self) -> int:
+        """The day that the next step simulates, as an ordinal."""
+        return self._run.day
+
+    @property
+    def date(self) -> datetime.date:
+        """The day that the next step simulates."""
+        return datetime.date.fromordinal(self.day)
+
+    @property
+    def fault(self) -> str | None:
+        """The error that ended the run, or None."""
+        return self._run.fault
+
+    # --- orders -------------------------------------------------------------------------------------------------------
+
+    def open_decisions(self, state: "State | str | None" = None) -> list[OpenDecision]:
+        """Return the decisions that are still open.
+
+        Args:
+            state: An agent or id, or None for all states.
+
+        Raises:
+            ValueError: The id is unknown.
+        """
+        place = None if state is None else self.one("states", state).index
+        return open_decisions(self.space, self.names, place)
+
+    def decide(self, decision: OpenDecision, option: str, value: float = 0.0) -> None:
+        """Answer an open decision on behalf of its state.
+
+        Args:
+            decision: A decision from `open_decisions`, or the one passed to a policy.
+            option: One of `decision.options`.
+            value: The amount, for options that take one; see `order`.
+
+        Raises:
+            OrderRefused: The option is not available, or the order is refused.
+        """
+        if option not in decision.options:
+            lawful = ", ".join(decision.options)
+            raise OrderRefused(
+                Refusal(None, f"{option!r} is not available to {decision.state} in this decision; choose from {lawful}")
+            )
+        organisation = None if decision.organisation is None else str(decision.organisation)
+        refusal = self.order(str(decision.state), decision.kind, decision.subject, option, value, organisation=organisation)
+        if refusal is not None:
+            raise OrderRefused(refusal)
+
+    def order(
+        self,
+        state: str,
+        kind: str,
+        subject: int,
+        option: str,
+        value: float = 0.0,
+        whom: str | None = None,
+        organisation: str | None = None,
+        by: str = "policy",
+    ) -> Refusal | None:
+        """Answer a decision or take an initiative today, on behalf of a state.
+
+        Args:
+            state: The id of the acting state.
+            kind: A name from `kinds.DECISION_KINDS`.
+            subject: The serial of the crisis, motion or deployment, or the number of the clause to amend.
+            option: The name of an option of that kind.
+            value: Troops, influence points, million USD, strength, burden or a clause's new value, depending on `kind`.
+            whom: The id of the other state, if any.
+            organisation: The id of the organisation, if any.
+            by: Who chose, as a name from `kinds.DECIDERS`.
+
+        Returns:
+            None if the order is accepted, otherwise the refusal with its reason.
+        """
+        self._take()  # an order may need room in the ring buffers
+        arguments = (state, kind, subject, option, value, whom, organisation, by)
+        if kind in ("offer", "demand"):
+            self._before_offer(arguments)
+        refusal = self._desk.order(*arguments)
+        self._take()
+        return refusal
+
+    def edit(self, table: str, row: tuple[str, ...], field: str, value: float) -> None:
+        """Set one field of the world state and log the edit.
+
+        Args:
+            table: The table, such as `"states"`.
+            row: The row's ids, such as `("KGZ",)`.
+            field: The field, such as `"stability"`.
+            value: The new value.
+
+        Raises:
+            OrderRefused: The edit is invalid. Nothing is changed.
+        """
+        if table == "charters" and field in OLD_FIELDS and len(row) == 1:
+            setattr(self.organisation(row[0]).charter, field, value)
+            return
+        self._take()
+        refusal = self._desk.edit(table, row, field, value)
+        self._take()
+        if refusal is not None:
+            raise OrderRefused(refusal)
+
+    # --- queries ------------------------------------------------------------------------------------------------------
+
+    def at(self, table: str, place: int) -> Any:
+        """Return the agent at index `place` of `table` (`"states"` or `"organisations"`), or None for -1."""
+        agents: list = self._state_at if table == "states" else self._organisation_at
+        return agents[place] if place >= 0 else None
+
+    def one(self, table: str, named: Any) -> Any:
+        """Resolve an agent or id to an agent.
+
+        Args:
+            table: `"states"` or `"organisations"`.
+            named: An agent or id. For organisations, None means the one in focus.
+
+        Raises:
+            ValueError: The id is unknown.
+        """
+        if named is None and table == "organisations":
+            return self.focus
+        if not isinstance(named, str):
+            return named
+        names = self.names.states if table == "states" else self.names.organisations
+        return self.at(table, NameLookup(table, names).of(named))
+
+    def state(self, code: str) -> State:
+        """Return the state with the id `code`, such as `"KGZ"`.
+
+        Raises:
+            ValueError: The id is unknown.
+        """
+        return self.one("states", code)
+
+    def organisation(self, code: str) -> Organisation:
+        """Return the organisation with the id `code`, such as `"CSTO"`.
+
+        Raises:
+            ValueError: The id is unknown.
+        """
+        return self.one("organisations", code)
+
+    @property
+    def focus(self) -> Organisation:
+        """The organisation in focus."""
+        return self._organisation_at[int(self.space.world.now["focus"][0])]
+
+    def digest(self) -> str:
+        """Return the SHA-256 of the world state. Equal states have equal digests."""
+        return self.space.digest()
+
+    def motions(self) -> list[Motion]:
+        """Return the open motions of all councils."""
+        rows = self.space.world.proposals
+        return [motion_from_row(rows[row], self.names) for row in np.flatnonzero(rows["stage"] == kinds.PROPOSAL_OPEN)]
+
+    def crises(self) -> list[Crisis]:
+        """Return the open crises."""
+        rows = self.space.world.crises
+        return [crisis_from_row(rows[row], self.names) for row in np.flatnonzero(rows["stage"] == kinds.CRISIS_OPEN)]
+
+    def observe(self, state: "State | str") -> Observation:
+        """Return a state's observation vector, for learning policies.
+
+        Args:
+            state: An agent or id.
+
+        Returns:
+            Values scaled to 0..1, with a name for each entry.
+
+        Raises:
+            ValueError: The id is unknown.
+        """
+        return observe(self, self.one("states", state).index)
