@@ -33,6 +33,7 @@ nav:
       - how-to/publish.md
       - how-to/cluster.md
       - how-to/python.md
+      - how-to/write-agents.md
       - how-to/scenario-files.md
       - how-to/import-tables.md
       - how-to/crises.md

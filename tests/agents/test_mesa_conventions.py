@@ -1,0 +1,149 @@
+"""The model behaves as Mesa's users expect. Run this file with the oldest and the newest Mesa (docs/development/testing.md)."""
+
+from datetime import date
+
+import mesa
+import pytest
+
+from sim.engine.run import Run
+from sim.mesa.compat import clock_of
+from sim.model import AgentError, AllianceModel, Organisation, State, start_of
+
+
+@pytest.fixture(scope="module")
+def start():
+    return start_of("real-timeline")
+
+
+class Counting(State):
+    votes = 0
+
+    def decide(self, decision):
+        self.votes += decision.kind == "vote"
+
+
+def test_a_parameter_as_a_keyword_gives_the_run_of_the_override(start):
+    overridden = Run(start_of("real-timeline", overrides=["parameters.vote_habit=2.5"]), 3)
+    overridden.finish()
+    changed, plain = (AllianceModel(start, seed=3, collect=False, **given) for given in ({"vote_habit": 2.5}, {}))
+    for model in (changed, plain):
+        model.go_to("2100-01-01")
+    assert changed.digest() == overridden.space.digest() != plain.digest()
+    assert changed.orders.scenario != plain.orders.scenario
+
+
+def test_a_wrong_parameter_is_refused(start):
+    with pytest.raises(TypeError, match="did you mean 'vote_habit'"):
+        AllianceModel(start, vote_habbit=1.0)
+    with pytest.raises(ValueError, match="vote_habit must be a number from -1 to"):
+        AllianceModel(start, vote_habit=99.0)
+
+
+@pytest.mark.skipif(not hasattr(mesa, "batch_run"), reason="Mesa 4 has no batch_run")
+def test_batch_run_takes_a_grid_of_parameters(start):
+    grid = {"scenario": [start], "seed": 1, "vote_habit": [-1.0, 2.0], "until": "1992-06-01"}
+    rows = mesa.batch_run(AllianceModel, grid, display_progress=False)
+    assert [row["vote_habit"] for row in rows] == [-1.0, 2.0] and all("credibility" in row for row in rows)
+
+
+def test_the_clock_counts_days_and_indexes_the_agent_rows(start):
+    reporters = {"stability": "stability", "status": lambda agent: agent.status, "votes": "votes"}
+    model = AllianceModel(start, 1, state_class=Counting, agent_reporters=reporters, model_reporters={"date": "date"})
+    model.go_to(date(2010, 1, 1))
+    assert clock_of(model) == model.tick > 6000
+    model.step()
+    model.step()
+    assert clock_of(model) == model.tick and model.date == date(2010, 1, 3)
+    rows = model.datacollector.get_agent_vars_dataframe()
+    assert sorted(set(rows.index.get_level_values(0))) == [0, model.tick - 1, model.tick]
+    kazakhstan = rows.loc[model.tick, model.state("KAZ").unique_id]
+    assert (kazakhstan["stability"], kazakhstan["status"]) == (model.state("KAZ").stability, "member") and kazakhstan["votes"] > 5
+    assert rows.loc[model.tick, model.focus.unique_id].isna().all()
+    assert list(model.datacollector.get_model_vars_dataframe()["date"])[-1] == model.date
+
+
+def test_stepping_goes_on_after_an_agent_has_failed(start):
+    class FailsOnce(State):
+        has_failed = False
+
+        def step(self):
+            if not self.has_failed:
+                self.has_failed = True
+                raise ValueError
+
+    model = AllianceModel(start, 1, state_class={"KAZ": FailsOnce})
+    with pytest.raises(AgentError):
+        model.step()
+    model.step()
+    assert clock_of(model) == model.tick == 1
+
+
+def test_a_misspelt_agent_reporter_is_an_error(start):
+    with pytest.raises(AttributeError, match="stabilty"):
+        AllianceModel(start, 1, agent_reporters={"stability": "stabilty"})
+
+
+def test_a_subclass_may_take_longer_steps(start):
+    class TwoDays(AllianceModel):
+        def step(self):
+            self.go_to(date.fromordinal(self.day + 2))
+
+    model = TwoDays(start, 1)
+    for _ in range(5):
+        model.step()
+    assert (model.tick, clock_of(model)) == (10, 5)
+
+
+@pytest.mark.skipif(not hasattr(mesa.Model, "schedule_event"), reason="events can be scheduled from Mesa 3.5 on")
+def test_go_to_executes_scheduled_events_on_their_days(start):
+    model, days = AllianceModel(start, 1, collect=False), []
+
+    def note():
+        days.append(model.tick)
+
+    model.schedule_event(note, at=100)
+    model.schedule_event(note, at=500)
+    model.go_to(date(1995, 1, 1))
+    model.run_for(3)
+    assert days == [100, 500] and model.date == date(1995, 1, 4)
+
+
+def test_agent_sets_work_on_states_of_any_class(start):
+    model = AllianceModel(start, 1, collect=False, state_class={"KAZ": Counting})
+    model.go_to(date(2005, 1, 1))
+    states = model.agents_by_type[State]
+    assert len(states) == len(model.states) and len(model.agents_by_type[Counting]) == 1
+    assert len(model.agents) == len(states) + len(model.agents_by_type[Organisation])
+    members = states.select(lambda state: state.is_member)
+    assert set(members.get("code")) == {state.code for state in model.focus.members}
+    assert len(states.groupby("status").groups["member"]) == len(members)
+    assert members.sort("gdp").get("code")[0] == "RUS"
+    members.set("readiness", 0.25)
+    assert members.agg("readiness", max) == 0.25 and len(model.orders) == len(members)
+
+
+def test_shuffle_do_calls_the_step_of_a_subclass(start):
+    class Marking(State):
+        def step(self):
+            self.marked = True
+
+    model = AllianceModel(start, 1, state_class=Marking)
+    model.agents.shuffle_do("step")
+    assert all(state.marked for state in model.states)
+
+
+def test_removing_an_agent_is_refused(start):
+    model = AllianceModel(start, 1)
+    with pytest.raises(RuntimeError, match="KAZ cannot be removed"):
+        model.state("KAZ").remove()
+    assert model.state("KAZ") in model.agents
+
+
+def test_rulings_have_named_values_and_keep_their_rows(start):
+    model = AllianceModel(start, 1, collect=False)
+    model.go_to(date(2005, 1, 1))
+    ruling = next(one for one in model.rulings if one.adopted and one.crisis and one.choices)
+    row, votes = ruling
+    assert (ruling.organisation, ruling.target) == (model.names.organisations[row.organisation], model.names.states[row.target])
+    assert len(ruling.voted("yes")) == row.yes and len(votes) == len(model.states)
+    assert ruling.verdict.startswith("adopted") and ruling.reason is None and ruling.article in repr(ruling)
