@@ -46,6 +46,7 @@ nav:
       - how-to/article.md
       - how-to/screenshots.md
       - how-to/play-from-a-program.md
+      - how-to/benchmark.md
   - Reference:
       - scenarios/README.md
       - reference/game.md

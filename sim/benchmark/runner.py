@@ -1,5 +1,6 @@
 """Run a benchmark: play the games that are missing, then compare the agent with baselines on the same games."""
 
+import signal
 from collections.abc import Callable, Generator, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from contextlib import closing
@@ -19,6 +20,8 @@ from sim.benchmark.results import SAVES, SUMMARY, BaselineCache, GameResult, Hea
 from sim.benchmark.suites import Case, Suite, suite_named
 from sim.benchmark.summary import Summary, standing
 
+IDLE_SECONDS = 60
+"""The time after which a worker without a game exits, so that none outlives a parent that was killed."""
 Progress = Callable[[str, GameResult, int, int], None]
 """Receives a player's name, its game that has just ended, the number of games played so far and the number to play."""
 
@@ -118,7 +121,11 @@ def _played(tasks: list[Task], jobs: int) -> Generator[tuple[Task, GameResult], 
     if jobs == 1 or len(tasks) <= 1:
         yield from ((task, play(task)) for task in tasks)
         return
-    pool, waiting, failure = ProcessPoolExecutor(min(jobs, len(tasks))), iter(tasks), None
+    # Ctrl-C reaches the workers too, but only this process acts on it.
+    pool = ProcessPoolExecutor(
+        min(jobs, len(tasks)), timeout=IDLE_SECONDS, initializer=signal.signal, initargs=(signal.SIGINT, signal.SIG_IGN)
+    )
+    waiting, failure = iter(tasks), None
     try:
         running: dict[Future[GameResult], Task] = {pool.submit(play, task): task for task in islice(waiting, jobs)}
         while running:

@@ -103,7 +103,7 @@ def _english(data: Any, path: tuple[str, ...]) -> Iterator[Text]:
 
 
 def _declared(data: dict[str, Any], texts: list[Text]) -> Iterator[Entry]:
-    """Yield the ids and names of states and organisations, and the names of capitals and armed groups."""
+    """Yield the ids and names of states and organisations, the ids of territories, and the names of capitals and armed groups."""
     for path, text in texts:
         name = re.sub(r"^[Tt]he ", "", text)
         if path[0] == "states" and path[2:] == ("name",):
@@ -113,6 +113,7 @@ def _declared(data: dict[str, Any], texts: list[Text]) -> Iterator[Entry]:
         elif path[0] == "actors" and path[2:] == ("name",):
             yield name, ("name", name)
     yield from ((id, ("state code", id)) for id in data["states"])
+    yield from ((id, ("place", id)) for id in data.get("map", {}).get("pieces", ()) if id.isupper())
     for id in data.get("organisations", ()):
         yield from ((written, ("organisation code", id)) for written in (id, id.replace("_", " ")))
     yield from ((text, ("capital", path[1])) for path, text in texts if path[0] == "states" and path[2:] == ("capital", "name"))

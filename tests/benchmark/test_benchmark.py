@@ -1,7 +1,12 @@
 """`article4 bench`: paired scores, resuming, comparability, and agents that misbehave."""
 
 import json
+import os
 import shutil
+import signal
+import subprocess
+import sys
+import time
 from dataclasses import replace
 
 import pytest
@@ -49,6 +54,10 @@ def fails_in_the_second_game(seen):
 
 def crashes(seen):
     os._exit(1)
+
+def waits(seen):
+    open(f"{os.getpid()}.pid", "w").close()
+    time.sleep(100)
 
 NUMBER = 3
 """
@@ -197,6 +206,22 @@ def test_workers_keep_finished_games_and_an_edited_agent_resumes_only_on_request
 def test_a_worker_that_crashes_is_reported(agents, tmp_path):
     with pytest.raises(AgentError, match=r"a process crashed .*mine.py:crashes on first-quarter-VAL-20001"):
         run_benchmark(f"{agents}:crashes", tmp_path, games=2, against=[], jobs=2)
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform == "win32", reason="sends a signal to a process group")
+def test_ctrl_c_ends_the_workers_and_says_how_to_resume(agents, tmp_path):
+    command = [sys.executable, "-m", "sim.cli", "bench", f"{agents}:waits", "--games", "2", "--jobs", "2"]
+    with subprocess.Popen(command, cwd=tmp_path, stderr=subprocess.PIPE, text=True, start_new_session=True) as process:
+        while len(workers := [int(file.stem) for file in tmp_path.glob("*.pid")]) < 2:
+            assert process.poll() is None, process.stderr.read()
+            time.sleep(0.1)
+        os.killpg(process.pid, signal.SIGINT)
+        notice = process.communicate(timeout=50)[1]
+    assert process.returncode == 130 and "to resume" in notice and "Traceback" not in notice
+    for worker in workers:
+        with pytest.raises(ProcessLookupError):
+            os.kill(worker, 0)
 
 
 def test_illegal_moves_are_counted_and_change_nothing_and_a_masked_agent_sees_no_names(passed, tmp_path):

@@ -35,7 +35,7 @@ def test_a_state_its_code_people_and_capital_share_a_number(mask):
         ("The CSTO, the Union State of Russia and Belarus", "The O#, the Organisation-#"),
         ("Ask the United States about South Ossetia", "Ask the State-# about Place-#"),
         ("George W. Bush and the West watch Rubezh-2004", "Name-# Name-#. Name-# and the Name-# watch Name-#-Y82"),
-        ("UA-DONETSK is held by the United Tajik Opposition", "Name-# is held by the Name-#"),
+        ("UA-DONETSK is held by the United Tajik Opposition", "Place-# is held by the Name-#"),
         ("A call from Zanzibar", "A call from Name-#"),
         ("Threat 90, Home 19. Article 4 in January, 9 million USD", "Threat 90, Home 19. Article 4 in January, 9 million USD"),
     ],

@@ -1,6 +1,10 @@
 """`article4 bench`: score a game-playing program on a fixed suite, against baselines on the same games."""
 
 import re
+import signal
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -50,15 +54,16 @@ def command(
     from sim.benchmark.errors import BenchmarkError
     from sim.benchmark.runner import run_benchmark
 
-    name = re.sub(r"\W+", "-", Path(agent).name.replace(".py:", ":"))
+    name = re.sub(r"\.py:|\W+", "-", Path(agent).name)
     out = out or Path("benchmarks") / f"{name}-{suite}{'-masked' * masked}"
     compile_first(quiet)
     try:
-        summary = run_benchmark(
-            agent, out, suite, games=games, masked=masked, against=[*USUAL_BASELINES, *(against or ())],
-            jobs=jobs or usable_cores(), move_seconds=time_limit or None, fresh=fresh, keep_games=keep_games,
-            progress=None if quiet else _print_game,
-        )  # fmt: skip
+        with _raising_on_ctrl_c():
+            summary = run_benchmark(
+                agent, out, suite, games=games, masked=masked, against=[*USUAL_BASELINES, *(against or ())],
+                jobs=jobs or usable_cores(), move_seconds=time_limit or None, fresh=fresh, keep_games=keep_games,
+                progress=None if quiet else _print_game,
+            )  # fmt: skip
     except BenchmarkError as error:
         print_notice(f"error: {error}")
         return FAULT
@@ -70,6 +75,19 @@ def command(
     else:
         _print_summary(summary, out)
     return DONE
+
+
+@contextmanager
+def _raising_on_ctrl_c() -> Iterator[None]:
+    """Let Ctrl-C raise KeyboardInterrupt. The program's own handler exits at once, which would leave the workers running."""
+    if threading.current_thread() is not threading.main_thread():
+        yield
+        return
+    before = signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        yield
+    finally:
+        signal.signal(signal.SIGINT, before)
 
 
 def _print_game(player: str, game: "GameResult", done: int, of: int) -> None:
