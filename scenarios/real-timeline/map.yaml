@@ -27,10 +27,13 @@ map:
     Serhetabat: {1890: {en: Kushka, ru: Кушка}, 2000: {en: Serhetabat, ru: Серхетабад}}
   pieces:
     UA-CRIMEA:
+      name: {en: Crimea, ru: Крым}
       source: "changes hands in sevastopol_2014"
     UA-LUHANSK:
+      name: {en: Luhansk Oblast, ru: Луганская область}
       source: "changes hands in luhansk_2022"
     UA-DONETSK:
+      name: {en: Donetsk Oblast, ru: Донецкая область}
       source: "changes hands in donetsk_2022"
     GE-ABKHAZIA:
       name: {en: Abkhazia, ru: Абхазия}
@@ -41,6 +44,7 @@ map:
       control: {1992-06-24: null}
       source: "background: the Sochi agreement"
     MD-TRANSNISTRIA:
+      name: {en: Transnistria, ru: Приднестровье}
       control: {1992-03-02: null}
       source: "background: fighting on the Dniester, ceasefire in July 1992"
     AZ-KARABAKH:

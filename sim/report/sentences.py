@@ -185,6 +185,12 @@ WORDS: dict[str, Callable[[EventContext], str]] = {
 }
 """The formatter of each `{field}` in `sim.vocab.events`; each returns "" if unknown. `{value}` is the event's value."""
 
+ARBITER_INFORMED = {
+    "en": "{organisation} is informed of the collective measures for {who}",
+    "ru": "{organisation}: получено уведомление о коллективных мерах ({who})",
+}
+"""A casus foederis is logged a second time, for the organisation to which the charter requires a report."""
+
 UNKNOWN = {
     "en": {
         "who": "a state", "whom": "a state", "organisation": "the organisation", "treaty": "the treaty", "detail": "something",
@@ -274,6 +280,8 @@ def format_event(told: EventContext) -> str:
         templates = (SUCCESSION[told.language],)
     if told.language == "en" and told.row.kind == kinds.E_PASSED and told.row.detail == kinds.STATEMENT:
         templates = (STATEMENT_ISSUED,)
+    if told.row.kind == kinds.E_CASUS_FOEDERIS and told.names.is_arbiter(int(told.row.organisation)):
+        templates = (ARBITER_INFORMED[told.language],)
     return sentence_case(fill_first_complete(templates, told))
 
 

@@ -737,7 +737,7 @@ E_LIFT_SHORT = event(
     "{who}: транспорта хватает лишь на {troops|0} военных ({whom})",
 )
 E_STOCK_EMPTY = event(
-    "stock empty", "home", "{who} runs out: {stock|a stock}", "{who}: запас исчерпан ({stock|без названия})",
+    "stock empty", "home", "A stock runs out in {who}: {stock|unnamed}", "{who}: запас исчерпан ({stock|без названия})",
     Hook("stock_empty", "a stock runs out", "its owner"),
 )
 E_BUDGET_SHORT = event(

@@ -47,7 +47,7 @@ def test_a_closed_route_doubles_the_need_and_the_last_line_goes_without():
     assert run.until("2000-02-11")["stock(cay-fuel)"] == pytest.approx(1.0, abs=0.2)
     run.until("2000-06-01")
     assert run.told(kinds.E_ROUTE_CLOSED) == ["A route closes: The canal"]
-    assert run.told(kinds.E_STOCK_EMPTY) == ["Cay runs out: Fuel"]
+    assert run.told(kinds.E_STOCK_EMPTY) == ["A stock runs out in Cay: Fuel"]
     assert run.told(kinds.E_STOCK_EMPTY, "ru") == ["Cay: запас исчерпан (Fuel)"]
 
 

@@ -26,10 +26,11 @@ from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.maps import Regions
 from sim.scenario.models.schema import Scenario
-from sim.vocab import kinds
+from sim.vocab import contingents, kinds
 from sim.vocab.number_format import percent
 from sim.vocab.theatre import CONTESTED, LOST
 
+VEHICLES = {contingents.ROAD: "truck", contingents.SEA: "ship"}
 WAYS = (kinds.MOBILISING, kinds.MOVING, kinds.WITHDRAWING)
 
 
@@ -158,7 +159,8 @@ def _deployments(snapshot: Snapshot, capitals: dict, crises: dict[str, Place]):
             when = f" · {format_with_pattern(there, 'd MMM')}" if progress >= 0 else ""
             journey = translate("{share} of the way home" if home else "{share} of the way", share=percent(progress))
             detail = f"{format_number(troops)} · {translate('mobilising') if progress < 0 else journey}{when}"
-            yield Deployment(f"{row['serial']}-{state}", title, detail, *way, progress, home)
+            vehicle = VEHICLES.get(int(world.contingents["route"][place, sender]), "plane")
+            yield Deployment(f"{row['serial']}-{state}", title, detail, *way, progress, home, vehicle)
 
 
 def _missions(snapshot: Snapshot, territory: Territory, capitals: dict, crises: dict[str, Place]):

@@ -147,10 +147,10 @@ def _arrow(ui: Ui, points: np.ndarray) -> None:
 
 
 def _badge(ui: Ui, overlay: MarkCanvas, box: Box, one: Deployment, x: float, y: float) -> None:
-    """Draw the aircraft icon and the deployment's label."""
+    """Draw the vehicle's icon and the deployment's label."""
     ui.circle(x, y, 12, (24, 30, 34))
     ui.circle(x, y, 12, GOLD, 1.6)
-    ui.icon("plane" if one.progress < 1 else "shield-check", x, y, 14, GOLD, centre=True)
+    ui.icon(one.icon if one.progress < 1 else "shield-check", x, y, 14, GOLD, centre=True)
     wide = max(ui.text_width(one.title, 14, "medium"), ui.text_width(one.detail, 13)) + 18
     chip = Box(x - wide - 20, y - 21, wide, 42)
     if chip.x < box.x + 4:

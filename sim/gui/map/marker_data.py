@@ -52,6 +52,8 @@ class Deployment(NamedTuple):
     progress: float
     """0 to 1; below 0 when it is only planned."""
     homeward: bool = False
+    icon: str = "plane"
+    """How it travels."""
 
 
 class Mission(NamedTuple):

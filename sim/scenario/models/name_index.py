@@ -220,6 +220,10 @@ class Names:
             return name
         return f"the {name.removeprefix('The ')}" if " " in name else name
 
+    def is_arbiter(self, organisation: int) -> bool:
+        """Return whether an organisation is of the kind that others report to, such as the Security Council."""
+        return organisation >= 0 and ("arbiters", self.organisations[organisation]) in self.texts
+
     def treaty(self, organisation: int, day: int, language: str | None = None) -> str:
         """Return the name of an organisation's treaty, with its article."""
         language = language or self.language
@@ -292,6 +296,8 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
             yield ("articles", f"{name}/{function}"), {first_day_of(since).toordinal(): text for since, text in cited.items()}
         if organisation.short:
             yield ("shorts", name), {first_day_of(since).toordinal(): text for since, text in organisation.short.items()}
+        if organisation.kind == "arbiter":
+            yield ("arbiters", name), organisation.name
         if organisation.treaty:
             yield ("treaties", name), organisation.treaty
     for name, event in scenario.events.items():

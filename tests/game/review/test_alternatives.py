@@ -76,6 +76,12 @@ def test_an_invented_world_has_no_record():
     assert Alternatives(game).record is None
 
 
+def test_a_variant_with_its_own_events_is_not_compared_with_its_parents_record():
+    game = Game.start("preserved-ussr", 1, {"KAZ": "person"})
+    game.pass_time(game.day + 30, answers=False)
+    assert Alternatives(game).record is None
+
+
 def test_the_war_with_which_a_bookmark_begins_is_compared_with_the_record():
     game = Game.start("real-timeline", 3, {"ARM": "person"}, bookmark="forty-four-days")
     leave_to_ministers(game, date(2021, 3, 1))

@@ -141,6 +141,7 @@ def test_troops_fly_to_where_their_crisis_is_marked():
     found = marks(game.snapshot, territory, NOTHING, capitals_of(game), placed=with_places(game.scenario))
     assert {one.goal for one in found.deployments} == {one.at for one in found.crises if "Kazakhstan" in one.title}
     assert found.deployments, "choose a seed under which troops are on their way"
+    assert "plane" in {one.icon for one in found.deployments} <= {"plane", "truck"}
 
 
 def test_a_place_that_only_a_neighbour_has_is_not_believed_at_home():
