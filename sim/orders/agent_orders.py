@@ -27,6 +27,8 @@ def take_agent_order(space: StateBuffer, ask: Ask) -> Refusal | None:
 
 def set_motive(space: StateBuffer, ask: Ask) -> Refusal | None:
     """Set a state's own motive in its vote on a pending motion, in logits."""
+    if ask.option == 0:
+        return Refusal(None, Message("{} is not a valid option; expected one of: {}", "none", "add"))
     motion = open_motion_index(space, ask.subject)
     if motion < 0:
         return Refusal(None, Message("there is no pending motion {}", ask.subject))

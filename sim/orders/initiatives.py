@@ -64,7 +64,7 @@ OPTIONS: dict[int, tuple[str, ...]] = {
     kinds.PROPOSE: deals.BUSINESS[: deals.AMENDMENT],
     kinds.ATTACK: questions.ATTACKS,
     kinds.REPLY: NO_OR_YES,
-    kinds.MOTIVE: ("add",),
+    kinds.MOTIVE: ("none", "add"),
     kinds.CHOOSE: tuple(f"option_{number}" for number in range(1, 13)),
 }
 """The option names for each kind of decision. An option's number is its index."""

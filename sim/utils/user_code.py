@@ -7,6 +7,7 @@ import hashlib
 import importlib
 import inspect
 import sys
+import threading
 import traceback
 from difflib import get_close_matches
 from pathlib import Path
@@ -14,6 +15,8 @@ from types import ModuleType
 from typing import Any
 
 PACKAGE = Path(__file__).resolve().parents[1]
+_loading = threading.RLock()
+"""Keeps the threads of a cluster's worker from seeing a module that another is still running."""
 
 
 class UserCodeError(ValueError):
@@ -50,6 +53,11 @@ def load_object(spec: str) -> Any:
 def run_source(path: Path, source: bytes) -> ModuleType:
     """Run the content of a file as a module, unless it has been run already. The file need not exist on this machine."""
     name = f"user_{hashlib.sha256(str(path).encode() + source).hexdigest()[:12]}"
+    with _loading:
+        return _run_once(name, path, source)
+
+
+def _run_once(name: str, path: Path, source: bytes) -> ModuleType:
     if name not in sys.modules:
         module = sys.modules[name] = ModuleType(name)
         vars(module).update(__file__=str(path), __source__=source)

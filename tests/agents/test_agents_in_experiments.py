@@ -104,7 +104,7 @@ def test_partitions_on_dask_give_the_same_results_without_the_file(grudges, tmp_
     agents = {"*": load_object(f"{tmp_path}/grudge.py:Grudge"), "KAZ": load_object(f"{tmp_path}/free_rider.py:FreeRider")}
     for file in tmp_path.glob("*.py"):
         file.unlink()
-    with LocalCluster(n_workers=1, threads_per_worker=2, host="127.0.0.1", dashboard_address=None) as cluster:
+    with LocalCluster(n_workers=1, threads_per_worker=2, host="127.0.0.1", dashboard_address="127.0.0.1:0") as cluster:
         for shard in ("1/2", "2/2"):
             lab.batch("real-timeline", 10, out=tmp_path / "out", agents=agents, cluster=cluster.scheduler_address, shard=shard)
     lab.merge(tmp_path / "out")

@@ -2,6 +2,7 @@
 
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -35,6 +36,13 @@ def test_code_that_cannot_be_loaded_is_explained(tmp_path, source, name, message
         (tmp_path / "rule.py").write_text(source)
     with pytest.raises(UserCodeError, match=message):
         load_object(f"{tmp_path / 'rule.py'}:{name}")
+
+
+def test_a_thread_never_gets_a_module_that_is_half_loaded(tmp_path):
+    (tmp_path / "slow.py").write_text("import time\ntime.sleep(0.2)\nclass Rule: pass\n")
+    with ThreadPoolExecutor(2) as threads:
+        first, second = threads.map(load_object, [f"{tmp_path / 'slow.py'}:Rule"] * 2)
+    assert first is second
 
 
 def spin():

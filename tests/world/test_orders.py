@@ -14,8 +14,8 @@ from small_world import make
 from sim.charter.enact import enact
 from sim.compiler import call
 from sim.dynamics.diplomacy import apply_due_initiatives
+from sim.orders import agent_orders, initiatives
 from sim.orders import dispatch as orders
-from sim.orders import initiatives
 from sim.orders.dispatch import OPTIONS, Refusal, open_decisions, order
 from sim.orders.edits import EDITABLE, MAY_BE_NOBODY, REFERS, SIDES, STATUS_EVENTS, TABLES, edit, field_value_error
 from sim.orders.order_log import Desk, Orders
@@ -543,7 +543,7 @@ def test_every_index_that_can_be_edited_says_what_it_refers_to():
 
 def test_every_editable_table_and_every_option_list_exists():
     assert set(EDITABLE) <= set(TABLES)
-    assert set(OPTIONS) == set(orders.ANSWERS) | set(initiatives.CHECKS)
+    assert set(OPTIONS) == set(orders.ANSWERS) | set(initiatives.CHECKS) | set(agent_orders.KINDS)
     assert not set(orders.ANSWERS) & set(initiatives.CHECKS)
     assert set(STATUS_EVENTS) == set(range(len(kinds.SEAT_STATUSES))) - {kinds.LEAVING, kinds.ENDED}
 
