@@ -94,7 +94,7 @@ def matching(records: "Sequence[Record]", agents: Agents) -> list[Entry] | None:
     for own in (_loaded(entry.own) for entry in entries_of(agents)):
         try:
             check_class(own)
-        except TypeError as error:
+        except (TypeError, ValueError) as error:
             raise UserCodeError(str(error)) from None
         by_digest[record_of(own)["sha256"]] = own
     if any(record["sha256"] not in by_digest for record in records):

@@ -33,8 +33,8 @@ class WorldAccess(Model):
         """Collect the events and rulings that an order or edit has caused."""
         raise NotImplementedError
 
-    def _before_offer(self, order: tuple[Any, ...]) -> None:
-        """Let the agent of the other state answer an offer that is about to be made with these arguments of `Desk.order`."""
+    def _before_offer(self, order: tuple[Any, ...]) -> Refusal | None:
+        """Put an offer with these arguments of `Desk.order` to the other state's agent. Return a refusal if it must wait."""
         raise NotImplementedError
 
     @property
@@ -115,8 +115,8 @@ class WorldAccess(Model):
         """
         self._take()  # an order may need room in the ring buffers
         arguments = (state, kind, subject, option, value, whom, organisation, by)
-        if kind in ("offer", "demand"):
-            self._before_offer(arguments)
+        if kind in ("offer", "demand") and (refusal := self._before_offer(arguments)):
+            return refusal
         refusal = self._desk.order(*arguments)
         self._take()
         return refusal

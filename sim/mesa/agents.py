@@ -7,7 +7,7 @@ status, a decision rule) as names, and flags as bool.
 """
 
 from collections.abc import Collection, Sequence
-from typing import ClassVar, NoReturn, Protocol, cast
+from typing import Any, ClassVar, NoReturn, Protocol, Self, cast
 
 from sim.mesa.compat import Agent, Model
 from sim.mesa.decisions import Decision
@@ -22,6 +22,13 @@ from sim.mesa.views import quantity as quantity
 from sim.orders.edits import Refusal
 from sim.vocab import kinds
 from sim.world.tables.polity import CHARTERS, ORGANISATIONS, PAIRS, PROCEDURES, SEATS, STATES
+
+METHODS = ("decide", "motive", "step", "on_ruling", "on_crisis", "on_offer")
+"""The methods of `State` that a subclass may define."""
+CLASS_SETTINGS = ("decides", "motive_name", "reproducible")
+"""The attributes of `State` that are read from the class, never from an instance."""
+NOT_INITIATIVES = {"attack": "decide", "reply": "decide", "motive": "motive"}
+"""Kinds of order that have an effect only on their occasion, and the method of `State` that is called on it."""
 
 
 class AgentHost(ModelView, Protocol):
@@ -39,8 +46,16 @@ class Named(View, Agent):  # type: ignore[inconsistent-inheritance]
 
     def __init__(self, model: AgentHost, index: int) -> None:
         """Create the agent for row `index` of its table in `model`."""
+        vars(self).pop("index", None)  # from `unregistered`; Mesa may set its own attributes only while it is missing
         super().__init__(cast(Model, model))  # a protocol cannot state that it is also a Mesa model
         self.index = index
+
+    @classmethod
+    def unregistered(cls, model: AgentHost, index: int) -> Self:
+        """Return an agent that can read its row but whose constructor is still to be called, so that others can refer to it."""
+        agent = cls.__new__(cls)
+        vars(agent).update(model=model, index=index)
+        return agent
 
     @property
     def place(self) -> tuple[int]:
@@ -87,6 +102,14 @@ class State(Named):
     reproducible: ClassVar[bool] = True
     """Whether a seed determines its choices. Experiments check this, unless it is False."""
 
+    def __setattr__(self, name: str, value: Any) -> None:
+        """Set an attribute. Raises AttributeError for one that the model needs for itself, or that it would never read."""
+        if name in CLASS_SETTINGS or (name in METHODS and callable(value) and not defines(type(self), name)):
+            raise AttributeError(f"the model reads {name} from the class; define it in the class body, not on an instance")
+        if name in RESERVED and (name not in self._stored or vars(self).get(name, value) != value):
+            raise AttributeError(f"State uses the name {name!r} itself; give an attribute of your own another name")
+        super().__setattr__(name, value)
+
     def decide(self, decision: Decision) -> str | None:
         """Return one of `decision.options`, or None to leave the decision to the built-in judgement."""
         return None
@@ -112,8 +135,13 @@ class State(Named):
     ) -> Refusal | None:
         """Take an initiative today, such as `order("membership", "freeze")`, in the organisation in focus or on a motion.
 
-        Arguments, result and errors are those of `AllianceModel.order`.
+        Arguments and result are those of `AllianceModel.order`.
+
+        Raises:
+            ValueError: A name is unknown, or `kind` is one of `NOT_INITIATIVES`.
         """
+        if kind in NOT_INITIATIVES:
+            raise ValueError(f"{kind} is not an initiative; return it from `{NOT_INITIATIVES[kind]}` when the state is asked")
         other = whom.code if isinstance(whom, State) else whom
         return self.model.order(self.code, kind, subject, option, value, other, self.model.focus.code)
 
@@ -182,6 +210,18 @@ class State(Named):
     def __repr__(self) -> str:
         """Return its id, status, stability and readiness."""
         return f"<State {self.code}: {self.status}, stability {self.stability:.2f}, readiness {self.readiness:.2f}>"
+
+
+RESERVED = frozenset(
+    {*State._stored, "table", "order", "seat", "towards", "affinity_to", "dependence_on", "fear_of"}
+    | {name for name in dir(State) if isinstance(own := getattr(State, name), property) and own.fset is None}
+)
+"""The names of `State` that cannot hold a value of the user's."""
+
+
+def defines(state_class: type[State], method: str) -> bool:
+    """Return whether a class replaces one of the empty `METHODS` of `State`."""
+    return getattr(state_class, method) is not getattr(State, method)
 
 
 class Organisation(Named):

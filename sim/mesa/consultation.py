@@ -11,11 +11,13 @@ import numpy as np
 
 from sim.engine.run import Ruling, Run
 from sim.mesa.access import WorldAccess
-from sim.mesa.agents import State
+from sim.mesa.agents import METHODS, State, defines
 from sim.mesa.decisions import KINDS, Circumstances, Decision, circumstances
 from sim.mesa.look_ahead import LookAhead, Question
 from sim.mesa.news import CouncilRuling, News, Offer, news_of
 from sim.orders.ask import Ask
+from sim.orders.deal_orders import check_answer
+from sim.orders.edits import Refusal
 from sim.orders.initiatives import check_membership
 from sim.orders.order_log import Desk, Orders
 from sim.utils.time_limit import TimeLimitExceeded, time_limit
@@ -23,12 +25,6 @@ from sim.utils.user_code import AgentError, describe_error
 from sim.vocab import kinds, questions
 
 HOOKS = {"on_ruling": questions.RULINGS, "on_crisis": questions.CRISES, "on_offer": questions.DEALS}
-METHODS = ("decide", "motive", "step", *HOOKS)
-
-
-def defines(state_class: type[State], method: str) -> bool:
-    """Return whether a class replaces one of the empty `METHODS` of `State`."""
-    return getattr(state_class, method) is not getattr(State, method)
 
 
 def decided_kinds(state_class: type[State]) -> frozenset[int]:
@@ -60,6 +56,8 @@ class Consultation:
         self._ahead = LookAhead(run, masks, self.watched) if any(masks) or self.watched else None
         self.news: deque[News] = deque()
         """What has happened and has not been passed to the hooks yet."""
+        self._is_weighing_offer = False
+        """Whether an agent is deciding on an offer that does not exist yet in the real world."""
 
     def hear(self, events: np.ndarray, rulings: Sequence[Ruling]) -> None:
         """Queue the news in events and rulings that were just drained."""
@@ -88,6 +86,7 @@ class Consultation:
             for state in self._present(self._with["step"]):
                 self._call(state, "step")
         asked: set[tuple[int, ...]] = set()
+        answered: set[tuple[int, ...]] = set()
         while self._ahead is not None:
             if self.news:
                 self.deliver()
@@ -95,46 +94,82 @@ class Consultation:
             stop, has_questions = self._ahead.next_stop(end, orders)
             if stop > today or not has_questions:
                 return max(stop, today + 1)
-            self._ask_all(self._ahead.questions(), asked)
+            found = self._ahead.questions()
+            # A state that promises its vote or troops after it has answered loses that answer, and must give a new one.
+            again = [one for one in found if one[:6] in answered]
+            withdrawn = {one[:6] for one in again if self._is_unanswered(one.serial)}
+            asked -= withdrawn
+            answered = (answered - withdrawn).union(self._ask_all(found, asked))
+            if len(self._orders) == orders and len(again) > len(withdrawn):
+                self._strike_accepted(self._ahead)
             if len(self._orders) == orders:
                 self._ahead.settle()
         return end
 
-    def before_offer(self, order: tuple[Any, ...]) -> None:
-        """Ask the other state's agent about an offer that is about to be made with these arguments of `Desk.order`."""
+    def before_offer(self, order: tuple[Any, ...]) -> Refusal | None:
+        """Ask the other state's agent about an offer that is about to be made with these arguments of `Desk.order`.
+
+        Returns a refusal while another offer is being weighed: the new one would take its number, and with it its answer.
+        """
+        if self._is_weighing_offer:
+            return Refusal(None, "an offer is waiting for its answer; make a counter-offer in `on_offer`")
         if self._ahead is not None:
             setting, names = self._run.setting, self._model.names
             self._ask_all(self._ahead.rehearse(lambda space: Desk(space, setting, names, Orders()).order(*order)), set())
+        return None
 
     def _present(self, states: Iterable[State]) -> list[State]:
         present = self._run.space.world.states["present"].tolist()
         return [state for state in states if present[state.index]]
 
-    def _ask_all(self, found: Sequence[Question], asked: set[tuple[int, ...]]) -> None:
-        """Ask the questions that are not in `asked`, and add them.
+    def _ask_all(self, found: Sequence[Question], asked: set[tuple[int, ...]]) -> list[tuple[int, ...]]:
+        """Ask the questions that are not in `asked`, and add them. Return the keys of the answers that a deal can withdraw.
 
         Decisions with a deadline are simultaneous. An offer or an occasion for an attack arises later in the day and may depend
         on an earlier answer, so it waits for the next look-ahead.
         """
         orders, today = len(self._orders), self._run.day
+        answered: list[tuple[int, ...]] = []
         about: dict[tuple[int, ...], Circumstances] = {}
         for question in found:
             key = question[:6]
             is_stale = len(self._orders) != orders and not question.serial and question.kind != kinds.CHANGE_MEMBERSHIP
-            if key in asked or is_stale:
+            state = self._states[question.state]
+            if key in asked or is_stale or not self._present([state]):
                 continue
             asked.add(key)
             matter = (question.kind, question.subject, question.whom, question.organisation)
             if matter not in about:
                 about[matter] = circumstances(self._run.space, self._model.names, question)
             decision = Decision(question, about[matter], self._model.names, today, partial(self._lawful_moves, question))
-            state = self._states[question.state]
             if question.kind == kinds.VOTE and question.state in self._with_motive:
                 self._add_motive(state, decision)
             if question.kind in self._decided[question.state]:
-                option = self._call(state, "decide", decision)
+                option = self._decide(state, question, decision)
                 if option is not None:
                     self._answer(state, question, decision, option)
+                    if question.kind in (kinds.VOTE, kinds.CONTRIBUTE):
+                        answered.append(key)
+        return answered
+
+    def _decide(self, state: State, question: Question, decision: Decision) -> Any:
+        was_weighing = self._is_weighing_offer
+        self._is_weighing_offer = question.kind == kinds.DEAL and not question.serial
+        try:
+            return self._call(state, "decide", decision)
+        finally:
+            self._is_weighing_offer = was_weighing
+
+    def _strike_accepted(self, ahead: LookAhead) -> None:
+        """Accept now the offers that the built-in judgement would accept later today, when no agent can answer again."""
+        accepted = ahead.accepted_deals()
+        for one in self._model.open_decisions():
+            if one.kind == "deal" and one.deadline == self._model.date and one.subject in accepted:
+                self._model.order(str(one.state), "deal", one.subject, "yes", by="judgement")
+
+    def _is_unanswered(self, serial: int) -> bool:
+        rows = self._run.space.world.decisions
+        return bool((rows["option"][rows["serial"] == serial] < 0).any())
 
     def _lawful_moves(self, question: Question) -> int:
         """Return the membership moves that a state could make today, as bits."""
@@ -162,6 +197,8 @@ class Consultation:
         kind = "reply" if is_advance and question.kind == kinds.DEAL else decision.kind
         whom = decision.other if is_advance else None
         name = decision.order_option(option)
+        if kind == "deal" and check_answer(self._run.space, self._run.setting, kinds.DEAL, question.subject, 1):
+            name = "no"  # the offer has become impossible; the built-in judgement's acceptance fails in the same way
         if refusal := self._model.order(state.code, kind, question.subject, name, 0.0, whom, decision.organisation):
             raise self._error(state, "decide", decision, f"returned {option!r}, which is refused: {refusal.text}")
 

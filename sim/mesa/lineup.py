@@ -8,20 +8,22 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
+from weakref import WeakKeyDictionary
 
 import cloudpickle
 
 from sim.engine.run import Run
-from sim.mesa.agents import State
-from sim.mesa.consultation import defines
+from sim.mesa.agents import State, defines
 from sim.mesa.model import AllianceModel
 from sim.mesa.state_classes import REST, classes_by_index
-from sim.utils.user_code import AgentError, UserCodeError, describe_error, run_source, source_of
+from sim.utils.user_code import AgentError, UserCodeError, describe_error, run_source, sources_of
+from sim.utils.user_settings import Carried, Settings, carry, restore
 
 MOST_SOURCE = 100_000
 """Characters of source that results record for one class."""
 NO_FILE = "notebook.py"
 PLAIN = (bool, int, float, str)
+_RESTORED: WeakKeyDictionary[type, list[Carried]] = WeakKeyDictionary()
 
 
 class Lineup:
@@ -39,7 +41,7 @@ class Lineup:
         """The classes by state id. In a worker they are loaded on first use, so that a failure reaches the user."""
         if self._classes is None:
             try:
-                self._classes = pickle.loads(self._packed or b"")
+                self._classes = _unpacked(self._packed or b"")
             except (Exception, SystemExit) as error:
                 remedy = "install what it imports on every worker"
                 raise AgentError(f"a worker cannot load {self.label}: {describe_error(error)}; {remedy}") from error
@@ -70,25 +72,37 @@ class Lineup:
         """Pack the classes once, before any run can change them. Workers need no access to the user's file."""
         if self._packed is None:
             try:
-                self._packed = cloudpickle.dumps({code: _portable(own) for code, own in self.classes.items()})
+                self._packed = cloudpickle.dumps(
+                    {code: (_portable(own), carry(_bases(own))) for code, own in self.classes.items()}
+                )
             except Exception as error:
                 remedy = "put the class in a file and name it as FILE.py:CLASS"
                 raise AgentError(f"{self.label} cannot be sent to a worker: {describe_error(error)}; {remedy}") from error
         return vars(self) | {"_classes": None}
 
 
+def _unpacked(packed: bytes) -> dict[str, type[State]]:
+    """Load packed classes, with the values that their variables had when they were packed."""
+    found = pickle.loads(packed)
+    for own, carried in found.values():
+        if _RESTORED.get(own) != carried:  # not again for each chunk, which would undo what other runs have stored
+            restore(_bases(own), carried)
+            _RESTORED[own] = carried
+    return {code: own for code, (own, _) in found.items()}
+
+
 class _FromSource:
     """Stands for a class from a file that the user named. Unpickling runs the file's content and gives the class."""
 
-    def __init__(self, path: str, source: bytes, name: str) -> None:
-        self._arguments = path, source, name
+    def __init__(self, path: str, source: bytes, beside: Mapping[str, bytes], name: str) -> None:
+        self._arguments = path, source, beside, name
 
     def __reduce__(self) -> tuple[Any, ...]:
         return _class_from_source, self._arguments
 
 
-def _class_from_source(path: str, source: bytes, name: str) -> type[State]:
-    return getattr(run_source(Path(path), source), name)
+def _class_from_source(path: str, source: bytes, beside: Mapping[str, bytes], name: str) -> type[State]:
+    return getattr(run_source(Path(path), source, beside), name)
 
 
 def _portable(own: type[State]) -> Any:
@@ -96,37 +110,28 @@ def _portable(own: type[State]) -> Any:
     if hasattr(module, "__source__"):
         for name, value in vars(module).items():
             if value is own:
-                return _FromSource(vars(module)["__file__"], vars(module)["__source__"], name)
+                return _FromSource(vars(module)["__file__"], vars(module)["__source__"], vars(module)["__beside__"], name)
     return own
 
 
 def record_of(own: type[State]) -> dict[str, Any]:
-    """Return a class's name, source and plain settings, with a digest of them. Raises UserCodeError for too long a source."""
+    """Return a class's name, source and settings, with a digest of them. Raises UserCodeError for too long a source."""
     sources: dict[str, str] = {}
     settings: dict[str, str] = {}
-    for base in own.__mro__[: own.__mro__.index(State)]:
-        if (text := source_of(base)) is not None:
-            sources[Path(vars(sys.modules[base.__module__])["__file__"]).name] = text
-        else:
-            sources[NO_FILE] = _methods_source(base) + sources.get(NO_FILE, "")
-        settings = _settings_of(base) | settings
+    for base in _bases(own):
+        sources |= sources_of(base) or {NO_FILE: _methods_source(base) + sources.get(NO_FILE, "")}
+        settings = Settings().of_class(base) | settings
     if sum(map(len, sources.values())) > MOST_SOURCE:
-        raise UserCodeError(f"the file of {own.__name__} has over {MOST_SOURCE:,} characters; give the class a file of its own")
+        problem = f"the files of {own.__name__} ({', '.join(sources)}) have over {MOST_SOURCE:,} characters"
+        raise UserCodeError(f"{problem}; give the class a file of its own, and put large modules in a package")
     digest = hashlib.sha256(json.dumps([own.__name__, [*sources.values()], settings], sort_keys=True).encode()).hexdigest()
     name = f"{next(iter(sources), 'sim.model')}:{own.__name__}"
     return {"name": name, "sha256": digest, "settings": settings, "sources": sources}
 
 
-def _settings_of(base: type) -> dict[str, str]:
-    """Return the plain attributes of a class, and the plain values that its methods read from outside it.
-
-    Classes that one function makes, or that a notebook redefines, may differ only in these.
-    """
-    values = {name: value for name, value in vars(base).items() if not name.startswith("_")}
-    for method in filter(inspect.isfunction, vars(base).values()):
-        outer = inspect.getclosurevars(method)
-        values = {**outer.globals, **outer.nonlocals} | values
-    return {name: repr(value) for name, value in values.items() if isinstance(value, PLAIN)}
+def _bases(own: type[State]) -> list[type]:
+    """Return a class and those of its bases that `State` does not have, including mixins that are listed after it."""
+    return [base for base in own.__mro__ if base not in State.__mro__]
 
 
 def _methods_source(base: type) -> str:

@@ -7,7 +7,7 @@ import numpy as np
 
 from sim.engine.look_ahead import look_ahead
 from sim.engine.run import Run
-from sim.vocab import questions
+from sim.vocab import deals, kinds, questions
 from sim.world.buffer import StateBuffer
 
 
@@ -86,6 +86,11 @@ class LookAhead:
             found += self._read(count - skipped)
         return found
 
+    def accepted_deals(self) -> list[int]:
+        """Return the numbers of the deals that have been struck by the end of the day of `questions`."""
+        rows = self._space.world.deals
+        return rows["number"][np.isin(rows["stage"], (deals.AGREED, deals.CLOSED))].tolist()
+
     def settle(self) -> None:
         """Dismiss today's questions, all of which were left to the built-in judgement."""
         self._count = 0
@@ -101,6 +106,10 @@ class LookAhead:
         np.copyto(self._space.buffer, self._run.space.buffer)
         self._space.world.consulted["kinds"] = self._consulted
         self._count = 0
+        # The rules skip a decision that is opened on its last day, as too late to ask. One from this morning is not.
+        rows, today = self._space.world.decisions, self._run.day
+        if (is_new := rows["opened"] == today).any():
+            rows["opened"][is_new & (rows["kind"] == kinds.DEAL) & (rows["deadline"] == today)] = today - 1
 
     def _read(self, count: int) -> list[Question]:
         page = Page(self._space)

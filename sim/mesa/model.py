@@ -35,7 +35,7 @@ from sim.mesa.reporters import member_count as member_count
 from sim.mesa.reporters import open_crisis_count as open_crisis_count
 from sim.mesa.reporters import troops_deployed as troops_deployed
 from sim.mesa.starts import last_day_of, opened, seed_of, start_of, with_parameters
-from sim.mesa.state_classes import StateClasses, create_states
+from sim.mesa.state_classes import StateClasses, classes_by_index, construct_states
 from sim.orders.dispatch import OpenDecision, decision_from_row
 from sim.orders.edits import Refusal
 from sim.orders.order_log import Desk, NameLookup, OrderRefused, Orders
@@ -125,11 +125,14 @@ class AllianceModel(WorldAccess):
         self._last_day = last_day_of(until, self._run)
         self.policies = policies or {}
         self._sit_down()
-        self._organisation_at = []
-        self._state_at = create_states(self, state_class)
-        self._organisation_at = [Organisation(self, index) for index in range(len(self.names.organisations))]
+        classes = classes_by_index(state_class, self.names.states)
+        self._state_at = [own.unregistered(self, index) for index, own in enumerate(classes)]
+        self._organisation_at = [Organisation.unregistered(self, index) for index in range(len(self.names.organisations))]
         self.states = sorted(self._state_at, key=lambda state: state.code)
         self.organisations = sorted(self._organisation_at, key=lambda organisation: organisation.code)
+        construct_states(self, self._state_at)  # only now, so that a user's constructor can read the whole world
+        for organisation in self._organisation_at:
+            organisation.__init__(self, organisation.index)
         if {type(state) for state in self.states} != {State}:
             self.agents_by_type[State] = AgentSet(self._state_at, random=self.random)
         self._consultation = Consultation(self, self._run, self.orders, self._state_at)
@@ -294,9 +297,10 @@ class AllianceModel(WorldAccess):
                 if chosen is not None:
                     self.decide(decision, chosen)
 
-    def _before_offer(self, order: tuple[Any, ...]) -> None:
-        if self._consultation is not None:
-            self._consultation.before_offer(order)
+    def _before_offer(self, order: tuple[Any, ...]) -> Refusal | None:
+        if self._consultation is None:
+            raise RuntimeError("no offer can be made while the agents are being created; make it in `step` or a hook")
+        return self._consultation.before_offer(order)
 
     # --- events -------------------------------------------------------------------------------------------------------
 

@@ -90,7 +90,12 @@ def quantity(table: Table, field: Field) -> property:
             value = names.index(value)
         elif target is not None:
             value = -1 if value is None else value.place[0] if isinstance(value, View) else value
-        view.model.edit(table.name, view.row, name, value)
+        try:
+            number = float(value)
+        except (TypeError, ValueError) as error:
+            problem = f"{name} is a variable of the world ({field.meaning}) and takes a number, not {value!r:.60}"
+            raise type(error)(f"{problem}; give an attribute of your own another name") from None
+        view.model.edit(table.name, view.row, name, number)
 
     unit = f"Unit: {field.unit}. " if field.unit else ""
     span = f"Range: {field.span}." if field.span else "Any number."

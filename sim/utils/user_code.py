@@ -3,15 +3,20 @@
 Call this only with a name from the command line or from a Python argument, never with one read from a scenario, save or archive.
 """
 
+import ast
+import builtins
+import functools
 import hashlib
 import importlib
+import importlib.machinery
 import inspect
 import sys
 import threading
 import traceback
+from collections.abc import Mapping
 from difflib import get_close_matches
 from pathlib import Path
-from types import ModuleType
+from types import CodeType, ModuleType
 from typing import Any
 
 PACKAGE = Path(__file__).resolve().parents[1]
@@ -50,19 +55,36 @@ def load_object(spec: str) -> Any:
     return getattr(module, name)
 
 
-def run_source(path: Path, source: bytes) -> ModuleType:
-    """Run the content of a file as a module, unless it has been run already. The file need not exist on this machine."""
-    name = f"user_{hashlib.sha256(str(path).encode() + source).hexdigest()[:12]}"
+def run_source(path: Path, source: bytes, beside: Mapping[str, bytes] | None = None) -> ModuleType:
+    """Run the content of a file as a module, unless it has been run already. The file need not exist on this machine.
+
+    The modules that it imports from its folder are loaded in the same way, so that two folders may each have a `helper.py`, and
+    an edit of one is noticed. `beside` gives their content by name; by default they are read from the folder.
+    """
+    sources = sources_beside(path, source, beside)
+    name = f"user_{hashlib.sha256(repr((str(path), sorted(sources.items()))).encode()).hexdigest()[:12]}"
     with _loading:
-        return _run_once(name, path, source)
+        return _run_once(name, path, sources)
 
 
-def _run_once(name: str, path: Path, source: bytes) -> ModuleType:
+def _run_once(name: str, path: Path, sources: Mapping[str, bytes]) -> ModuleType:
+    source = sources[path.stem]
+
+    @functools.cache  # a method may import at every call
+    def run_beside(wanted: str) -> ModuleType:
+        return run_source(path.with_name(f"{wanted}.py"), sources[wanted], sources)
+
+    def import_beside(wanted: str, globals: Any = None, locals: Any = None, fromlist: Any = (), level: int = 0) -> ModuleType:
+        if level == 0 and wanted in sources and wanted != path.stem:
+            return run_beside(wanted)
+        return builtins.__import__(wanted, globals, locals, fromlist, level)
+
     if name not in sys.modules:
         module = sys.modules[name] = ModuleType(name)
-        vars(module).update(__file__=str(path), __source__=source)
+        own_builtins = vars(builtins) | {"__import__": import_beside}
+        vars(module).update(__file__=str(path), __source__=source, __beside__=sources, __builtins__=own_builtins)
         if str(path.parent) not in sys.path:
-            sys.path.append(str(path.parent))
+            sys.path.append(str(path.parent))  # for packages
         try:
             exec(compile(source, path, "exec", dont_inherit=True), vars(module))
         except BaseException:
@@ -71,19 +93,55 @@ def _run_once(name: str, path: Path, source: bytes) -> ModuleType:
     return sys.modules[name]
 
 
+def sources_beside(path: Path, source: bytes, known: Mapping[str, bytes] | None = None) -> dict[str, bytes]:
+    """Return by module name the content of a file, and of the files in its folder that it imports, directly or not.
+
+    They are taken from `known` if it is given. A library takes precedence over a file of its name.
+    """
+    found, waiting = {path.stem: source}, [source]
+    while waiting:
+        for name in sorted(_imported_by(waiting.pop()) - set(found)):
+            file = path.with_name(f"{name}.py")
+            if name in known if known is not None else file.is_file() and not _is_library(name):
+                found[name] = known[name] if known is not None else file.read_bytes()
+                waiting.append(found[name])
+    return found
+
+
+def _imported_by(source: bytes) -> set[str]:
+    try:
+        nodes = list(ast.walk(ast.parse(source)))
+    except (SyntaxError, ValueError):  # reported with its place when the file is run
+        return set()
+    plain = {alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names}
+    return plain | {node.module for node in nodes if isinstance(node, ast.ImportFrom) and node.module and not node.level}
+
+
+def _is_library(name: str) -> bool:
+    spec = importlib.machinery.PathFinder.find_spec(name)
+    is_installed = spec is not None and spec.origin is not None and not is_users(spec.origin)
+    return is_installed or name in sys.stdlib_module_names or name == PACKAGE.name
+
+
 def describe_error(error: BaseException) -> str:
     """Return an exception's type and message, with the innermost line of the user's own code that led to it."""
     if isinstance(error, SyntaxError) and error.filename:
         return f"SyntaxError: {error.msg} ({Path(error.filename).name}, line {error.lineno})"
-    frames = [frame for frame in traceback.extract_tb(error.__traceback__) if _is_users(frame.filename)]
+    frames = [frame for frame in traceback.extract_tb(error.__traceback__) if is_users(frame.filename)]
     place = f" ({Path(frames[-1].filename).name}, line {frames[-1].lineno})" if frames else ""
     return f"{type(error).__name__}{f': {error}' if str(error) else ''}{place}"
 
 
-def _is_users(filename: str) -> bool:
+def is_users(filename: str) -> bool:
+    """Return whether a file is the user's, and not part of Python, this package or an installed library."""
     path, roots = Path(filename), (PACKAGE, Path(inspect.__file__).parent)
     is_library = "site-packages" in path.parts or any(path.is_relative_to(root) for root in roots)
     return not is_library and not filename.startswith("<frozen")
+
+
+def names_in(code: CodeType) -> set[str]:
+    """Return the global and attribute names that compiled code uses, also in its comprehensions and inner functions."""
+    return set(code.co_names).union(*(names_in(inner) for inner in code.co_consts if isinstance(inner, CodeType)))
 
 
 def source_of(thing: Any) -> str | None:
@@ -94,7 +152,18 @@ def source_of(thing: Any) -> str | None:
     file = getattr(module, "__file__", None)
     if file is None or not file.endswith(".py") or not Path(file).is_file():
         return None
-    return Path(file).read_text(encoding="utf-8", errors="replace")
+    return Path(file).read_bytes().decode(errors="replace")
+
+
+def sources_of(thing: Any) -> dict[str, str]:
+    """Return by file name `source_of` a class or function, then what it imports from its folder. Empty without a file."""
+    text = source_of(thing)
+    if text is None:
+        return {}
+    module = vars(sys.modules[thing.__module__])
+    path = Path(module["__file__"])
+    found = module.get("__beside__") or sources_beside(path, path.read_bytes())
+    return {path.name: text} | {f"{name}.py": one.decode(errors="replace") for name, one in found.items() if name != path.stem}
 
 
 class AgentError(Exception):
