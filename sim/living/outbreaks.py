@@ -122,9 +122,10 @@ def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dis
             legal |= 1 << risk
     if legal != 1 << history.NO_RISK:
         begin_question(world, kinds.ATTACK, attacker, 0, whom=target, organisation=-1, legal=legal)
-        note_chance(world, history.WAR, war)
-        note_chance(world, history.CLASH, clash - war)
-        note_chance(world, history.FORCE, max(0.0, force - clash))
+        if world.states[attacker].played == 0:
+            note_chance(world, history.WAR, war)
+            note_chance(world, history.CLASH, clash - war)
+            note_chance(world, history.FORCE, max(0.0, force - clash))
         note_attack_motives(world, setting)
         end_question(world)
     return_rows(world)
@@ -132,16 +133,17 @@ def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dis
 
 @rule
 def consider_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
-    """Let a computer state decide on an attack. A player's state attacks only where the scenario has it do so.
+    """Let a computer state decide on an attack. A player's state attacks only where the scenario or its agent has it do so.
 
     A user's agent is asked about each of its disputes, and about any other attack that the built-in judgement would make.
     """
     attacker, target = opening.first, opening.second
     dispute = dispute_between(world, attacker, target)
-    if world.states[attacker].played == 1 or not may_attack(world, setting, attacker, target, dispute):
+    if not may_attack(world, setting, attacker, target, dispute):
         return
-    risk = gravest_attack(world, setting, opening, dispute)
-    given = advance_answer(world, kinds.ATTACK, attacker, 0, target)
+    given, risk = advance_answer(world, kinds.ATTACK, attacker, 0, target), history.NO_RISK
+    if world.states[attacker].played == 0 or given >= 0:  # an agent's attack needs the assessment too, to log its motives
+        risk = gravest_attack(world, setting, opening, dispute)
     if given >= 0:
         risk = given
     elif is_consulted(world, attacker, kinds.ATTACK) and (dispute >= 0 or risk != history.NO_RISK):

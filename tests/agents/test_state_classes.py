@@ -188,6 +188,10 @@ def test_a_peaceful_agent_averts_recorded_attacks_and_a_warlike_one_makes_new_on
     assert ("UKR", 2022) in attacks_by(observed(), "RUS") and ("GEO", 2000) not in attacks_by(observed(), "RUS")
     assert attacks_by(finished({"RUS": Dove}), "RUS") == []
     assert ("GEO", 2000) in attacks_by(finished({"RUS": Hawk}), "RUS")
+    played = AllianceModel(opening(), 1, collect=False, state_class={"RUS": Hawk})
+    played.state("RUS").played = True
+    played.go_to(date(2001, 1, 1))
+    assert attacks_by(played, "RUS") == [("GEO", 2000)]
 
 
 @pytest.mark.parametrize("answer", ["yes", "no"])
