@@ -1,4 +1,4 @@
-"""The loader and check against files broken at random: none may end in a traceback, take two seconds or 300 MB.
+"""The loader and check against files broken at random: none may end in a traceback, take too long or 300 MB.
 
     python tests/bench/bench_loader.py [--cases 10000] [--first 0]
 
@@ -24,7 +24,8 @@ from sim.lint.check import Report, report, report_text  # noqa: E402
 from sim.scenario.build import build  # noqa: E402
 from sim.scenario.load import load, load_text  # noqa: E402
 
-MOST_SECONDS = 2.0
+MOST_TIMES = 6.0
+"""The time limit of a case, as a multiple of checking and building the intact real timeline, which many cases extend."""
 MOST_BYTES = 300_000_000
 MOST_FINDINGS = 400
 IN_A_FOLDER = 40
@@ -57,7 +58,7 @@ def in_its_folder(path: Path, text: str) -> Report:
         return found
 
 
-def fault_of(number: int, files: list[Path], counts: collections.Counter) -> tuple[str | None, float]:
+def fault_of(number: int, files: list[Path], counts: collections.Counter, most_seconds: float) -> tuple[str | None, float]:
     """What is wrong with how a case came out, None for nothing, and how long it took (processor seconds)."""
     began = time.process_time()
     try:
@@ -71,7 +72,7 @@ def fault_of(number: int, files: list[Path], counts: collections.Counter) -> tup
         return f"case {number} ({path.name}): a pass broke down\n{shown}", seconds
     if len(shown) > MOST_FINDINGS:
         return f"case {number} ({path.name}): {len(shown)} findings", seconds
-    if seconds > MOST_SECONDS:
+    if seconds > most_seconds:
         return f"case {number} ({path.name}): {seconds:.2f} s", seconds
     return None, seconds
 
@@ -93,10 +94,15 @@ def main() -> int:
     asked = parser.parse_args()
     os.environ.setdefault("ARTICLE4_CACHE", tempfile.mkdtemp())
     load("real-timeline")  # what many files extend is read once: that is not what a broken one costs
+    began = time.process_time()
+    report("real-timeline")
+    build(load("real-timeline"))
+    most_seconds = MOST_TIMES * (time.process_time() - began)
+    print(f"limit: {most_seconds:.2f} s")
     files, faults, slowest = sources(), [], 0.0
     counts: collections.Counter = collections.Counter()
     for number in range(asked.first, asked.first + asked.cases):
-        fault, seconds = fault_of(number, files, counts)
+        fault, seconds = fault_of(number, files, counts, most_seconds)
         slowest = max(slowest, seconds)
         if fault is not None:
             faults.append(fault)

@@ -82,9 +82,9 @@ class LandEntry(Strict):
 class FormerCapital(Strict):
     """The city from which a state was governed before its `capital`. Distances are still measured from the `capital`."""
 
-    name: Text
-    latitude: Annotated[float, Field(ge=-90, le=90)]
-    longitude: Annotated[float, Field(ge=-180, le=180)]
+    name: Text = Field(description="the city's name")
+    latitude: Annotated[float, Field(ge=-90, le=90, description="degrees north")]
+    longitude: Annotated[float, Field(ge=-180, le=180, description="degrees east")]
     until: Day = Field(description="the day on which the government moves")
 
 

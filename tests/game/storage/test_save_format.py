@@ -18,6 +18,7 @@ from sim.vocab import kinds
 from sim.world.law import clause_name
 from sim.world.layout_tables import WORLD
 from sim.world.tables.history import SPARE
+from sim.world.tables.questions import COPY
 
 RELEASED = Path(__file__).parents[2] / "released"
 
@@ -116,7 +117,7 @@ def test_every_reference_in_the_layout_has_a_known_target():
     """A new index field must be added to `REFERENCES`, or a save could point the compiled rules outside their table."""
     listed = {field for fields in world_validation.REFERENCES.values() for field in fields.split()}
     indices = {f"{table.name}.{field.name}" for table in WORLD for field in table.fields if field.span in ("-1..", "-2..")}
-    indices = {name.removeprefix(SPARE) for name in indices}  # a spare table has the bounds of its original
+    indices = {name.removeprefix(SPARE).removeprefix(COPY) for name in indices}  # a copy has the bounds of its original
     assert indices - listed == {"proposals.subject", "rulings.subject", "decisions.option", "events.chosen"}
 
 
