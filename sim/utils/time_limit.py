@@ -60,8 +60,8 @@ def _raise_if_late(_signal: int, _frame: FrameType | None) -> None:
 
 
 def _watch() -> None:
-    while True:
-        time.sleep(TICK)
+    never = threading.Event()  # not `time.sleep`, which programs replace in their tests
+    while not never.wait(TICK):
         for thread, deadline in list(_deadlines.items()):
             if time.monotonic() <= deadline:
                 continue

@@ -47,7 +47,7 @@ def test_what_is_claimed_of_the_world_is_done_in_it():
 
 def test_what_tells_of_the_invasion_asks_for_the_invasion():
     """Russia and Ukraine are at war since 2014: who has prevented the invasion would read of its dead."""
-    told = [card for card in cards().values() if "at_war(RUS, UKR)" in (card.when or "")]
+    told = [card for card in cards().values() if re.search(r"(?<!not )at_war\(RUS, UKR\)", card.when or "")]
     assert all("ukraine_2022" in card.when or "no-order" in card.when for card in told)
 
 
