@@ -154,7 +154,9 @@ class Decision:
 
     def __str__(self) -> str:
         """Describe the decision in a few words, such as `vote on peacekeepers (KAZ)`."""
-        what = self.event if self.kind == "choose" else self.motion and self.motion.instrument.replace("none", self.motion.matter)
+        what = self.event if self.kind == "choose" else None
+        if self.motion is not None:
+            what = self.motion.matter if self.motion.instrument == "none" else self.motion.instrument
         return self.kind + (f" on {what}" if what else "") + (f" ({self.other})" if self.other else "")
 
     def __repr__(self) -> str:

@@ -269,7 +269,7 @@ EXITS = {
            kinds.VOTED_OUT: "проигрывает выборы"},
 }  # fmt: skip
 CLAIMS = {
-    "en": {kinds.OWNER: "now belongs to", kinds.CONTROL: "is now held by"},
+    "en": {kinds.OWNER: "now belongs to", kinds.CONTROL: "comes under the control of"},
     "ru": {kinds.OWNER: "переходит в собственность", kinds.CONTROL: "переходит под контроль"},
 }
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from sim.game.session import Game
 from sim.scenario.models.schema import Scenario
-from sim.seats.proper_names import RUN, WORD, ProperNames, is_inside_sentence, proper_names
+from sim.seats.proper_names import CAPITALISED, RUN, WORD, ProperNames, is_inside_sentence, proper_names
 
 FIRST_YEAR = 100
 """The number of the year in which a masked game begins. Earlier years stay positive."""
@@ -40,7 +40,7 @@ def _names_of(scenario: Scenario) -> tuple[ProperNames, re.Pattern[str]]:
     unusual = sorted((name for name in names.known if not re.fullmatch(RUN, name)), key=len, reverse=True)
     whole = "|".join(map(re.escape, unusual)) or "(?!)"
     # A run stops before a name that has lower-case words in it, such as "Union State of Russia and Belarus".
-    run = RUN.replace("(?: ", f"(?: (?!(?:{whole})\\b)")
+    run = rf"\b{CAPITALISED}(?: (?!(?:{whole})\b){CAPITALISED})*\b"
     pattern = re.compile(rf"(?P<id>{_IDENTIFIER})|{_MASKED}|(?P<year>{_YEAR})|(?P<whole>\b(?:{whole})\b)|(?P<run>{run})")
     _names[:] = [(scenario, names, pattern), *_names[: _KEPT_SCENARIOS - 1]]
     return names, pattern

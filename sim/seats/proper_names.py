@@ -13,8 +13,8 @@ from typing import Any
 from sim.scenario.models.schema import Scenario
 
 WORD = re.compile(r"[^\W\d_]+")
-_CAPITALISED = r"[A-ZÀ-ÖØ-Þ\u0100-\u017f][^\W\d_]*(?:-(?:[a-z]{1,2}-)?[A-Z][^\W\d_]*)*"
-RUN = rf"\b{_CAPITALISED}(?: {_CAPITALISED})*\b"
+CAPITALISED = r"[A-ZÀ-ÖØ-Þ\u0100-\u017f][^\W\d_]*(?:-(?:[a-z]{1,2}-)?[A-Z][^\W\d_]*)*"
+RUN = rf"\b{CAPITALISED}(?: {CAPITALISED})*\b"
 """Matches capitalised words that follow each other, such as "Ask Levon Ter-Petrosyan"."""
 
 _GENERIC = """

@@ -37,6 +37,8 @@ class time_limit:
         if _watched_process != os.getpid():
             _start_watchdog()
         self._thread = threading.get_ident()
+        if self._thread not in _deadlines and WAKE is not None and threading.current_thread() is threading.main_thread():
+            signal.signal(WAKE, _raise_if_late)
         self._outer = _deadlines.get(self._thread, float("inf"))
         _deadlines[self._thread] = min(self._outer, time.monotonic() + self._seconds)
 
@@ -50,8 +52,6 @@ def _start_watchdog() -> None:
         if _watched_process != os.getpid():
             _watched_process = os.getpid()
             threading.Thread(target=_watch, name="time limit", daemon=True).start()
-    if WAKE is not None and threading.current_thread() is threading.main_thread():
-        signal.signal(WAKE, _raise_if_late)
 
 
 def _raise_if_late(_signal: int, _frame: FrameType | None) -> None:

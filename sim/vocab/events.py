@@ -654,7 +654,7 @@ E_AVERTED = event(
 E_COUP_FAILED = event("coup failed", "home", "A coup attempt fails in {who}", "{who}: попытка переворота провалилась")
 E_REGIME = event(
     "regime changed", "offices",
-    "{who} now has {detail}",
+    "{who} <comes|come> under {detail}",
     "{who}: теперь {detail}",
     Hook("regime_changed", "a state gets another type of regime that the scenario did not script"),
     detail="regime",

@@ -144,6 +144,7 @@ def test_every_pool_is_known():
     """A pool is a table whose rows have serials; what is spread over its dimension belongs to it."""
     found = {table.name: table for table in WORLD if any(field.name == "serial" for field in table.fields)}
     found = {name: table for name, table in found.items() if not name.startswith("spare_")}  # scratch copies for the meters
+    del found["questions"]  # its serial is that of a decision
     assert set(found) == set(HANDED_OUT)
     for name, table in found.items():
         beside = {other.name for other in WORLD if other.shape[0] == table.shape[0] and other.name != name}

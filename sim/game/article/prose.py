@@ -256,7 +256,6 @@ class Writer:
         """Date one of the engine's sentences."""
         if self.language == "ru" and any(text.startswith(f"{name}:") for name in self.proper):
             return self._date_after(text, day, is_exact)
-        text = text.replace(" is now held by ", " passes to ").replace(" now has ", " comes under ")  # "now" would fight the date
         text = text if text.startswith(self.proper) else text[0].lower() + text[1:]
         when = self._when(day, is_exact)
         return closed(f"{when}, {text}" if when and text.startswith("because") else f"{when} {text}")
