@@ -178,7 +178,7 @@ templates:
                     - shift: {opinion: [it, USS], by: 0.2}
                     - shift: {variable: goodwill, by: -0.02}
                 force:
-                  title: {en: "Send the garrison into the streets", ru: "Вывести гарнизон на улицы"}
+                  title: {en: "Send the garrison in", ru: "Вывести гарнизон на улицы"}
                   text: {en: "It stays for now. Western loans stop. Republics recoil.", ru: "Пока она остаётся. Западные кредиты прекращаются, все республики в ужасе."}
                   condition: "commands(UNI, troops)"
                   weight: "0.25 * variable(army-clause)"
