@@ -12,7 +12,6 @@ from sim.vocab import kinds, questions
 from sim.vocab.arithmetic import hazard_probability
 from sim.vocab.calendar import is_new_year
 from sim.world.consultation import begin_question, end_question, is_consulted, note_chance
-from sim.world.layout import Setting, World
 from sim.world.queries import is_member
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -67,7 +66,7 @@ def take_news(world: WorldRows) -> int:
 
 
 @entry
-def look_ahead(world: World, setting: Setting, day: int, watched: int, skipped: int) -> int:
+def look_ahead(world: WorldRows, setting: SettingRows, day: int, watched: int, skipped: int) -> int:
     """Simulate up to, but not including, `day`, or to the end of the first day with a question or watched news.
 
     Args:
@@ -86,7 +85,7 @@ def look_ahead(world: World, setting: Setting, day: int, watched: int, skipped: 
             note_intended_moves(world, setting)
             if is_new_year(now.day):
                 note_yearly_reviews(world, setting)
-            simulate_until(world, setting, now.day + 1, OF_NOBODY)
+            simulate_until(world, setting, now.day + 1, OF_NOBODY)  # type: ignore[bad-argument-type]
             if take_news(world) & watched != 0 or inquiry.count > 0:
                 break
     return inquiry.count
