@@ -70,6 +70,10 @@ All others are marked `quick`, unless they are marked `slow`. They cover the mod
 NOT_QUICK_PREFIXES = tuple(f"{TESTS / name}{os.sep}" for name in NOT_QUICK)
 
 
+def pytest_addoption(parser):
+    parser.addoption("--release", action="store_true", help="also run the tests marked `release`")
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection(session):
     """Start each worker's collection at a different file, so that workers reuse each other's cached bytecode.
@@ -139,8 +143,10 @@ def pytest_ignore_collect(collection_path, config):
     return None
 
 
-def pytest_collection_modifyitems(items):
+def pytest_collection_modifyitems(config, items):
     """Mark the quick tests. Order the slowest files first and the others by name."""
+    if not config.option.release:
+        items[:] = [item for item in items if item.get_closest_marker("release") is None]
     for item in items:
         if is_quick(item.path) and item.get_closest_marker("slow") is None:
             item.add_marker("quick")

@@ -37,6 +37,11 @@ def must(*arguments):
     return out
 
 
+def is_fuller(facts):
+    """Whether a corpus has the further facts that are noted since 7c13c6b."""
+    return "tables" in facts
+
+
 def missing(was, now, path=""):
     """Where facts differ. What a later version shows in addition is no fault."""
     if isinstance(was, dict) and isinstance(now, dict):
@@ -99,7 +104,7 @@ def words_kept(was, now):
 def surface_checks(facts):
     was = json.loads(Path("surface.json").read_text())
     must("batch", "real-timeline", "--runs", "2", "--series", "--jobs", "1", "--quiet", "--out", "columns")
-    now = surface.surface("columns", also=was["python"])
+    now = (surface.fuller_surface if is_fuller(facts) else surface.surface)("columns", also=was["python"])
     for part, kept in {"commands": flags_kept, "python": name_kept, "vocabulary": words_kept, "columns": words_kept}.items():
         for name, one in was[part].items():
             if name.endswith(":beginning_of") and len(one["signature"]) == 2:
@@ -129,8 +134,7 @@ def commands_checks(facts):
             # Keys below the first level can depend on what happened in a run: only a changed type counts there.
             names = {key.partition(":")[0] for key in now}
             lost = [key for key in one["json"] if key not in now and ("." not in key or key.partition(":")[0] in names)]
-            # `uncertain` is a list since e06bd7f, and the later release wins.
-            lost = [key for key in lost if not key.endswith("uncertain:bool")]
+            lost = [key for key in lost if not key.endswith("uncertain:bool")]  # a list since e06bd7f, and the later release wins
             demand(not lost, f"JSON keys gone or of another type: {', '.join(lost)}")
 
     for one in facts["commands"]:
@@ -140,21 +144,39 @@ def commands_checks(facts):
 def saves_checks(facts):
     from sim.game import saves
 
+    morning = reading.fuller_morning if is_fuller(facts) else reading.morning
+
     def whole(path, was):
         before = Path(path).read_bytes()
         game = saves.load(path)
-        lost = missing(was, json.loads(json.dumps(reading.game_facts(game))))
+        lost = missing(was, json.loads(json.dumps(reading.game_facts(game, morning))))
         demand(not lost, f"opens, but {len(lost)} facts differ: {lost[0] if lost else ''}")
         day, past = game.today, [(one.day, one.kind) for one in game.events]
         game.advance(day + timedelta(days=70), answers=False)
         demand(game.today > day or game.is_over, "time does not pass")
         demand([(one.day, one.kind) for one in game.events[: len(past)]] == past, "playing on has changed the past")
         again = saves.load(saves.save(game, "again/again.article4"))
-        demand(reading.morning(again) == reading.morning(game), "played on and saved, it loads as another game")
+        demand(morning(again) == morning(game), "played on and saved, it loads as another game")
         demand(Path(path).read_bytes() == before, "opening has changed the user's file")
+
+    def at_its_question(path, was):
+        from sim.game.turns.table import Table
+
+        table = Table.load(path)
+        lost = missing(was, json.loads(json.dumps(reading.table_facts(table))))
+        demand(not lost, f"{len(lost)} facts differ: {lost[0] if lost else ''}")
+        for _ in range(2):
+            if table.question is not None:
+                table.play(table.question.answers[-1])
+        table.game.close()
 
     for path, was in facts["saves"].items():
         yield path, partial(whole, path, was)
+    for path, was in facts.get("tables", {}).items():
+        yield f"{path} goes on at its question", partial(at_its_question, path, was)
+    for path in facts.get("articles", ()):
+        yield f"{path}: article", partial(must, "article", path, "--out", "article.html")
+        yield f"{path}: replay", partial(must, "replay", path, "--decisions")
 
 
 def settings_checks(facts):
@@ -178,7 +200,7 @@ def settings_checks(facts):
 def worlds_checks(facts):
     def runs(path, was):
         must("run", path, "--quiet")
-        now = reading.world_facts(path)
+        now = (reading.fuller_world_facts if is_fuller(facts) else reading.world_facts)(path)
         if "variant" not in path:  # a variant follows the shipped world that it extends
             lost = [f"{key} {name}" for key in was if key != "id" for name in was[key] if name not in now[key]]
             demand(not lost, f"gone: {', '.join(lost)}")
@@ -190,6 +212,17 @@ def worlds_checks(facts):
         must("upgrade", copy)
         runs(copy.as_posix(), was)
 
+    def is_played(path, bookmark, seat):
+        from sim.game.turns.table import Table
+
+        table = Table.start(path, seat, bookmark, ask=("hand", "card", "decision"))
+        for _ in range(3):
+            if table.question is not None:
+                table.play(table.question.answers[-1])
+        must("check", path)
+
+    for path, bookmark, seat in facts.get("starts", ()):
+        yield f"{path} passes `check`, and {seat} can be played", partial(is_played, path, bookmark, seat)
     for path, was in facts["worlds"].items():
         yield f"{path} runs as it is", partial(runs, path, was)
         if not path.endswith(".article4world"):
@@ -217,13 +250,46 @@ def results_checks(facts):
         must("report", f"{folder}/results")
         must("run", f"{folder}/worlds/scenario.yaml", "--quiet")
 
+    def in_lab(path, was):
+        lost = missing(was, reading.lab_facts(path))
+        demand(not lost, "; ".join(lost))
+
+    def reported(path):
+        before = reading.files_in(path)
+        must("report", path, "--out", f"{path}.html", "--tables", f"{path}-tables", "--rows", f"{path}-rows")
+        demand(reading.files_in(path) == before, "the report has changed the folder")
+
+    def unpacks_whole(path, was):
+        must("unpack", path, "--out", f"{path}-unpacked")
+        now = reading.files_in(f"{path}-unpacked")
+        demand(set(was) <= set(now), f"not unpacked: {', '.join(sorted(set(was) - set(now)))}")
+        must("report", f"{path}-unpacked/results")
+        for world in Path(f"{path}-unpacked/worlds").rglob("*.yaml"):
+            must("run", world, "--quiet")
+
+    def merged(path, runs):
+        must("merge", path, "--quiet")
+        demand(reading.result_facts(path)["runs"] == runs, "runs are missing")
+
+    for path, was in facts.get("lab", {}).items():
+        yield f"{path} opens in sim.lab", partial(in_lab, path, was)
+    for path in facts.get("studies", ()):
+        yield f"{path}: report with tables and rows", partial(reported, path)
+        yield f"{path}: pack", partial(packed, path)
+    for path, was in facts.get("packed", {}).items():
+        yield f"{path} unpacks whole and its worlds run", partial(unpacks_whole, path, was)
+    for path, runs in facts.get("partitions", {}).items():
+        yield f"{path}: merge", partial(merged, path, runs)
+    for line in facts.get("on_results", ()):
+        yield line, partial(must, *shlex.split(line))
     has = {entry.name for entry in COMMANDS}
     for path, was in facts["results"].items():
         yield f"{path} is read", partial(read, was, was["table"])
         if "report" in has:
             yield f"{path}: report", partial(must, "report", path)
             yield f"{path}: pack", partial(packed, path)
-    yield "an interrupted batch goes on", partial(goes_on, facts["interrupted"])
+    if "interrupted" in facts:
+        yield "an interrupted batch goes on", partial(goes_on, facts["interrupted"])
     for path, was in facts.get("archives", {}).items():
         yield f"{path} opens and its world runs", partial(unpacked, path, was)
 

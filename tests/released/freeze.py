@@ -1,10 +1,11 @@
 """Write the corpus of the installed version. Run it once for each release and never edit what it wrote.
 
-    python freeze.py NEW [PREVIOUS]
+    python freeze.py NEW [PART ...]
 
-NEW is the folder to write, named after the version. It takes `programs/` and `commands.txt` from the corpus PREVIOUS unless it
-has its own. It may already hold `worlds/*`, and a `games.json` that replaces the list of games below. Everything must work on
-this version: if anything fails, NEW is left as it was.
+NEW is a folder named after the release. It already holds what a person writes: `plan.json` (the games and experiments),
+`commands.txt`, `programs/`, `agents/` and `worlds/`; copy them from the latest corpus and add what is new. PARTs: worlds saves
+settings results surface commands (all by default). Finished parts are noted in `facts.partial.json`, so a run that fails can
+be continued. `facts.json` is written last, and a folder that has one is never written again.
 """
 
 import json
@@ -16,37 +17,25 @@ import subprocess
 import sys
 import tempfile
 import time
-from datetime import date, timedelta
+from datetime import timedelta
 from pathlib import Path
+from random import Random
+
+os.environ.setdefault("SDL_VIDEODRIVER", "dummy")
+os.environ.setdefault("SDL_AUDIODRIVER", "dummy")
+os.environ.setdefault("PYGAME_HIDE_SUPPORT_PROMPT", "1")
 
 import reading
 import surface
 from reading import cli
 
-from sim.cli.app import COMMANDS
-from sim.game import saves
-from sim.game.session import Game, Order, next_month
+from sim.game.session import Game
+from sim.game.storage import saves
+from sim.game.turns.table import Table
+from sim.seats.session import SeatSession
 
-HAS = {entry.name for entry in COMMANDS}
-GAMES = {
-    "whole-world": {"scenario": "real-timeline", "seed": 7, "governors": {"KGZ": "person"}, "until": "2000-03-15"},
-    "tutorial": {"scenario": "tutorial", "seed": 3, "people": 2, "days": 200},
-    "own-world": {"scenario": "worlds/my-world", "seed": 5, "people": 1, "days": 500},
-    "cards-osh": {
-        "scenario": "real-timeline",
-        "seed": 2,
-        "governors": {"KGZ": "person"},
-        "bookmark": "four-nights-in-june",
-        "months": 9,
-    },
-    "cards-1992": {
-        "scenario": "real-timeline",
-        "seed": 4,
-        "governors": {"ARM": "person"},
-        "bookmark": "six-signatures",
-        "months": 14,
-    },
-}
+ARTICLE4 = [sys.executable, "-m", "sim.cli"]
+WITHOUT_FIGHTS = ("hand", "card", "decision", "vote")
 
 
 def must(*arguments):
@@ -55,59 +44,123 @@ def must(*arguments):
     return out
 
 
-def govern(game, until, turn):
-    """Answer what is asked, and take an initiative every few months."""
-    while game.today < until and not game.is_over:
-        for decision in game.waiting():
-            option = decision.options[(turn + decision.serial) % len(decision.options)]
-            game.give(Order(decision.state, decision.kind, option, decision.subject, 0.0, None, decision.organisation))
-        mild = [
-            one
-            for one in game.actions(game.seats.people[0])
-            if one.refusal is None and one.order.kind in ("lobby", "pay", "arm", "posture")
-        ]
-        if mild:
-            game.give(mild[(turn + game.day) % len(mild)].order)
-        game.advance(min(until, game.today + timedelta(days=120)))
+def owes_a_vote(table):
+    """The player is asked for a vote, and a promise binds somebody's vote on that motion."""
+    question, game = table.question, table.game
+    return question.kind == "vote" and any(game.promises_on(question.turn.subject, state) for state in game.snapshot.members())
 
 
-def deal(game, months, turn):
-    """Answer two cards a month, and stop with a hand on the table of which one card is answered."""
-    for month in range(months + 1):
-        for cabinet in game.cabinets.values():
-            for card in cabinet.deal()[: 1 if month == months else 2]:
-                offers = [one for one in card.offers if not one.refusal]
-                if offers:
-                    cabinet.take(card.name, offers[(turn + month) % len(offers)].name)
-        if month < months and not game.is_over:
-            game.advance(next_month(game.day), answers=False)
+def has_a_sealed_ballot(table):
+    """The second player is asked for a vote."""
+    return table.question.kind == "vote" and table.question.seat == table.game.seats.people[1]
 
 
-def played(plan):
-    given = {key: plan[key] for key in ("governors", "bookmark", "length", "crises", "uncertain", "overrides") if key in plan}
-    if "people" in plan:
-        given["governors"] = dict.fromkeys(Game.start(plan["scenario"]).snapshot.members()[-plan["people"] :], "person")
-    game = Game.start(plan["scenario"], plan["seed"], **given)
-    if "bookmark" in plan:
-        deal(game, plan["months"], 0)
-        game.cabinet.play_on(game.cabinet.ledger.past[len(game.cabinet.ledger.past) // 2][0])
-        deal(game, plan["months"] // 3, 1)
-        return game
-    until = date.fromisoformat(plan["until"]) if "until" in plan else game.today + timedelta(days=plan["days"])
-    govern(game, until, 0)
-    game.rewind(game.day - (game.day - game.first_day) // 4)
-    game.branch_here("what if")
-    govern(game, until - timedelta(days=10), 1)
-    return game
+STOPS = {
+    "promise": owes_a_vote,
+    "sealed ballot": has_a_sealed_ballot,
+    "fight": lambda table: table.question.kind == "fight",
+    "answer pending": lambda table: bool(table.game.cabinet.ledger.due),
+    "end": lambda table: False,
+    "": lambda table: True,
+}
+
+
+def play(session, dice, moves, stop="", bargains=False):
+    """Play at least `moves` random answers, then go on until the stop. With `bargains`, try the likeliest offer before a vote."""
+    table, tried = session.table, set()
+    for made in range(600):
+        question = table.question
+        if question is None or (made >= moves and STOPS[stop](table)):
+            assert question is not None or stop in ("", "end"), f"the game ended before: {stop}"
+            return
+        move = dice.choice(question.answers[1:])
+        if bargains and question.kind == "vote" and (question.day, question.turn) not in tried:
+            tried.add((question.day, question.turn))
+            offers = [one for one in question.moves if one.category == "offer" and "acceptance" in one.numbers]
+            move = max(offers, key=lambda one: one.numbers["acceptance"], default=move)
+        assert session.play(move.id).is_legal, move.id
+    raise AssertionError(f"never reached: {stop}")
+
+
+def at_a_table(plan, path):
+    options = {key: plan[key] for key in ("bookmark", "seed", "length", "overrides") if key in plan}
+    ask = (*WITHOUT_FIGHTS, "fight") if plan.get("stop") == "fight" else WITHOUT_FIGHTS
+    table, dice = Table.start(plan["scenario"], plan["seats"], ask=ask, **options), Random(plan["seed"])
+    session, game = SeatSession(table), table.game
+    play(session, dice, plan["moves"], plan.get("stop", ""), plan.get("bargains", False))
+    for number in range(plan.get("branches", 0)):
+        game.rewind(game.day - (game.day - game.first_day) // 3)
+        game.branch_here(f"what if {number + 1} (если)")
+        table.refresh()
+        session = SeatSession(table)
+        play(session, dice, plan["moves"] // 2)
+    if plan.get("say"):
+        session.say(plan["say"], seat=session.seats[0])
+    session.save(path, plan.get("title", path.stem))
+
+
+def over_json_lines(plan, path):
+    """The save that `article4 seat` keeps of a program's game."""
+    with tempfile.TemporaryDirectory() as folder:
+        line = [*ARTICLE4, "seat", plan["scenario"], "--jsonl", "--saves", folder, *plan["options"]]
+        with subprocess.Popen(line, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as server:
+            request = {"do": "start"}
+            for _ in range(plan["moves"]):
+                print(json.dumps(request), file=server.stdin, flush=True)
+                reply = json.loads(server.stdout.readline())
+                request = {"do": "play", "move": reply["moves"][min(1, len(reply["moves"]) - 1)]}
+            server.communicate(json.dumps({"do": "say", "text": "A note that the program keeps."}) + "\n")
+        shutil.copy(Path(folder, "game-001.article4"), path)
+
+
+def without_cards(plan, path):
+    game = Game.start(plan["scenario"], plan["seed"], plan["governors"], crises=plan.get("crises", "scripted"))
+    game.advance(game.today + timedelta(days=plan["days"]), answers=False)
+    saves.save(game, path, path.stem)
+
+
+def worlds_part(plan, facts):
+    for line in plan.get("make_worlds", ()):
+        must(*shlex.split(line))
+    for schema in Path("worlds").rglob("scenario.schema.json"):  # for editors only, and large
+        schema.unlink()
+    for world in sorted(Path("worlds").iterdir()):
+        must("run", world, "--quiet")
+        facts["worlds"][world.as_posix()] = reading.fuller_world_facts(world)
+    facts["starts"] = plan.get("starts", [])
+
+
+def saves_part(plan, facts):
+    Path("saves").mkdir(exist_ok=True)
+    for name, game in plan["games"].items():
+        path = Path("saves", f"{name}.article4")
+        if path.as_posix() in facts["saves"]:
+            continue
+        (over_json_lines if "options" in game else without_cards if "governors" in game else at_a_table)(game, path)
+        if "governors" not in game:
+            facts["tables"][path.as_posix()] = reading.table_facts(Table.load(path))
+        facts["saves"][path.as_posix()] = reading.game_facts(saves.load(path), reading.fuller_morning)
+        print(path, path.stat().st_size // 1024, "kB", flush=True)
+    facts["articles"] = [f"saves/{name}.article4" for name, game in plan["games"].items() if game.get("article")]
+
+
+def settings_part(plan, facts):
+    from sim.gui import settings
+    from sim.model import AllianceModel
+
+    home, os.environ["ARTICLE4_HOME"] = os.environ["ARTICLE4_HOME"], "settings"
+    assert settings.save_settings(settings.Settings(**plan["settings"]))
+    facts["settings"], os.environ["ARTICLE4_HOME"] = plan["settings"], home
+    model = AllianceModel("tutorial", rng=1)
+    model.states[0].stability = 0.25
+    Path("orders.json").write_text(model.orders.to_json(), encoding="utf-8")
 
 
 def interrupted(folder, runs):
     """A batch that is stopped by Ctrl-C once some pieces are finished."""
     line = ["batch", "tutorial", "--runs", str(runs), "--chunk", "10", "--jobs", "1", "--quiet", "--out", folder]
-    batch = subprocess.Popen(
-        [sys.executable, "-m", "sim.cli", *line], preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL)
-    )
-    while batch.poll() is None and len([*Path(folder, ".shards").glob("*[0-9]*")]) < 2:
+    batch = subprocess.Popen([*ARTICLE4, *line], preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+    while batch.poll() is None and len([*Path(folder, ".shards").glob("*[0-9]*.zip")]) < 2:
         time.sleep(0.005)
     batch.send_signal(signal.SIGINT)
     batch.wait()
@@ -116,95 +169,70 @@ def interrupted(folder, runs):
     return line
 
 
-def write_corpus(root):
-    os.chdir(root)
-    facts = {"saves": {}, "worlds": {}, "results": {}, "commands": []}
-    if not Path("worlds/my-world").exists():
-        must("new", "my-world", "--into", "worlds")
-    if not Path("worlds/my-variant").exists():
-        must("new", "my-variant", "--from", "real-timeline", "--into", "worlds")
-    if "pack-world" in HAS:
-        must("pack-world", "worlds/my-world", "--out", "worlds/my-world.article4world")
-        must("pack-world", "worlds/my-variant", "--out", "worlds/my-variant.article4world")
-    for schema in Path("worlds").rglob("scenario.schema.json"):  # for editors only, and large
-        schema.unlink()
-    for world in sorted(Path("worlds").iterdir()):
-        must("run", world, "--quiet")
-        facts["worlds"][world.as_posix()] = reading.world_facts(world)
-    for name, plan in (json.loads(Path("games.json").read_text()) if Path("games.json").exists() else GAMES).items():
-        if "bookmark" not in plan or hasattr(Game, "cabinet"):
-            game = played(plan)
-            path = saves.save(game, f"saves/{name}.article4", name)
-            facts["saves"][path.as_posix()] = reading.game_facts(game)
-    os.environ["ARTICLE4_HOME"] = "settings"
-    from sim.play import settings
+def results_part(plan, facts):
+    shutil.rmtree("results", ignore_errors=True)
+    for line in plan["experiments"]:
+        must(*shlex.split(line))
+    for path, line in plan.get("printed", {}).items():
+        Path(path).write_text(must(*shlex.split(line)), encoding="utf-8")
+    facts["lab"] = {path: reading.lab_facts(path) for path in plan["batches"]}
+    facts |= {key: plan[key] for key in ("studies", "partitions", "on_results") if key in plan}
+    facts["packed"] = {}
+    for archive in sorted(Path().glob("archive*.zip")):
+        with tempfile.TemporaryDirectory() as temp:
+            must("unpack", archive, "--out", Path(temp, "all"))
+            facts["packed"][archive.name] = sorted(reading.files_in(Path(temp, "all")))
+    if "interrupted" in plan:
+        facts["interrupted"] = {"command": interrupted("results/interrupted", plan["interrupted"]), "runs": plan["interrupted"]}
+    for folder in plan.get("discard", ()):
+        shutil.rmtree(folder)
 
-    chosen = {"scale": 1.25, "palette": "red-green", "language": "ru", "tutorial_done": True, "sound": False, "volume": 0.0}
-    chosen |= {"won": {"real-timeline/bloody-january/KAZ": 2}, "keys": {"pause": "p"}, "reduced_motion": True}
-    chosen = {key: value for key, value in chosen.items() if key in settings.Settings.model_fields}
-    settings.keep(settings.Settings(**chosen))
-    facts["settings"] = chosen
-    for name, line in {
-        "batch": ["real-timeline", "--runs", "6", "--series"],
-        "two-worlds": ["real-timeline", "ballot-2010", "--runs", "4"],
-    }.items():
-        line = ["batch", *line, "--jobs", "1", "--quiet", "--out", f"results/{name}"]
-        must(*line)
-        first = next(Path(f"results/{name}").rglob("runs.parquet")).parent
-        facts["results"][f"results/{name}"] = {"command": line, "table": first.as_posix(), **reading.result_facts(first)}
-    facts["interrupted"] = {"command": interrupted("results/interrupted", 600), "runs": 600}
-    if "pack" in HAS:
-        must("batch", "worlds/my-world", "--runs", "20", "--jobs", "1", "--quiet", "--out", "results/own")
-        must("pack", "results/own", "--world", "my-world=worlds/my-world", "--out", "archive.zip")
-        must("pack", "results/batch", "--out", "archive-real-timeline.zip")
-        facts["archives"] = {
-            "archive.zip": reading.result_facts("results/own"),
-            "archive-real-timeline.zip": reading.result_facts("results/batch"),
-        }
-        shutil.rmtree("results/own")
-    from sim.model import AllianceModel
 
-    model = AllianceModel("tutorial", rng=1)
-    model.states[0].stability = 0.25
-    Path("orders.json").write_text(model.orders.to_json(), encoding="utf-8")
-    Path("surface.json").write_text(json.dumps(surface.surface("results/batch"), indent=1, sort_keys=True) + "\n")
+def surface_part(plan, facts):
     with tempfile.TemporaryDirectory() as temp:
-        shutil.copytree(".", temp, dirs_exist_ok=True)
-        os.chdir(temp)
-        for script in sorted(Path("programs").glob("*.py")):
-            reading.program(script)
-        for line in Path("commands.txt").read_text().splitlines() if Path("commands.txt").exists() else ():
-            out = must(*shlex.split(line))
-            facts["commands"].append({"line": line, "json": reading.shape(out) if "--json" in line else None})
-        os.chdir(root)
-    Path("facts.json").write_text(json.dumps(facts, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+        must("batch", "real-timeline", "--runs", "2", "--series", "--jobs", "1", "--quiet", "--out", temp)
+        Path("surface.json").write_text(json.dumps(surface.fuller_surface(temp), indent=1, sort_keys=True) + "\n")
 
 
-def main(new, previous=None):
-    """Build the corpus in a temporary folder, and copy it to `new` once it is complete."""
-    target = Path(new).resolve()
-    if (target / "facts.json").exists():
-        sys.exit(f"{new} already holds a corpus, which is never written again: name a new folder")
+def commands_part(plan, facts):
+    root, facts["commands"] = Path.cwd(), []
     with tempfile.TemporaryDirectory() as temp:
-        root = Path(temp, "corpus")
-        root.mkdir()
-        for name in ("programs", "commands.txt") if previous else ():
-            source = Path(previous, name)
-            if source.exists() and not (target / name).exists():
-                (shutil.copytree if source.is_dir() else shutil.copy)(source, root / name)
-        if target.exists():
-            shutil.copytree(target, root, dirs_exist_ok=True)
-        os.environ["ARTICLE4_HOME"] = str(Path(temp, "home"))
-        start = Path.cwd()
+        os.chdir(shutil.copytree(root, Path(temp, "copy")))
         try:
-            write_corpus(root)
+            for line in Path("commands.txt").read_text().splitlines():
+                out = must(*shlex.split(line))
+                facts["commands"].append({"line": line, "json": reading.shape(out) if "--json" in line.split() else None})
         finally:
-            os.chdir(start)
-        shutil.copytree(root, target, dirs_exist_ok=True)
-    print(f"wrote {new}")
+            os.chdir(root)
+
+
+PARTS = {name.removesuffix("_part"): made for name, made in [*globals().items()] if name.endswith("_part")}
+
+
+def main(new, *parts):
+    os.chdir(new)
+    if Path("facts.json").exists():
+        sys.exit(f"{new} already holds a corpus, which is never written again: name a new folder")
+    plan, partial = json.loads(Path("plan.json").read_text(encoding="utf-8")), Path("facts.partial.json").resolve()
+    facts = {"done": [], "saves": {}, "tables": {}, "worlds": {}, "results": {}, "commands": []}
+    facts = json.loads(partial.read_text(encoding="utf-8")) if partial.exists() else facts
+    wanted = plan.get("parts", list(PARTS))
+    with tempfile.TemporaryDirectory() as home:
+        os.environ["ARTICLE4_HOME"] = home
+        try:
+            for part in parts or [part for part in wanted if part not in facts["done"]]:
+                PARTS[part](plan, facts)
+                facts["done"].append(part)
+        finally:
+            partial.write_text(json.dumps(facts, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+    if not parts:
+        del facts["done"]
+        Path("facts.json").write_text(json.dumps(facts, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+        partial.unlink()
+        print(f"wrote {new}; now run check.py on it")
 
 
 if __name__ == "__main__":
-    if not 2 <= len(sys.argv) <= 3 or sys.argv[1].startswith("-"):
+    if len(sys.argv) < 2 or sys.argv[1].startswith("-"):
         sys.exit(__doc__)
     main(*sys.argv[1:])

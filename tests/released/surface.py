@@ -20,6 +20,24 @@ MODULES = {
     "sim.agents": "announced", "sim.game.session": "announced", "sim.game.saves": "announced", "sim.game.order": "announced",
 }  # fmt: skip
 
+# Since 7c13c6b. A module maps to the names that the docs use, or to None for its `__all__`.
+DOCUMENTED = {
+    "sim.model": None, "sim.lab": None, "sim.agents": None, "sim.game.session": None, "sim.game.order": None,
+    "sim.game.storage.saves": None, "sim.seats.article4_v0": None,
+    "sim.mesa.agents": ("State", "Organisation", "Seat", "Relation", "Charter", "Procedure"),
+    "sim.game.turns.table": ("Table",), "sim.game.turns.questions": ("Question", "Move", "IllegalMove"),
+    "sim.game.turns.baselines": ("RandomPlayer", "autopilot", "judgement"), "sim.game.turns.search": ("Search",),
+    "sim.seats.session": ("SeatSession", "View", "Played"), "sim.benchmark.runner": ("run_benchmark",),
+    "sim.benchmark.observation": ("Observation",), "sim.game.storage.autosaves": ("autosave",),
+    "sim.game.review.card_contradictions": ("contradictions",), "sim.utils.input_warnings": ("InputWarning",),
+}  # fmt: skip
+# Modules that no page names but that have an `__all__`. Only their names are noted, not arguments or members.
+EXPORTED = (
+    "sim.cli", "sim.compiler", "sim.engine.run", "sim.hindcast.questions", "sim.mesa.compat", "sim.mesa.model",
+    "sim.scenario.models.effects", "sim.gui.kit.widgets", "sim.gui.screens.battle.screen", "sim.gui.screens.common.panel",
+    "sim.gui.screens.flow.settings_dialog", "sim.gui.screens.flow.tutorial", "sim.gui.screens.inspectors.force",
+)  # fmt: skip
+
 
 def plain(value):
     return value if isinstance(value, (str, int, float, bool, type(None))) else str(getattr(value, "value", value))
@@ -107,6 +125,49 @@ def python(also=()):
         told["members"] |= {key: None for key in getattr(thing, "__dict__", ()) if key[0] != "_"}
         found[name] = {"tier": "documented", **told, "signature": None}
     return found
+
+
+def fuller_python(also=()):
+    """The protected names since 7c13c6b: what the docs use, what an `__all__` exports, and what the model hands out."""
+    found = {name: one for name, one in python(also).items() if name in also or ":" not in name}
+    if also:
+        return found
+    for name, keys in DOCUMENTED.items():
+        module = importlib.import_module(name)
+        for key in keys or module.__all__:
+            found[f"{name}:{key}"] = {"tier": "documented", **described(getattr(module, key))}
+    for name in EXPORTED:
+        found |= {
+            f"{name}:{key}": {"tier": "exported", "signature": None}
+            for key in getattr(importlib.import_module(name), "__all__", ())
+        }
+    return found
+
+
+def fuller_vocabulary():
+    """`vocabulary`, and the words of scenario files, the seat protocol, the PettingZoo vector and the benchmark."""
+    from reading import cli
+
+    from sim.benchmark.suites import SUITES
+    from sim.game.turns.questions import KINDS
+    from sim.scenario.bytecode.expression_functions import FUNCTIONS
+    from sim.seats import article4_v0, mcp_server
+
+    schema = json.loads(cli("schema")[1])
+    found = vocabulary() | {"kinds of question": list(KINDS), "functions in conditions": sorted(FUNCTIONS)}
+    found["scenario keys"] = sorted({key for part in (schema, *schema["$defs"].values()) for key in part.get("properties", ())})
+    found["shipped scenarios"] = [line.split()[0] for line in cli("scenarios")[1].splitlines() if line[:1].strip()]
+    for tool in mcp_server.tools():
+        found[f"arguments of the MCP tool {tool.name}"] = ["(the tool itself)", *tool.input_schema.get("properties", ())]
+    for name in ("SEAT_FEATURES", "QUESTION_FEATURES", "MOVE_FEATURES"):  # a trained policy depends on their positions
+        found[f"article4_v0.{name}"] = {word: place for place, word in enumerate(getattr(article4_v0, name))}
+    for name, suite in SUITES.items():
+        found[f"games of the suite {name}"] = {case.key: place for place, case in enumerate(suite.cases)}
+    return found
+
+
+def fuller_surface(folder, also=()):
+    return {"commands": commands(), "python": fuller_python(also), "vocabulary": fuller_vocabulary(), "columns": columns(folder)}
 
 
 def columns(folder):
