@@ -30,7 +30,7 @@ class Article4Env(AECEnv):
         table: The game, from the first `reset` on.
     """
 
-    metadata = {"name": "article4_v0", "render_modes": ["ansi"], "is_parallelizable": False}  # noqa: RUF012
+    metadata = {"name": "article4_v0", "render_modes": ["ansi", "human"], "is_parallelizable": False}  # noqa: RUF012
 
     def __init__(
         self,
@@ -52,7 +52,7 @@ class Article4Env(AECEnv):
             ask: The kinds of question to put. Ministers and commanders answer the others.
             initiatives: Whether further pages offer the moves that are open at any time, such as tabling a motion.
             slots: The size of the action space.
-            render_mode: "ansi" makes `render` return the open question as text.
+            render_mode: "ansi" makes `render` return the open question as text; "human" prints it after `reset` and each move.
             options: Further arguments of `Game.start`, such as `length`.
 
         Raises:
@@ -65,7 +65,7 @@ class Article4Env(AECEnv):
         if slots < FEWEST_SLOTS:
             raise ValueError(f"slots must be at least {FEWEST_SLOTS} (to pass, to move and to turn the page), not {slots}")
         if render_mode not in (None, *self.metadata["render_modes"]):
-            raise ValueError(f'render_mode must be None or "ansi", not {render_mode!r}')
+            raise ValueError(f'render_mode must be None, "ansi" or "human", not {render_mode!r}')
         self.world, self.bookmark, self.ask, self.options = world, bookmark, tuple(ask), options
         self.has_initiatives, self.slots, self.render_mode = initiatives, slots, render_mode
         self.action_spaces = {seat: spaces.Discrete(slots) for seat in self.possible_agents}
@@ -113,6 +113,8 @@ class Article4Env(AECEnv):
         self._turns, self._refused = 0, {}
         self._show()
         self._settle([seat for seat in self.agents if self._is_out(seat)])
+        if self.render_mode == "human":
+            self.render()
 
     def observe(self, agent: str) -> Observation:
         """Return a seat's features and its mask of legal slots. Only the seat that is asked sees a question and moves."""
@@ -147,12 +149,20 @@ class Article4Env(AECEnv):
         self._show()
         self._clear_rewards()
         self._settle(() if move is TURN_PAGE else self.agents)
+        if self.render_mode == "human":
+            self.render()
 
     def render(self) -> str | None:
-        """Return the open question with its slots as text."""
-        if self.render_mode is None:
-            logger.warn('render() shows nothing unless the environment is made with render_mode="ansi"')
-            return None
+        """Return the open question with its slots as text, or print it if the render mode is "human"."""
+        if self.render_mode == "ansi":
+            return self._describe_question()
+        if self.render_mode == "human":
+            print(self._describe_question(), end="\n\n")
+        else:
+            logger.warn('render() shows nothing unless the environment is made with render_mode="ansi" or "human"')
+        return None
+
+    def _describe_question(self) -> str:
         question = self.table.question
         if question is None:
             return "The game is over. " + ", ".join(f"{seat}: {self.table.score(seat):.1f}" for seat in self.possible_agents)
@@ -164,7 +174,7 @@ class Article4Env(AECEnv):
 
     def clone(self, blind: bool = False, sample: int = 0) -> "Article4Env":
         """Return an independent environment in the same state. See `Table.clone` for `blind` and `sample`."""
-        new = copy(self)
+        new = object.__new__(type(self))
         vars(new).update(deepcopy({name: value for name, value in vars(self).items() if name not in ("table", "_moves")}))
         new.table = self.table.clone(blind, sample)
         new._moves = new._page()
@@ -177,6 +187,16 @@ class Article4Env(AECEnv):
         new = copy(self)
         vars(new).update(deepcopy(vars(self), memo))
         return new
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Return the state for `pickle`, without the moves, which are bound to this game."""
+        return {name: value for name, value in vars(self).items() if name != "_moves"}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        """Restore the state, and fill the slots again."""
+        vars(self).update(state)
+        if "table" in state:
+            self._moves = self._page()
 
     def save(self, path: str | Path) -> Path:
         """Write the game as an ordinary save, and return its path. Raises SaveError if that fails."""

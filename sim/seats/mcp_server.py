@@ -8,6 +8,7 @@ import anyio.to_thread
 from mcp import types
 from mcp.server.lowlevel import Server
 from mcp.server.stdio import stdio_server
+from mcp.shared.exceptions import MCPError
 from mcp.shared.message import SessionMessage
 from pydantic import ValidationError
 
@@ -65,6 +66,8 @@ def serve(seats: SeatServer) -> None:
     async def call_tool(_context: Any, call: types.CallToolRequestParams) -> types.CallToolResult:
         async with in_order:
             reply = await anyio.to_thread.run_sync(seats.handle, call.name, call.arguments or {})
+        if call.name not in REQUESTS:  # the specification makes this an error of the protocol, not of a tool
+            raise MCPError(types.INVALID_PARAMS, reply.text)
         return types.CallToolResult(content=[types.TextContent(type="text", text=reply.text)], is_error=bool(reply.error))
 
     async def run() -> None:

@@ -1,13 +1,14 @@
 """The PettingZoo environment: its contract, slots, features, rewards, copies and saves."""
 
 import copy
+import pickle
 import sys
 from random import Random
 
 import numpy as np
 import pettingzoo
 import pytest
-from pettingzoo.test import api_test, seed_test
+from pettingzoo.test import api_test, render_test, seed_test
 
 from sim.game.storage import saves
 from sim.game.turns import estimates
@@ -164,6 +165,38 @@ def test_a_clone_and_a_save_continue_as_the_original(tmp_path):
 
 
 @pytest.mark.skipif(not hasattr(pettingzoo, "make"), reason="this PettingZoo has no registry")
+def test_a_pickled_environment_continues_as_the_original():
+    env = play(at_vote(("KAZ", "RUS")), "vote:yes")
+    env.step(slots(env)[MORE])
+    twin = pickle.loads(pickle.dumps(env))
+    assert np.array_equal(twin.last()[0]["observation"], env.last()[0]["observation"]) and twin.infos == env.infos
+    for one in (env, twin):
+        play(one, "vote:no", "pass", "pass")
+    assert twin.table.game.digest() == env.table.game.digest() and twin.rewards == env.rewards
+    assert pickle.loads(pickle.dumps(article4_v0.env(seats="RUS"))).possible_agents == ["RUS"]
+
+
+@pytest.mark.parametrize("blind", [False, True])
+def test_a_pickled_table_continues_as_the_original(blind, tmp_path):
+    table = at_vote(ask=KINDS).table.clone(blind)
+    twin = pickle.loads(pickle.dumps(table))
+    assert twin.game.scenario == table.game.scenario and twin.game.events == table.game.events
+    for _ in range(6):
+        assert twin.question.turn == table.question.turn and twin.question.matter == table.question.matter
+        for one in (table, twin):
+            one.play(one.question.moves[-1].id)
+    assert (twin.game.digest(), twin.score("KAZ")) == (table.game.digest(), table.score("KAZ"))
+    assert blind or saves.replay(twin.save(tmp_path / "twin.article4")).digest == table.game.digest()
+
+
+def test_rendering_for_humans_prints_what_ansi_returns(capsys):
+    text = started(render_mode="ansi").render()
+    assert capsys.readouterr().out == ""
+    started(render_mode="human")
+    assert capsys.readouterr().out.strip() == text
+    render_test(lambda render_mode: article4_v0.env(ask=NO_FIGHTS, initiatives=False, render_mode=render_mode))
+
+
 def test_the_registry_makes_the_environment():
     assert pettingzoo.make("aec", "article4-v0", seats="RUS").possible_agents == ["RUS"]
 

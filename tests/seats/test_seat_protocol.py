@@ -11,7 +11,7 @@ from pathlib import Path
 
 import anyio
 import pytest
-from mcp import Client, StdioServerParameters
+from mcp import Client, MCPError, StdioServerParameters
 
 from sim.cli import main
 from sim.game.storage import saves
@@ -160,6 +160,9 @@ def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
                 return texts[-1]
 
             assert [tool.name for tool in (await client.list_tools()).tools] == [*REQUESTS]
+            with pytest.raises(MCPError, match=r"there is no request .invade.; the requests are start") as unknown:
+                await client.call_tool("invade", {})
+            assert unknown.value.code == -32602
             await call("start")
             assert "Legal moves: pass" in await call("play", is_error=True, move="invade")
             assert "consensus" in await call("law") and "Recorded" in await call("say", text="Nobody reads this.")

@@ -2,12 +2,40 @@
 
 from copy import copy, deepcopy
 from dataclasses import replace
+from typing import Any, NamedTuple
 
 import numpy as np
 
-from sim.game.core.branch import GameBranch
+from sim.game.core.branch import GameBranch, Keyframe
+from sim.game.core.setup import GameStart
 from sim.game.forecasting.hidden_information import fork_rng_key, fork_without_script
 from sim.game.session import Game
+
+
+class GameParts(NamedTuple):
+    """What a game consists of, without its caches. `assemble` takes over the branches, so call it once."""
+
+    beginning: GameStart
+    branches: list[GameBranch]
+    branch_number: int
+    frame: Keyframe
+    attributes: dict[str, Any]
+
+    def assemble(self) -> Game:
+        """Return the game at the position of `frame`."""
+        game = Game(self.beginning, is_blank=True)
+        game.continue_from(self.branches, self.branch_number, self.frame)
+        for name, value in self.attributes.items():
+            setattr(game, name, value)
+        game.govern_by_computer()
+        return game
+
+
+def parts_of(game: Game) -> GameParts:
+    """Return the parts of a game at its present position. Later play does not change them."""
+    frame = game.checkpoint()
+    attributes = {name: deepcopy(getattr(game, name)) for name in ("at_table", "halted_on", "thought_on", "notes")}
+    return GameParts(game.beginning, [_branch_copy(branch) for branch in game.courses], game.course.number, frame, attributes)
 
 
 def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
@@ -18,20 +46,15 @@ def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
             (`sim.game.forecasting.hidden_information`). It is for looking ahead: its past cannot be replayed.
         sample: Selects the random numbers of a blind copy. Copies made on one day with equal values share them.
     """
-    beginning, frame = game.beginning, game.checkpoint()
+    parts = parts_of(game)
     if blind:
         space, setting = fork_without_script(game.space, game.setting)
         seed = fork_rng_key(game.setup.seed, game.course.number, game.day, f"blind copy {sample}")
         space.world.now["seed"] = np.uint64(seed)
-        frame = frame._replace(content=space.content())
-        beginning = copy(beginning)
+        beginning = copy(game.beginning)
         beginning.start, beginning.setup = replace(beginning.start, setting=setting), replace(game.setup, seed=seed)
-    new = Game(beginning, is_blank=True)
-    new.continue_from([_branch_copy(branch) for branch in game.courses], game.course.number, frame)
-    new.at_table, new.halted_on, new.thought_on = game.at_table, game.halted_on, game.thought_on
-    new.notes = deepcopy(game.notes)
-    new.govern_by_computer()
-    return new
+        parts = parts._replace(beginning=beginning, frame=parts.frame._replace(content=space.content()))
+    return parts.assemble()
 
 
 def _branch_copy(branch: GameBranch) -> GameBranch:

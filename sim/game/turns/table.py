@@ -1,5 +1,6 @@
 """A game as a sequence of questions, for benchmarks and programs. The window asks the same ones (`schedule`)."""
 
+import pickle
 from collections.abc import Callable, Collection, Iterable
 from copy import copy
 from functools import partial
@@ -13,7 +14,8 @@ from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns import descriptions, fight_descriptions, moves
 from sim.game.turns.bargains import initiatives
-from sim.game.turns.copies import copy_of
+from sim.game.turns.copies import copy_of, parts_of
+from sim.game.turns.pickling import pickle_parts
 from sim.game.turns.questions import (
     CARD,
     DECISION,
@@ -154,9 +156,31 @@ class Table:
     def clone(self, blind: bool = False, sample: int = 0) -> "Table":
         """Return an independent table at the same question. See `copy_of` for `blind` and `sample`."""
         new = Table(copy_of(self.game, blind, sample), self.schedule.ask)
-        for own, other in ((self.schedule, new.schedule), (self.schedule.fights, new.schedule.fights)):
-            vars(other).update({name: copy(value) for name, value in vars(own).items() if isinstance(value, set | dict | str)})
+        new._set_memory(self._copy_memory())
         return new
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Return the state for `pickle` and `deepcopy`. The game travels as its parts, and the question is put again."""
+        parts = pickle_parts((parts_of(self.game), self.schedule.ask, self._copy_memory()), self.game.space.drawn)
+        return vars(self) | {"game": parts, "schedule": None, "_question": None}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        """Rebuild the game and its schedule."""
+        parts, ask, memory = pickle.loads(state["game"])
+        game = parts.assemble()
+        vars(self).update(state, game=game, schedule=Schedule(game, ask))
+        self._set_memory(memory)
+
+    def _copy_memory(self) -> list[dict[str, Any]]:
+        """Return what the schedule and its fights remember."""
+        return [
+            {name: copy(value) for name, value in vars(part).items() if isinstance(value, set | dict | str)}
+            for part in (self.schedule, self.schedule.fights)
+        ]
+
+    def _set_memory(self, memory: list[dict[str, Any]]) -> None:
+        for part, values in zip((self.schedule, self.schedule.fights), memory, strict=True):
+            vars(part).update(values)
 
     def _put(self, turn: Turn) -> Question | None:
         """Return a turn's question. If it leaves nothing to choose, close the turn and return None."""

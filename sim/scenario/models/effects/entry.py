@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from functools import cache
-from typing import Annotated, Any, Union
+from typing import Annotated, Any, Union, get_args
 
 from pydantic import BeforeValidator, Discriminator, Tag, create_model
 
@@ -73,6 +73,11 @@ def _wrapped(body: type[EffectBody]) -> Any:
     name = f"{body.__name__}Effect"
     model = create_model(name, __base__=EffectEntry, __doc__=body.__doc__, **fields)
     return Annotated[model, Tag(f"effect {body.key}")]
+
+
+def entry_of(body: EffectBody) -> EffectEntry:
+    """Return the effect that holds a validated body under its key."""
+    return get_args(_wrapped(type(body)))[0].model_construct(**{body.key: body})
 
 
 def _sort_of(written: Any) -> str | None:
