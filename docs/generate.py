@@ -1,27 +1,33 @@
-"""MkDocs hooks: generate the reference pages from the code, and publish the repository's other pages with the manual.
+"""Write the reference pages from the code: `python docs/generate.py`. Also the hooks that MkDocs uses to build the site.
 
-`python docs/generate.py SECTION` prints one generated section, for readers without MkDocs.
+The pages are committed, so their text must be the same on every machine. It comes from the source code alone, never from the
+way in which Python or a library happens to print a signature or a help text.
 """
 
+import ast
+import enum
+import importlib
 import inspect
 import posixpath
 import re
 import sys
+import textwrap
 from collections.abc import Callable, Iterable, Iterator
 from functools import cached_property
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal, get_args, get_origin, get_type_hints
 
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))  # document this checkout, not an installed copy
 
-MARKER = re.compile(r"^<!-- generated: ([a-z-]+) -->\n.*", re.MULTILINE | re.DOTALL)
-"""The marker and the rest of the page, which tells readers of the source how to see the generated text."""
+COMMAND = "python docs/generate.py"
+MARKER = re.compile(r"^<!-- generated: .*", re.MULTILINE | re.DOTALL)
+"""The marker and the rest of the page. The text above it is written by hand."""
 LINK = re.compile(r"(?<=\]\()([^)#:\s]+)(?=(?:#[^)]*)?\))")
 """The path of a relative link."""
 HOME = "README.md"
 WIDTH = 100
-"""Columns of help texts. A longer signature gets one line per argument."""
+"""A longer signature gets one line per argument."""
 
 
 def table(head: Iterable[str], rows: Iterable[Iterable[str]]) -> str:
@@ -32,13 +38,72 @@ def table(head: Iterable[str], rows: Iterable[Iterable[str]]) -> str:
 
 
 def cli() -> Iterator[str]:
-    """Yield a list of the commands, then the `--help` text of each."""
-    from sim.cli.app import COMMANDS, Commands
+    """Yield a list of the commands, then the description, arguments and options of each, as its function declares them."""
+    from typer.models import ArgumentInfo
+
+    from sim.cli.app import COMMANDS
 
     yield table(("Command", "Purpose"), ((f"[`{entry.name}`](#{entry.name})", entry.help) for entry in COMMANDS))
-    for name, command in Commands().items():
-        context = command.context_class(command, info_name=f"article4 {name}", terminal_width=WIDTH)
-        yield f"## {name}\n\n```text\n{command.get_help(context)}\n```\n"
+    for entry in COMMANDS:
+        command = importlib.import_module(f"sim.cli.{entry.module}").command
+        hints = get_type_hints(command, include_extras=True)
+        words, rows = ["article4", entry.name], []
+        for name, parameter in inspect.signature(command).parameters.items():
+            kind, declared = get_args(hints[name])
+            if isinstance(declared, ArgumentInfo):
+                usage = argument_usage(parameter, kind, declared)
+                words.append(usage)
+            else:
+                usage = option_usage(name, kind, declared)
+            if not declared.hidden:
+                rows.append((f"`{usage}`", default_of(parameter), as_markdown(declared.help or "")))
+        yield f"## {entry.name}\n\n```text\n{' '.join(words)} [OPTIONS]\n```\n"
+        yield f"{as_markdown(inspect.cleandoc(command.__doc__))}\n"
+        yield table(("Argument", "Default", "Meaning"), rows)
+
+
+def types_in(annotation: Any) -> list[Any]:
+    """Return an annotation and everything that is nested in it, as `str` is in `list[str] | None`."""
+    return [annotation, *(inner for part in get_args(annotation) for inner in types_in(part))]
+
+
+def argument_usage(parameter: inspect.Parameter, kind: Any, declared: Any) -> str:
+    """Return a positional argument as a usage line shows it."""
+    is_list = any(get_origin(one) is list for one in types_in(kind))
+    name = (declared.metavar or parameter.name.upper()).strip("[].") + ("..." if is_list else "")
+    return name if parameter.default is parameter.empty else f"[{name}]"
+
+
+def option_usage(name: str, kind: Any, declared: Any) -> str:
+    """Return an option as it is typed, with the choices or the range of its value."""
+    # Inside `Annotated`, Typer keeps the first spelling of an option in `default`.
+    spellings = [one for one in (declared.default, *(declared.param_decls or ())) if isinstance(one, str)]
+    flags = ", ".join(spellings) or f"--{name.replace('_', '-')}"
+    kinds = types_in(kind)
+    choices = [one.value for each in kinds if isinstance(each, enum.EnumType) for one in each]
+    choices += [one for each in kinds if get_origin(each) is Literal for one in get_args(each)]
+    if bool in kinds:
+        return flags if spellings else f"{flags}/--no-{flags[2:]}"
+    if declared.metavar or choices:
+        return f"{flags} {declared.metavar or '{' + ','.join(choices) + '}'}"
+    if declared.min is not None:
+        is_open = declared.max is None or declared.max > 2**32  # a seed has no limit in practice
+        return f"{flags} {declared.min}..{'' if is_open else declared.max}"
+    return f"{flags} {flags.rpartition('--')[2].upper()}"
+
+
+def default_of(parameter: inspect.Parameter) -> str:
+    """Return the table cell for a parameter's default value."""
+    if parameter.default is parameter.empty:
+        return "required"
+    value = getattr(parameter.default, "value", parameter.default)
+    return "" if value is None or value is False or value == "" else f"`{value.as_posix() if isinstance(value, Path) else value}`"
+
+
+def as_markdown(text: str) -> str:
+    """Escape the characters of a help text that Markdown would take for markup, except in code spans."""
+    escapes = str.maketrans({"<": "&lt;", "*": "\\*"})
+    return "".join(part if index % 2 else part.translate(escapes) for index, part in enumerate(re.split(r"(`[^`]*`)", text)))
 
 
 def python_api() -> Iterator[str]:
@@ -62,7 +127,7 @@ def describe(name: str, value: Any) -> Iterator[str]:
     if inspect.isfunction(value):
         yield definition(name, value)
     elif not inspect.isclass(value):
-        yield f"```text\n{name} = {value}\n```\n"
+        yield f"```text\n{assignment_of(name, value)}\n```\n"
     else:
         members: dict[str, Any] = {}
         fields: dict[str, Any] = {}
@@ -70,7 +135,7 @@ def describe(name: str, value: Any) -> Iterator[str]:
             if base.__module__.startswith("sim."):
                 members |= vars(base)
                 fields |= inspect.get_annotations(base)
-        yield f"```text\n{inspect.getdoc(value)}\n```\n"
+        yield f"```text\n{inspect.cleandoc(value.__doc__)}\n```\n"
         if public := [f"`{field}`" for field in fields if not field.startswith("_")]:
             yield f"Fields: {', '.join(public)}.\n"
         attributes = [
@@ -86,15 +151,44 @@ def describe(name: str, value: Any) -> Iterator[str]:
 
 
 def definition(name: str, function: Callable[..., Any]) -> str:
-    """Return a function's signature and docstring as a code block."""
-    signature = inspect.signature(function)
-    signature = signature.replace(parameters=[one for one in signature.parameters.values() if one.name != "self"])
-    text = str(signature)
-    if len(name + text) > WIDTH:
-        arguments = re.compile("|".join(f"(?<=[( ]){re.escape(str(one))}" for one in signature.parameters.values()))
-        text = arguments.sub(lambda argument: f"\n    {argument[0]}", text).replace(" \n", "\n")
-    short = re.sub(r"\b(?:sim|collections|polars)(?:\.[a-z_]+)*\.(?=[A-Z])", "", text)
-    return f"```text\n{name}{short}\n\n{inspect.getdoc(function)}\n```\n"
+    """Return a function's signature, as its source spells it, and its docstring as a code block."""
+    node = ast.parse(textwrap.dedent(inspect.getsource(function))).body[0]
+    given = node.args
+    positional = [*given.posonlyargs, *given.args]
+
+    def argument(one: ast.arg, default: ast.expr | None = None) -> str:
+        annotation = f": {spelling(one.annotation)}" if one.annotation else ""
+        return f"{one.arg}{annotation}{f' = {ast.unparse(default)}' if default else ''}"
+
+    defaults = [None] * (len(positional) - len(given.defaults)) + given.defaults
+    arguments = [argument(one, default) for one, default in zip(positional, defaults, strict=True) if one.arg != "self"]
+    arguments += [f"*{argument(given.vararg)}"] if given.vararg else ["*"] if given.kwonlyargs else []
+    arguments += map(argument, given.kwonlyargs, given.kw_defaults)
+    arguments += [f"**{argument(given.kwarg)}"] if given.kwarg else []
+    result = f" -> {spelling(node.returns)}" if node.returns else ""
+    text = f"{name}({', '.join(arguments)}){result}"
+    if len(text) > WIDTH:
+        text = "".join([f"{name}(\n", *(f"    {one},\n" for one in arguments), f"){result}"])
+    return f"```text\n{text}\n\n{inspect.cleandoc(function.__doc__)}\n```\n"
+
+
+def spelling(annotation: ast.expr) -> str:
+    """Return an annotation without the quotes of a forward reference."""
+    is_quoted = isinstance(annotation, ast.Constant) and isinstance(annotation.value, str)
+    return annotation.value if is_quoted else ast.unparse(annotation)
+
+
+def assignment_of(name: str, value: Any) -> str:
+    """Return the statement that defines a type alias or a constant."""
+    modules = [
+        module for key, module in sorted(sys.modules.items()) if key.startswith("sim.") and vars(module).get(name) is value
+    ]
+    return next(
+        ast.unparse(node)
+        for module in modules
+        for node in ast.parse(inspect.getsource(module)).body
+        if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == name
+    )
 
 
 def scenario_format() -> Iterator[str]:
@@ -131,6 +225,27 @@ SECTIONS: dict[str, Callable[[], Iterator[str]]] = {
 }
 
 
+def page_of(section: str) -> Path:
+    """Return the page that ends with a generated section."""
+    return ROOT / "docs" / "reference" / f"{section}.md"
+
+
+def render_page(section: str) -> str:
+    """Return what a page should contain: its own introduction, then the section as the code describes it now."""
+    introduction = MARKER.sub("", page_of(section).read_text(encoding="utf-8"))
+    marker = f"<!-- generated: the rest of this page is written by `{COMMAND}`; edit its text in the code -->\n"
+    return introduction + "\n".join([marker, *SECTIONS[section]()]).rstrip() + "\n"
+
+
+def write_pages() -> None:
+    """Bring every generated page up to date, and name those that changed."""
+    for section in SECTIONS:
+        page, text = page_of(section), render_page(section)
+        if text != page.read_text(encoding="utf-8"):
+            page.write_text(text, encoding="utf-8", newline="\n")
+            print(f"wrote {page.relative_to(ROOT).as_posix()}")
+
+
 def site_path(source: Path) -> str:
     """Return the path within the site of a file of the repository."""
     path = source.relative_to(ROOT).as_posix()
@@ -159,13 +274,12 @@ def on_files(files: Any, config: Any) -> Any:
 
 
 def on_page_markdown(markdown: str, page: Any, **_: Any) -> str:
-    """Convert a page's links to site paths, and fill in its generated section."""
+    """Convert a page's links to site paths."""
     folder, here = Path(page.file.abs_src_path).resolve().parent, posixpath.dirname(page.file.src_uri) or "."
-    markdown = LINK.sub(lambda link: posixpath.relpath(site_path((folder / link[1]).resolve()), here), markdown)
-    return MARKER.sub(lambda marker: "\n".join(SECTIONS[marker[1]]()), markdown)
+    return LINK.sub(lambda link: posixpath.relpath(site_path((folder / link[1]).resolve()), here), markdown)
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 2 or sys.argv[1] not in SECTIONS:
-        sys.exit(f"usage: python docs/generate.py {{{','.join(SECTIONS)}}}")
-    print("\n".join(SECTIONS[sys.argv[1]]()))
+    if len(sys.argv) > 1:
+        sys.exit(f"usage: {COMMAND}")
+    write_pages()

@@ -81,7 +81,7 @@ def test_the_site_builds_with_its_generated_reference(tmp_path):
     def html(name):
         return (tmp_path / "reference" / f"{name}.html").read_text(encoding="utf-8")
 
-    assert all(f"Usage: article4 {name}" in html("cli") for name in Commands())
+    assert all(f"article4 {name} " in html("cli") for name in Commands())
     assert "AllianceModel.step()" in html("python-api") and 'id="hindcast"' in html("python-api")
     assert "offer_peacekeepers" in html("scenario-format") and "days_in_place" in html("result-files")
     for entry in ENTRIES:

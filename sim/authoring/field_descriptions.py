@@ -154,7 +154,7 @@ OWN: dict[str, str] = {
     "BookmarkEntry.day": "the first day of play",
     "BookmarkEntry.title": "title on the selection screen",
     "BookmarkEntry.seats": "the countries that may be governed from then on",
-    "SeatStart.aims": "the seat's goals, which it pursues whoever governs it",
+    "SeatStart.aims": "the seat's goals, which it pursues under any government",
     "AimEntry.title": "short title of the goal",
     "SpeakerEntry.office": "the speaker's office, which determines the portrait",
     "CardEntry.since": "first day on which it may be dealt",

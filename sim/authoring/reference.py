@@ -1,6 +1,6 @@
 """Generate the reference of the scenario language from the schema, op-codes, vocabulary and diagnostic codes.
 
-The manual includes it at build time. Running this module prints it.
+`docs/generate.py` writes it into the manual. Running this module prints it.
 """
 
 import re
@@ -249,8 +249,8 @@ def _lands() -> Iterator[str]:
     yield "## Map pieces\n"
     yield (
         f"`map.shown_as`, `map.pieces` and `map.background` accept these {len(held.pieces)} pieces: countries, the regions of "
-        "Russia and some disputed territories. A country's code stands for all of its pieces. The map has present-day "
-        "borders, and custom shapes are not supported.\n"
+        "Russia and some disputed territories. A country's code stands for all of its pieces. The pieces have present-day "
+        "borders; a scenario can [bring its own](../how-to/make-a-mod.md#borders).\n"
     )
     listed = sorted(zip(held.pieces, held.names, strict=True), key=lambda one: (len(one[0]) > len("KGZ"), one[0]))
     yield "; ".join(f"`{piece}` {name}" for piece, name in listed) + ".\n"

@@ -55,12 +55,13 @@ TERMS = {
     "room": r"room",
 }
 PATTERN = re.compile("|".join(rf"\b(?P<t{index}>{term})\b" for index, term in enumerate(TERMS.values())), re.IGNORECASE)
+ANCHOR = re.compile(r'<a id="[^"]*">')
 CODE = re.compile(r"`[^`]*`|\{[^}]*\}|\]\([^)]*\)|--[\w-]+|\w+(?:[._/]\w+)+")
 
 
 def terms_in(text: str) -> list[str]:
     """Return the key in `TERMS` of each nonstandard term in a text."""
-    return [[*TERMS][int(str(match.lastgroup)[1:])] for match in PATTERN.finditer(CODE.sub("_", text))]
+    return [[*TERMS][int(str(match.lastgroup)[1:])] for match in PATTERN.finditer(CODE.sub("_", ANCHOR.sub("", text)))]
 
 
 def markdown_lines(path: Path) -> Iterator[tuple[int, str]]:

@@ -79,7 +79,7 @@ class BookmarkEntry(Strict):
         description=f"its picture: a PNG, JPEG or WebP file in the scenario's folder, or one of {', '.join(SCENES)}",
     )
     differs_since: Day | None = Field(
-        None, description="the day from which history differs from what `story` assumes; `extends` sets it, and players are told"
+        None, description="the day from which history differs from what `story` assumes; `extends` sets it, and the game says so"
     )
     heat: Annotated[int, Field(ge=1, le=3)] = Field(2, description="difficulty, shown as flames")
     places: dict[str, At] = Field(default_factory=dict, description="card locations other than capitals and towns")

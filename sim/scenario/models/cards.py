@@ -63,7 +63,7 @@ class OutcomeEntry(Strict):
 
     says: Said
     when: str | None = Field(
-        None, description="facts that the outcome assumes; if they do not hold on its day, it is dropped and the player is told"
+        None, description="facts that the outcome assumes; if they do not hold on its day, it is dropped with a notice"
     )
     threat: Points = 0.0
     home: Points = 0.0

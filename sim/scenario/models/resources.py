@@ -78,7 +78,7 @@ class BudgetEntry(Strict):
 
 
 class GarrisonEntry(Strict):
-    """Troops that count in their commander's forces, act in coups and risings where they stand, and follow whoever pays."""
+    """Troops that count in their commander's forces, act in coups and risings where they stand, and follow their payer."""
 
     name: Text = Field(description="its name in the chronicle and on screen")
     location: Identifier = Field(description="the state in which it stands")

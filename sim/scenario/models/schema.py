@@ -248,7 +248,8 @@ class HazardEntry(Strict):
     )
     aggressor: Identifier | None = None
     by_dispute: bool = Field(False, description="generated separately for each declared dispute")
-    rate: Positive = Field(description="per year, for a state of average stability or a dispute of severity 1")
+    # Without `...`, pydantic 2.9 gives this field the default of another `Positive` one.
+    rate: Positive = Field(..., description="per year, for a state of average stability or a dispute of severity 1")
     range: tuple[Positive, Positive] | None = Field(None, strict=False, description="90 % interval of the rate")
     intensity: Share = 0.5
     external: Share = 0.0
