@@ -37,10 +37,9 @@ class Entry(Rule):
     @functools.cached_property
     def kinds(self) -> tuple[str, ...]:
         """The kind of each argument, from the annotations."""
-        from sim.compiler.ffi import kind_of_annotation
+        from sim.compiler.ffi import declared_kinds
 
-        code, stated = self.function.__code__, self.function.__annotations__
-        return tuple(kind_of_annotation(stated.get(name)) for name in code.co_varnames[: code.co_argcount])
+        return declared_kinds(self.function)
 
     @functools.cached_property
     def compiled(self) -> Callable[..., Any]:

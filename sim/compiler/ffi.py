@@ -71,10 +71,20 @@ def kind_of_annotation(annotation: object) -> str:
     raise TypeError(f"an entry's argument is a family of tables, int, float, np.uint64 or an annotated array, not {annotation!r}")
 
 
+def declared_kinds(function: Callable) -> tuple[str, ...]:
+    """Return the kind of each argument of a function. Raise TypeError if an annotation is missing or unsupported."""
+    code, stated = function.__code__, function.__annotations__
+    return tuple(kind_of_annotation(stated.get(name)) for name in code.co_varnames[: code.co_argcount])
+
+
 def _of_real(value: Real) -> tuple[float, ...]:
-    if not isinstance(value, Real):
+    if not isinstance(value, Real | np.bool_):
         raise TypeError(f"a number is needed, not {value!r}")
     return (float(value),)
+
+
+def _of_integer(value: int) -> tuple[int, ...]:
+    return (int(value) if isinstance(value, np.bool_) else operator.index(value),)
 
 
 def _of_tables(kind: str, value: Tables) -> tuple[int, ...]:
@@ -116,7 +126,7 @@ def passing(kind: str) -> tuple[tuple[type, ...], Callable[[Any], tuple]]:
     if kind == "f8":
         return (ctypes.c_double,), _of_real
     if kind in SCALARS:
-        return (SCALARS[kind][0],), lambda value: (operator.index(value),)
+        return (SCALARS[kind][0],), _of_integer
     return (WORD,), functools.partial(_of_tables, kind)
 
 

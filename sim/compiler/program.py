@@ -34,6 +34,12 @@ ASKED = "asked.program"
 """File name, in the same folder, of the program with the functions that only tests call."""
 PROGRAMS_KEPT = 12
 """Maximum number of linked programs and their object files in the cache folder."""
+PROMOTIONS = {"b1": ("i8", "f8"), "i8": ("u8", "f8")}
+"""The other parameter kinds that take each kind of argument.
+
+The type checker allows a `bool` for an `int` and an `int` for a `float`, so such a call must not need a variant of its own.
+Unsigned parameters are RNG occasion keys.
+"""
 
 
 class Program(NamedTuple):
@@ -71,9 +77,9 @@ class Whole:
     def __init__(self, program: Program) -> None:
         """Index the exported functions, so that looking up a missing one does not trigger code generation."""
         self._program = program
-        self._doors = {(rule, *kinds): (returns, symbol) for rule, kinds, returns, symbol in program.doors}
-        # Also accept Python integers for unsigned parameters (RNG occasion keys).
-        self._doors = {(rule, *map(signed, kinds)): found for (rule, *kinds), found in self._doors.items()} | self._doors
+        self._variants: dict[str, list[tuple[tuple[str, ...], str, str]]] = {}
+        for rule, kinds, returns, symbol in program.doors:
+            self._variants.setdefault(rule, []).append((tuple(kinds), returns, symbol))
 
     @functools.cached_property
     def _memory(self) -> llvm.Memory:
@@ -91,14 +97,20 @@ class Whole:
         return memory
 
     def door(self, rule: Rule, arguments: tuple[str, ...]) -> CallWrapper | None:
-        """Return a call wrapper for a function, or None if it is not exported for these argument kinds."""
-        returns, symbol = self._doors.get((rule.key, *arguments), ("", ""))
-        return CallWrapper(rule.key, self._memory.address(symbol), arguments, returns) if symbol else None
+        """Return a call wrapper for the variant that needs the fewest promotions, or None if none takes the arguments."""
+        usable = [variant for variant in self._variants.get(rule.key, ()) if accepts(variant[0], arguments)]
+        if not usable:
+            return None
+        kinds, returns, symbol = min(usable, key=lambda variant: sum(map(str.__ne__, variant[0], arguments)))
+        return CallWrapper(rule.key, self._memory.address(symbol), kinds, returns)
 
 
-def signed(kind: str) -> str:
-    """Return `i8` for `u8`, and any other kind unchanged."""
-    return "i8" if kind == "u8" else kind
+def accepts(parameters: tuple[str, ...], arguments: tuple[str, ...]) -> bool:
+    """Return whether parameters of these kinds take arguments of those kinds, unchanged or by one of the `PROMOTIONS`."""
+    return len(parameters) == len(arguments) and all(
+        parameter == argument or parameter in PROMOTIONS.get(argument, ())
+        for parameter, argument in zip(parameters, arguments, strict=True)
+    )
 
 
 class Pieces:

@@ -1,23 +1,21 @@
 """Compile the model when its sources were edited or the shipped program cannot be used."""
 
 import gc
+import importlib
 import os
 import re
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from sim.charter import voting_power
 from sim.compiler.decorators import PLAIN, USUAL, Entry
 from sim.compiler.digests import named
 from sim.compiler.registry import RULES, Rule
-from sim.compiler.sources import PACKAGE
-from sim.engine import batch_loop, branches, crisis_rollouts, day, look_ahead, motions, risks
-from sim.orders import edits, initiatives, prices
-from sim.theatre import order_preview, outlook
+from sim.compiler.sources import PACKAGE, rule_sources
+from sim.engine import day
 from sim.utils.gc_control import others_freeze
 from sim.world import parameters  # noqa: F401  # states the layout of the setting
 
@@ -27,22 +25,6 @@ if TYPE_CHECKING:
 ABOUT_SECONDS = 30
 """Approximate time of a full compilation on an ordinary two-core machine; shown in `NOTICE`."""
 NOTICE = f"the rules were edited since they were compiled: compiling what is new (all of them take about {ABOUT_SECONDS} s)"
-ENTRY_MODULES = (
-    voting_power,
-    risks,
-    day,
-    batch_loop,
-    look_ahead,
-    edits,
-    prices,
-    initiatives,
-    branches,
-    motions,
-    crisis_rollouts,
-    outlook,
-    order_preview,
-)
-"""Importing these modules registers every entry point, directly or through their imports."""
 FEW = 8
 """With at most this many uncompiled phases of the day, one process is faster than starting workers."""
 MOST_PARTS = 4
@@ -64,8 +46,44 @@ _found = [False]
 
 
 def entries() -> list[Entry]:
-    """Return every registered entry point of the `sim` package."""
-    return [rule for rule in RULES.values() if isinstance(rule, Entry) and rule.key.startswith("sim.")]
+    """Return every entry point of the `sim` package, whichever modules this process has imported so far."""
+    return [rule for rule in package_rules() if isinstance(rule, Entry)]
+
+
+def package_rules() -> list[Rule]:
+    """Import every file that may define a compiled function, and return all such functions of the `sim` package."""
+    for path in rule_sources():
+        module = path.relative_to(PACKAGE.parent).with_suffix("").parts
+        if module[1] != "compiler":  # it defines none, and parts of it import Numba
+            importlib.import_module(".".join(module).removesuffix(".__init__"))
+    return [rule for rule in RULES.values() if rule.key.startswith("sim.")]
+
+
+def exported_signatures() -> dict[str, tuple[str, ...]]:
+    """Return the argument kinds of each entry point, and of each annotated function that the package passes to `call`.
+
+    A function without annotations is exported in the variants that its compiled callers need.
+    """
+    from sim.compiler.ffi import declared_kinds
+
+    signatures, called = {entry.key: entry.kinds for entry in entries()}, asked_in(PACKAGE)
+    for rule in package_rules():
+        if rule.function.__name__ in called:
+            with suppress(TypeError):
+                signatures[rule.key] = declared_kinds(rule.function)
+    return signatures
+
+
+def missing_exports(program: "Program") -> list[str]:
+    """Return the functions that the package calls and a program does not export. Each would be compiled at its first call.
+
+    A program can match the compiled sources and still lack some, because `call` is also used outside of them.
+    """
+    exported = {(key, *kinds) for key, kinds, *_ in program.doors}
+    missing = {key for key, kinds in exported_signatures().items() if (key, *kinds) not in exported}
+    names = asked_in(PACKAGE)
+    called = {rule.key for rule in package_rules() if rule.function.__name__ in names}
+    return sorted(missing | (called - {key for key, *_ in exported}))
 
 
 def is_compiled() -> bool:
@@ -138,18 +156,16 @@ def compiled_program() -> "Program":
     """Build and return the linked program, compiling any function whose IR is not cached."""
     from sim.compiler import program
 
-    wanted = entries()
-    ensure_ir_cached(wanted)
-    return program.link({entry.key: entry.kinds for entry in wanted}, asked_in(PACKAGE))
+    ensure_ir_cached(entries())
+    return program.link(exported_signatures(), asked_in(PACKAGE))
 
 
 def build_test_program() -> "Program":
     """Build and return the program of functions that only tests call, compiling any whose IR is not cached."""
     from sim.compiler import program
 
-    wanted = entries()
-    ensure_ir_cached(wanted)
-    return program.link_test_program({entry.key: entry.kinds for entry in wanted}, asked_in(*TESTS) - asked_in(PACKAGE))
+    ensure_ir_cached(entries())
+    return program.link_test_program(exported_signatures(), asked_in(*TESTS) - asked_in(PACKAGE))
 
 
 def asked_in(*folders: Path) -> set[str]:

@@ -1,23 +1,28 @@
 """How Python calls rules: what goes in, what comes back, and what is refused with a sentence instead of a crash."""
 
+import ast
 import re
+import subprocess
 from importlib import import_module
+from operator import attrgetter
 from pathlib import Path
 
 import numpy as np
 import pytest
 import small_world
+from brief import python
+from compiler.current import current_program
 
 from sim.compiler import PLAIN, call, entry, rule
 from sim.compiler.ffi import Reals, kind_of, kind_of_annotation
-from sim.compiler.program import find_program
+from sim.compiler.program import ASKED, SHIPPED, Whole, link, read_program
 from sim.compiler.sources import rule_sources
-from sim.engine.compiling import TESTS, asked_in, compiled_program, entries
+from sim.engine.compiling import TESTS, asked_in, entries, missing_exports
 from sim.engine.day import begin
 from sim.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.vocab.arithmetic import exp, logistic
+from sim.vocab.arithmetic import exp, logistic, ratio
 from sim.vocab.calendar import year_of
 
 PACKAGE = Path(__file__).resolve().parents[2] / "sim"
@@ -56,24 +61,61 @@ def test_numbers_go_in_and_come_back():
     assert call(year_of, 700000) == 1917
 
 
+def called_from_python():
+    """Yield the function that each `call(...)` in the package names, resolved as Python would."""
+    for path in PACKAGE.rglob("*.py"):
+        text = path.read_text("utf-8")
+        if re.search(r"^\s*from sim\.compiler import .*\bcall\b", text, re.M) and path.parent.name != "compiler":
+            module = import_module(".".join(("sim", *path.relative_to(PACKAGE).with_suffix("").parts)))
+            for node in ast.walk(ast.parse(text)):
+                if isinstance(node, ast.Call) and ast.unparse(node.func) == "call":
+                    yield attrgetter(ast.unparse(node.args[0]))(module)
+
+
 @only_compiled
 def test_whatever_the_program_asks_has_a_door_in_the_whole_program():
     """A rule that is called without one is compiled on the machine of whoever installs the program, which takes seconds."""
-    program = find_program() or compiled_program()
-    asked = set()
-    for path in PACKAGE.rglob("*.py"):
-        text = path.read_text("utf-8")
-        if "import call\n" in text or "import call," in text:
-            module = import_module(".".join(("sim", *path.relative_to(PACKAGE).with_suffix("").parts)))
-            asked |= {getattr(module, name).key for name in re.findall(r"\bcall\((\w+),", text)}
-    assert asked <= {rule for rule, _, _, _ in program.doors}
+    program, called = current_program(), {rule.key for rule in called_from_python()}
+    assert len(called) > 50 and called <= {rule for rule, _, _, _ in program.doors}
+    assert missing_exports(program) == []
+
+
+@only_compiled
+def test_a_missing_export_is_noticed():
+    program = current_program()
+    gone = ["sim.engine.quotes.read_want", "sim.theatre.commands.obey"]
+    assert missing_exports(program._replace(doors=[door for door in program.doors if door[0] not in gone])) == gone
+
+
+@only_compiled
+def test_every_entry_point_is_found_in_a_process_that_has_imported_none():
+    marked = sum(len(re.findall(r"^@entry$", path.read_text("utf-8"), re.M)) for path in PACKAGE.rglob("*.py"))
+    script = "from sim.engine.compiling import entries; print(len(entries()))"
+    assert int(subprocess.run(python(script), capture_output=True, check=True).stdout) == marked
+
+
+@only_compiled
+def test_an_argument_of_a_narrower_kind_needs_no_variant_of_its_own():
+    program = Whole(link({ratio.key: ("f8", "f8"), year_of.key: ("i8",)}))
+    assert program.door(ratio, ("i8", "b1"))(3, np.True_) == 3.0
+    assert program.door(year_of, ("b1",))(np.True_) == 1
+    assert program.door(year_of, ("f8",)) is None and program.door(ratio, ("f8",)) is None
+
+
+@only_compiled
+@pytest.mark.release
+def test_the_shipped_programs_are_current():
+    remedy = "run `python -m sim.engine.build_bitcode`"
+    shipped = read_program(SHIPPED)
+    assert shipped is not None and read_program(SHIPPED.with_name(ASKED)) is not None, remedy
+    assert missing_exports(shipped) == [], remedy
 
 
 @only_compiled
 def test_no_test_keeps_a_rule_out_of_its_caller():
     """Two hundred doors for tests made a run a tenth dearer: they are in a program of their own."""
     asked = asked_in(*TESTS) - asked_in(PACKAGE)
-    doors = {rule for rule, *_ in (find_program() or compiled_program()).doors} - {entry.key for entry in entries()}
+    doors = {rule for rule, *_ in current_program().doors} - {entry.key for entry in entries()}
     assert [rule for rule in doors if rule.rpartition(".")[2] in asked] == []
 
 
