@@ -11,6 +11,8 @@ from hypothesis import settings
 
 TESTS = Path(__file__).parent
 
+pytest_plugins = ["pytester", "gate.tiers", "gate.cpu_times"]
+
 # Hundreds of tests start a subprocess. Without cached bytecode, each would spend a third of its time compiling the sources.
 if sys.dont_write_bytecode:
     sys.dont_write_bytecode = False
@@ -28,50 +30,6 @@ settings.load_profile("article4")
 gc.set_threshold(5_000_000, 20, 20)
 NEW_OBJECTS = 30_000
 """The number of new objects that triggers a collection between two tests."""
-
-LONGEST = (
-    "test_readme.py",
-    "gui/screens/test_screens.py",
-    "test_contracts.py",
-    "gui/test_window.py",
-    "test_docs.py",
-    "batch/test_batch_interruption.py",
-    "gui/screens/test_dialogs.py",
-    "hindcast/test_other_fights.py",
-    "gui/screens/test_card_table.py",
-    "study/test_page_in_a_browser.py",
-    "game/ai/test_vote_prediction.py",
-    "gui/test_keyboard.py",
-    "gui/test_keyboards.py",
-    "compiler/test_program.py",
-    "compiler/test_edits.py",
-    "gui/test_environment_failures.py",
-    "promises/test_no_row_before_the_first.py",
-    "promises/test_determinism.py",
-    "scenario/test_strict_yaml.py",
-    "script/test_effects.py",
-    "world/test_orders.py",
-)
-"""The slowest files. They start first, so that no worker is left running one alone at the end.
-
-The first compiles an installed copy while the second compiles this checkout, which all other files need. Files that mostly
-wait for a window or a browser are spaced out, because a core is idle while two workers wait.
-"""
-
-NOT_QUICK = (
-    "agents", "authoring", "batch", "calibration", "cli", "compiler", "features", "game", "hindcast", "lint", "model",
-    "gui", "promises", "study",
-    "released", "utils", "scenario/test_document_cache.py", "scenario/test_strict_yaml.py",
-)  # fmt: skip
-"""Tests that start processes, compile, draw, play games, simulate many runs or stress the YAML reader.
-
-All others are marked `quick`, unless they are marked `slow`. They cover the model, the law, scenario files and reports.
-"""
-NOT_QUICK_PREFIXES = tuple(f"{TESTS / name}{os.sep}" for name in NOT_QUICK)
-
-
-def pytest_addoption(parser):
-    parser.addoption("--release", action="store_true", help="also run the tests marked `release`")
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -129,29 +87,6 @@ def pytest_sessionfinish():
     """Collect and freeze once more, or pytest and Python would scan all remaining objects several times at exit."""
     gc.collect()
     gc.freeze()
-
-
-def is_quick(path: Path) -> bool:
-    """Return whether a test file or folder is outside `NOT_QUICK`."""
-    return not f"{path}{os.sep}".startswith(NOT_QUICK_PREFIXES)
-
-
-def pytest_ignore_collect(collection_path, config):
-    """Skip collecting the files that `-m quick` excludes, which took a fifth as long as the quick tests."""
-    if config.option.markexpr == "quick" and not is_quick(collection_path):
-        return True
-    return None
-
-
-def pytest_collection_modifyitems(config, items):
-    """Mark the quick tests. Order the slowest files first and the others by name."""
-    if not config.option.release:
-        items[:] = [item for item in items if item.get_closest_marker("release") is None]
-    for item in items:
-        if is_quick(item.path) and item.get_closest_marker("slow") is None:
-            item.add_marker("quick")
-    places = {TESTS / name: place for place, name in enumerate(LONGEST)}
-    items.sort(key=lambda item: (places.get(item.path, len(places)), item.path))
 
 
 @pytest.hookimpl(optionalhook=True)

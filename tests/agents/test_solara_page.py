@@ -1,6 +1,5 @@
 """The example page with sliders, in a real browser."""
 
-import shutil
 import socket
 import subprocess
 import sys
@@ -8,8 +7,8 @@ import time
 from pathlib import Path
 
 import pytest
+from gate.tiers import find_program
 from playwright.sync_api import expect, sync_playwright
-from study.test_page_in_a_browser import BROWSERS
 
 APP = Path(__file__).resolve().parents[2] / "docs" / "examples" / "agents" / "app.py"
 PATIENCE = 180
@@ -37,10 +36,9 @@ def address(tmp_path):
             server.kill()
 
 
-@pytest.mark.slow
+@pytest.mark.needs("chromium")
 def test_steps_sliders_and_agents_change_the_run(address, tmp_path):
-    browser = next(filter(None, map(shutil.which, BROWSERS)), None)
-    assert browser, "a browser is missing: apt-get install chromium"
+    browser = find_program("chromium")
     expect.set_options(timeout=PATIENCE * 1000)
     with sync_playwright() as playwright:
         page = playwright.chromium.launch(executable_path=browser).new_page(viewport={"width": 1400, "height": 1100})

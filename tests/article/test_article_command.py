@@ -2,14 +2,14 @@
 
 import json
 import re
-import shutil
 import subprocess
 from html import unescape
 from pathlib import Path
 
 import axe_core_python
 import pytest
-from study.test_page_in_a_browser import ASK, BROWSERS, DARK, LIGHT
+from gate.tiers import find_program
+from study.test_page_in_a_browser import ASK, DARK, LIGHT
 
 from sim.cli import main
 from sim.game.session import Game
@@ -106,9 +106,9 @@ def test_bad_input_gets_one_message(arguments, code, words, capsys):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("colours", "width"), [(LIGHT, 1280), (DARK, 500)])
+@pytest.mark.needs("chromium")
 def test_the_page_loads_nothing_fits_the_window_and_is_accessible(tmp_path, colours, width):
-    browser = next(filter(None, map(shutil.which, BROWSERS)), None)
-    assert browser, "a browser is missing: apt-get install chromium"
+    browser = find_program("chromium")
     assert main(["article", "siberia", "--seed", "3", "--out", "page.html"]) == 0
     axe = (Path(axe_core_python.__file__).parent / "axe.min.js").read_text(encoding="utf-8")
     ask = ASK.replace("{outside,", "{fits: document.documentElement.scrollWidth <= innerWidth, outside,").replace("%s", axe, 1)

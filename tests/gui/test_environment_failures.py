@@ -7,7 +7,6 @@ that has mounted a disk of its own.
 import os
 import re
 import resource
-import shutil
 import subprocess
 import sys
 from datetime import UTC, datetime, timedelta
@@ -37,7 +36,7 @@ def played(command: list[str], **options) -> str:
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(shutil.which("unshare") is None, reason="a disk of one's own needs unshare")
+@pytest.mark.needs("unshare")
 def test_on_a_full_disk_the_game_says_so_and_loses_nothing(tmp_path):
     if subprocess.run(["unshare", "-rm", "true"], capture_output=True).returncode != 0:
         pytest.skip("this system lets nobody mount a disk of his own")

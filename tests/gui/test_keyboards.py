@@ -10,6 +10,8 @@ from gui.window import PATIENCE, Player
 from sim.game.session import Game
 from sim.game.storage import saves
 
+pytestmark = pytest.mark.needs("Xvfb", "xdotool", "setxkbmap")
+
 L, F, V, BESIDE_1, BACKSPACE = 46, 41, 55, 49, 22
 """Numbers of keys on the keyboard, as X has them; the last but one stands left of 1."""
 LAYOUTS = {

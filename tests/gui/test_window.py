@@ -5,6 +5,8 @@ import time
 import pytest
 from gui.window import PATIENCE, Player
 
+pytestmark = pytest.mark.needs("Xvfb", "xdotool")
+
 TO_GO_ON = ("#council.call [", "#count.", "#event.give [", "#aftermath.on [")
 """Widgets that Enter presses, whichever of them a January brings."""
 

@@ -2,18 +2,19 @@
 
 import json
 import re
-import shutil
 import subprocess
 from pathlib import Path
 
 import axe_core_python
 import pytest
+from gate.tiers import find_program
 from study.test_html_report import folder  # noqa: F401 - the results that the page is made of
 
 from sim import lab
 from sim.study.html_report import page
 
-BROWSERS = ("chromium", "chromium-browser", "google-chrome")
+pytestmark = pytest.mark.needs("chromium")
+
 DARK, LIGHT = (f"--blink-settings=preferredColorScheme={number}" for number in (0, 1))
 ASK = """
 <script>%s</script>
@@ -46,8 +47,7 @@ def test_the_page_of_a_sweep_loads_cleanly_and_is_accessible(tmp_path):
 
 
 def check_in_a_browser(results, tmp_path, colours):
-    browser = next(filter(None, map(shutil.which, BROWSERS)), None)
-    assert browser, "a browser is missing: apt-get install chromium"
+    browser = find_program("chromium")
     axe = (Path(axe_core_python.__file__).parent / "axe.min.js").read_text(encoding="utf-8")
     target = tmp_path / "page.html"
     target.write_text(page(results).replace("</body>", ASK.replace("%s", axe, 1) + "</body>"), encoding="utf-8")

@@ -1,7 +1,6 @@
 """The lines of R in the documentation, run by R itself on rows that `article4 report --rows` has written."""
 
 import re
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -12,7 +11,7 @@ from sim.cli.app import run_command_line
 LINES = re.search(r"^```r\n(.*?)^```$", (Path(__file__).parents[2] / "docs/how-to/publish.md").read_text("utf-8"), re.M | re.S)
 
 
-@pytest.mark.skipif(shutil.which("Rscript") is None, reason="R is not installed")
+@pytest.mark.needs("Rscript")
 def test_the_documented_lines_of_r_read_the_rows(tmp_path):
     out = tmp_path / "out"
     assert run_command_line(["batch", "real-timeline", "--runs", "60", "--quiet", "--out", str(out)]) == 0

@@ -1,0 +1,63 @@
+"""The gate's own plugins, run on a small suite."""
+
+import json
+
+import pytest
+from gate import cpu_times, tiers
+
+SUITE = """
+import subprocess, sys
+import pytest
+
+def test_plain(): pass
+
+def test_busy_child():
+    subprocess.run([sys.executable, "-S", "-c", "import time\\nwhile time.process_time() < 0.6: pass"], check=True)
+
+@pytest.mark.release
+def test_long(): pass
+
+@pytest.mark.needs("no-such-program")
+def test_window(): pass
+"""
+
+
+@pytest.fixture
+def run(pytester, monkeypatch):
+    monkeypatch.delenv(tiers.REQUIRE_TOOLS, raising=False)
+    monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
+    monkeypatch.setattr(cpu_times, "RECORDED", pytester.makefile(".json", '{"files": {}, "slow": {}}'))
+    pytester.makepyfile(test_suite=SUITE)
+    pytester.makeini("[pytest]\nmarkers =\n release\n needs\n slow")
+    return lambda *options: pytester.runpytest_inprocess(*options, plugins=[tiers, cpu_times])
+
+
+def test_a_missing_program_is_listed_and_release_tests_are_left_out(run):
+    result = run("-k", "not busy")
+    result.assert_outcomes(passed=1, skipped=1, deselected=2)
+    result.stdout.fnmatch_lines(["*left out for lack of a program*", "no-such-program: test_suite.py::test_window"])
+
+
+def test_a_release_test_runs_when_it_is_named(run):
+    run("test_suite.py::test_long").assert_outcomes(passed=1)
+
+
+def test_a_missing_program_fails_a_release_and_continuous_integration(run, monkeypatch):
+    run("--release", "-k", "not busy").assert_outcomes(passed=2, errors=1)
+    monkeypatch.setenv(tiers.REQUIRE_TOOLS, "1")
+    run("-k", "not busy").assert_outcomes(passed=1, errors=1)
+
+
+def test_the_time_of_a_child_process_is_recorded_and_marks_its_test_as_slow(run):
+    run("--save-times").stdout.fnmatch_lines(["*CPU time: *", "*slowest tests*", "* s  test_suite.py::test_busy_child"])
+    assert json.loads(cpu_times.LAST_RUN.read_text())["test_suite.py::test_busy_child"] >= 0.5
+    run("-m", "not slow").assert_outcomes(passed=1, skipped=1, deselected=2)
+
+
+def test_saving_keeps_other_files_and_forgets_deleted_ones(tmp_path):
+    (tmp_path / "other.py").touch()
+    recorded = {"files": {"other.py": 3.0, "gone.py": 2.0, "run.py": 9.0}, "slow": {"other.py::a": 3.0, "run.py::old": 9.0}}
+    assert cpu_times.merge_times(recorded, {"run.py::a": 1.0, "run.py::b": 0.2}, tmp_path) == {
+        "files": {"other.py": 3.0, "run.py": 1.2},
+        "slow": {"other.py::a": 3.0, "run.py::a": 1.0},
+    }
