@@ -7,6 +7,7 @@ status, a decision rule) as names, and flags as bool.
 """
 
 from collections.abc import Collection, Sequence
+from functools import cached_property
 from typing import Any, ClassVar, NoReturn, Protocol, Self, cast
 
 from sim.mesa.compat import Agent, Model
@@ -36,6 +37,8 @@ class AgentHost(ModelView, Protocol):
 
     @property
     def states(self) -> "Sequence[State]": ...
+    @property
+    def day(self) -> int: ...
 
 
 class Named(View, Agent):  # type: ignore[inconsistent-inheritance]
@@ -108,6 +111,8 @@ class State(Named):
             raise AttributeError(f"the model reads {name} from the class; define it in the class body, not on an instance")
         if name in RESERVED and (name not in self._stored or vars(self).get(name, value) != value):
             raise AttributeError(f"State uses the name {name!r} itself; give an attribute of your own another name")
+        if name == "number" and type(self) is State:
+            raise AttributeError("number is the state's random key and cannot be changed")
         super().__setattr__(name, value)
 
     def decide(self, decision: Decision) -> str | None:
@@ -128,7 +133,10 @@ class State(Named):
         """Hear that an offer to or from this state was accepted or refused."""
 
     def step(self) -> None:
-        """Act at the start of every day. This makes a run far slower than the other methods do."""
+        """Act at the start of every day. This makes a run far slower than the other methods do.
+
+        The model calls it unless your own code, such as `shuffle_do("step")`, has done so that day.
+        """
 
     def order(
         self, kind: str, option: str, subject: int = 0, value: float = 0.0, whom: "State | str | None" = None
@@ -212,6 +220,13 @@ class State(Named):
         return f"<State {self.code}: {self.status}, stability {self.stability:.2f}, readiness {self.readiness:.2f}>"
 
 
+# Not a property: agents of 0.2.0 may keep a `number` of their own, which hides this one.
+_field = vars(State)["number"]
+_number = cached_property(_field.fget)
+_number.__doc__ = _field.__doc__
+_number.__set_name__(State, "number")
+setattr(State, "number", _number)  # noqa: B010
+
 RESERVED = frozenset(
     {*State._stored, "table", "order", "seat", "towards", "affinity_to", "dependence_on", "fear_of"}
     | {name for name in dir(State) if isinstance(own := getattr(State, name), property) and own.fset is None}
@@ -222,6 +237,20 @@ RESERVED = frozenset(
 def defines(state_class: type[State], method: str) -> bool:
     """Return whether a class replaces one of the empty `METHODS` of `State`."""
     return getattr(state_class, method) is not getattr(State, method)
+
+
+class DailyStep:
+    """Stands in for a state's `step` and notes its day, so that the model does not repeat a call such as `shuffle_do("step")`."""
+
+    def __init__(self, state: State) -> None:
+        """Wrap the state's method."""
+        self.state, self.method, self.last_day = state, state.step, 0
+
+    def __call__(self, *arguments: Any, **options: Any) -> Any:
+        """Call the method."""
+        result = self.method(*arguments, **options)
+        self.last_day = self.state.model.day
+        return result
 
 
 class Organisation(Named):

@@ -1,21 +1,24 @@
-"""The only module that imports Mesa; it hides the differences between Mesa versions.
+"""The only module of the model that imports Mesa; it hides the differences between Mesa versions.
 
-Mesa takes a second to import and its API changes between 3.3 and 4, so the project uses only these four classes.
+Mesa takes a second to import and its API changes between 3.3 and 4, so the project uses only these few classes.
 """
 
 import math
 import weakref
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import count
 from typing import Any
 
+import numpy as np
 from mesa import Agent, DataCollector, Model
 from mesa.agent import AgentSet
+from mesa.experimental.continuous_space import ContinuousSpace
 
 __all__ = [
-    "Agent", "AgentSet", "DataCollector", "Model", "clock_of", "count_ids_weakly", "next_scheduled", "restart_clock", "set_clock",
+    "Agent", "AgentSet", "ContinuousSpace", "DataCollector", "Model", "clock_of", "count_ids_weakly", "drop_mesa_scenario",
+    "keywords_in", "next_scheduled", "restart_clock", "set_clock", "space_with",
 ]  # fmt: skip
 
 FAR = 10**9
@@ -37,6 +40,32 @@ def count_ids_weakly() -> None:
     strong = getattr(Agent, "_ids", None)
     if isinstance(strong, defaultdict):
         Agent._ids = WeakCounters(strong)  # type: ignore[bad-assignment]
+
+
+def keywords_in(scenario: object) -> dict[str, Any] | None:
+    """Return the values that are set in one of Mesa's own `Scenario` objects (3.5 and later), or None for anything else."""
+    if not any(base.__name__ == "Scenario" and base.__module__.startswith("mesa.") for base in type(scenario).__mro__):
+        return None
+    return {name: value for name, value in vars(scenario).items() if value is not None}
+
+
+def drop_mesa_scenario(model: Any) -> None:
+    """Leave a model without Mesa's `Scenario`. SolaraViz's Reset would pass an empty one in place of the user's `scenario`."""
+    if "_scenario" in vars(model):
+        model._scenario = None
+
+
+def space_with(model: Model, agents: Sequence[Any], points: np.ndarray, margin: float) -> ContinuousSpace:
+    """Return a continuous space that holds each agent at its point (x, y), with a margin around them all."""
+    bounds = np.column_stack([points.min(axis=0) - margin, points.max(axis=0) + margin])
+    space = ContinuousSpace(bounds, random=model.random, n_agents=len(agents))
+    for agent, point in zip(agents, points, strict=True):
+        row = space._add_agent(agent)
+        space.agent_positions[row] = point
+        for name in ("pos", "position"):  # where Mesa 3 and Mesa 4 look for it
+            if getattr(agent, name, None) is None:
+                vars(agent)[name] = tuple(point.tolist())
+    return space
 
 
 def clock_of(model: Any) -> float:

@@ -11,7 +11,7 @@ import numpy as np
 
 from sim.engine.run import Ruling, Run
 from sim.mesa.access import WorldAccess
-from sim.mesa.agents import METHODS, State, defines
+from sim.mesa.agents import METHODS, DailyStep, State, defines
 from sim.mesa.decisions import KINDS, Circumstances, Decision, circumstances
 from sim.mesa.look_ahead import LookAhead, Question
 from sim.mesa.news import CouncilRuling, News, Offer, news_of
@@ -84,7 +84,8 @@ class Consultation:
             end = today + 1
             self.deliver()
             for state in self._present(self._with["step"]):
-                self._call(state, "step")
+                if not (isinstance(state.step, DailyStep) and state.step.last_day == today):
+                    self._call(state, "step")
         asked: set[tuple[int, ...]] = set()
         answered: set[tuple[int, ...]] = set()
         while self._ahead is not None:

@@ -15,6 +15,7 @@ import datetime
 import os
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
+from functools import cached_property
 from html import escape
 from typing import Any
 
@@ -24,9 +25,22 @@ from sim.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE
 from sim.engine.run import Drained, Run
 from sim.mesa.access import WorldAccess
 from sim.mesa.agents import Organisation, State
-from sim.mesa.compat import AgentSet, DataCollector, clock_of, count_ids_weakly, next_scheduled, restart_clock, set_clock
+from sim.mesa.collector import ClockedCollector
+from sim.mesa.compat import (
+    AgentSet,
+    ContinuousSpace,
+    clock_of,
+    count_ids_weakly,
+    drop_mesa_scenario,
+    keywords_in,
+    next_scheduled,
+    restart_clock,
+    set_clock,
+    space_with,
+)
 from sim.mesa.consultation import Consultation
 from sim.mesa.news import CouncilRuling, News
+from sim.mesa.parameters import ParameterAttributes
 from sim.mesa.records import Crisis, Event, Motion, event_from_row
 from sim.mesa.reporters import REPORTERS, agent_reporter
 from sim.mesa.reporters import cohesion as cohesion
@@ -48,10 +62,11 @@ from sim.vocab import kinds
 Policy = Callable[["AllianceModel", OpenDecision], str | None]
 
 
-class AllianceModel(WorldAccess):
+class AllianceModel(WorldAccess, ParameterAttributes):
     """A Mesa model that simulates a scenario one day per step.
 
-    Change the world state only through the agents, `order` and `edit`, so that the order log records every change.
+    Change the world state only through the agents, `order` and `edit`, so that the order log records every change. Each
+    parameter, such as `vote_habit`, can be read as an attribute; assigning another number raises AttributeError.
 
     Attributes:
         start: The initial state.
@@ -83,7 +98,8 @@ class AllianceModel(WorldAccess):
         """Create a model at the start of the scenario's first day.
 
         Args:
-            scenario: A scenario id or path, the result of `start_of`, or a `Run` to continue with its own seed.
+            scenario: A scenario id or path, the result of `start_of`, or a `Run` to continue with its own seed. Mesa's
+                `Scenario` object is read as further keywords: `rng`, parameters and `scenario`.
             rng: The seed; see `seed_of`.
             policies: A policy for each state that has one, by state id.
             crises: `"scripted"`, `"drawn"` (randomly generated) or `"both"`.
@@ -102,6 +118,9 @@ class AllianceModel(WorldAccess):
             ValueError: The seed, a state id, a parameter or `until` is invalid, or `crises` or `uncertain` is given with a built
                 scenario.
         """
+        if (keywords := keywords_in(scenario)) is not None:
+            scenario, own_rng = keywords.pop("scenario", "real-timeline"), keywords.pop("rng", None)
+            rng, parameters = own_rng if rng is None else rng, keywords | parameters
         seed = parameters.pop("seed", None)  # not in the signature, or `mesa.batch_run` would rename its column `rng`
         if seed is not None and rng is not None:
             raise ValueError("give the seed as `rng` or as `seed`, not both")
@@ -113,8 +132,10 @@ class AllianceModel(WorldAccess):
             number = seed_of(seed if rng is None else rng)
             self.start = with_parameters(opened(scenario, crises, uncertain), parameters)
             self._run = Run(self.start, number)
+        self._check_stored_parameters()
         count_ids_weakly()
         super().__init__(rng=self._run.seed)
+        drop_mesa_scenario(self)
         self.seed_used = self._run.seed
         self.orders = Orders(self.start.digest)
         self.names = self.start.names
@@ -138,7 +159,7 @@ class AllianceModel(WorldAccess):
         self._consultation = Consultation(self, self._run, self.orders, self._state_at)
         self.collect = collect
         reporters = {name: agent_reporter(reporter) for name, reporter in (agent_reporters or {}).items()}
-        self.datacollector = DataCollector({**REPORTERS, **(model_reporters or {})}, reporters or None)
+        self.datacollector = ClockedCollector({**REPORTERS, **(model_reporters or {})}, reporters or None)
         if collect:
             self.datacollector.collect(self)
 
@@ -157,6 +178,12 @@ class AllianceModel(WorldAccess):
     def policies(self, policies: Mapping[str, Policy]) -> None:
         states = NameLookup("states", self.names.states)
         self._policies = {states.of(code): policy for code, policy in policies.items()}
+
+    @cached_property
+    def grid(self) -> ContinuousSpace:
+        """A Mesa space with every state at the longitude and latitude of its capital, which `SpaceRenderer` draws."""
+        traits = self._run.setting.traits
+        return space_with(self, self._state_at, np.column_stack([traits["longitude"], traits["latitude"]]), margin=5.0)
 
     def __repr__(self) -> str:
         """Return the date, the seed and the members of the organisation in focus."""

@@ -4,8 +4,10 @@ import datetime
 import hashlib
 import numbers
 import os
+import re
 import warnings
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from difflib import get_close_matches
 from typing import Any
@@ -28,15 +30,20 @@ def seed_of(rng: Any) -> int:
     """Convert Mesa's `rng` argument to a simulation seed.
 
     Args:
-        rng: An integer is used as is. None takes a seed from the operating system. A NumPy Generator supplies its next 64 bits. A
+        rng: An integer is used as is, also if a form's field or slider gives it as text or as a float.
+            None takes a seed from the operating system. A NumPy Generator supplies its next 64 bits. A
             SeedSequence, or anything that it accepts (such as a list of integers), supplies its first 64 bits.
 
     Returns:
         A seed from 0 to 2**64 - 1.
 
     Raises:
-        ValueError: An integer is outside that range.
+        ValueError: An integer is outside that range, or a text or float is no integer.
     """
+    if isinstance(rng, str | float):
+        if not re.fullmatch(r"-?\d{1,40}(\.0)?", str(rng).strip(), re.ASCII):
+            raise ValueError(f"the seed must be an integer, such as 42, not {rng!r:.60}")
+        rng = int(str(rng).strip().removesuffix(".0"))
     if isinstance(rng, (int, np.integer)) and not isinstance(rng, bool):
         if not 0 <= int(rng) < 2**64:
             raise ValueError(f"the seed must be between 0 and 2**64 - 1, not {rng}")
@@ -108,6 +115,9 @@ def with_parameters(opening: Opening, values: Mapping[str, Any]) -> Opening:
             hint = f"did you mean {near[0]!r}?" if near else "`article4 describe` lists the parameters"
             raise TypeError(f"{name!r} is neither an argument of the model nor a parameter; {hint}")
         parameter = BY_NAME[name]
+        if isinstance(value, str):  # from a text field
+            with suppress(ValueError):
+                value = float(value)
         if not isinstance(value, numbers.Real) or not parameter.low <= float(value) <= parameter.high:
             raise ValueError(f"{name} must be a number from {parameter.low:g} to {parameter.high:g}, not {value!r}")
         table[name][VALUE] = value

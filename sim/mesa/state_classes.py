@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
 from typing import Any
 
-from sim.mesa.agents import METHODS, RESERVED, State, defines
+from sim.mesa.agents import METHODS, RESERVED, DailyStep, State, defines
 from sim.mesa.consultation import decided_kinds
 from sim.orders.order_log import NameLookup
 from sim.utils.time_limit import TimeLimitExceeded, time_limit
@@ -107,3 +107,5 @@ def construct_states(model: Any, states: Sequence[State]) -> None:
             raise AgentError(f"{where} raised {describe_error(error)}") from error
         if not hasattr(state, "unique_id"):
             raise AgentError(f"{where} must call super().__init__(model, index)")
+        if defines(own, "step"):
+            vars(state)["step"] = DailyStep(state)

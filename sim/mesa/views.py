@@ -53,8 +53,7 @@ class View:
         super().__init_subclass__(**options)
         if "table" in cls.__dict__:
             for field in cls.table.fields:
-                if field.kind != "u8":
-                    setattr(cls, field.name, quantity(cls.table, field))
+                setattr(cls, field.name, quantity(cls.table, field))
 
     @property
     def place(self) -> tuple[int, ...]:
@@ -68,10 +67,10 @@ class View:
 
 
 def quantity(table: Table, field: Field) -> property:
-    """Return a property that reads and writes one field of a view's row."""
+    """Return a property that reads and writes one field of a view's row. An unsigned key can only be read."""
     name, names = field.name, VOCABULARY.get((table.name, field.name))
     target = REFERS.get((table.name, name))
-    flag, whole = is_flag(field), field.kind == "i8"
+    flag, whole = is_flag(field), field.kind != "f8"
 
     def read(view: View) -> Any:
         value = getattr(view.model.space.world, table.name)[name][view.place]
@@ -99,4 +98,6 @@ def quantity(table: Table, field: Field) -> property:
 
     unit = f"Unit: {field.unit}. " if field.unit else ""
     span = f"Range: {field.span}." if field.span else "Any number."
-    return property(read, write, doc=f"{field.meaning[:1].upper()}{field.meaning[1:]}. {unit}{span}")
+    return property(
+        read, None if field.kind == "u8" else write, doc=f"{field.meaning[:1].upper()}{field.meaning[1:]}. {unit}{span}"
+    )

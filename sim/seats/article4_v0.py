@@ -5,9 +5,9 @@ The version covers the actions, the observation and the reward. The rules of the
 
 from typing import Any
 
-from sim.seats.extra import require
+from sim.utils.extras import require_extra
 
-require("the PettingZoo environment", "pettingzoo", "gymnasium")
+require_extra("agents", "the PettingZoo environment", "pettingzoo", "gymnasium")
 
 import pettingzoo  # noqa: E402
 from pettingzoo.utils.wrappers import OrderEnforcingWrapper  # noqa: E402

@@ -1,6 +1,11 @@
 """The model behaves as Mesa's users expect. Run this file with the oldest and the newest Mesa (docs/development/testing.md)."""
 
+import importlib
+import pickle
+import re
+import sys
 from datetime import date
+from pathlib import Path
 
 import mesa
 import pytest
@@ -60,6 +65,104 @@ def test_the_clock_counts_days_and_indexes_the_agent_rows(start):
     assert (kazakhstan["stability"], kazakhstan["status"]) == (model.state("KAZ").stability, "member") and kazakhstan["votes"] > 5
     assert rows.loc[model.tick, model.focus.unique_id].isna().all()
     assert list(model.datacollector.get_model_vars_dataframe()["date"])[-1] == model.date
+
+
+def test_the_models_rows_have_the_steps_of_the_agents_rows(start):
+    model = AllianceModel(start, 1, agent_reporters={"stability": "stability"}, model_reporters={"date": "date"})
+    model.go_to("1993-01-01")
+    model.step()
+    for one in (model, pickle.loads(pickle.dumps(model))):
+        rows = one.datacollector.get_model_vars_dataframe()
+        assert [*rows.index] == sorted(set(one.datacollector.get_agent_vars_dataframe().index.get_level_values("Step")))
+        assert rows.loc[model.tick, "date"] == one.datacollector.model_vars["date"][-1] == date(1993, 1, 2)
+
+
+@pytest.mark.skipif(not hasattr(mesa, "batch_run"), reason="Mesa 4 has no batch_run")
+def test_batch_run_reports_the_right_days_after_go_to(start):
+    class Later(AllianceModel):
+        def __init__(self, **options):
+            super().__init__(start, 1, until="1992-07-05", model_reporters={"tick": "tick"})
+            self.go_to("1992-07-01")
+
+    rows = mesa.batch_run(Later, {}, data_collection_period=1, display_progress=False)
+    collected = [row for row in rows if row["tick"] is not None]
+    assert all(row["tick"] == row["Step"] for row in collected) and {0, 48, 51} <= {row["tick"] for row in collected}
+
+
+def test_a_parameter_can_be_read_but_not_changed(start):
+    class Storing(AllianceModel):
+        def __init__(self, stored, passed):
+            self.vote_habit, self.patience = stored, []
+            super().__init__(start, 1, vote_habit=passed)
+
+    class InTheBody(AllianceModel):
+        vote_habit = -1
+
+    model = Storing(0.25, 0.25)
+    model.vote_habit = 0.25
+    assert (AllianceModel(start, 1, vote_habit=2).vote_habit, model.patience) == (2, [])
+    for change in (lambda: setattr(model, "vote_habit", -1), lambda: Storing(-1, 0.25), lambda: InTheBody(start)):
+        with pytest.raises(AttributeError, match="create the model with `vote_habit=-1`"):
+            change()
+
+
+def test_a_form_may_send_numbers_as_text(start):
+    model = AllianceModel(start, seed=" 42", vote_habit="0.25")
+    assert (model.seed_used, model.vote_habit, AllianceModel(start, 42.0).seed_used) == (42, 0.25, 42)
+    for seed in ("", "4x", 1.5):
+        with pytest.raises(ValueError, match="the seed must be an integer"):
+            AllianceModel(start, seed=seed)
+
+
+@pytest.mark.skipif(not hasattr(mesa.Model, "scenario"), reason="Mesa has scenarios of its own from 3.5 on")
+def test_solaras_reset_keeps_the_scenario_and_the_parameters():
+    from mesa.experimental.scenarios import Scenario
+    from mesa.visualization.solara_viz import _build_model_init_kwargs
+
+    given = {"scenario": "tutorial", "rng": 3, "vote_habit": 0.25}
+    model = AllianceModel(**given)
+    keywords = _build_model_init_kwargs(model, given, add_scenario_when_empty=True, require_model_accepts_scenario=True)
+    for again in (AllianceModel(**keywords), AllianceModel(Scenario(**given))):
+        assert (again.digest(), again.vote_habit) == (model.digest(), 0.25)
+    assert AllianceModel(Scenario(), seed=3).seed_used == 3
+
+
+def test_the_space_renderer_finds_each_state_at_its_capital(start):
+    from sim.viz import AgentPortrayalStyle, SpaceRenderer
+
+    model = AllianceModel(start, 1)
+    renderer = SpaceRenderer(model)
+    drawn = renderer.backend_renderer.collect_agent_data(renderer.space, lambda state: AgentPortrayalStyle())
+    points = dict(zip(model.grid.agents.get("code"), drawn["loc"].tolist(), strict=True))
+    assert len(points) == len(model.states) and points["RUS"] == pytest.approx([37.6, 55.7], abs=0.2)
+    assert pickle.loads(pickle.dumps(model)).grid.get_k_nearest_agents([44.5, 40.2])[0][0].code == "ARM"
+
+
+def test_without_the_extra_the_page_says_how_to_install_it(monkeypatch):
+    monkeypatch.setitem(sys.modules, "matplotlib", None)
+    monkeypatch.delitem(sys.modules, "sim.viz", raising=False)
+    with pytest.raises(ModuleNotFoundError, match=r"needs the package matplotlib: pip install 'article4\[viz\]'"):
+        importlib.import_module("sim.viz")
+
+
+def test_every_documented_attribute_of_a_state_exists(start):
+    page = (Path(__file__).parents[2] / "docs/how-to/write-agents.md").read_text(encoding="utf-8")
+    names = re.findall(r"`(\w+)`", page.partition("| About | Attributes |")[2].partition("\n\n")[0])
+    state = AllianceModel(start, 1).state("KAZ")
+    assert len(names) > 20 and [name for name in names if not hasattr(state, name)] == []
+    assert state.number == start.space.world.states["number"][state.index] and state.victors_sponsor == 0
+    for name in ("number", "victors_sponsor"):
+        with pytest.raises(AttributeError, match=name):
+            setattr(state, name, 1)
+
+
+def test_an_agent_may_keep_a_number_of_its_own(start):
+    class Numbered(State):
+        def __init__(self, model, index):
+            super().__init__(model, index)
+            self.number = 7
+
+    assert AllianceModel(start, 1, state_class=Numbered).state("KAZ").number == 7
 
 
 def test_stepping_goes_on_after_an_agent_has_failed(start):
@@ -130,6 +233,30 @@ def test_shuffle_do_calls_the_step_of_a_subclass(start):
     model = AllianceModel(start, 1, state_class=Marking)
     model.agents.shuffle_do("step")
     assert all(state.marked for state in model.states)
+
+
+class Stepping(State):
+    calls = 0
+
+    def step(self):
+        self.calls += 1
+
+
+def test_a_model_that_steps_its_agents_steps_each_once_a_day(start):
+    class Tutorial(AllianceModel):
+        def step(self):
+            self.agents.shuffle_do("step")
+            super().step()
+
+    model = Tutorial(start, 1, state_class=Stepping)
+    for _ in range(3):
+        model.step()
+    assert {state.calls for state in model.states} == {3}
+    plain = pickle.loads(pickle.dumps(AllianceModel(start, 1, state_class=Stepping)))
+    plain.state("KAZ").step()
+    plain.step()
+    plain.step()
+    assert plain.state("KAZ").calls == plain.state("RUS").calls == 2
 
 
 def test_removing_an_agent_is_refused(start):

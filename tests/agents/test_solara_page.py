@@ -56,6 +56,6 @@ def test_steps_sliders_and_agents_change_the_run(address, tmp_path):
         for year in (1993, 1994, 1995):
             page.get_by_role("button", name="Step").click()
             expect(page.get_by_text(f"{year}-01-01, free rider")).to_be_visible()
-        expect(page.locator("img.widget-image")).to_have_count(2)
+        expect(page.locator("img.widget-image")).to_have_count(3)
         page.screenshot(path=tmp_path / "page.png")
     assert "Traceback" not in (tmp_path / "server.log").read_text()

@@ -92,8 +92,7 @@ def test_reading_agents_changes_nothing(young):
     before = young.digest()
     for agent in young.agents:
         for field in type(agent).table.fields:
-            if field.kind != "u8":
-                getattr(agent, field.name)
+            getattr(agent, field.name)
     for state in young.states:
         assert -1.0 <= state.affinity_to("RUS") <= 1.0
     assert young.digest() == before
@@ -439,13 +438,10 @@ def test_agent_sets_read_and_write_through(young):
 def test_every_quantity_is_documented_and_hides_nothing_of_mesa():
     for view in (State, Organisation, Seat, Relation, Charter, Procedure):
         for field in view.table.fields:
-            if field.kind == "u8":
-                assert not hasattr(view, field.name)
-            else:
-                doc = getattr(view, field.name).__doc__
-                assert doc.endswith(".")
-                assert field.span in doc
-                assert not hasattr(mesa.Agent, field.name)
+            doc = getattr(view, field.name).__doc__
+            assert doc.endswith(".")
+            assert field.span in doc
+            assert not hasattr(mesa.Agent, field.name)
 
 
 def test_vocabularies_match_their_ranges():
@@ -580,7 +576,7 @@ def test_only_the_edge_imports_mesa():
         for path in (ROOT / "sim").rglob("*.py")
         if any(line.startswith(("import mesa", "from mesa")) for line in path.read_text(encoding="utf-8").splitlines())
     ]
-    assert importers == ["sim/mesa/compat.py"]
+    assert sorted(importers) == ["sim/mesa/compat.py", "sim/viz.py"]
 
 
 def test_the_engine_runs_without_mesa():

@@ -2,13 +2,12 @@
 
 import datetime
 
-import solara
 from free_rider import FreeRider
 from grudge import Grudge
 from learner import Learner
-from mesa.visualization import Slider, SolaraViz, make_plot_component
 
 from sim.model import AllianceModel, State, start_of
+from sim.viz import AgentPortrayalStyle, Slider, SolaraViz, Text, make_plot_component, make_space_component
 
 START = start_of("real-timeline")  # loaded once, so that a new run begins at once
 THEORIES = {"built-in": State, "grudge": Grudge, "free rider": FreeRider, "learner": Learner}
@@ -31,7 +30,16 @@ class YearByYear(AllianceModel):
 def status(model):
     members = ", ".join(state.code for state in model.focus.members) or "none yet"
     changed = "".join(f", {name} {value:g}" for name, value in model.parameters.items())
-    return solara.Text(f"{model.date}, {model.theory}, seed {model.seed_used}{changed}. Members: {members}")
+    return Text(f"{model.date}, {model.theory}, seed {model.seed_used}{changed}. Members: {members}")
+
+
+def portray(state):
+    """Members are blue, and a state that does not exist today is not drawn."""
+    return AgentPortrayalStyle(color="tab:blue" if state.is_member else "silver", size=60, alpha=float(state.present))
+
+
+def label_map(axes):
+    axes.set(xlabel="longitude of the capital", ylabel="latitude", title="Members in blue")
 
 
 def slider(name, label, low, high):
@@ -40,7 +48,12 @@ def slider(name, label, low, high):
 
 page = SolaraViz(
     YearByYear(),
-    components=[status, make_plot_component(["credibility", "cohesion"]), make_plot_component("members")],
+    components=[
+        status,
+        make_space_component(portray, post_process=label_map),
+        make_plot_component(["credibility", "cohesion"]),
+        make_plot_component("members"),
+    ],
     model_params={
         "theory": {"type": "Select", "label": "Agents", "value": "built-in", "values": [*THEORIES]},
         "rng": Slider("Seed", 1, 1, 100, 1),

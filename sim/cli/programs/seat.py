@@ -51,10 +51,10 @@ def command(
     if jsonl == mcp:
         print_notice("error: choose one protocol: --jsonl or --mcp")
         return USAGE
-    from sim.seats.extra import require
+    from sim.utils.extras import require_extra
 
     try:
-        require("--mcp", *(["mcp"] if mcp else []))
+        require_extra("agents", "--mcp", *(["mcp"] if mcp else []))
     except ModuleNotFoundError as error:
         print_notice(f"error: {error}")
         return FAULT
