@@ -101,16 +101,36 @@ class Outlook(NamedTuple):
 
 
 def fights_of(space: StateBuffer, state: int) -> list[int]:
-    """Return the serials of the crises in which a state (by index) is a party, has troops or commands the force."""
+    """Return the serials of the crises in whose fights a state (by index) has a part (`has_part`)."""
     found = []
     for row in space.world.theatres[space.world.theatres["crisis"] > 0]:
         serial = int(row.crisis)
         slot = theatre_of(space, serial)
         if row.kind == kinds.COUP and row.event < 0 and side_of(space, slot, state) >= 0:
             continue  # the side that this state holds is the junta, against its own government
-        if slot >= 0 and (side_of(space, slot, state) >= 0 or commands_of(space, slot, state)):
+        if has_part(space, serial, state):
             found.append(serial)
     return found
+
+
+def has_part(space: StateBuffer, serial: int, state: int) -> bool:
+    """Return whether a state (by index) leads a side in a crisis's fight, or commands units that are not being withdrawn.
+
+    A withdrawal takes effect when the turn begins, but it ends the state's part as soon as it is ordered.
+    """
+    slot = theatre_of(space, serial)
+    if slot < 0:
+        return False
+    if side_of(space, slot, state) >= 0:
+        return True
+    formations, leaving = space.world.formations[slot], pending_commands(space, serial, words.WITHDRAW)["state"]
+    return any(formations["owner"][unit] not in leaving for unit in commands_of(space, slot, state))
+
+
+def pending_commands(space: StateBuffer, serial: int, option: int) -> np.ndarray:
+    """Return the commands of one kind that have been given for the next turn of a fight, as rows of `world.decisions`."""
+    rows = space.world.decisions
+    return rows[(rows["serial"] > 0) & (rows["kind"] == kinds.COMMAND) & (rows["subject"] == serial) & (rows["option"] == option)]
 
 
 def given(game: GameView, serial: int, state: str) -> list[str]:
@@ -152,28 +172,25 @@ def led_by(game: GameView, state: str) -> list[int]:
 
 def has_dropped(space: StateBuffer, serial: int) -> bool:
     """Return whether the staff has dropped its plan for the next turn (`steady`)."""
-    rows = space.world.decisions
-    waiting = (rows["serial"] > 0) & (rows["kind"] == kinds.COMMAND) & (rows["subject"] == serial)
-    return bool((waiting & (rows["option"] == words.STAND)).any())
+    return len(pending_commands(space, serial, words.STAND)) > 0
 
 
 class Battle:
     """One fight on one day from one state's viewpoint. It copies the world state, so it can be used in a background thread."""
 
     def __init__(self, game: "Game", serial: int, state: str) -> None:
-        """Fork the game. Raises ValueError if the crisis has no theatre or the state has no forces in it."""
+        """Fork the game. Raises ValueError if the state has no part in the fight (`has_part`)."""
         self.space, self.setting, self.names = game.space.fork(), game.setting, game.names
         self.serial, self.state, self.place = serial, state, game.names.state(state)
-        self.slot = theatre_of(self.space, serial)
-        if self.slot >= 0 and has_dropped(self.space, serial):
-            call(obey, self.space.world, self.setting)  # evaluate the plan that is now in force
-        mine = commands_of(self.space, self.slot, self.place) if self.slot >= 0 else []
-        if self.slot < 0 or (side_of(self.space, self.slot, self.place) < 0 and not mine):
+        if not has_part(self.space, serial, self.place):
             raise ValueError(f"{state} has no units in crisis {serial}")
+        self.slot = theatre_of(self.space, serial)
+        if has_dropped(self.space, serial):
+            call(obey, self.space.world, self.setting)  # evaluate the plan that is now in force
         world = self.space.world
         self.fight = cast(Fight, Fight.of(game, serial, state))._replace(space=self.space)
         self.side, self.is_party = self.fight.side, side_of(self.space, self.slot, self.place) >= 0
-        self.units = mine
+        self.units = commands_of(self.space, self.slot, self.place)
         self.places = [place for place in range(words.PLACES) if float(world.theatre_places["worth"][self.slot, place]) > 0.0]
         self.is_for_land = int(world.theatres["aim"][self.slot]) != words.RAID
         """False if territory is not at stake. The staff then minimises deaths and may abandon locations."""
