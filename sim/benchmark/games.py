@@ -16,7 +16,7 @@ from time import perf_counter
 from typing import Any, NamedTuple
 
 from sim.benchmark.agents import BASELINES, Agent
-from sim.benchmark.errors import AgentError
+from sim.benchmark.errors import AgentError, BenchmarkError
 from sim.benchmark.observation import Observation
 from sim.benchmark.results import GameResult
 from sim.benchmark.suites import Case
@@ -50,6 +50,7 @@ def play(task: Task) -> GameResult:
 
     Raises:
         AgentError: The agent failed. The game so far is saved as `KEY-failed`.
+        BenchmarkError: The simulation failed, so that the game has no score. It is saved in the same way.
     """
     return _Game(task).play()
 
@@ -65,7 +66,7 @@ class _Game:
     def play(self) -> GameResult:
         agent, case, session, game = self.task.agent, self.task.case, self.session, self.table.game
         choose, refusal, refused, daily = self._player(), "", set[str](), Counter[int]()
-        while (question := self.table.question) is not None:
+        while (question := self.table.advance()) is not None:
             daily[game.day] += 1
             if daily[game.day] > MOST_MOVES:
                 raise self._failure(f"made {MOST_MOVES} moves on one day; play {PASS!r} to end a question")
@@ -77,6 +78,8 @@ class _Game:
             is_open = not played.is_legal and not played.has_passed
             is_refused = is_open and not session.record.seats[case.seat].illegal_in_a_row
             refusal, refused = played.text, refused | {move} if is_refused else refused if is_open else set()
+        if game.failure is not None:
+            raise BenchmarkError(self._with_save(f"{agent.name} played {self._place(None)}. {game.failure.text}"))
         self._save(case.key)
         if self.task.saves is not None:
             (self.task.saves / f"{case.key}-failed{ENDING}").unlink(missing_ok=True)
@@ -135,9 +138,12 @@ class _Game:
         return f"{where}, on {question.day}, at the question '{f'{question.kind} {question.turn.subject}'.strip()}'"
 
     def _failure(self, cause: str) -> AgentError:
+        return AgentError(self._with_save(f"{self.task.agent.name} failed {self._place(self.table.advance())}: it {cause}"))
+
+    def _with_save(self, message: str) -> str:
+        """Save the unfinished game, and return an error message that says where."""
         saved = self._save(f"{self.task.case.key}-failed")
-        message = f"{self.task.agent.name} failed {self._place(self.table.question)}: it {cause}"
-        return AgentError(message + (f"\nThe game so far is in {saved}" if saved else ""))
+        return message + (f"\nThe game so far is in {saved}" if saved else "")
 
     def _save(self, name: str) -> Path | None:
         if self.task.saves is None:

@@ -57,7 +57,7 @@ def run_benchmark(
 
     Raises:
         AgentError: The agent failed in a game. The finished games are kept.
-        BenchmarkError: The agent cannot be loaded, or a folder holds results that are not comparable.
+        BenchmarkError: The agent cannot be loaded, a simulation failed, or a folder holds results that are not comparable.
         ValueError: `games` or `jobs` is less than 1.
     """
     if jobs < 1 or (games is not None and games < 1):

@@ -59,6 +59,8 @@ AgentsOption = Annotated[
     ),
 ]
 SeriesOption = Annotated[bool, typer.Option("--series", help="Also write series.parquet, with one row per run and year.")]
+LONGEST_SIDE = 16_384
+"""Pixels. This is twice the width of an 8K screen; a square picture of this size takes a gigabyte."""
 
 
 def pinned(start: "Start", scenario: str, since: str | None, as_recorded: bool, record: Path | None = None) -> "Start":
@@ -112,3 +114,14 @@ def compile_first(quiet: bool, whole: bool = True) -> None:
             show_progress(done, of, "parts")
 
     (compile_rules if whole else compile_pieces)(progress)
+
+
+def parse_size(text: str) -> tuple[int, int]:
+    """Return the width and height in `WIDTHxHEIGHT`. Raises ValueError if it is malformed or a side is out of range."""
+    try:
+        width, height = (int(part) for part in text.lower().split("x"))
+    except ValueError:
+        raise ValueError(f"{text!r} is not a size such as 1600x900") from None
+    if not (0 < width <= LONGEST_SIDE and 0 < height <= LONGEST_SIDE):
+        raise ValueError(f"{text!r} is not a size of 1 to {LONGEST_SIDE} pixels a side, such as 1600x900")
+    return width, height

@@ -6,6 +6,7 @@ from typing import Annotated
 import typer
 
 from sim.cli.common import DONE, FAULT, USAGE
+from sim.cli.options import parse_size
 from sim.cli.output import print_notice
 
 
@@ -26,14 +27,14 @@ def command(
         return USAGE
 
     try:
-        wide, high = (int(part) for part in size.lower().split("x"))
-        app = App((wide, high), full=full_screen)
-    except ValueError:
-        print_notice(f"error: {size!r} is not a size such as 1600x900")
+        app = App(parse_size(size), full=full_screen)
+    except ValueError as error:
+        print_notice(f"error: {error}")
         return USAGE
     except NoDisplayError as error:
         print_notice(f"error: {error}")
         return FAULT
+    from sim.gui.screens.flow.error_screens import ErrorScreen
     from sim.gui.screens.flow.loading import Loading
     from sim.gui.screens.flow.main_menu import OpeningScreen
 
@@ -51,5 +52,5 @@ def command(
         from sim.gui.live_reload import ScenarioWatcher
 
         app.above.append(ScenarioWatcher(app, what).draw)
-    app.run()
-    return DONE
+    app.run(ErrorScreen)
+    return FAULT if app.errors else DONE

@@ -36,6 +36,8 @@ def command(
         write_json(told)
     else:
         show(f"{save}: {lived.orders} orders up to {lived.game.today}, digest {lived.digest[:16]}")
+        if lived.game.failure is not None:
+            show(lived.game.failure.text)
         if differing:
             show(f"{differing} days were played under other rules and come out differently now; they are shown as saved.")
     if watch:
@@ -46,11 +48,13 @@ def command(
         except NoDisplayError as error:
             print_notice(f"error: {error}")
             return FAULT
+        from sim.gui.screens.flow.error_screens import ErrorScreen
         from sim.gui.screens.flow.game_screen import GameScreen
 
         lived.game.rewind(lived.game.first_day)
         app.push(GameScreen(app, lived.game))
-        app.run()
+        app.run(ErrorScreen)
+        return FAULT if app.errors else DONE
     return DONE
 
 

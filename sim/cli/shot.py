@@ -6,7 +6,7 @@ from typing import Annotated
 import typer
 
 from sim.cli.common import DONE, FAULT, USAGE
-from sim.cli.options import ScenarioArgument, SeedOption, compile_first
+from sim.cli.options import ScenarioArgument, SeedOption, compile_first, parse_size
 from sim.cli.output import print_notice, show
 
 
@@ -37,9 +37,9 @@ def command(
         )
         return DONE
     try:
-        wide, high = (int(part) for part in size.lower().split("x"))
-    except ValueError:
-        print_notice(f"error: {size!r} is not a size such as 1920x1080")
+        wide, high = parse_size(size)
+    except ValueError as error:
+        print_notice(f"error: {error}")
         return USAGE
     if out is None and not text:
         print_notice("error: specify an image file (--out FILE.png) or text output (--text)")

@@ -169,7 +169,7 @@ class Game(GameReadings):
     @property
     def named_ending(self) -> NamedEnding | None:
         """The first of the scenario's `endings` that holds, once the game is over; otherwise None."""
-        if not self.is_over or self.space.world.now["fault"][0] != 0:
+        if not self.is_over or self.failure is not None:
             return None
         return named_ending_of(self.beginning.start, self.space.world, date.fromordinal(self.day - 1))
 

@@ -1,10 +1,11 @@
 """The main loop and the screen stack, in a window or headless under SDL's dummy driver."""
 
+import math
 import os
 import signal
 import sys
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Protocol
 
 from sim.batch.errors import BatchError
@@ -55,6 +56,7 @@ from sim.gui.kit.press_queue import PressQueue  # noqa: E402
 from sim.gui.kit.theme import SCALES, Theme  # noqa: E402
 from sim.gui.kit.widgets import tips_of  # noqa: E402
 from sim.gui.memory_tuning import bound_heap  # noqa: E402
+from sim.gui.recovery import Recovery, collecting_thread_errors, recover  # noqa: E402
 from sim.gui.settings import Settings, load_settings, save_settings  # noqa: E402
 from sim.gui.sound import Sounds  # noqa: E402
 
@@ -70,6 +72,14 @@ class Screen(Protocol):
         """Release the screen's threads and games when it leaves the stack."""
         ...
 
+
+ErrorReport = Callable[["App", Recovery], Screen]
+"""Creates the screen that reports an unexpected error."""
+
+LEAST_LAYOUT = (1060, 640)
+"""The smallest size, in logical pixels, for which screens are laid out."""
+LEAST_SCALE = 0.5
+"""The scale below which text is illegible. A window that is too small for it shows a part of the layout."""
 
 NEARLY = 0.92
 """The fraction of a scale's nominal height that a window needs. A slightly large layout still fits; small text is tiring."""
@@ -117,8 +127,7 @@ class App:
         self.surface = opened(size, headless, self.full)
         self.density = 1.0 if headless else display.density()
         """Pixels per point of the screen that the window is on."""
-        self.ui = Ui(self.surface, self.theme(), KeyMap(self.settings.keys, layout_labels()))
-        self.ui.translate = translate
+        self.ui = self.new_ui()
         self.sounds = Sounds(0.0 if headless else self.settings.volume)
         self.stack: list[Screen] = []
         self.above: list[Callable[[Ui], None]] = []
@@ -129,14 +138,28 @@ class App:
         self.ticker = pygame.time.Clock()
         self.now = 0.0
         self.told = -1.0
+        self.errors: list[Recovery] = []
+        """The unexpected errors that have been reported to the player."""
+
+    def new_ui(self) -> Ui:
+        """Create the state of the widgets, with nothing drawn yet."""
+        ui = Ui(self.canvas(), self.theme(), KeyMap(self.settings.keys, layout_labels()))
+        ui.translate = translate
+        return ui
+
+    def canvas(self) -> pygame.Surface:
+        """Return the surface to draw on: the window's, or a larger one if no layout fits the window."""
+        least_width, least_height = (math.ceil(length * LEAST_SCALE * self.density) for length in LEAST_LAYOUT)
+        size = max(least_width, self.surface.get_width()), max(least_height, self.surface.get_height())
+        return self.surface if size == self.surface.get_size() else pygame.Surface(size, 0, self.surface)
 
     def theme(self) -> Theme:
         """Return the theme for the current settings, scaled down if the window is small."""
         s = self.settings
         wide, high = (round(pixels / self.density) for pixels in self.surface.get_size())
         usual = s.scale if s.scale > 0 else usual_scale(high)
-        fits = min(wide / 1060, high / 640)
-        return Theme(min(usual, max(0.5, fits)) * self.density, s.text_factor, s.palette, s.reduced_motion)
+        fits = min(wide / LEAST_LAYOUT[0], high / LEAST_LAYOUT[1])
+        return Theme(min(usual, max(LEAST_SCALE, fits)) * self.density, s.text_factor, s.palette, s.reduced_motion)
 
     def apply(self) -> None:
         """Apply changed settings and save them."""
@@ -202,6 +225,8 @@ class App:
         with ui.above_all():
             self.turning |= ui.action("full_screen")
         ui.end()
+        if ui.surface is not self.surface:
+            self.surface.blit(ui.surface, (0, 0))
         self.sounds.play(ui.sounds)
         if self.turning:
             self.turning = False
@@ -228,7 +253,7 @@ class App:
         """Adapt to a new size or density of the window. Below the smallest size the picture is cropped."""
         self.surface = display.surface()
         self.density = display.density()
-        self.ui.surface = self.surface
+        self.ui.surface = self.canvas()
         self.ui.layers.forget()
         theme = self.theme()
         if theme.scale != self.ui.theme.scale:
@@ -268,25 +293,54 @@ class App:
         finally:
             signal.signal(signal.SIGTERM, before)
 
-    def run(self) -> None:
-        """Show frames until the player leaves."""
-        with self.hearing_the_end():
-            self.show_frames()
+    def run(self, report: ErrorReport | None = None) -> None:
+        """Show frames until the player leaves.
 
-    def show_frames(self) -> None:
+        After an unexpected error the game in progress is saved, and the screen that `report` creates replaces all others.
+        Without `report`, or if that screen fails too, the error is raised.
+        """
+        with self.hearing_the_end():
+            self.show_frames(report)
+
+    def show_frames(self, report: ErrorReport | None = None) -> None:
         """The loop of `run`."""
+        shown: Screen | None = None
         try:
-            while self.running and self.stack:
-                if self.told_to_end:
+            with collecting_thread_errors() as thread_errors:
+                while self.running and self.stack and not self.told_to_end:
+                    try:
+                        if thread_errors:
+                            raise thread_errors.pop()
+                        self.show_frame()
+                    except Exception as error:
+                        if self.top is shown and shown is not None:
+                            raise
+                        self.abandon_screens(error)
+                        if report is None:
+                            raise
+                        thread_errors.clear()  # they belong to the screens that have just been closed
+                        self.push(shown := report(self, self.errors[-1]))
+                if self.told_to_end and self.running:
                     self.leave()
-                    break
-                self.presses.hear(pygame.event.get())
-                self.frame(self.presses.next_frame(self.ui.writing), pygame.time.get_ticks() / 1000.0)
-                self.hand_over()
-                self.dump_screen_text()
-                self.ticker.tick(FRAMES)
         finally:
             self.close()
+
+    def show_frame(self) -> None:
+        """Read the input, run one frame, show it and wait for the next."""
+        self.presses.hear(pygame.event.get())
+        self.frame(self.presses.next_frame(self.ui.writing), pygame.time.get_ticks() / 1000.0)
+        self.hand_over()
+        self.dump_screen_text()
+        self.ticker.tick(FRAMES)
+
+    def abandon_screens(self, error: Exception) -> None:
+        """Save the game in progress after an unexpected error, then discard the screens and the half-drawn frame."""
+        games = (getattr(screen, "game", None) for screen in self.stack)
+        self.errors.append(recover(error, next((game for game in games if game is not None), None)))
+        while self.stack:
+            with suppress(Exception):  # the screen is already broken, and its first error has been reported
+                self.stack.pop().close()
+        self.ui = self.new_ui()
 
     def hand_over(self) -> None:
         """Send the changed rectangles to the window."""

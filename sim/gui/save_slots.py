@@ -17,6 +17,7 @@ from sim.gui.settings import home
 
 LONGEST_NAME = 160
 """Maximum bytes in a save's name. File systems allow 255, and the extension and temporary file need some of them."""
+RECOVERY_TITLE = "Saved after an error"
 
 
 def save_folder() -> Path:
@@ -44,7 +45,8 @@ def cards_seen() -> tuple[str, ...]:
 
 def title_of(found: SaveInfo) -> str:
     """Return a save's title, translated if it is an automatic one."""
-    return {TITLES[0]: translate("Autosave"), TITLES[1]: translate("Quick save")}.get(found.title, found.title)
+    titles = {TITLES[0]: translate("Autosave"), TITLES[1]: translate("Quick save")}
+    return (titles | {RECOVERY_TITLE: translate("Saved after an error")}).get(found.title, found.title)
 
 
 def file_name(title: str) -> str:

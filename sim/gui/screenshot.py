@@ -286,7 +286,7 @@ def with_a_fight(app: App, screen: GameScreen) -> App:
 def after_a_fight(app: App, screen: GameScreen) -> App:
     """Show the aftermath of the first battle that the state leads. Raises ValueError if none ends during the game."""
     view, game, state = screen.view, screen.view.game, player_state(screen)
-    while game.day <= game.last_day:
+    while game.day <= game.last_day and game.failure is None:
         heard = game.seen_events
         advance_to(game, date.fromordinal(game.day + 1))
         for row in ended_fights(game, heard):
@@ -369,9 +369,11 @@ def settle_forecasts(app: App, view: View) -> None:
 
 
 def with_ending(app: App, game: Game) -> App:
-    """Show a game's ending once its alternative histories and their maps are ready."""
+    """Show a game's ending once its alternative histories and their maps are ready. Raises ValueError if it has failed."""
     from sim.gui.screens.flow.epilogue import Epilogue
 
+    if game.failure is not None:
+        raise ValueError(game.failure.text)
     ending = Epilogue(app, game)
     app.push(ending)
     for _ in range(2):  # the maps are requested only once the histories are known

@@ -51,7 +51,9 @@ def briefing(game: Game, seat: str, numbers: bool) -> str:
 
 
 def outcome(game: Game, seat: str) -> Description:
-    """Describe how a seat's game has ended, with its goals and score."""
+    """Describe how a seat's game has ended, with its goals and score, or why the simulation has failed."""
+    if (failure := game.failure) is not None:
+        return Description(failure.text, {"failure": failure.facts})
     fall = game.cabinets[seat].ledger.fallen if seat in game.cabinets else None
     lines = ["The game is over." if game.is_over else "You are out of the game. The others play on."]
     if fall is not None:
@@ -60,8 +62,6 @@ def outcome(game: Game, seat: str) -> Description:
         lines.append(game.ending.words)
     if (named := game.named_ending) is not None:
         lines.append(" ".join(localised_text(text, "", game.names.language).rstrip(".") + "." for text in named[1:] if text))
-    if game.space.world.now["fault"][0] != 0:
-        lines.append(f"The simulation failed on {game.today}, so the score is not valid.")
     goals, score = [goal_facts(game, goal) for goal in game.goals(seat)], round(game.score(seat), 1)
     words = {"won": "reached", "lost": "missed", "open": "undecided"}
     lines += [f"Goal {words[goal['result']]} (weight {goal['weight']:g}): {goal['title']}." for goal in goals]

@@ -26,6 +26,8 @@ class Article4Env(AECEnv):
     The observation is described in `sim.seats.features`. A reward is the change of the seat's score in points. The first one
     includes the score at the start, so that the rewards of a game add up to the final score.
 
+    If the simulation fails, all seats are truncated with no reward, and `infos[agent]["failure"]` has the day, cause and remedy.
+
     Attributes:
         table: The game, from the first `reset` on.
     """
@@ -118,7 +120,7 @@ class Article4Env(AECEnv):
 
     def observe(self, agent: str) -> Observation:
         """Return a seat's features and its mask of legal slots. Only the seat that is asked sees a question and moves."""
-        question = self.table.question
+        question = self.table.advance()
         moves = self._moves if question is not None and question.seat == agent else {}
         mask = np.zeros(self.slots, np.int8)
         mask[[0, *moves]] = 1
@@ -163,7 +165,9 @@ class Article4Env(AECEnv):
         return None
 
     def _describe_question(self) -> str:
-        question = self.table.question
+        question = self.table.advance()
+        if (failure := self.table.game.failure) is not None:
+            return failure.text
         if question is None:
             return "The game is over. " + ", ".join(f"{seat}: {self.table.score(seat):.1f}" for seat in self.possible_agents)
         moves = (f"{slot}. {move.id}: {move.text}" for slot, move in self._moves.items())
@@ -210,15 +214,15 @@ class Article4Env(AECEnv):
             raise IllegalMove(str(action), "no legal move is in that slot", legal) from None
 
     def _page(self) -> dict[int, Move]:
-        question = self.table.question
+        question = self.table.advance()
         return {} if question is None else slots_of(question, self.slots, self.has_initiatives, self._turns, self._refused)
 
     def _is_out(self, seat: str) -> bool:
-        return self.table.question is None or self.table.game.is_out(seat)
+        return self.table.advance() is None or self.table.game.is_out(seat)
 
     def _show(self) -> None:
         """Advance to the next question, select its seat and fill the slots."""
-        question, self._moves = self.table.question, self._page()
+        question, self._moves = self.table.advance(), self._page()
         day = self.table.game.today.isoformat()
         self.infos = {seat: {"day": day, "moves": {}} for seat in self.agents}
         self.agent_selection = self.agents[0] if question is None else question.seat
@@ -227,7 +231,11 @@ class Article4Env(AECEnv):
             self.infos[question.seat] |= info | ({"refused": dict(self._refused)} if self._refused else {})
 
     def _settle(self, seats: Iterable[str]) -> None:
-        """Pay some seats the change of their scores, and end the games of those that are out."""
+        """Pay some seats the change of their scores, and end the games of those that are out. A failure truncates all."""
+        if (failure := self.table.game.failure) is not None:
+            logger.warn("%s", failure.text)  # training loops take a truncation for a time limit
+            seats, self.truncations = (), dict.fromkeys(self.agents, True)
+            self.infos = {seat: info | {"failure": failure.facts} for seat, info in self.infos.items()}
         for seat in seats:
             score = self.table.score(seat)
             self.rewards[seat], self._paid[seat] = score - self._paid[seat], score

@@ -75,7 +75,7 @@ def split(observation: np.ndarray) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
 
 def encode(table: Table, seat: str, moves: Mapping[int, Move], slots: int) -> np.ndarray:
     """Return a seat's observation. `moves` are its legal moves by slot, and are empty unless the open question is its own."""
-    vector, question = np.zeros(size_for(slots), np.float32), table.question
+    vector, question = np.zeros(size_for(slots), np.float32), table.advance()
     head = seat_features(table.game, seat)
     if question is not None and moves:
         matter, month = matter_of(table, question), table.game.cabinets[seat].month_money

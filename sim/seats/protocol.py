@@ -10,6 +10,7 @@ from typing import Annotated, Any, NamedTuple
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from sim.game.core.bookmarks import FIRST_DAY, HOUR, bookmarks_of
+from sim.game.core.failure import Failure
 from sim.game.core.setup import start_of
 from sim.game.storage.save_file import SaveError
 from sim.game.storage.saves import ENDING
@@ -134,7 +135,7 @@ class Reply(NamedTuple):
     text: str
     fields: Mapping[str, Any]
     error: str = ""
-    """The kind of error, or "": `bad_request`, `refused`, `illegal_move` or `not_saved`."""
+    """The kind of error, or "": `bad_request`, `refused`, `illegal_move`, `not_saved` or `simulation_failed`."""
 
 
 class SeatServer:
@@ -166,6 +167,11 @@ class SeatServer:
                 return Reply(str(error), {}, "refused")
             except SaveError as error:
                 return Reply(str(error), {}, "not_saved")
+
+    @property
+    def failure(self) -> Failure | None:
+        """The error that has stopped the simulation of the current game, or None."""
+        return None if self.session is None else self.session.game.failure
 
     def close(self) -> bool:
         """Wait for the request in progress, save the game and refuse further requests. Return False if saving failed."""
@@ -230,6 +236,8 @@ class SeatServer:
 
     def _play(self, session: SeatSession, request: Play) -> Reply:
         """Play a move. With a `seat`, the reply is that seat's view, so that no player is shown the next one's question."""
+        if session.failure is not None:
+            return self._reply(session, session.view(request.seat))
         seat = request.seat or session.turn
         played = session.play(request.move, request.seat)
         if played.is_legal or played.has_passed:
@@ -237,14 +245,15 @@ class SeatServer:
             self._save_if_due(session)
         else:
             reply = self._reply(session, View(str(seat), played.text, {}, played.legal))
-        if played.is_legal:
+        if played.is_legal or reply.error:
             return reply
         return Reply(reply.text, {**reply.fields, "passed": played.has_passed}, "illegal_move")
 
     def _reply(self, session: SeatSession, view: View, before: str = "") -> Reply:
         fields = {"seat": view.seat, "turn": session.turn, "over": session.is_over, "moves": view.moves, "facts": view.facts}
         text = f"{before}\n\n{view.text}" if before else view.text
-        return Reply(text, {**fields, "counts": session.counts(view.seat).model_dump()})
+        error = "simulation_failed" if "failure" in view.facts else ""
+        return Reply(text, {**fields, "counts": session.counts(view.seat).model_dump()}, error)
 
     def _save_if_due(self, session: SeatSession) -> None:
         if session.is_over or time.monotonic() - self._saved_at >= AUTOSAVE_SECONDS:

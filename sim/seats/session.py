@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Literal, NamedTuple
 
+from sim.game.core.failure import Failure
 from sim.game.turns import descriptions
 from sim.game.turns.questions import FORECASTS, PASS, VOTE, Description, IllegalMove, Move, Question
 from sim.game.turns.saved_schedule import read_note
@@ -95,20 +96,26 @@ class SeatSession:
     @property
     def turn(self) -> str | None:
         """The seat that is asked, or None when the game is over."""
-        question = self.table.question
+        question = self.table.advance()
         return None if question is None else self._id(question.seat)
 
     @property
     def is_over(self) -> bool:
-        """Whether no question is left."""
-        return self.table.question is None
+        """Whether no question is left, also after a failure of the simulation."""
+        return self.table.advance() is None
+
+    @property
+    def failure(self) -> Failure | None:
+        """The error that has stopped the simulation, or None. Views then report it in place of a result."""
+        self.table.advance()
+        return self.game.failure
 
     def counts(self, seat: str | None = None) -> Counts:
         """Return a seat's legal and illegal moves, its forced passes and the characters that it was given."""
         return self.record.seats[self._seat(seat)].counts
 
     def score(self, seat: str | None = None) -> float:
-        """Return a seat's score so far, from 0 to 100."""
+        """Return a seat's score so far, from 0 to 100. Raises SimulationError if the simulation has failed."""
         return self.table.score(self._seat(seat))
 
     def briefing(self, seat: str | None = None) -> View:
@@ -125,7 +132,7 @@ class SeatSession:
             initiatives: List every legal move: also those that are open at any time, such as tabling a motion or giving aid,
                 and in a large council the offers to all members.
         """
-        who, game, question = self._seat(seat), self.game, self.table.question
+        who, game, question = self._seat(seat), self.game, self.table.advance()
         record = self.record.seats[who]
         items = news(game, who, record.read, self.numbers)
         lines = ["News:", *(f"- {item['day']} {item['text']}" for item in items)] if items else []
@@ -151,11 +158,12 @@ class SeatSession:
         """Play a move by its id. An illegal one changes nothing and is counted; after the second in a row the seat passes.
 
         Raises:
-            SeatError: The game is over, or it is another seat's turn.
+            SeatError: The game is over or has failed, or it is another seat's turn.
         """
-        who, question = self._seat(seat), self.table.question
+        who, question = self._seat(seat), self.table.advance()
         if question is None:
-            raise SeatError("the game is over, so no move can be played")
+            failure = self.failure
+            raise SeatError("the game is over, so no move can be played" if failure is None else self._text(failure.text))
         if question.seat != who:
             raise SeatError(f"it is the turn of {self.turn}, not of {self._id(who)}")
         record, id = self.record.seats[who], move.strip() if self.mask is None else self.mask.unmask(move.strip())
@@ -186,7 +194,7 @@ class SeatSession:
         Raises:
             SeatError: There is no such motion.
         """
-        who, question, known = self._seat(seat), self.table.question, explanation.known_motions(self.game)
+        who, question, known = self._seat(seat), self.table.advance(), explanation.known_motions(self.game)
         if not known:
             raise SeatError("there has been no motion in this game yet")
         if motion is None:
@@ -224,7 +232,7 @@ class SeatSession:
 
     def _seat(self, seat: str | None) -> str:
         """Return the real id of a seat."""
-        people, question = self.game.seats.people, self.table.question
+        people, question = self.game.seats.people, self.table.advance()
         if seat is None:
             return people[0] if question is None else question.seat
         if seat not in self.seats:

@@ -86,7 +86,9 @@ def command(
         serve(server, mcp)
     finally:
         is_saved = server.close()
-    return DONE if is_saved else FAULT
+    if server.failure is not None:
+        print_notice(f"error: {server.failure.text}")
+    return DONE if is_saved and server.failure is None else FAULT
 
 
 def default_folder() -> Path:

@@ -116,7 +116,12 @@ def timeline_of_game(game: Game) -> Timeline:
     """Return the history of a game's current branch up to today, preceded by the replayed time before its bookmark.
 
     If today's rules do not reproduce the state in which the game began, the history begins at the bookmark.
+
+    Raises:
+        TimelineError: The simulation has failed.
     """
+    if game.failure is not None:
+        raise TimelineError(game.failure.text)
     rows, rulings = game.course.events[: game.seen_events], game.course.rulings[: game.seen_rulings]
     last = game.day - 1 if game.day > game.last_day else game.day
     played = Timeline(

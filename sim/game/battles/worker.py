@@ -24,6 +24,7 @@ class BattleEvaluator:
         self.lock = Lock()
         self.pool = ThreadPoolExecutor(1, "operations")
         self.first = self.pool.submit(self.find)
+        self.jobs = [self.first]
 
     def find(self) -> None:
         """Find the best order."""
@@ -47,13 +48,19 @@ class BattleEvaluator:
             self.asked.add(orders)
             with self.lock:
                 self.wanted.append(orders)
-            self.pool.submit(self.live)
+            self.jobs.append(self.pool.submit(self.live))
         return known
 
     @property
     def known(self) -> int:
         """The number of outlooks computed so far."""
         return len(self.battle.known)
+
+    def raise_if_failed(self) -> None:
+        """Raise the error of an evaluation that has failed, whose result would otherwise be awaited for ever."""
+        for job in self.jobs:
+            if job.done() and not job.cancelled():
+                job.result()
 
     def wait(self) -> None:
         """Wait for all requested outlooks."""

@@ -12,6 +12,7 @@ from sim.engine.day import AT_AN_ERROR, TO_BE_ANSWERED, TO_BE_DRAINED, simulate_
 from sim.engine.run import Run, drain
 from sim.game.core.branch import GameBranch, Keyframe, Position
 from sim.game.core.end_condition import Ending, can_end, end_of_states, ending_of
+from sim.game.core.failure import Failure, failure_of
 from sim.game.core.monthly_samples import Sample
 from sim.game.core.replay_check import replays
 from sim.game.core.setup import GameStart
@@ -85,9 +86,14 @@ class GameClock:
         return self.ending is not None
 
     @property
+    def failure(self) -> Failure | None:
+        """The error that has stopped the simulation, or None. A failed game is over, but has no result."""
+        return failure_of(self.space.world)
+
+    @property
     def is_over(self) -> bool:
-        """Whether the last day has been simulated, the game ended early, or the run failed."""
-        return self.day > self.last_day or self.space.world.now["fault"][0] != 0 or self.is_settled
+        """Whether the last day has been simulated, the game ended early, or the run failed (`failure`)."""
+        return self.day > self.last_day or self.failure is not None or self.is_settled
 
     @property
     def is_past(self) -> bool:

@@ -115,7 +115,7 @@ class Search:
                 same.make()
             game.pass_time(game.day + days + 1, answers=False)
             if game.is_over:
-                found.append(np.full(each, trial.score(seat)))
+                found.append(np.full(each, game.score(seat)))
             else:
                 rollouts = Rollouts(MaskedWorld(game.space, game.setting), game.names, key)
                 found.append(SeatOdds(rollouts, trial, seat, each, self.years).run().scores())

@@ -9,6 +9,7 @@ from typing import Any
 
 from sim.game.battles.battle import Battle
 from sim.game.core.bookmarks import FIRST_DAY
+from sim.game.core.failure import SimulationError
 from sim.game.core.players import PERSON
 from sim.game.session import Game
 from sim.game.storage import saves
@@ -106,7 +107,17 @@ class Table:
 
     @property
     def question(self) -> Question | None:
-        """The open question, or None when the game is over. Time passes until there is one."""
+        """The open question, or None when the game is over. Time passes until there is one.
+
+        Raises:
+            SimulationError: The simulation has failed. The game can still be saved and rewound.
+        """
+        question = self.advance()
+        self._raise_if_failed()
+        return question
+
+    def advance(self) -> Question | None:
+        """Like `question`, but return None after a failure too. The caller must then look at `game.failure`."""
         game, schedule = self.game, self.schedule
         while self._question is None and not game.is_over:
             turn = schedule.next()
@@ -118,7 +129,11 @@ class Table:
                 schedule.pass_time(game.last_day + 1)
             else:
                 self._question = self._put(turn)
-        return self._question
+        return self._question if game.failure is None else None
+
+    def _raise_if_failed(self) -> None:
+        if (failure := self.game.failure) is not None:
+            raise SimulationError(failure)
 
     def refresh(self) -> None:
         """Forget the open question, after the game was changed, rewound or switched to another branch."""
@@ -129,6 +144,7 @@ class Table:
 
         Raises:
             IllegalMove: The move is not legal now. Nothing has changed, and the message names the legal moves.
+            SimulationError: The simulation has failed.
         """
         id, question = move.id if isinstance(move, Move) else move, self.question
         if question is None:
@@ -150,7 +166,8 @@ class Table:
         return self
 
     def score(self, seat: str) -> float:
-        """Return a seat's score so far, from 0 to 100."""
+        """Return a seat's score so far, from 0 to 100. Raises SimulationError if the simulation has failed."""
+        self._raise_if_failed()
         return self.game.score(seat)
 
     def clone(self, blind: bool = False, sample: int = 0) -> "Table":

@@ -80,6 +80,8 @@ class Operations:
     def tend(self, waits: bool) -> None:
         """Stop the clock for a turn that needs the player. `waits` means that something else must be answered first."""
         view, game = self.view, self.view.game
+        if self.front is not None:
+            self.front.weighing.raise_if_failed()
         found = None if waits or game.is_past or game.is_over or not game.seats.people else self.due()
         view.fight_waits = found is not None
         if view.panel != PANEL:

@@ -28,8 +28,7 @@ from sim.gui.screens.common.meter_tooltips import risk_words
 from sim.vocab.cards import HOME, LEVELS
 
 if TYPE_CHECKING:
-    from sim.gui.app import App
-    from sim.gui.screens.flow.epilogue import Epilogue
+    from sim.gui.app import App, Screen
 
 TITLE_WORDS = {
     "overthrow": "Your government has fallen", "coup": "The army has seized power", "election": "You have been voted out",
@@ -264,10 +263,13 @@ class Downfall:
         self.app.pop()
 
 
-def ending_of(app: "App", game: Game) -> "Downfall | Epilogue":
-    """Return the downfall screen of the last government if none is left in office, otherwise the epilogue."""
+def ending_of(app: "App", game: Game) -> "Screen":
+    """Return the report of a failed simulation, the downfall of the last government if none is in office, or the epilogue."""
     from sim.gui.screens.flow.epilogue import Epilogue
+    from sim.gui.screens.flow.error_screens import FailureScreen
 
+    if game.failure is not None:
+        return FailureScreen(app, game, game.failure)
     fallen = max(
         (one for one in game.cabinets.values() if one.ledger.fallen is not None and game.is_settled),
         key=lambda one: one.ledger.falls[-1].day, default=None,

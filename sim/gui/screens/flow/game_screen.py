@@ -62,13 +62,18 @@ class GameScreen:
         self.view.guided = tutorial is not None
         self.view.schedule.fights.only_event = TAUGHT_FIGHT if tutorial is not None else ""
         self.falls_shown: set[tuple[int, str, int]] = set()
-        self.was_over = game.is_over
+        self.was_over = game.is_over and game.failure is None  # a failure is reported also when its save is opened
         self.opened: tuple[Any, ...] = ()
         self.surprised_at = -STARTLED
         """When something last opened without the player's request."""
         self.clock = (True, 0, False)
         """The clock state shown in the top bar. An automatic pause appears one frame after its cause."""
         self.begun = self.view.moment()
+
+    @property
+    def game(self) -> Game:
+        """The game, which the app saves after an unexpected error."""
+        return self.view.game
 
     @property
     def table(self) -> CardTable | None:
@@ -183,8 +188,8 @@ class GameScreen:
         return False
 
     def end(self) -> None:
-        """Store the players' results and show the epilogue or downfall screen."""
-        for cabinet in self.view.game.cabinets.values():
+        """Store the players' results and show the ending. A failed game has no results."""
+        for cabinet in self.view.game.cabinets.values() if self.view.game.failure is None else ():
             remember(self.app, cabinet)
         self.app.push(ending_of(self.app, self.view.game))
 

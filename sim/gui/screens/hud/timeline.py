@@ -79,7 +79,7 @@ class Timeline:
     def _years(self, ui: Ui, box: Box, strip: Box, across: Span) -> None:
         """Years along the top, with light lines."""
         first, last = date.fromordinal(int(across.low)).year, date.fromordinal(int(across.high)).year
-        step = next(step for step in (1, 2, 5, 10, 20) if (last - first) / step * 52 < strip.w)
+        step = next((step for step in (1, 2, 5, 10, 20, 50) if (last - first) / step * 52 < strip.w), 100)
         for year in range(first, last + 1):
             if year % step:
                 continue

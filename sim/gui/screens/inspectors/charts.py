@@ -193,7 +193,7 @@ def forecast(view: View, what: ChartQuantity, of: str | None) -> tuple[np.ndarra
 def years(ui: Ui, chart: Box, across: Span) -> None:
     """Draw the year axis."""
     first, last = date.fromordinal(int(across.low)).year, date.fromordinal(int(across.high)).year
-    step = next(step for step in (1, 2, 5, 10, 20, 50, 100) if (last - first) / step * 50 < chart.w)
+    step = next((step for step in (1, 2, 5, 10, 20, 50) if (last - first) / step * 50 < chart.w), 100)
     for year in range(first - first % step + step, last + 1, step):
         x = chart.x + across.share(date(year, 1, 1).toordinal()) * chart.w
         ui.line(x, chart.y, x, chart.bottom, (30, 43, 57))
