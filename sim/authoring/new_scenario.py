@@ -129,17 +129,15 @@ def _extending(name: str, scenario: "Scenario", given: str) -> str:
     words = {
         "NAME": name,
         "PARENT": given if re.fullmatch(r"[\w./-]+", given) else json.dumps(given, ensure_ascii=False),
-        "TITLE": scenario.title.get("en", scenario.id),
+        "TITLE": " ".join(scenario.title.get("en", scenario.id).split()),
         "FOCUS": scenario.focus,
         "FIRST": str(scenario.span.first),
         "LAST": str(scenario.span.last),
         "LEADING": leading,
         "DAY": str(_middle(scenario)),
     }
-    text = _template("extending.yaml")
-    for word, value in words.items():
-        text = re.sub(rf"\b{word}\b", value.replace("\\", r"\\"), text)
-    return text
+    # In one pass, because a title such as "THE LAST DAY" contains these words itself.
+    return re.sub(rf"\b(?:{'|'.join(words)})\b", lambda match: words[match[0]], _template("extending.yaml"))
 
 
 def _middle(scenario: "Scenario") -> date:

@@ -46,6 +46,8 @@ class Gathered(NamedTuple):
 
     with_brackets: list[tuple[KeyPath, str]]
     """Every string that contains "(" and so may be an expression."""
+    with_braces: list[tuple[KeyPath, str]]
+    """Every string that contains "{" and so may have a placeholder."""
     blanks: list[KeyPath]
     """The path of every string that is empty or only whitespace."""
     changes: Mappings
@@ -58,6 +60,8 @@ class Gathered(NamedTuple):
         for key, child in entries:
             sort = type(child)
             if sort is str:
+                if "{" in child:
+                    self.with_braces.append(((*way, key), child))
                 if "(" in child:
                     self.with_brackets.append(((*way, key), child))
                 elif not child or child.isspace():
@@ -154,7 +158,7 @@ class LintContext:
     @cached_property
     def gathered(self) -> Gathered:
         """The values that the passes need from all the data."""
-        found = Gathered([], [], [], set())
+        found = Gathered([], [], [], [], set())
         found.add([], self.written.data.items())
         return found
 

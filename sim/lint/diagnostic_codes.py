@@ -394,6 +394,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("no-choice", "meaning", "a choice is referenced by an event that offers none", "name the event that does"),
     CodeInfo("not-included", "meaning", "a file of the folder that `include` does not list", "list it, or move it elsewhere"),
     CodeInfo("empty-text", "meaning", "a player-facing text is empty, so its button or name would be blank", "write it"),
+    CodeInfo("unknown-placeholder", "meaning", "a text has a `{name}` that nothing fills in", "write the words out"),
     CodeInfo("same-answer", "meaning", "two options of a choice have the same title", "give each a distinct title"),
     CodeInfo("missing-translation", "meaning", "a text lacks a language that most others have", "add it"),
     CodeInfo("no-english", "meaning", "a text without English, which readers of other languages fall back to", "add `en`"),

@@ -76,6 +76,11 @@ MATTERS = {
 
 An adopted amendment has none, because the new text of the clause is reported. `{what}` is the subject of a recognition.
 """
+OTHER_MOTIONS = {
+    "en": ("{whose} approves {motion}", "{whose} does not approve {motion}"),
+    "ru": ("{whose}: {motion}, принято", "{whose}: {motion}, не принято"),
+}
+"""Templates (adopted, rejected) for votes that have none of their own."""
 
 
 def objectors(one: Ruling, names: Names, language: str = "en") -> list[str]:
@@ -93,17 +98,16 @@ def vote_words(one: Ruling, names: Names, language: str = "en", what: str = "") 
     is_adopted = row.verdict in ADOPTED
     table = SEATS[language].get(int(row.subject)) if row.matter == kinds.MEMBERSHIP else MATTERS[language].get(int(row.matter))
     who = names.text("states", int(row.target), language)
+    motion = describe_motion(row, names)
     if table is None:
-        motion = describe_motion(row, names)
         if language == "en" and row.instrument in AGAINST:
             motion = f"{'a' if motion.partition(' on ')[0].endswith('ban') else 'the'} {motion}"
-        table = (f"{{whose}} approves {motion}", f"{{whose}} does not approve {motion}")
-        if language == "ru":
-            table = (f"{{whose}}: {motion}, принято", f"{{whose}}: {motion}, не принято")
+        table = OTHER_MOTIONS[language]
     text = table[0 if is_adopted else 1].format(
         whose=names.called(int(row.organisation), int(row.day), language),
         who=with_article(who) if language == "en" else who,
-        what=what or describe_motion(row, names),
+        what=what or motion,
+        motion=motion,
     )
     against = objectors(one, names, language)
     if is_adopted or not against:

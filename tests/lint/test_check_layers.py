@@ -88,6 +88,7 @@ CASES = (
     ("no-crisis", changed('"affinity(BET, GAM) < 0"', '"crisis_open(elections)"')),
     ("no-choice", changed('"affinity(BET, GAM) < 0"', '"chosen(elections) == 1"')),
     ("empty-text", changed("      - leader:", CHOICE.format(" ", "No") + "      - leader:")),
+    ("unknown-placeholder", changed('{en: "Beta"}', '{en: "Beta {old}"}')),
     ("same-answer", changed("      - leader:", CHOICE.format("Well", "well") + "      - leader:")),
     ("missing-translation", MINIMAL.replace('a"}\n', 'a", ru: "Имя"}\n').replace('an alliance"}', 'an alliance", ru: "Союз"}')),
     ("no-english", changed('{en: "Beta"}', '{ru: "Бета"}')),

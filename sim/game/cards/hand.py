@@ -11,15 +11,15 @@ from sim.orders.card_actions import Act
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry
 from sim.utils.deprecation import Retired
+from sim.utils.placeholders import fill_placeholders
 
 BEGINS = re.compile(r"(?:^|(?<=[.?!] ))the\b")
 """Matches a lower-case "the" at the start of a sentence, which a state name in `{whom}` can produce."""
-PLACEHOLDER = re.compile(r"\{(\w+)\}")
 
 
 def filled(text: str, words: Mapping[str, str]) -> str:
     """Fill in a card text's placeholders and capitalise a sentence-initial article. Other braces stay as they are."""
-    return BEGINS.sub(lambda found: found[0].capitalize(), PLACEHOLDER.sub(lambda found: words.get(found[1], found[0]), text))
+    return BEGINS.sub(lambda found: found[0].capitalize(), fill_placeholders(text, words))
 
 
 class Offer(NamedTuple):

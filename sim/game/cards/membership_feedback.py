@@ -14,6 +14,7 @@ from sim.game.cards.subjects import feared_by
 from sim.game.core.objectives import localised_text
 from sim.game.core.protocols import GameView
 from sim.game.forecasting.rollouts import Rollouts
+from sim.utils.placeholders import fill_placeholders
 from sim.vocab import kinds
 from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, WEEK
 from sim.world.buffer import StateBuffer
@@ -78,7 +79,8 @@ def seat_words(cabinet: AdvisersView, organisation: str | None) -> dict[str, str
     found = {"war_in": inside.attacked, "war_out": outside.attacked, "home_in": inside.rising, "home_out": outside.rising}
     words = {"feared": game.names.text("states", feared_by(game, cabinet.place))}
     words |= {word: f"{100 * share:.0f}" for word, share in found.items()}
-    said = [localised_text(who_comes_words()[part], "", cabinet.language).format(**words) for part in what_parts(inside, outside)]
+    templates = (localised_text(who_comes_words()[part], "", cabinet.language) for part in what_parts(inside, outside))
+    said = [fill_placeholders(template, words) for template in templates]
     return {
         "alliance": game.names.text("organisations", place),
         "members": ", ".join(members[:MOST]) + (" …" if len(members) > MOST else ""),

@@ -19,9 +19,12 @@ from sim.orders import card_actions
 from sim.report import names
 from sim.scenario.errors import ScenarioError
 from sim.scenario.reader.discovery import shipped
+from sim.utils.placeholders import fill_placeholders
 
 CAME = ("works", "fails", "kept", "broken")
 """The act parts that report an answer's result."""
+SOMEBODY = {"whom": "an ally", "what": ""}
+"""The values of a card's placeholders, since the list is made without opening the game."""
 
 
 class Decision(NamedTuple):
@@ -80,10 +83,7 @@ def decisions_in(path: Path) -> list[Decision]:
     for one in decisions(branch.orders, branch.moments, people):
         card = cards.get(one.what)
         answer = card.answers.get(one.answer) if card is not None else None
-        what = localised_text(card.title, one.what).format(whom="an ally") if card is not None else one.what
-        told.append(
-            one._replace(
-                what=what, answer=localised_text(answer.title, "") if answer is not None else names.display_name(one.answer)
-            )
-        )
+        what = localised_text(card.title, one.what) if card is not None else one.what
+        chosen = localised_text(answer.title, "") if answer is not None else names.display_name(one.answer)
+        told.append(one._replace(what=fill_placeholders(what, SOMEBODY), answer=fill_placeholders(chosen, SOMEBODY)))
     return told

@@ -20,6 +20,7 @@ from sim.orders.order import Order
 from sim.report.deals import term_words
 from sim.report.names import display_name
 from sim.scenario.models.cards import AnswerEntry
+from sim.utils.placeholders import fill_placeholders
 from sim.vocab import deals
 from sim.vocab.cards import ASKED, LEVELS
 
@@ -73,7 +74,7 @@ def goal_facts(game: Game, goal: Goal) -> Facts:
 
     def worded(texts: object) -> str:
         words = localised_text(texts, "", game.names.language)
-        return words.format(rival=state_name(game, goal.rival)) if goal.rival else words
+        return fill_placeholders(words, {"rival": state_name(game, goal.rival)}) if goal.rival else words
 
     if entry.text is not None:
         condition = worded(entry.text)

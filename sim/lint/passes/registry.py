@@ -34,7 +34,7 @@ from sim.lint.passes.names import (
 )
 from sim.lint.passes.outcomes import presumed_outcomes
 from sim.lint.passes.place_names import unknown_dated_places
-from sim.lint.passes.texts import answers_that_read_the_same, missing_translations, texts_without_words
+from sim.lint.passes.texts import answers_that_read_the_same, missing_translations, texts_without_words, unknown_placeholders
 from sim.lint.passes.units import figures_in_another_unit
 from sim.scenario.errors import Diagnostic
 
@@ -72,6 +72,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     land_of_another_country,
     land_that_nobody_gets,
     texts_without_words,
+    unknown_placeholders,
     answers_that_read_the_same,
     missing_translations,
 )

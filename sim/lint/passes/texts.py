@@ -1,9 +1,11 @@
-"""Check display texts for empty strings, duplicate option titles and missing translations."""
+"""Check display texts for empty strings, unknown placeholders, duplicate option titles and missing translations."""
 
 from sim.lint.context import LANGUAGES, LintContext
 from sim.lint.finding import CERTAIN, LIKELY
 from sim.scenario.models.effects import choice_in
+from sim.scenario.models.short_text import PLACEHOLDERS, STORY_PLACEHOLDERS
 from sim.scenario.reader.document import KeyPath
+from sim.utils.placeholders import PLACEHOLDER
 
 MOST = 0.5
 """Minimum share of texts in a language for the scenario to count as translated into it."""
@@ -12,6 +14,8 @@ PLAYED = ("bookmarks", "cards")
 SHOWN = 3
 READ = ("title", "text", "name", "summary", "briefing", "credit", "definition", "over", "of", *LANGUAGES)
 """Keys that hold display text, and the language codes."""
+NOT_SHOWN = ("note", "source")
+"""Keys of remarks for authors, where braces are common: a source may be pasted from BibTeX."""
 
 
 def texts_without_words(view: LintContext) -> None:
@@ -19,6 +23,29 @@ def texts_without_words(view: LintContext) -> None:
     for path in view.gathered.blanks:
         if path[-1] in READ or path[0] == "words":
             view.tell("empty-text", path, "it is empty, so the player sees no text here", confidence=CERTAIN)
+
+
+def unknown_placeholders(view: LintContext) -> None:
+    """Report a `{name}` that nothing fills in, with one finding for each text."""
+    for path, text in view.gathered.with_braces:
+        known = placeholders_at(path)
+        unknown = [match for match in PLACEHOLDER.finditer(text) if match[1] not in known]
+        if unknown and path[-1] not in NOT_SHOWN:
+            message = f"nothing fills in {', '.join(dict.fromkeys(match[0] for match in unknown))}, so the player sees the braces"
+            hint = "write the words out"
+            if known:
+                hint += f", or use {', '.join(f'{{{name}}}' for name in known)}"
+            elif path[0] == "events":
+                hint += "; {it} needs `for:`"
+            view.tell("unknown-placeholder", path, message, hint, inside=(text, unknown[0].start()))
+
+
+def placeholders_at(path: KeyPath) -> tuple[str, ...]:
+    """Return the placeholders that the game fills in at a path. Those of templates were filled in when the scenario was read."""
+    if path[0] != "cards" or "do" in path[2:]:
+        return ()
+    is_story = "text" in path[2:]
+    return (*PLACEHOLDERS, *STORY_PLACEHOLDERS) if is_story else PLACEHOLDERS
 
 
 def answers_that_read_the_same(view: LintContext) -> None:

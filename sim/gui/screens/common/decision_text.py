@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sim.gui.game_reader import GameQueries
 from sim.gui.i18n import translate, translate_term
-from sim.gui.place_names import localised_name
+from sim.gui.screens.common.card_text import past_card_text
 from sim.gui.screens.common.icons import CHOICE_WORDS, men
 from sim.gui.view_state import View
 from sim.report.choices import option_index, scripted_choice
@@ -136,8 +136,8 @@ def order_words(view: GameQueries, entry: dict[str, Any]) -> str:
     """Format an entry of the order log, such as "Admission of Eskaria: aye" or "Lobby: Costerra"."""
     if "card" in entry:
         card = view.game.cabinets[entry["state"]].cards[entry["card"]]
-        title = localised_name(card.title).format(whom=view.state_name(entry["whom"] or None), what="")
-        return f"{title}: {localised_name(card.answers[entry['answer']].title)}"
+        titles = card.title, card.answers[entry["answer"]].title
+        return ": ".join(past_card_text(view.game.names, title, entry["whom"]) for title in titles)
     kind, option = str(entry["kind"]), str(entry["option"])
     if kind == "vote" and (motion := voted_on(view, int(entry["subject"]))):
         return f"{motion}: {option_words(kind, option).lower()}"

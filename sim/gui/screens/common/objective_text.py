@@ -9,6 +9,7 @@ from sim.gui.date_format import format_day, short_day
 from sim.gui.i18n import chosen, text_languages, translate, translate_term
 from sim.gui.screens.common.card_text import LEVEL_WORDS
 from sim.scenario.models.schema import Scenario
+from sim.utils.placeholders import fill_placeholders
 
 
 def moment_words(moment: str) -> str:
@@ -47,7 +48,7 @@ def describe_objective(scenario: Scenario, state: str, aim: Objective) -> str:
 def goal_text(game: Game, goal: Goal, texts: object) -> str:
     """Return one of a goal's texts in the interface language, with `{rival}` replaced by its opponent's name; "" for None."""
     words = localised_text(texts, "", text_languages())
-    return words.format(rival=game.names.text("states", game.names.state(goal.rival))) if goal.rival else words
+    return fill_placeholders(words, {"rival": game.names.text("states", game.names.state(goal.rival))}) if goal.rival else words
 
 
 def fact_words(game: Game, goal: Goal) -> str:
