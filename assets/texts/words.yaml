@@ -1,70 +1,75 @@
 # The handbook's glossary: each term with its definition, in every language.
+# Write no number of the rules here: use a placeholder from `rule_numbers` in sim/gui/screens/inspectors/handbook.py.
 
-- en: {word: Agenda, means: "The matters waiting for you on the first of the month. Your ministers settle those you do not take up."}
-  ru: {word: Повестка, means: "Что ждёт вас первого числа. За что вы не возьмётесь, то уладят ваши министры."}
-- en: {word: Goal, means: "A target to reach by a deadline. It is checked once, on that day, and a goal you have reached cannot be lost."}
-  ru: {word: Цель, means: "Что вы обещали стране и к какому дню. В этот день итог подводят один раз, и достигнутое уже не отнять."}
-- en: {word: Threat, means: "The danger you face from abroad and in the streets, 0 to 100. At 60 or more it wears down Home."}
-  ru: {word: Угроза, means: "Чего вам бояться извне и на улицах, от 0 до 100. С 60 она подтачивает дом."}
-- en: {word: Home, means: "Your hold on the country, 0 to 100. Below 40 it raises Threat."}
-  ru: {word: Дом, means: "Насколько прочно вы держите страну, от 0 до 100. Ниже 40 это зовёт беду."}
-- en: {word: Trust, means: "What your allies think of you, 0 to 100. It affects the odds of your requests."}
-  ru: {word: Доверие, means: "Что о вас думают союзники, от 0 до 100. От него зависит, дадут ли вам то, о чём вы просите."}
-- en: {word: Influence, means: "Favours you can call in during a three-month season. Unspent points expire when it ends."}
-  ru: {word: Влияние, means: "Услуги, о которых можно просить в течение трёх месяцев. Неистраченное пропадает."}
-- en: {word: Treasury, means: "Money available for your decisions. It grows each month and carries over."}
-  ru: {word: Казна, means: "Деньги на ваши решения. Она растёт каждый месяц, и остаток сохраняется."}
-- en: {word: Promise, means: "A commitment between you and an ally, with a deadline. Keeping it gains Trust; breaking it costs more than it gained."}
-  ru: {word: Обещание, means: "Ваше слово союзнику или его слово вам, со сроком. Сдержать — доверие, нарушить — потерять больше."}
-- en: {word: Ledger, means: "Your record month by month: your answers, their costs and their results."}
-  ru: {word: Сводка, means: "Ваше прошлое по месяцам: что вы ответили, чего это стоило и что из этого вышло."}
+- en: {word: Card, means: "A matter that needs your answer. Up to {cards} are dealt on the first of a month. Your ministers settle those that you leave."}
+  ru: {word: Карточка, means: "Дело, которое ждёт вашего ответа. Первого числа их приходит не больше {cards}. Оставленные без ответа уладят министры."}
+- en: {word: Goal, means: "Something to achieve by a deadline, or to preserve until then. Your score is the weighted share of the goals that you reach."}
+  ru: {word: Цель, means: "То, чего нужно добиться к сроку или что нужно до него сохранить. Ваш счёт — взвешенная доля достигнутых целей."}
+- en: {word: Threat, means: "The risk of an invasion or a rising within a year, with any fighting under way. A reading of 50 is a risk of {middle_risk}."}
+  ru: {word: Угроза, means: "Риск вторжения или восстания в течение года, с учётом идущих боёв. Значение 50 — это риск {middle_risk}."}
+- en: {word: Home, means: "Your hold on power. It falls as the risk of being overthrown or voted out within a year grows. At 50 that risk is {middle_risk}."}
+  ru: {word: Дом, means: "Прочность вашей власти. Чем выше риск свержения или поражения на выборах в течение года, тем она ниже. При 50 этот риск {middle_risk}."}
+- en: {word: Trust, means: "The chance, in per cent, that your allies grant and send troops if you are attacked. It is 0 without an alliance."}
+  ru: {word: Доверие, means: "Вероятность в процентах, что союзники одобрят и пришлют войска, если на вас нападут. Без союза она равна 0."}
+- en: {word: Influence, means: "Pays for answers, lobbying and deals. It grows by about {influence_income} a month up to a limit, and carries over, fading slowly."}
+  ru: {word: Влияние, means: "Тратится на ответы, уговоры и сделки. Растёт примерно на {influence_income} в месяц до предела; остаток сохраняется и медленно убывает."}
+- en: {word: Money, means: "Your treasury for foreign policy. Cards count it in months of income. Each month, {treasury_loss} of what is unspent returns to the budget."}
+  ru: {word: Деньги, means: "Ваша казна на внешнюю политику. На карточках её считают в месячных доходах. Каждый месяц {treasury_loss} остатка уходит в общий бюджет."}
+- en: {word: Deal, means: "An exchange between two states: money, aid or a promise for a vote, troops, a base or membership. A refused offer costs influence."}
+  ru: {word: Сделка, means: "Обмен между двумя странами: деньги, помощь или обещание за голос, войска, базу или членство. Отказ стоит вам влияния."}
+- en: {word: Promise, means: "A state's word to another. Nothing enforces it, but every member resents a breach. In a deal it usually binds for {promise_months} months."}
+  ru: {word: Обещание, means: "Слово, данное другой стране. Его можно нарушить, но это запомнят все участники. Обычный срок в сделке: {promise_months} мес."}
+- en: {word: Ledger, means: "Tables of all states and organisations as they are today. Click a column to sort by it."}
+  ru: {word: Сводка, means: "Таблицы всех стран и организаций на сегодняшний день. Нажмите на столбец, чтобы отсортировать по нему."}
 - en: {word: Odds, means: "How often an outcome occurs in many simulations from the same day. Never a guarantee."}
   ru: {word: Шансы, means: "Как часто выходит именно так, если прожить этот же день много раз. Это не обещание."}
-- en: {word: Council, means: "The members' decision-making body. Only it can send troops in the name of the alliance."}
-  ru: {word: Совет, means: "Участники союза за одним столом. Только он может послать войска от имени всех."}
+- en: {word: Council, means: "The members' decision-making body. It authorises troops in the name of the alliance; each member then decides what it sends."}
+  ru: {word: Совет, means: "Орган, в котором участники принимают решения. Он разрешает ввод войск от имени союза, а что послать, каждый решает сам."}
 - en: {word: Chair, means: "The member that leads the council. The chair rotates as the charter specifies."}
   ru: {word: Председатель, means: "Кто ведёт совет. Председательство переходит от участника к участнику, как велит устав."}
 - en: {word: Secretary general, means: "Speaks for the alliance when no member does, and offers to mediate if the charter allows it."}
   ru: {word: Генеральный секретарь, means: "Говорит за союз, когда молчат участники, и предлагает посредничество, если это позволяет устав."}
-- en: {word: Call for help, means: "A member's request to the others. It costs nothing, and the council has to answer it."}
-  ru: {word: Просьба о помощи, means: "Просьба участника к остальным. Она ничего не стоит, и совет обязан на неё ответить."}
-- en: {word: Motion, means: "A proposal before the council: who sends how many troops, where and for how long. A failed motion may return in a smaller form."}
-  ru: {word: Предложение, means: "О чём голосует совет: кто, куда, сколько, надолго ли. Отвергнутое можно просить снова, но меньше."}
+- en: {word: Call for help, means: "A member's appeal to the council. It costs nothing. The council may grant it, grant less, refuse, or rule it outside the treaty."}
+  ru: {word: Просьба о помощи, means: "Обращение участника к совету. Оно ничего не стоит. Совет может помочь, дать меньше, отказать или счесть случай не подпадающим под договор."}
+- en: {word: Motion, means: "A proposal before the council, such as a statement, aid, troops, an admission or an amendment. A smaller request passes more easily."}
+  ru: {word: Предложение, means: "То, о чём голосует совет: заявление, помощь, войска, приём участника или поправка. Чем скромнее просьба, тем легче она проходит."}
+- en: {word: Veto, means: "A vote against that blocks a motion by itself. Under consensus or unanimity every voting member has one."}
+  ru: {word: Вето, means: "Голос против, который один блокирует предложение. При консенсусе и единогласии оно есть у каждого голосующего."}
 - en: {word: Consensus, means: "Nobody objects. Abstaining does not block a motion."}
   ru: {word: Консенсус, means: "Никто не против. Воздержавшийся не мешает."}
 - en: {word: Unanimity, means: "Every member must vote aye."}
   ru: {word: Единогласие, means: "Каждый участник должен сказать «за»."}
 - en: {word: Limited format, means: "A decision that binds only those who take part."}
   ru: {word: Ограниченный состав, means: "Решение, которое обязывает только тех, кто в нём участвует."}
-- en: {word: Attack on one, means: "The case in which the Treaty obliges all members to help: an armed attack from outside."}
-  ru: {word: Нападение на одного, means: "Случай, когда Договор обязывает помогать всех: вооружённое нападение извне."}
+- en: {word: Attack on one, means: "The case in which the Treaty obliges all members to help: an armed attack from outside on a member's recognised territory."}
+  ru: {word: Нападение на одного, means: "Случай, когда Договор обязывает помогать всех: вооружённое нападение извне на признанную территорию участника."}
 - en: {word: Mandate, means: "What troops may do, where, and until when. They go home on its last day unless it is extended."}
   ru: {word: Мандат, means: "Что войскам можно, где и до какого дня. В последний день они уходят, если мандат не продлён."}
-- en: {word: Peacekeepers, means: "Troops that separate the sides and guard places. They stay neutral and need the host's consent."}
-  ru: {word: Миротворцы, means: "Войска, которые стоят между сторонами и охраняют. Они ни за кого, и хозяин должен быть согласен."}
-- en: {word: Rapid reaction force, means: "Units that members keep ready for each other. They arrive in days, not in weeks."}
-  ru: {word: Силы быстрого реагирования, means: "Части, которые участники держат наготове друг для друга. Они прибывают за дни, а не за недели."}
-- en: {word: Guests, means: "Foreign troops that stay in a country after the fighting ends. They guard it, but at a cost, and people ask when they will leave."}
-  ru: {word: Гости, means: "Чужие войска, которые остались после боёв. Они охраняют, стоят денег, и люди спрашивают, когда они уйдут."}
+- en: {word: Peacekeepers, means: "Troops that separate the sides and guard places. They need the host's consent, and members contribute them voluntarily."}
+  ru: {word: Миротворцы, means: "Войска, которые разделяют стороны и охраняют объекты. Нужно согласие принимающей страны; участники выделяют их добровольно."}
+- en: {word: Rapid reaction force, means: "Units that members have assigned to the alliance in advance. When they arrive depends on the route and on who flies them."}
+  ru: {word: Силы быстрого реагирования, means: "Части, которые участники заранее выделили союзу. Срок прибытия зависит от маршрута и от того, кто их перебрасывает."}
+- en: {word: Guests, means: "Allied troops that stay after a crisis until their mandate ends. They join the host's next fight, but are unpopular at home."}
+  ru: {word: Гости, means: "Войска союзников, оставшиеся после кризиса до конца мандата. Они вступят в следующий бой, но население ими недовольно."}
 - en: {word: Place, means: "A town, pass or airport at stake in a fight. It is held, contested or lost."}
   ru: {word: Место, means: "Город, перевал или аэропорт, за который идёт бой: удержано, идёт бой или потеряно."}
-- en: {word: General Staff, means: "Commands a fight that you delegate. It knows only what you know."}
-  ru: {word: Генштаб, means: "Воюет за вас, если вы отдали ему бой. Он знает то же, что и вы, не больше."}
+- en: {word: General Staff, means: "Commands a fight that you delegate, until you take command again. If you command, {free_orders} orders a turn cost no influence."}
+  ru: {word: Генштаб, means: "Ведёт бой, который вы ему передали, пока вы не вернёте командование. Если командуете вы, приказов без затрат влияния: {free_orders} за ход."}
 - en: {word: Cohesion, means: "How far the members of the alliance act together."}
   ru: {word: Сплочённость, means: "Насколько участники союза действуют заодно."}
 - en: {word: Readiness, means: "The share of the forces that is fit to move at once."}
   ru: {word: Готовность, means: "Доля войск, которая может выступить немедленно."}
 - en: {word: Credibility, means: "How far others believe that the alliance would act."}
   ru: {word: Доверие к союзу, means: "Насколько другие верят, что союз вступится."}
-- en: {word: Support, means: "What people at home think of being in the alliance."}
-  ru: {word: Поддержка, means: "Что дома думают об участии в союзе."}
-- en: {word: Tension, means: "How close the region's disputes are to fighting."}
-  ru: {word: Накал, means: "Насколько споры в округе близки к бою."}
+- en: {word: Opinion, means: "What people at home think of being in the alliance."}
+  ru: {word: Мнение, means: "Что дома думают об участии в союзе."}
+- en: {word: Tension, means: "How close a dispute is to fighting. The top bar shows the most tense one."}
+  ru: {word: Накал, means: "Насколько спор близок к боям. На верхней панели показан самый острый."}
 - en: {word: Resentment, means: "A member's grievances against the alliance: refused help, slights and pressure."}
   ru: {word: Обида, means: "Помощь, о которой просили и которая не пришла, уколы, нажим: что участник ставит союзу в вину."}
 - en: {word: Dues, means: "A member's payments to the common budget. A member in arrears may lose its vote."}
   ru: {word: Взносы, means: "Что участник платит в общий бюджет. Кто задолжал слишком много, может лишиться голоса."}
-- en: {word: Suspension, means: "The state remains a member, but has no place in the council until it is reinstated."}
-  ru: {word: Приостановка, means: "Участник остаётся в союзе, но без места за столом, пока его не вернут."}
-- en: {word: Random seed, means: "The number that determines all of a game's randomness. The same seed and orders give the same game."}
-  ru: {word: Случайное число, means: "Число, из которого берётся вся удача игры. То же число и те же приказы дают ту же игру."}
+- en: {word: Suspension, means: "The state remains a member, but has no vote, pays no dues and has no right to help until it is reinstated."}
+  ru: {word: Приостановка, means: "Страна остаётся в союзе, но не голосует, не платит взносы и не имеет права на помощь, пока её не восстановят."}
+- en: {word: Seed, means: "The number that determines all of a game's randomness. The same seed and orders give the same game."}
+  ru: {word: Зерно случая, means: "Число, которое определяет все случайности игры. То же число и те же приказы дают ту же игру."}

@@ -7,6 +7,8 @@ from typing import NamedTuple
 import yaml
 
 from sim.charter.articles import ARTICLES, Article, text_of
+from sim.game.cards.dealing import HAND
+from sim.game.cards.ledger import season_price
 from sim.gui.i18n import chosen, translate
 from sim.gui.kit.asset_paths import asset
 from sim.gui.kit.boxes import Box
@@ -17,8 +19,12 @@ from sim.gui.kit.widgets import button, tabs
 from sim.gui.number_format import exact
 from sim.gui.screens.common.panel import body, head
 from sim.gui.view_state import View
+from sim.living.meters import MIDDLE_RISK
 from sim.report.names import sentence_case
 from sim.utils.fast_yaml import LOADER
+from sim.utils.placeholders import fill_placeholders
+from sim.vocab.number_format import percent
+from sim.vocab.theatre import FREE_COMMANDS
 from sim.world.parameters import PARAMETERS, Parameter
 
 STATUS_WORDS = {
@@ -195,18 +201,35 @@ class GlossaryEntry(NamedTuple):
 
 @cache
 def glossary(language: str) -> tuple[GlossaryEntry, ...]:
-    """Return the glossary in a language, sorted alphabetically."""
+    """Return the glossary in a language, sorted alphabetically, with its placeholders unfilled."""
     entries = yaml.load(asset("texts", "words.yaml").read_text(encoding="utf-8"), LOADER)
     return tuple(sorted(GlossaryEntry(**entry[language]) for entry in entries))
 
 
+def rule_numbers(view: View) -> dict[str, str]:
+    """Return the numbers that the glossary quotes, by placeholder, from this game's own parameters."""
+    game = view.game
+    parameters = game.setting.parameters[0]
+    income = float(parameters.influence_regain) / 12
+    return {
+        "cards": str(HAND),
+        "free_orders": str(FREE_COMMANDS),
+        "influence_income": exact(round(income, 1) if game.cabinet is None else season_price(income)),  # as in the top bar
+        "middle_risk": percent(MIDDLE_RISK),
+        "promise_months": exact(float(parameters.deal_months)),
+        "treasury_loss": percent(1.0 - float(game.space.world.retention["treasury"][0])),
+    }
+
+
 def vocabulary(ui: Ui, view: View, area: Box, words: str) -> None:
     """Draw the glossary."""
-    c = ui.colours
-    found = [one for one in glossary(chosen["language"]) if not words or words in " ".join(one).casefold()]
+    c, values, wide = ui.colours, rule_numbers(view), area.w - 24
+    entries = [one._replace(means=fill_placeholders(one.means, values)) for one in glossary(chosen["language"])]
+    found = [one for one in entries if not words or words in " ".join(one).casefold()]
+    high = max((ui.paragraph_height(wide, one.means, 14) for one in found), default=0.0)
 
     def draw(place: int, row: Box, hit: Hit) -> None:
         ui.text(row.x + 6, row.y + 4, found[place].word, 15, c.text, "medium")
-        ui.paragraph(Box(row.x + 6, row.y + 24, row.w - 12, 54), found[place].means, 14, c.second)
+        ui.paragraph(Box(row.x + 6, row.y + 24, wide, high), found[place].means, 14, c.second)
 
-    virtual_list(ui, "handbook.words", area, len(found), 70, draw, text=lambda p: found[p].word)
+    virtual_list(ui, "handbook.words", area, len(found), 30 + high, draw, text=lambda p: found[p].word)
