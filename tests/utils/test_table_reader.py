@@ -3,6 +3,7 @@
 import io
 import zipfile
 from datetime import date
+from pathlib import Path
 
 import pytest
 
@@ -44,7 +45,27 @@ def xlsx(**sheets):
     return buffer.getvalue()
 
 
+def ods(cell, rows=1):
+    """Return a workbook with the heading `population` above a cell, given as XML, and LibreOffice's empty rest."""
+    heading = '<table:table-cell office:value-type="string"><text:p>population</text:p></table:table-cell>'
+    empty = '<table:table-cell table:number-columns-repeated="16000"/>'
+    body = "".join(
+        f'<table:table-row table:number-rows-repeated="{count}">{cells}</table:table-row>'
+        for cells, count in ((heading, 1), (cell, rows), (empty, 1_000_000))
+    )
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
+        archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        archive.writestr("META-INF/manifest.xml", "<manifest:manifest/>")
+        archive.writestr(
+            "content.xml", f'<office:spreadsheet><table:table table:name="S">{body}</table:table></office:spreadsheet>'
+        )
+    return buffer.getvalue()
+
+
 def _cell(address, value):
+    if isinstance(value, bytes):  # the rest of the element
+        return f'<c r="{address}"{value.decode()}</c>'
     return (
         f'<c r="{address}" t="inlineStr"><is><t>{value}</t></is></c>'
         if isinstance(value, str)
@@ -140,6 +161,48 @@ def test_columns_that_nobody_asked_for_are_listed(read):
 def test_a_number_in_a_workbook_is_never_taken_for_thousands(read):
     cell = read(xlsx(S=[["population"], [1.234]])).rows[0].cells["population"]
     assert number(cell, decimal_mark([cell]), whole=True) == 1.234
+
+
+ODS_ERROR = (
+    '<table:table-cell table:formula="of:=1/0" office:value-type="string" office:string-value="" calcext:value-type="error">'
+    "<text:p>#DIV/0!</text:p></table:table-cell>"
+)
+FAILED_FORMULAS = {
+    "xlsx": (xlsx(S=[["population"], [b' s="1" t="e"><f>1/0</f><v>#DIV/0!</v>']]), "#DIV/0! is the error of a formula"),
+    "never calculated": (xlsx(S=[["population"], [b"><f>1+2</f><v></v>"]]), "this formula has no saved result"),
+    "ods": (ods(ODS_ERROR), "#DIV/0! is the error of a formula"),
+    "xls": (Path(__file__).with_name("error_cell.xls").read_bytes(), "#DIV/0! is the error of a formula"),
+    "Russian CSV": ("population\n#ДЕЛ/0!\n", "is the error of a formula"),
+}
+
+
+@pytest.mark.parametrize("form", [pytest.param(one, marks=[pytest.mark.release] * (one == "xls")) for one in FAILED_FORMULAS])
+def test_a_failed_formula_is_not_a_missing_value(form, read):
+    content, message = FAILED_FORMULAS[form]
+    table = read(content)
+    assert f"formulas with an error or without a result: row {table.rows[-1].number}" in table.notes
+    for parse in (lambda cell: number(cell, "."), day, truth):
+        with pytest.raises(Unclear, match=message):
+            parse(table.rows[-1].cells["population"])
+
+
+def test_formulas_that_mean_no_value_stay_missing(read):
+    rows = [["RUS", b' t="e"><f>NA()</f><v>#N/A</v>'], ["ARM", b' t="str"><f>""</f><v></v>'], ["KAZ", b"><f>1+2</f><v>3</v>"]]
+    table = read(xlsx(S=[["iso3", "population"], *rows]))
+    assert [row.cells["population"] for row in table] == ["#N/A", "", "3"] and table.notes == []
+
+
+def test_a_sheet_whose_compressed_data_is_damaged_is_refused(read):
+    content = bytearray(ods(ODS_ERROR))
+    content[content.index(b"content.xml") + len("content.xml")] = 0xFF
+    with pytest.raises(TableError, match="damaged"):
+        read(bytes(content))
+
+
+def test_repeated_cells_are_counted_before_they_are_unpacked(read):
+    cell = '<table:table-cell table:number-columns-repeated="100" office:value-type="float" office:value="1"/>'
+    with pytest.raises(TableError, match="a sheet spans 1,001 rows and 100 columns"):
+        read(ods(cell, rows=1000), max_bytes=1_000_000)
 
 
 def test_truth_values_and_dates():

@@ -30,6 +30,10 @@ NOTHING = {
     "н/д",
 }
 """Markers of a missing value, as used by R, Stata, the World Bank and others."""
+UNCALCULATED = "#UNCALCULATED"
+"""Stands for a formula whose result the workbook does not hold."""
+_ERROR = re.compile(r"#[^\W\d][\w/ ]{1,14}[!?]|Err:\d{3}")
+"""Matches a spreadsheet's error values in any language, except `#N/A`, which marks a missing value."""
 MISSING_CODES = {"-9", "-99", "-999", "-66", "-77", "-88", "-9.0", "-8"}
 """Numeric codes for a missing value in the Correlates of War and Polity data."""
 YES = {"1", "1.0", "1,0", "true", "t", "yes", "y", "x", "да", "истина", "wahr", "ja", "vrai", "oui", "\u2713"}
@@ -54,6 +58,19 @@ class Unclear(ValueError):
 def is_nothing(cell: str) -> bool:
     """Return whether a cell marks a missing value."""
     return cell.casefold() in NOTHING
+
+
+def is_error(cell: str) -> bool:
+    """Return whether a cell holds a spreadsheet's error value, such as `#DIV/0!`."""
+    return cell == UNCALCULATED or _ERROR.fullmatch(cell) is not None
+
+
+def _refuse_error(cell: str) -> None:
+    """Raise Unclear for a spreadsheet's error value."""
+    if cell == UNCALCULATED:
+        raise Unclear("this formula has no saved result", "open the workbook in a spreadsheet program and save it again")
+    if is_error(cell):
+        raise Unclear(f"{cell} is the error of a formula", "correct the formula, or empty the cell if the value is missing")
 
 
 def decimal_mark(cells: Iterable[str]) -> str | None:
@@ -81,6 +98,7 @@ def number(cell: str, mark: str | None, whole: bool = False, example: str = "800
         with suppress(ValueError):
             if math.isfinite(value := float(cell)):
                 return value
+    _refuse_error(cell)
     text = unicodedata.normalize("NFKC", cell).translate(_BLANKS)
     share = text.endswith("%")
     text = text.removesuffix("%")
@@ -108,6 +126,7 @@ def number(cell: str, mark: str | None, whole: bool = False, example: str = "800
 
 def truth(cell: str) -> bool:
     """Parse a yes or a no. A missing value is a no. Raises Unclear."""
+    _refuse_error(cell)
     text = cell.casefold()
     if text not in YES and text not in NO and text not in NOTHING and text not in MISSING_CODES:
         raise Unclear(f'"{cell}" is neither yes nor no', "write 1 or 0, or TRUE or FALSE")
@@ -137,6 +156,7 @@ def day(cell: str, is_day_first: bool | None = None, last: bool = False) -> date
     Raises:
         Unclear: The cell is not a date, or is ambiguous.
     """
+    _refuse_error(cell)
     text = re.sub(r"[T ]\d{1,2}:\d\d[\d:.]*\s?(?:[AP]M)?\s?(?:Z|UTC|[-+][\d:]+)?$", "", cell.strip())
     year, month, number_of_day = "", "", ""
     if parts := re.fullmatch(r"(\d)[, ]?(\d{3})(?:[.,]0+)?", text):

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from sim.utils.tables import workbook
+from sim.utils.tables.cells import is_error
 from sim.utils.tables.decoding import SAVE_AS_UTF8, decode
 from sim.utils.tables.table import Row, Table, TableError, TooManyRows, plain, quoted, row_ranges
 
@@ -273,6 +274,9 @@ def _fill(
     for reason, numbers in skipped.items():
         what = f"skipped, {reason}" if reason else "fewer cells than the header, the last ones taken as empty"
         table.note(f"{what}: {row_ranges(numbers)}")
+    # Numbers and dates refuse them when they are parsed, but a name or a code would pass unnoticed.
+    if failed := [row.number for row in table if "#" in "".join(row.cells.values()) and any(map(is_error, row.cells.values()))]:
+        table.note(f"formulas with an error or without a result: {row_ranges(failed)}")
     if not table.rows:
         raise TableError(table.file, "the table has a header and no rows", "add rows below the header", header_row)
     return table
@@ -290,7 +294,7 @@ def _reason_to_skip(record: list[str], lead: str, header: list[str], after_gap: 
         return "a total"
     if lead in header and [_clean(cell) for cell in record] == header:
         return "the header again"
-    if lead.startswith("# ") or (_REMARK.match(lead) and lead.casefold() != "#n/a"):
+    if lead.startswith("# ") or (_REMARK.match(lead) and lead.casefold() != "#n/a" and not is_error(lead)):
         is_alone = sum(bool(cell.strip()) for cell in record) == 1
         return "a remark" if is_alone or lead.startswith("# ") or len(record) != len(header) or ":" in lead else None
     if after_gap and len(header) > 1 and len(lead.split()) > 4 and sum(bool(cell.strip()) for cell in record) == 1:
