@@ -141,7 +141,7 @@ def describe(name: str, value: Any) -> Iterator[str]:
         attributes = [
             (f"`{key}`", member.__doc__ or "")
             for key, member in members.items()
-            if isinstance(member, property | cached_property) and not key.startswith("_")
+            if isinstance(member, property | cached_property) and member.__doc__ and not key.startswith("_")
         ]
         if attributes:
             yield table(("Attribute", "Meaning"), attributes)

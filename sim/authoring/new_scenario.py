@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sim.scenario.errors import ID_RULE, Diagnostic, ScenarioError, quote
 from sim.scenario.reader.discovery import MAIN_FILE, SCHEMA_FILE, find, scenario_folder
+from sim.utils.atomic_files import copy_atomically, write_atomically
 
 if TYPE_CHECKING:
     from sim.scenario.models.schema import Scenario
@@ -48,12 +49,7 @@ def create_scenario(name: str, parent: str | None, folder: Path) -> CreatedScena
         given, copies, scenario = _within_reach(parent)
         text = _extending(target.name, scenario, given)
     files = {target / MAIN_FILE: text, target / SCHEMA_FILE: _schema()}
-    target.mkdir(parents=True)
-    for path, content in files.items():
-        path.write_text(content, encoding="utf-8")
-    for place, original in copies.items():
-        (target / place).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copyfile(original, target / place)
+    _write_folder(target, files, {target / place: original for place, original in copies.items()})
     return CreatedScenario(target, (*files, *(target / place for place in copies)))
 
 
@@ -70,10 +66,22 @@ def begin_from_tables(
 
     target = _new_folder(name, folder)
     texts, notes = files_of(target.name, Tables(*tables), span, focus, encoding)
-    target.mkdir(parents=True)
-    for file, text in {**texts, SCHEMA_FILE: _schema()}.items():
-        (target / file).write_text(text, encoding="utf-8")
+    _write_folder(target, {target / file: text for file, text in {**texts, SCHEMA_FILE: _schema()}.items()}, {})
     return CreatedScenario(target, tuple(target / file for file in texts), tuple(notes.lines()))
+
+
+def _write_folder(folder: Path, texts: dict[Path, str], copies: dict[Path, Path]) -> None:
+    """Create a folder with texts and copies of files. On failure it is removed, so that the command can be repeated."""
+    folder.mkdir(parents=True)
+    try:
+        for path, text in texts.items():
+            write_atomically(path, text.encode())
+        for path, original in copies.items():
+            path.parent.mkdir(parents=True, exist_ok=True)
+            copy_atomically(original, path)
+    except BaseException:
+        shutil.rmtree(folder, ignore_errors=True)
+        raise
 
 
 def _schema() -> str:

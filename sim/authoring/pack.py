@@ -1,5 +1,6 @@
 """Pack a scenario into a single file for sharing."""
 
+import io
 import zipfile
 from pathlib import Path, PurePosixPath
 from typing import NamedTuple
@@ -10,6 +11,7 @@ from sim.scenario.reader.discovery import MAIN_FILE, find, scenario_folder
 from sim.scenario.reader.document import Document
 from sim.scenario.reader.zip_archive import ENDING
 from sim.utils.archives import add, is_litter
+from sim.utils.atomic_files import rewrite_file
 
 
 class PackedWorld(NamedTuple):
@@ -54,7 +56,9 @@ def pack_world(world: str, out: Path | None) -> PackedWorld:
         files |= {path.relative_to(main.parent).as_posix(): path for path in more if path.is_file() and not is_litter(path.name)}
     scenario = examined.loaded.scenario
     target = out or Path(f"{scenario.id}{ENDING}")
-    with zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED) as archive:
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, path in sorted(files.items()):
             add(archive, name, path.read_bytes())
+    rewrite_file(target, content.getvalue())
     return PackedWorld(target, scenario.title.get("en", scenario.id), tuple(sorted(files)))

@@ -4,13 +4,13 @@ import io
 import threading
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import IO, Any, cast
+from typing import Any
 
 import polars as pl
 from polars.io.plugins import register_io_source
 
 from sim.batch.data_dictionary import Column, metadata
-from sim.batch.files import AtomicFile, file_digest
+from sim.batch.files import file_digest, open_sink
 from sim.batch.intervals import Estimate
 from sim.batch.layout import CARD, FILES, FINDINGS, SUMMARY, TIMING
 from sim.batch.render import blocks, headline
@@ -65,16 +65,10 @@ def sink_table(
                 take(name, frame)
                 yield frame
 
-    part = AtomicFile(folder / f"{name}.parquet")
-    try:
-        source = register_io_source(frames, schema=schema)
-        source.sink_parquet(cast(IO[bytes], part), row_group_size=rows, metadata=metadata(name, schema, measures))
-        part.finish()
-    except BaseException as error:
-        part.give_up()
-        if isinstance(error, pl.exceptions.PolarsError) and part.failure is not None:
-            raise part.failure from None
-        raise
+    with open_sink(folder / f"{name}.parquet") as sink:
+        register_io_source(frames, schema=schema).sink_parquet(
+            sink, row_group_size=rows, metadata=metadata(name, schema, measures)
+        )
 
 
 def write_frame(path: Path, frame: pl.DataFrame, measures: Mapping[str, Column]) -> None:

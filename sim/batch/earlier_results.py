@@ -5,7 +5,6 @@ interrupted batch are assembled there into a complete result. Nothing is simulat
 """
 
 import itertools
-import shutil
 import threading
 from collections.abc import Iterable, Mapping, Sequence
 from functools import reduce
@@ -28,6 +27,7 @@ from sim.batch.summary import SummaryAccumulator
 from sim.batch.tables import names_of
 from sim.batch.yearly_totals import Tally
 from sim.scenario.reader.discovery import find_shipped
+from sim.utils.atomic_files import copy_atomically
 
 Data = Mapping[str, Any]
 MARKERS = (CARD, "comparison.json", "sweep.json")
@@ -105,7 +105,7 @@ def set_aside(folder: Path, before: Data) -> Path | None:
         # Not deleted: the version that wrote them may still read them, and they cannot be simulated again here.
         unreadable = folder / EARLIER / f"unreadable-{fingerprint(before)[:8]}" / SHARDS
         unreadable.mkdir(parents=True, exist_ok=True)
-        shutil.copy(folder / SHARDS / REQUEST, unreadable)
+        copy_atomically(folder / SHARDS / REQUEST, unreadable / REQUEST)
         move_files(folder / SHARDS, unreadable, rest)
     if not finished:
         return None
@@ -164,7 +164,7 @@ def assemble_stored(finished: Sequence[Shard], request: Data, source: Path, targ
     write_frame(target / YEARS, years_table(summary), meanings)
     write_summary(target, summary)
     if (source / SCENARIO_COPY).is_dir():
-        shutil.copytree(source / SCENARIO_COPY, target / SCENARIO_COPY, dirs_exist_ok=True)
+        copy_atomically(source / SCENARIO_COPY, target / SCENARIO_COPY)
     write_run_metadata(target, asked | findings.counts(seeds["runs"]))
     return summary
 

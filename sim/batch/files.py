@@ -2,27 +2,22 @@
 
 import hashlib
 import io
-import os
-from contextlib import suppress
+from collections.abc import Generator
+from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
+from typing import IO, Any, BinaryIO, cast
 
 from sim.batch.errors import BatchError
-from sim.utils.atomic_files import FULL, TEMPORARY, sync, sync_folder
+from sim.utils.atomic_files import FULL, open_atomically
 
 
 class AtomicFile(io.RawIOBase):
-    """A file that is written under a temporary name and renamed when complete.
+    """The file of `open_sink`. It stores the original OSError, because Polars rewords a full disk or calls it a format error."""
 
-    The original OSError is stored because the Parquet writer rewords a full disk, or reports it as a format error.
-    """
-
-    def __init__(self, path: Path) -> None:
-        """Open the temporary file. Raises OSError."""
+    def __init__(self, file: BinaryIO) -> None:
+        """Wrap an open file."""
         super().__init__()
-        self._path = path
-        self._part = path.with_name(path.name + TEMPORARY)
-        self._file = open(self._part, "wb")  # noqa: SIM115  closed by finish or give_up
+        self._file = file
         self.failure: OSError | None = None
         """The first error raised by a write."""
 
@@ -35,23 +30,21 @@ class AtomicFile(io.RawIOBase):
         try:
             return self._file.write(data)
         except OSError as failure:
-            self.failure = self.failure or OSError(failure.errno, failure.strerror, str(self._path))
+            self.failure = self.failure or failure
             raise
 
-    def finish(self) -> None:
-        """Flush the file to disk and rename it to its final path. Raises OSError."""
-        self._file.flush()
-        sync(self._file.fileno())
-        self._file.close()
-        os.replace(self._part, self._path)
-        sync_folder(self._path.parent)
 
-    def give_up(self) -> None:
-        """Close and delete the temporary file."""
-        with suppress(OSError):
-            self._file.close()
-        with suppress(OSError):
-            self._part.unlink()
+@contextmanager
+def open_sink(path: Path) -> Generator[IO[bytes]]:
+    """Provide a file for one of Polars' `sink_` methods that replaces `path` atomically. Raises OSError naming `path`."""
+    with open_atomically(path) as file:
+        sink = AtomicFile(file)
+        try:
+            yield cast(IO[bytes], sink)
+        except Exception:
+            if sink.failure is not None:
+                raise sink.failure from None
+            raise
 
 
 def file_digest(path: Path) -> str:

@@ -10,6 +10,7 @@ from sim.cli.common import DONE, FAULT
 from sim.cli.options import Crises, QuietOption, ScenarioArgument, beginning, compile_first
 from sim.cli.output import print_notice, write_text
 from sim.experiments.options import day_within
+from sim.utils.atomic_files import rewrite_file
 
 
 def command(
@@ -26,7 +27,6 @@ def command(
     Add the file to the scenario's `include`. Do not measure a variant: it inherits the reference of the history that it changes.
     """
     from sim.hindcast.reference import measure_reference, reference_yaml
-    from sim.utils.atomic_files import write_atomically
 
     start = beginning(scenario, None, Crises.scripted, None, quiet)
     latest = max((event.at for event in start.scenario.events.values() if event.at), default=date.min)
@@ -45,5 +45,5 @@ def command(
     else:
         first_line = out.read_bytes().partition(b"\n")[0] if out.is_file() else b""
         schema = first_line + b"\n" if first_line.startswith(b"# yaml-language-server:") else b""
-        write_atomically(out, schema + text.encode())
+        rewrite_file(out, schema + text.encode())
     return DONE

@@ -8,6 +8,7 @@ import typer
 
 from sim.cli.common import DONE
 from sim.cli.output import line_of, print_notice, write_text
+from sim.utils.atomic_files import rewrite_file
 
 
 class FileKind(enum.StrEnum):
@@ -39,6 +40,6 @@ def command(
     if out is None:
         write_text(text)
     else:
-        out.write_text(text, encoding="utf-8")
+        rewrite_file(out, text.encode())
         print_notice(f"{out}: {len(text):,} characters")
     return DONE

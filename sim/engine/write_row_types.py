@@ -6,6 +6,7 @@ from pathlib import Path
 
 import sim.world
 from sim.compiler.tables import WORDS
+from sim.utils.atomic_files import write_atomically
 from sim.world.fields import Table
 from sim.world.layout import SETTING, WORLD, Setting, World
 from sim.world.tables.history import SPARE
@@ -88,5 +89,5 @@ def module_source(families: Mapping[str, Sequence[Table]] = FAMILIES) -> str:
 
 
 if __name__ == "__main__":
-    TARGET.write_text(module_source(), encoding="utf-8", newline="\n")
+    write_atomically(TARGET, module_source().encode())
     print(f"wrote {TARGET}")

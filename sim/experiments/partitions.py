@@ -1,6 +1,5 @@
 """Merge the partitions of a batch, a comparison or a sweep that was split over array jobs."""
 
-import shutil
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -25,7 +24,7 @@ from sim.scenario.build import Start
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.study import sweep
 from sim.study.sweep_findings import SweepFindings, analyse_sweep, read_sweep_metadata
-from sim.utils.atomic_files import write_atomically
+from sim.utils.atomic_files import copy_atomically, write_atomically
 
 
 def merge(folder: Path, target: Path, world: str | None, display: Display) -> dict[str, Any] | ComparisonResult | SweepFindings:
@@ -130,7 +129,7 @@ def _merge_sweep(folder: Path, target: Path, display: Display) -> SweepFindings:
         raise BatchError(f"{target} holds other results: choose another folder (--out)")
     if not (target / sweep.RUNS).exists():
         parts = _parts(shares, len(card["worlds"]), card["points"])
-        shutil.copytree(shares[0] / SCENARIO_COPY, target / SCENARIO_COPY, dirs_exist_ok=True)
+        copy_atomically(shares[0] / SCENARIO_COPY, target / SCENARIO_COPY)
         for name in (sweep.CARD, sweep.OPTIONS, sweep.POINTS):
             write_atomically(target / name, (shares[0] / name).read_bytes())
         sweep.join_runs(parts, target)

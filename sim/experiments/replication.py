@@ -24,6 +24,7 @@ from sim.study.commands import analysis_options, worlds_in
 from sim.study.sweep import OPTIONS
 from sim.study.sweep_findings import plan_of
 from sim.study.verification import compared_files, differing_comparison_files, differing_files, differing_sweep_files
+from sim.utils.atomic_files import write_atomically
 
 
 def pack(folder: Path, target: Path | None, worlds: Mapping[str, str], display: Display) -> Path:
@@ -54,7 +55,7 @@ def unpack(file: Path, folder: Path, verify: bool, display: Display, way: Execut
     for record in (record for one in (*batches, *sweeps) for record in stored_agents(one.card)):
         (folder / source_folder(record)).mkdir(parents=True, exist_ok=True)
         for name, text in record.get("sources", {}).items():
-            (folder / source_folder(record) / name).write_bytes(text.encode(errors="replace"))
+            write_atomically(folder / source_folder(record) / name, text.encode(errors="replace"))
     if not verify:
         return []
     with tempfile.TemporaryDirectory(prefix="article4-") as temporary:

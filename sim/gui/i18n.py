@@ -27,6 +27,7 @@ from sim.gui.kit.asset_paths import asset, asset_folder
 from sim.orders.citations import citation
 from sim.report import names
 from sim.scenario.models.effects import deals, diplomacy, organisations, world
+from sim.utils.atomic_files import open_atomically
 from sim.utils.fast_yaml import LOADER
 from sim.utils.messages import Message, message_id
 from sim.vocab import kinds, theatre
@@ -289,7 +290,7 @@ def bring_up_to_date(path: Path, texts: Catalog) -> list[str]:
     """Update a catalogue with the current messages, keeping obsolete ones at the end. Return the untranslated messages."""
     language = catalogue(path)
     language.update(texts, no_fuzzy_matching=True, update_creation_date=False)
-    with path.open("wb") as file:
+    with open_atomically(path) as file:
         write_po(file, language, width=0, no_location=True, sort_output=True)
     return untranslated(language, texts)
 

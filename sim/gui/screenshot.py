@@ -17,6 +17,7 @@ from sim.game.storage.saves import load
 from sim.game.turns.questions import CARD, DECISION, VOTE
 from sim.gui.app import App
 from sim.gui.i18n import languages
+from sim.gui.picture_file import save_picture
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.flow.downfall import ending_of
 from sim.gui.screens.flow.game_screen import GameScreen
@@ -419,4 +420,4 @@ def open_place(screen: GameScreen, name: str, about: str) -> None:
 def write(app: App, path: Path) -> None:
     """Save the screenshot, creating its directory. Raises OSError if writing fails."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    pygame.image.save(app.surface, str(path))
+    save_picture(app.surface, path)

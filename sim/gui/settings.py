@@ -6,7 +6,6 @@ used. Bad settings therefore never stop the game from starting, and nothing in t
 
 import json
 import os
-import shutil
 from contextlib import suppress
 from pathlib import Path
 from typing import Any, Literal
@@ -16,7 +15,7 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_valida
 
 from sim.gui.i18n import languages
 from sim.scenario.errors import did_you_mean, quote
-from sim.utils.atomic_files import rewrite_file
+from sim.utils.atomic_files import copy_atomically, rewrite_file
 from sim.utils.escaping import for_terminal
 from sim.utils.input_warnings import warn_about_input
 from sim.utils.text_layout import decode
@@ -103,7 +102,7 @@ def load_settings() -> Settings:
     problems = _problems(data)
     if problems:
         with suppress(OSError):  # the next save drops these values
-            shutil.copy(path, path.with_suffix(".damaged"))
+            copy_atomically(path, path.with_suffix(".damaged"))
     for key, problem in problems.items():
         warn_about_input(for_terminal(f"{path}: warning: {quote(key)} is ignored: {problem}"))
     return Settings.model_validate({key: value for key, value in data.items() if key not in problems})

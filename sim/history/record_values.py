@@ -20,7 +20,7 @@ NOBODY = ("", "-", "\u2013", "\u2014", "none", "nobody", "no_one", "no", "nothin
 _DATE = re.compile(r"([0-9]{4})(?:(?P<mark>[-/.])([0-9]{1,2})(?:(?P=mark)([0-9]{1,2}))?)?(?![0-9])(?P<rest>.*)", re.DOTALL)
 _MONTH_NAME = re.compile(r"\b(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)", re.IGNORECASE)
 _REMARK = re.compile(r"\([^()]*\)")
-_SEPARATOR = re.compile(r"(?:[,;/&+]|\band\b)(?![^()]*\))")
+_SEPARATOR = re.compile(r"(?:[,;/&+]|\band\b)(?![^()]{0,1000}\))")
 
 
 class Period(NamedTuple):

@@ -30,11 +30,11 @@ from sim.scenario.load import load
 from sim.scenario.merging.resolve import resolve
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.study import sweep
-from sim.study.archive_limits import LARGE, MANIFEST, README, RESULTS, WORLDS, check_entries
+from sim.study.archive_limits import LARGE, MANIFEST, README, RESULTS, WORLDS, check_entries, check_totals
 from sim.study.commands import AGAIN, command_of, comparison_commands, sweep_command, worlds_in
 from sim.study.sweep_findings import read_sweep_metadata
 from sim.utils.archives import UNREADABLE, UnsupportedArchive, add, add_file, content_entries, is_litter, member_chunks
-from sim.utils.atomic_files import TEMPORARY
+from sim.utils.atomic_files import open_atomically
 from sim.world.uncertainty import bits_of
 
 Card = Mapping[str, Any]
@@ -141,23 +141,21 @@ def pack(folder: Path, archive: Path, worlds: Mapping[str, str], record_of: Reco
     origins = {name: origin for name, (origin, _) in scenarios.items()}
     files = sorted(path for path in folder.rglob("*") if path.is_file() and _belongs(path.relative_to(folder)))
     files = [path for path in files if path.resolve() != archive.resolve()]
-    part = archive.with_name(archive.name + TEMPORARY)
+    check_totals(archive, len(files), sum(path.stat().st_size for path in files))
     try:
-        with zipfile.ZipFile(part, "w", zipfile.ZIP_DEFLATED) as target:
-            add(target, README, _readme(folder, cards, sweeps, origins).encode())
-            add(target, MANIFEST, json_text({"format": FORMAT, "scenarios": origins}).encode())
-            for name, (_, texts) in scenarios.items():
-                for file, text in texts.items():
-                    add(target, _world(name, file), text)
-            for path in files:
-                add_file(target, f"{RESULTS}/{path.relative_to(folder).as_posix()}", path, compress=path.stat().st_size <= LARGE)
-        check_entries(archive, target.infolist(), part.stat().st_size)
-        part.replace(archive)
+        with open_atomically(archive) as content:
+            with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as target:
+                add(target, README, _readme(folder, cards, sweeps, origins).encode())
+                add(target, MANIFEST, json_text({"format": FORMAT, "scenarios": origins}).encode())
+                for name, (_, texts) in scenarios.items():
+                    for file, text in texts.items():
+                        add(target, _world(name, file), text)
+                for path in files:
+                    name = f"{RESULTS}/{path.relative_to(folder).as_posix()}"
+                    add_file(target, name, path, compress=path.stat().st_size <= LARGE)
+            check_entries(archive, target.infolist(), content.tell())
     except OSError as error:
         raise write_error_message(archive, error) from None
-    finally:
-        with suppress(OSError):
-            part.unlink()
     return origins
 
 

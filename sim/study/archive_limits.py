@@ -17,6 +17,13 @@ MAX_RATIO, MAX_PARQUET_RATIO = 50, 5
 """Parquet is compressed already, so a real table hardly shrinks in an archive."""
 
 
+def check_totals(archive: Path, files: int, size: int) -> None:
+    """Raise BatchError if an archive would hold too many files or bytes."""
+    if size > MAX_BYTES or files > MAX_FILES:
+        limits = f"{MAX_BYTES // 10**9} GB or {MAX_FILES:,} files"
+        raise BatchError(f"{archive} would unpack to more than {limits}: pack the batches separately")
+
+
 def check_entries(archive: Path, entries: Sequence[zipfile.ZipInfo], size: int) -> None:
     """Refuse an archive that is too large, would write outside its folder, or holds no results.
 
@@ -29,9 +36,7 @@ def check_entries(archive: Path, entries: Sequence[zipfile.ZipInfo], size: int) 
         BatchError: With the reason.
     """
     total = sum(entry.file_size for entry in entries)
-    if total > MAX_BYTES or len(entries) > MAX_FILES:
-        limits = f"{MAX_BYTES // 10**9} GB or {MAX_FILES:,} files"
-        raise BatchError(f"{archive} would unpack to more than {limits}: pack the batches separately")
+    check_totals(archive, len(entries), total)
     remedy = "real results do not compress so well, so nothing was unpacked; ask for a new archive"
     for entry in entries:
         if not _is_allowed(entry.filename):

@@ -6,6 +6,7 @@ from pathlib import Path
 import polars as pl
 
 from sim.batch.errors import BatchError
+from sim.batch.files import open_sink
 from sim.batch.parquet import column_names, scan_table
 from sim.presentation.tables import FORMULA, Block, spreadsheet_cell
 
@@ -66,7 +67,8 @@ def write_rows(folder: Path, target: Path) -> list[str]:
         truths = pl.selectors.boolean().cast(pl.String).str.to_uppercase()
         text = pl.col(pl.String)
         texts = pl.when(text.str.contains(FORMULA)).then("'" + text).otherwise(text).name.keep()
-        scan_table(table).with_columns(truths, texts).rename(headings).sink_csv((target / name).absolute())
+        with open_sink(target / name) as sink:
+            scan_table(table).with_columns(truths, texts).rename(headings).sink_csv(sink)
         written.append(name)
     if not written:
         raise BatchError(f"{folder} holds no tables of results")

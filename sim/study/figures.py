@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 from sim.batch.errors import BatchError
-from sim.utils.atomic_files import write_atomically
+from sim.utils.atomic_files import open_atomically, write_atomically
 
 LOOK = {
     "name": 'fill="#1d2327" font-weight="600"',
@@ -54,5 +54,6 @@ def write_figures(drawings: dict[str, str], folder: Path) -> list[str]:
         write_atomically(folder / f"{name}.png", bytes(picture))
         drawn = svg2rlg(str(folder / f"{name}.svg"))
         assert drawn is not None, "the SVG file just written must be readable"
-        renderPDF.drawToFile(drawn, str(folder / f"{name}.pdf"), invariant=True)
+        with open_atomically(folder / f"{name}.pdf") as file:
+            renderPDF.drawToFile(drawn, file, invariant=True)
     return [*drawings]

@@ -23,7 +23,7 @@ from sim import __version__
 from sim.batch.agent_records import Record, agent_options, as_field
 from sim.batch.earlier_results import is_other_program, move_files, new_subfolder
 from sim.batch.errors import BatchError, Interrupted
-from sim.batch.files import write_error_message
+from sim.batch.files import open_sink, write_error_message
 from sim.batch.layout import REPORT, SCENARIO_COPY
 from sim.batch.metadata_reader import check_format
 from sim.batch.parquet import scan_table
@@ -125,9 +125,8 @@ Beginning = Callable[[], Start]
 
 def join_runs(parts: Sequence[pl.LazyFrame], folder: Path) -> None:
     """Write a sweep's table of runs from its parts, atomically. Raises OSError."""
-    unfinished = folder / f"{RUNS}.part"
-    pl.concat(parts, how="diagonal").sink_parquet(unfinished.absolute())
-    unfinished.replace(folder / RUNS)
+    with open_sink(folder / RUNS) as sink:
+        pl.concat(parts, how="diagonal").sink_parquet(sink)
 
 
 class Sweep:
@@ -173,7 +172,8 @@ class Sweep:
             self._folder.mkdir(parents=True, exist_ok=True)
             write_atomically(self._folder / CARD, json_text(card).encode())
             copies = {f"{name}.yaml": text for name, text in self._plan.scenario_texts.items()}
-            points, content = self._points_table(), BytesIO()
+            points = self._points_table()
+            content = BytesIO()
             if self._plan.design == "file":
                 copies[OWN_POINTS] = points.drop("point").write_csv().encode()
             write_copy(self._folder, copies)

@@ -9,10 +9,11 @@ import os
 import shutil
 import stat
 import sys
-from collections.abc import Iterable
-from contextlib import suppress
+from collections.abc import Generator, Iterable
+from contextlib import contextmanager, suppress
 from io import FileIO
 from pathlib import Path
+from typing import BinaryIO
 
 TEMPORARY = ".part"
 """The suffix of a file that is being written."""
@@ -29,21 +30,39 @@ def write_atomically(path: Path, content: bytes) -> None:
 
     A file that is replaced keeps its permissions. A link is replaced, not followed; see `rewrite_file`.
     """
+    with open_atomically(path) as file:
+        file.write(content)
+
+
+@contextmanager
+def open_atomically(path: Path) -> Generator[BinaryIO]:
+    """Provide a file that replaces `path` when the block ends without an error. Otherwise as `write_atomically`."""
     part = path.with_name(path.name + TEMPORARY)
     try:
         with open(part, "wb") as file:
             _copy_access(path, part)
-            file.write(content)
+            yield file
             file.flush()
             sync(file.fileno())
         os.replace(part, path)
     except BaseException as failure:
         with suppress(OSError):
             part.unlink()
-        if isinstance(failure, OSError):
+        if isinstance(failure, OSError) and failure.errno and failure.filename in (None, str(part), str(path)):
             raise OSError(failure.errno, failure.strerror, str(path)) from None
         raise
     sync_folder(path.parent)
+
+
+def copy_atomically(source: Path, target: Path) -> None:
+    """Copy a file, or the files below a folder, replacing each atomically. Raises OSError."""
+    if source.is_dir():
+        target.mkdir(parents=True, exist_ok=True)
+        for entry in source.iterdir():
+            copy_atomically(entry, target / entry.name)
+    else:
+        with source.open("rb") as original, open_atomically(target) as copy:
+            shutil.copyfileobj(original, copy)
 
 
 def rewrite_file(path: Path, content: bytes) -> None:

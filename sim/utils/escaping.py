@@ -16,7 +16,7 @@ COMMANDS = ("Cc", "Cf", "Cs", "Co", "Cn", "Zl", "Zp")
 """Unicode categories that can control a terminal, reverse the reading order or be invisible."""
 _RARE = re.compile("[^\n -~\u0400-\u045f]")
 """Matches everything except printable ASCII, newline and Cyrillic: the few characters that need a closer check."""
-_BREAK = re.compile(r"[ \t]*[\n\r\v\f\x1c-\x1e\x85\u2028\u2029][ \t\n\r\v\f\x1c-\x1e\x85\u2028\u2029]*|\t")
+_BREAK = re.compile(r"(?<![ \t])[ \t]*[\n\r\v\f\x1c-\x1e\x85\u2028\u2029][ \t\n\r\v\f\x1c-\x1e\x85\u2028\u2029]*|\t")
 """Matches any kind of line break with its surrounding whitespace, or a tab."""
 _SPECIAL = re.compile(r"[\\`*|~]|_(?![^\W_])|(?<![^\W_])_|\](?=[(\[:])|&(?=#|\w+;)")
 """Matches Markdown syntax: emphasis, code, cell delimiters, link text and HTML entities."""

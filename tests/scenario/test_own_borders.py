@@ -16,6 +16,7 @@ from sim.gui.map.atlas import SEA, atlas
 from sim.gui.map.marker_anchors import land_at
 from sim.gui.map.territory import Territory
 from sim.scenario.load import examine, examine_text, load, load_text
+from sim.scenario.reader import pictures
 
 WORLD = """format: 3
 id: two
@@ -134,6 +135,13 @@ def test_a_bad_feature_is_reported_at_its_line(tmp_path, second, key, words):
 def test_neighbours_may_share_a_border_and_overlap_at_sea(tmp_path):
     west = feature([[5, 47], [10.5, 47], [10.5, 54.9], [12, 54.99], [5, 56]], id="WEST", within="DEU")
     assert owners_at(write(tmp_path, EAST, west), BERLIN, BONN) == ["DDR", "WEST"]
+
+
+@pytest.mark.parametrize("format", ["PNG", "WEBP"])
+def test_a_picture_with_damaged_exif_data_is_refused_with_the_cause(format):
+    Image.new("RGB", (8, 6)).save(content := io.BytesIO(), format, exif=b"Exif\0\0not a TIFF header")
+    with pytest.raises(pictures.InvalidPicture, match="EXIF metadata is damaged"):
+        pictures.embedded(content.getvalue(), pictures.FLAG)
 
 
 def test_damaged_and_huge_pictures_are_reported_together(tmp_path):

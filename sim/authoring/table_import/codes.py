@@ -30,8 +30,8 @@ MANY_STATES = 50
 def normal_code(cell: str) -> str:
     """Normalise a code for lookup: lower case, and a number without leading zeros or an appended ".0"."""
     cell = unicodedata.normalize("NFKC", cell).removesuffix(".")
-    number = re.fullmatch(r"0*(\d+)(?:[.,]0+)?", cell)
-    return number[1] if number else cell.casefold()
+    number = re.fullmatch(r"(\d+)(?:[.,]0+)?", cell)
+    return (number[1].lstrip("0") or "0") if number else cell.casefold()
 
 
 def look_up(cell: str, system: str | None) -> str | None:

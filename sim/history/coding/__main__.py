@@ -5,6 +5,7 @@ from pathlib import Path
 
 from sim.history.coding.emit import FILES
 from sim.history.coding.record import SCENARIO, CodingSources
+from sim.utils.atomic_files import rewrite_file
 
 
 def main(arguments: list[str]) -> None:
@@ -15,7 +16,7 @@ def main(arguments: list[str]) -> None:
         path = folder / name
         content = written(record)
         changed = not path.exists() or path.read_text(encoding="utf-8") != content
-        path.write_text(content, encoding="utf-8")
+        rewrite_file(path, content.encode())
         print(f"{name}: {'written' if changed else 'unchanged'}")
 
 

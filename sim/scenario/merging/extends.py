@@ -155,7 +155,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
         else:
             join(base, inheritable_copy(parent))
         if len(layers) >= MAX_LAYERS:
-            raise ScenarioError([own.fault("too-many-layers", path, f"the `extends` chain has more than {MAX_LAYERS} files")])
+            raise _too_many_layers(own, path)
     assert base is not None
     taken = [
         path_of(text)
@@ -233,6 +233,10 @@ def _parents(own: MergedSource) -> Iterator[tuple[KeyPath, str]]:
         raise _no_name(own, ("extends",), "extends must be the name of a scenario or a list of names")
 
 
+def _too_many_layers(own: MergedSource, path: KeyPath) -> ScenarioError:
+    return ScenarioError([own.fault("too-many-layers", path, f"the `extends` chain has more than {MAX_LAYERS} files")])
+
+
 def _no_name(own: MergedSource, path: KeyPath, needed: str) -> ScenarioError:
     """Return the error for a value that should be a scenario name."""
     from sim.scenario.models.introspection import describe_value
@@ -256,6 +260,8 @@ def _parent(
             if passed is step:
                 message = f"{quote(name)} is this scenario itself"
             raise ScenarioError([own.fault("endless-extends", path, message)])
+    if len(way) >= MAX_LAYERS:
+        raise _too_many_layers(own, path)
     if found not in together.parents:
         together.parents[found] = _resolved(together.written(found), found, (*way, step), together)
     return together.parents[found]

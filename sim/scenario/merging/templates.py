@@ -165,9 +165,9 @@ class ShorthandExpander:
         made: dict[str, PendingEvent] = {}
         for name in short:
             made |= self.for_each(name, events[name])
-        if len(made) > MOST_EVENTS:
-            message = f"templates generate {len(made):,} events, more than {MOST_EVENTS:,}"
-            raise ScenarioError([*self.faults, self.written.fault("too-many-nodes", ("events",), message)])
+            if len(made) > MOST_EVENTS:
+                message = f"templates generate at least {len(made):,} events, more than {MOST_EVENTS:,}"
+                raise ScenarioError([*self.faults, self.written.fault("too-many-nodes", ("events",), message)])
         for name, (layers, words, only_if) in made.items():
             if name in events and name not in short:  # an entry named like a follow-up overrides it
                 layers = [*layers, TemplateLayer(events[name], ("events", name))]
@@ -190,6 +190,8 @@ class ShorthandExpander:
             if organisation is not None and one:
                 one[f"{name}-{state}"] = one[f"{name}-{state}"]._replace(only_if=f"member({state}, {organisation[1]})")
             found |= one
+            if len(found) > MOST_EVENTS:  # `events` refuses them
+                break
         return found
 
     def whom(self, whom: Any, path: KeyPath) -> list[str]:

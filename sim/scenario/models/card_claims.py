@@ -17,7 +17,7 @@ SOLDIERS = (
 ARRIVAL = re.compile(
     rf"\b{SOLDIERS} (?:have |has |are |is )?(?:arrived?|landed|land|joined the|deployed|on (?:their|its|the) way)\b", re.I
 )
-COUNT = re.compile(rf"\b(\d{{1,3}}(?:,\d{{3}})+|\d+) (?:more |new )?(?:men|fighters|{SOLDIERS})\b", re.I)
+COUNT = re.compile(rf"\b(\d{{1,3}}(?:,\d{{3}}){{1,5}}|\d+) (?:more |new )?(?:men|fighters|{SOLDIERS})\b", re.I)
 COUNCIL = re.compile(
     r"\bthe (?:council|summit) (?:has )?(?:agreed|agrees|approved|approves|adopted|granted|voted|refused|rejected|said)\b",
     re.I,

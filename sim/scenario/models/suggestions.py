@@ -300,7 +300,7 @@ def _cut_by_a_comma(written: MergedSource, path: KeyPath) -> str | None:
         return None
     if number_cut := cut_number(fault.source_line, fault.place.column - 1):
         return f"a comma ends a value here: write {number_cut}"
-    number = re.search(r"[-+]?[0-9]+,$", before)
+    number = re.search(r"[-+]?(?<![0-9])[0-9]+,$", before)
     if number and str(path[-1]).isdigit():
         return f"a decimal is written with a point: {number.group()[:-1]}.{path[-1]}"
     return "a comma ends a value here: put the whole text in quotes"

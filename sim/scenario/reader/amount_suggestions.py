@@ -9,11 +9,15 @@ _DAYS = {"d": 1, "day": 1, "w": 7, "week": 7, "fortnight": 14, "month": 30, "m":
 _COUNTS = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve")
 _SPACES = "\u00a0\u2007\u2009\u202f"
 """Non-breaking spaces that programs use as thousands separators."""
+LONGEST_AMOUNT = 80
+"""Longer texts get no suggestion, because the patterns take quadratic time."""
 _AMOUNT = re.compile(r"[$€£]?\s*([+-]?[0-9][0-9_ ,.'\u2019]*)\s*(%|[A-Za-z]*)(?:\s*(?:USD|dollars|persons|people))?")
 
 
 def days_meant(text: str) -> str | None:
     """Suggest a number of days for a period such as `2 weeks` or `a month`. Other text is passed to `number_meant`."""
+    if len(text) > LONGEST_AMOUNT:
+        return None
     found = re.fullmatch(r"([0-9]+(?:[.,][0-9]+)?|[a-z]+)?\s*([a-z]+?)s?", text.strip().lower())
     if found is None or found.group(2) not in _DAYS:
         return number_meant(text)
@@ -88,6 +92,8 @@ def without_separators(digits: str) -> str:
 
 def number_meant(text: str) -> str | None:
     """Suggest a number for a text such as `9,000,000`, `9_000_000`, `9 million` or `30%`, or return None."""
+    if len(text) > LONGEST_AMOUNT:
+        return None
     found = _AMOUNT.fullmatch(re.sub(f"[{_SPACES}]", " ", text.strip()))
     if found is None:
         return None
@@ -108,6 +114,6 @@ def number_meant(text: str) -> str | None:
 
 def cut_number(line: str, offset: int) -> str | None:
     """Return the number that a thousands comma split just before `offset` (`1200` for `1,200`), or None."""
-    before = re.search(r"(?<![0-9.])[1-9][0-9]{0,2}(?:,[0-9]{3})*,$", line[:offset])
+    before = re.search(r"(?<![0-9.])[1-9][0-9]{0,2}(?:,[0-9]{3}){0,5},$", line[:offset])
     rest = re.match(r"[0-9]{3}(?:,[0-9]{3})*(?![0-9])", line[offset:])
     return (before.group() + rest.group()).replace(",", "") if before and rest else None

@@ -16,7 +16,8 @@ from sim.scenario.reader.zip_archive import DEEPEST, NOT_IN_NAMES
 BORDERS = ("map", "borders")
 BORDER_ENDINGS = (".geojson", ".json")
 _FILE_NAME = re.compile(r"[^<>\n]*\.[A-Za-z]{2,7}")
-_PREAMBLE = re.compile(r"<\?xml[^>]*\?>|<!--.*?-->", re.DOTALL)
+_PREAMBLE = re.compile(r"<\?xml[^<>]*\?>|<!--.*?-->|(<!--.*)", re.DOTALL)
+"""Matches a declaration or a comment. The group takes the rest after an unclosed comment, so that it is scanned only once."""
 Origins = dict[KeyPath, tuple[Document, KeyPath]]
 
 
@@ -155,7 +156,7 @@ def _content(file: Path) -> bytes:
 def _picture(file: Path, content: bytes, use: pictures.Use) -> tuple[str | list[str], Document]:
     """Return a picture as scenario data, and the document that stands for its file. Raises UnusableFile or ScenarioError."""
     if file.suffix.lower() == ".svg":
-        value = _PREAMBLE.sub("", decoded(bytes_of(file, str(file)), str(file))).strip()
+        value = _PREAMBLE.sub(r"\1", decoded(bytes_of(file, str(file)), str(file))).strip()
         return value, _document(str(file), hash(value))
     try:
         uri = pictures.embedded(content, use)

@@ -6,6 +6,7 @@ Only the structure is checked here. Whether outlines are valid and disjoint is c
 import json
 import re
 from functools import lru_cache
+from itertools import islice
 from typing import Any
 
 from sim.scenario.errors import ID_RULE, Diagnostic, ScenarioError, Source, quote
@@ -76,7 +77,7 @@ def _features(source: Source) -> list[tuple[int, Any]]:
 def _offsets(text: str, features: list[Any]) -> list[int]:
     """Return the offset of each feature, or of the start of the file if the key `features` is spelt with escapes."""
     decoder = json.JSONDecoder()
-    for key in _FEATURES.finditer(text):
+    for key in islice(_FEATURES.finditer(text), 10):  # each one may be parsed to the end of the file
         if decoder.raw_decode(text, key.end() - 1)[0] == features:
             offsets, end = [], key.end()
             for _ in features:

@@ -16,6 +16,7 @@ EMBEDDED = "data:image/"
 MAX_PIXELS = 25_000_000
 QUALITY = 82
 DAMAGED = "the picture is damaged, or is not a PNG, JPEG or WebP image"
+SAVE_AGAIN = "open it in an image editor and save it again as PNG or JPEG"
 
 
 class Use(NamedTuple):
@@ -35,9 +36,9 @@ class InvalidPicture(ValueError):
 @lru_cache(maxsize=32)
 def embedded(content: bytes, use: Use) -> str:
     """Return a picture as a data URI: upright, reduced for its use and without metadata. Raises InvalidPicture."""
-    from PIL import Image, ImageOps  # deferred: few scenarios have pictures
+    from PIL import Image  # deferred: few scenarios have pictures
 
-    image = ImageOps.exif_transpose(_opened(content, MAX_PIXELS))
+    image = _upright(_opened(content, MAX_PIXELS))
     if image.mode.startswith("I"):  # 16-bit grey, which `convert` would clip to white
         image = image.convert("I").point(lambda value: value * (1 / 256))
     image = image.convert("RGBA")
@@ -48,6 +49,18 @@ def embedded(content: bytes, use: Use) -> str:
     out = io.BytesIO()
     image.save(out, use.format, quality=QUALITY)
     return f"{EMBEDDED}{use.format.lower()};base64,{base64.b64encode(out.getvalue()).decode()}"
+
+
+def _upright(image: "Image") -> "Image":
+    """Return a picture turned as its EXIF data says. Raises InvalidPicture if that data is damaged."""
+    from PIL import ImageOps
+
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            return ImageOps.exif_transpose(image)
+    except Exception:  # Pillow documents no errors here, and raises at least five kinds
+        raise InvalidPicture("the picture's EXIF metadata is damaged", SAVE_AGAIN) from None
 
 
 def content_of(uri: str) -> bytes:
@@ -80,5 +93,5 @@ def _opened(content: bytes, max_pixels: int) -> "Image":
     except Image.DecompressionBombError:
         raise too_large from None
     except (OSError, SyntaxError, ValueError, EOFError):
-        raise InvalidPicture(DAMAGED, "open it in an image editor and save it again as PNG or JPEG") from None
+        raise InvalidPicture(DAMAGED, SAVE_AGAIN) from None
     raise too_large

@@ -25,6 +25,7 @@ from sim.gui.kit.lists import scroll
 from sim.gui.kit.scenes import NIGHT, draw_night, draw_scene
 from sim.gui.kit.widgets import button
 from sim.gui.map.blocs import united_in
+from sim.gui.picture_file import save_picture
 from sim.gui.save_slots import save_folder
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.emblem import emblem
@@ -346,7 +347,7 @@ class Epilogue:
         """Save a screenshot in the save folder."""
         path = save_folder() / f"article-4-{self.game.setup.bookmark or self.game.scenario.id}-{self.game.today}.png"
         try:
-            pygame.image.save(self.app.surface, str(path))
+            save_picture(self.app.surface, path)
             self.told = translate("Saved as {file}", file=path)
         except (pygame.error, OSError) as error:
             self.told = str(error)

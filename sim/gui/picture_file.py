@@ -1,0 +1,15 @@
+"""Save a surface as a picture file."""
+
+import io
+from pathlib import Path
+
+import pygame
+
+from sim.utils.atomic_files import rewrite_file
+
+
+def save_picture(surface: pygame.Surface, path: Path) -> None:
+    """Write a picture in the format of the path's ending. Raises OSError or `pygame.error`, and then keeps an older file."""
+    content = io.BytesIO()
+    pygame.image.save(surface, content, path.name)
+    rewrite_file(path, content.getvalue())
