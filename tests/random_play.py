@@ -5,6 +5,8 @@ import random
 from collections import Counter
 from pathlib import Path
 
+from sim.game.core.bookmarks import bookmarks_of
+from sim.game.core.setup import start_of
 from sim.game.storage import saves
 from sim.game.turns.bargains import action_moves
 from sim.game.turns.questions import PASS, IllegalMove, Move, Question
@@ -22,6 +24,17 @@ def kind_of(move: Move) -> str:
     if move.order is None:
         return move.category
     return f"command:{move.order.option}" if move.order.kind == "command" else move.order.kind
+
+
+def random_table(scenario: str, chance: random.Random) -> Table:
+    """Start a game at a random bookmark, with up to three of its suggested seats and any other state. Print the choice."""
+    loaded = start_of(scenario, (), "scripted", False).scenario
+    bookmark, entry = chance.choice([*bookmarks_of(loaded).items()])
+    suggested = [*entry.seats] or [*loaded.states]
+    seats = dict.fromkeys([*chance.sample(suggested, min(chance.randint(1, 3), len(suggested))), chance.choice([*loaded.states])])
+    seed = chance.randrange(2**32)
+    print(f"{scenario}, {bookmark}, {', '.join(seats)}, seed {seed}")
+    return Table.start(scenario, seats, bookmark, seed)
 
 
 class RandomPlayer:

@@ -1,0 +1,228 @@
+"""Use everything once, as a new user might, and write to `used.json` what was used. `test_first_use.py` runs this.
+
+All parts share one process, because each start with an empty cache translates the linked program for this processor. An argument
+names a program to use in place of the shipped one.
+"""
+
+import io
+import json
+import shutil
+import sys
+from collections import defaultdict
+from contextlib import redirect_stdout
+from itertools import product
+from pathlib import Path
+from unittest.mock import patch
+
+import gui.conftest  # noqa: F401  # maps are drawn only on demand
+from calibration.test_calibrate_command import OWN, rows_of
+from gui.screens.test_tutorial import guided, play
+from gui.stage import Stage
+from random_play import EAGER
+
+from sim.benchmark.suites import SUITES, Suite
+from sim.calibration.crisis_target import ResponseSubject
+from sim.cli import main
+from sim.compiler import program
+from sim.game.session import Game
+from sim.game.storage import saves
+from sim.game.turns.copies import copy_of
+from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
+from sim.game.turns.table import Table
+from sim.gui import app
+from sim.gui.screens.flow import dialogs, game_screen
+from sim.gui.screens.flow.tutorial_steps import STATE
+from sim.gui.screens.inspectors import registry
+from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen, settle_forecasts
+from sim.hindcast.questions import ALLIANCES, RECORD
+from sim.orders import dispatch
+from sim.orders.initiatives import OPTIONS
+from sim.orders.order import Order
+from sim.scenario.reader.discovery import find
+from sim.vocab import kinds
+
+ROOT = Path(__file__).parents[2]
+USED: dict[str, set[str]] = defaultdict(set)
+CATEGORIES = {*ALLIANCE, PASS, CARD, DECISION, FIGHT}
+DAY_OF_A_FIGHT = "2000-11-15"
+SMALL = "--quiet --jobs 1 --runs"
+COMMAND_LINES = f"""
+scenarios
+schema
+new mod --from tutorial
+check mod
+resolve mod
+upgrade mod/scenario.yaml --dry-run
+pack-world mod
+rules tutorial
+describe tutorial
+power tutorial
+run tutorial --uncertain parameters --agents grudge.py:Grudge
+explain tutorial
+why-not tutorial no-examination
+test tutorial --runs 100
+batch tutorial {SMALL} 4 --series --shard 1/1 --out batch
+merge batch
+report batch
+pack batch --out batch.zip
+unpack batch.zip --verify --out unpacked
+compare tutorial mod {SMALL} 4
+sweep tutorial --vary vote_habit --points 4 {SMALL} 2
+hindcast real-timeline --record record.yaml {SMALL} 2
+calibrate real-timeline --record record.yaml --alliances alliances.yaml --points 16 {SMALL} 2
+forecast real-timeline --until 2026-12-31 {SMALL} 2
+reference real-timeline --until 1993-12-31 --runs 1
+replay tutorial.article4
+article tutorial.article4
+shot tutorial --panel menu --size 800x600 --text
+seat tutorial --jsonl --as {STATE} --bookmark first-quarter
+bench judgement --suite small --against autopilot --quiet
+play tutorial.article4
+"""
+SEAT_REQUESTS = b'{"do": "start"}\n{"do": "look", "initiatives": true}\n{"do": "law"}\n{"do": "play", "move": "pass"}\n'
+
+
+def play_tutorial() -> Game:
+    """Follow the tutorial's advice to its ending."""
+    stage = guided()
+    screen = play(stage)
+    stage.app.top.wait()
+    stage.step(count=2)
+    USED["advice"] = set(screen.tutorial.known)
+    stage.app.close()
+    saves.save(screen.game, "tutorial.article4")
+    return screen.game
+
+
+def subjects_today(game: Game) -> dict[str, object]:
+    """Return what each panel or dialog that needs a subject can show today. It is None for one that has none."""
+    world, actions = game.space.world, [action for action in game.actions(STATE) if action.refusal is None]
+
+    def serial(rows):
+        return int(rows["serial"].max(initial=0)) or None
+
+    motion = serial(world.proposals[world.proposals["stage"] == kinds.PROPOSAL_OPEN])
+    raised = serial(world.deployments[world.deployments["stage"] == kinds.MOBILISING])
+    return {
+        "state": STATE, "crisis": serial(world.crises), "force": raised, "contingents": raised, "council": motion, "cut": motion,
+        "breach": motion and (Order(STATE, "vote", "no", motion), "a warning"), "amend": game.names.organisations[0],
+        "vote": game.rulings[-1].serial if game.rulings else None,
+        "decision": next((one.serial for one in game.waiting(STATE) if one.kind != "vote"), None),
+        "amount": next((one for one in actions if one.value_span is not None), None),
+        "sure": next((one for one in actions if one.value_span is None), None),
+    }  # fmt: skip
+
+
+def open_panels(game: Game) -> None:
+    """Open each panel and dialog that has not been opened yet and has something to show today."""
+    subjects = subjects_today(game)
+    wanted = {"council", *registry.PANELS, *dialogs.DIALOGS} - USED["opened"]
+    names = sorted(name for name in wanted if subjects.get(name, "") is not None)
+    if not names:
+        return
+    stage = Stage(lambda app: game_screen.GameScreen(app, game), size=(1000, 620), reduced_motion=True)
+    view = stage.app.top.view
+    for name in names:
+        view.asked_card, view.dialog = "", None
+        if name in dialogs.DIALOGS:
+            view.dialog = (name, subjects.get(name))
+        else:
+            view.open(name, subjects.get(name) or None)
+        stage.step(count=2)
+        settle_forecasts(stage.app, view)
+        USED["opened"].add(name)
+    stage.app.close()
+
+
+def give_orders(game: Game) -> None:
+    """Try each kind of order that has not been accepted yet on a copy of today's world, until it is accepted."""
+    world = game.space.world
+    subjects = {*range(4), *world.proposals["serial"].tolist(), *world.crises["serial"].tolist()}
+    for kind in (kind for kind in OPTIONS if kinds.DECISION_KINDS[kind] not in USED["orders"]):
+        fork = game.space.fork()
+        for seat, subject, option, whom, value in product((0, 1), subjects, range(len(OPTIONS[kind])), (-1, 2), (0.0, 1.0)):
+            if kind in dispatch.ANSWERS:  # some of these questions come up once in decades
+                now, question = fork.world.now[0], fork.world.decisions[0]
+                question.serial, question.state, question.kind, question.subject = 10**6, seat, kind, subject
+                question.option, question.legal, question.deadline, question.organisation = -1, -1, now.day, 0
+                now.decisions_used = max(1, now.decisions_used)
+            if dispatch.order(fork, game.setting, seat, kind, subject, option, value, whom, 0) is None:
+                USED["orders"].add(kinds.DECISION_KINDS[kind])
+                break
+
+
+def revisit(played: Game) -> None:
+    """Go back to each day of a game, and use there what has not been used yet."""
+    for day in range(played.first_day, played.day):
+        played.rewind(day)
+        game = copy_of(played)
+        give_orders(game)
+        open_panels(game)
+
+
+def play_moves(table: Table) -> None:
+    """Read each new kind of question, and play a move of each new category on a copy. The game itself asks for troops."""
+    while (question := table.question) is not None and (set(KINDS) - USED["questions"] or CATEGORIES - USED["moves"]):
+        moves = question.answers
+        if question.kind not in USED["questions"]:
+            moves = (*question.moves, *question.initiatives)
+            assert question.text and all(move.text for move in question.initiatives)
+            USED["questions"].add(question.kind)
+        for move in moves:
+            if move.category not in USED["moves"]:
+                table.clone().play(move.id)
+                USED["moves"].add(move.category)
+        table.play(next((move for move in question.answers if move.id.rpartition(":")[2] in EAGER), PASS))
+
+
+def draw_screens() -> None:
+    """Render whatever else `article4 shot` can show."""
+    for name in sorted({*PLACES, *CARDS} - USED["opened"]):
+        day = None if name in CARDS and name != "operations" else DAY_OF_A_FIGHT
+        render_screen(ScreenshotRequest("tutorial", 1, day, STATE, name, (800, 600))).close()
+        USED["opened"].add(name)
+
+
+def run_commands() -> None:
+    """Run each command on a small task."""
+    folder = find("real-timeline").parent / RECORD.parent
+    for name, file in (("record.yaml", RECORD.name), ("alliances.yaml", ALLIANCES)):
+        head, *rows = rows_of(folder / file)
+        Path(name).write_text(head + "".join([row for row in rows if row.split()[2] in OWN] or rows[:18]), "utf-8")
+    shutil.copy(ROOT / "docs" / "examples" / "agents" / "grudge.py", "grudge.py")
+    SUITES["small"] = Suite("small", "tutorial", (("first-quarter", STATE),), 1, 1)
+    ResponseSubject.weights = ResponseSubject.weights[:4]
+    open_window, show_frame = app.opened, app.App.show_frame
+
+    def show_until_loaded(self):
+        show_frame(self)
+        self.running = not isinstance(self.top, game_screen.GameScreen)
+
+    with (
+        patch.object(app, "opened", lambda size, headless, full: open_window(size, True, full)),
+        patch.object(app.App, "show_frame", show_until_loaded),
+        patch.object(sys, "stdin", io.TextIOWrapper(io.BytesIO(SEAT_REQUESTS))),
+    ):
+        for line in COMMAND_LINES.strip().splitlines():
+            with redirect_stdout(io.TextIOWrapper(io.BytesIO())):
+                assert main(line.split()) == 0, line
+            USED["commands"].add(line.split()[0])
+
+
+def record_drawing(table: dict) -> None:
+    """Make the drawing functions of a registry note their names when they have run."""
+    for name, draw in table.items():
+        table[name] = lambda *arguments, name=name, draw=draw: (draw(*arguments), USED["drawn"].add(name))
+
+
+if __name__ == "__main__":
+    for table in (registry.PANELS, dialogs.DIALOGS, dialogs.SCENES):
+        record_drawing(table)
+    if len(sys.argv) > 1:
+        program.SHIPPED = Path(sys.argv[1])
+    revisit(play_tutorial())
+    play_moves(Table.start("tutorial", (STATE, "BRE"), "first-quarter"))
+    play_moves(Table.start("real-timeline", "KAZ", "bloody-january"))
+    draw_screens()
+    run_commands()
+    Path("used.json").write_text(json.dumps({name: sorted(used) for name, used in USED.items()}))
