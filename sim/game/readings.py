@@ -8,11 +8,12 @@ import numpy as np
 
 from sim.game.core import event_details
 from sim.game.core.clock import GameClock
-from sim.game.core.meters import Cause, causes_of, explain_meters
+from sim.game.core.meters import UNEXPLAINED, Cause, causes_of, explain_meters
 from sim.game.core.monthly_samples import History
 from sim.game.core.motion_texts import written_motion
 from sim.game.core.setup import GameStart
 from sim.game.core.snapshot import Snapshot
+from sim.game.core.standings import Standing
 from sim.game.core.trust_ledger import TrustLedger, trust_ledger
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.actions import AmendableClause, actions, clauses
@@ -109,11 +110,19 @@ class GameReadings(Bargaining, GameClock):
 
     def meters(self, state: str) -> Meters:
         """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.living.meters`)."""
-        return read_meters(self.space.world, self.setting, self.names.state(state))
+        saved = self._saved_standing(state)
+        return (saved and saved.meters) or read_meters(self.space.world, self.setting, self.names.state(state))
+
+    def _saved_standing(self, state: str) -> Standing | None:
+        saved = self.saved_standings
+        return saved.players.get(state) if saved is not None else None
 
     def meter_causes(self, state: str) -> list[Cause]:
         """Return what makes up a state's meters today. The causes of each meter add up to its reading."""
-        return causes_of(explain_meters(self.space, self.setting, self.names, state))
+        explanations, saved = explain_meters(self.space, self.setting, self.names, state), self._saved_standing(state)
+        if saved is not None and saved.meters and saved.meters != tuple(one.reading for one in explanations):
+            return [Cause(one.level, UNEXPLAINED, "", points) for one, points in zip(explanations, saved.meters, strict=True)]
+        return causes_of(explanations)
 
     def trust_ledger(self, state: str) -> TrustLedger:
         """Return how each ally would vote on troops if the state were attacked, and why."""

@@ -16,6 +16,7 @@ from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.card_script import SeatScripts
 from sim.game.cards.ledger import Ledger
+from sim.game.cards.standings import forfeit_goals, read_ending, read_standings
 from sim.game.core.bookmarks import HOUR
 from sim.game.core.branch import GameBranch, Keyframe, Position
 from sim.game.core.clock import A_FAULT, AN_ANSWER, AN_EVENT, AT_THE_DAY, THE_END, next_month
@@ -23,7 +24,7 @@ from sim.game.core.forks import give_order
 from sim.game.core.goals import Goal, score_of
 from sim.game.core.players import LOOK_AHEAD, OBJECTIVES
 from sim.game.core.setup import GameStart, Setup
-from sim.game.core.story_readings import Indicator, IndicatorReader, NamedEnding, named_ending_of
+from sim.game.core.story_readings import Indicator, IndicatorReader, NamedEnding, describe_ending
 from sim.game.diplomacy.contingents import Arrangement, Contingent, contingent_moves, contingents
 from sim.game.diplomacy.motion_view import Aims
 from sim.game.forecasting.crisis_outcomes import FightForecast
@@ -70,8 +71,7 @@ class Game(GameReadings):
             self.desk.cards = SeatScripts(self.cabinets)
             self.morning = self._start_day
         if self.cabinets and not is_blank:
-            first = self.course.keyframes[0]
-            self.course.keyframes[0] = first._replace(ledgers=self.ledgers_at(self.course, first))
+            self.course.keyframes[0] = self.complete_checkpoint(self.course, self.course.keyframes[0])
 
     def _start_day(self, is_asked: bool) -> int:
         """Let ministers handle the cards that are left today. Return the next day on which that is needed."""
@@ -84,10 +84,13 @@ class Game(GameReadings):
 
     def ledgers_at(self, course: GameBranch, frame: Keyframe) -> tuple[Ledger, ...]:
         """Return the ledgers of the players with cards, at the position of `frame` in a branch."""
-        if not self.cabinets:
-            return ()
+        return self.complete_checkpoint(course, frame).ledgers
+
+    def complete_checkpoint(self, course: GameBranch, frame: Keyframe) -> Keyframe:
+        """Return a checkpoint of a branch with the players' ledgers and standings."""
         space = self._world_at(course, frame)
-        return tuple(cabinet.ledger_at(course, frame.position, frame.samples, space) for cabinet in self.cabinets.values())
+        ledgers = {state: one.ledger_at(course, frame.position, frame.samples, space) for state, one in self.cabinets.items()}
+        return frame._replace(ledgers=tuple(ledgers.values()), standings=read_standings(self, course, space.world, ledgers))
 
     def _world_at(self, course: GameBranch, frame: Keyframe) -> StateBuffer:
         if course is self.course and frame.position == (self.day, self.given_today):
@@ -97,17 +100,20 @@ class Game(GameReadings):
         return space
 
     def _reproduces(self, course: GameBranch, start: Keyframe, end: Keyframe) -> bool:
-        """Also compare the ledgers, which depend on cards and constants outside the compiled rules."""
-        orders = course.entries[: course.orders_before(end.day) + end.given]
+        """Also compare the ledgers and standings, which depend on cards and constants outside the compiled rules."""
+        orders, space = course.entries[: course.orders_before(end.day) + end.given], self._world_at(course, end)
         for cabinet, before, expected in zip(self.cabinets.values(), start.ledgers, end.ledgers, strict=True):
             ledger = before.copy()
             try:
                 cabinet.book.read_on(ledger, course.samples[: end.samples], orders)
             except KeyError:  # an order names a goal that no longer exists
                 return False
-            cabinet.book.observe(ledger, self._world_at(course, end))
+            cabinet.book.observe(ledger, space)
             if ledger != expected:
                 return False
+        ledgers = dict(zip(self.cabinets, end.ledgers, strict=True))
+        if end.standings is not None and not end.standings.is_reproduced_by(read_standings(self, course, space.world, ledgers)):
+            return False
         return super()._reproduces(course, start, end)
 
     def resume(self, courses: list[GameBranch], number: int, position: Position) -> None:
@@ -154,24 +160,26 @@ class Game(GameReadings):
         A player who is out of the game has lost those that were still open, even if the others play on and they come true.
         """
         found = self.beginning.goal_book.read(self.space.world, state)
-        if state in self.cabinets:
-            found = (*self.cabinets[state].recorded_goals(), *found)
-        if not self.is_out(state):
-            return found
-        if state in self.cabinets and (last := self.cabinets[state].last_day_in_office()) is not None:
-            found = tuple(goal.as_on(last) for goal in found if goal.since <= last)
-        return tuple(goal.forfeited(self.today) for goal in found)
+        cabinet, saved = self.cabinets.get(state), self._saved_standing(state)
+        if cabinet is not None:
+            found = (*cabinet.recorded_goals(), *found)
+        if self.is_out(state):
+            found = forfeit_goals(found, cabinet and cabinet.last_day_in_office(), self.today)
+        return found if saved is None else tuple(map(saved.restore_goal, found))
 
     def score(self, state: str) -> float:
         """Return the weighted share of a state's goals that are won, from 0 to 100. An open goal counts if it holds today."""
-        return score_of(self.goals(state))
+        saved = self._saved_standing(state)
+        return score_of(self.goals(state)) if saved is None else saved.score
 
     @property
     def named_ending(self) -> NamedEnding | None:
         """The first of the scenario's `endings` that holds, once the game is over; otherwise None."""
         if not self.is_over or self.failure is not None:
             return None
-        return named_ending_of(self.beginning.start, self.space.world, date.fromordinal(self.day - 1))
+        saved = self.saved_standings
+        name = read_ending(self, self.space.world) if saved is None else saved.ending
+        return describe_ending(self.beginning.start, name, date.fromordinal(self.day - 1))
 
     def indicators(self, state: str = "") -> tuple[Indicator, ...]:
         """Return today's values of the scenario's `indicators` for a state's player, or for a spectator."""

@@ -25,6 +25,7 @@ from sim.gui.screens.flow.scenario_loader import world_of
 from sim.gui.screenshot_subjects import check_subject
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
+from sim.scenario.load import outlines
 from sim.scenario.models.cards import first_deal
 from sim.scenario.models.schema import Scenario
 from sim.utils.deprecation import warn_deprecated
@@ -127,15 +128,21 @@ def settle_questions(app: App, screen: GameScreen) -> None:
     screen.view.asked_card, screen.view.dialog = "", None
 
 
+def load_save(save: Path, scenario: str) -> Game:
+    """Open a save of the scenario with this id or path. Raises ValueError for another's save, SaveError for an unusable one."""
+    game = load(save)
+    if game.scenario.id != scenario and game.scenario.id != outlines([scenario])[0].id:
+        raise ValueError(f"{save.name} is a game of {game.scenario.id}, not of {scenario}")
+    return game
+
+
 def game_of(wanted: ScreenshotRequest) -> Game:
     """Return the game on the requested day. Raises ValueError for another scenario's save, SaveError for an unusable one."""
     if wanted.save is None:
         game = Game.start(wanted.scenario, wanted.seed, {wanted.seat: "person"} if wanted.seat else {})
         go_to_day(game, wanted.day)
         return game
-    game = load(wanted.save)
-    if game.scenario.id != wanted.scenario:
-        raise ValueError(f"{wanted.save.name} is a game of {game.scenario.id}, not of {wanted.scenario}")
+    game = load_save(wanted.save, wanted.scenario)
     if wanted.day is not None:
         day = date_in(game, wanted.day).toordinal()
         game.rewind(day) if day <= game.course.tip.day else go_to_day(game, wanted.day)
@@ -179,7 +186,8 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     Raises:
         ValueError: If there is no such bookmark or card, or the card does not apply to the state or day.
     """
-    scenario = start_of(wanted.scenario, (), "scripted", False).scenario
+    saved = load_save(wanted.save, wanted.scenario) if wanted.save else None
+    scenario = (saved.beginning.start if saved else start_of(wanted.scenario, (), "scripted", False)).scenario
     is_general = about in generic_cards()  # generic cards apply to any state and day
     chosen, card = bookmark_in(scenario, "" if is_general else about), scenario.cards.get(about)
     if is_general and wanted.seat is not None:
@@ -188,7 +196,7 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     if card is not None and wanted.seat is not None and wanted.seat not in seats:
         raise ValueError(f"{about or chosen} is for {' or '.join(seats)}, not for {wanted.seat}")
     people = {wanted.seat or seats[0]: "person"}
-    game = load(wanted.save) if wanted.save else Game.start(wanted.scenario, wanted.seed, people, bookmark=chosen)
+    game = saved or Game.start(wanted.scenario, wanted.seed, people, bookmark=chosen)
     if game.cabinet is None:
         raise ValueError(f"{wanted.save} is no game with cards")
     if name == "downfall":

@@ -118,3 +118,11 @@ def test_present_and_past_serial_numbers_are_accepted_only_by_their_own_panel(re
             check_subject(view, panel, str(serial))
     with pytest.raises(ValueError, match=r"there is no force \d+ on 2022-01-07; the latest serial numbers are \d+"):
         check_subject(view, "force", str(max(seen["crisis"])))
+
+
+def test_a_save_is_matched_with_a_scenario_given_by_its_path():
+    corpus = Path(__file__).parents[1] / "released" / "7c13c6b"
+    save = corpus / "saves" / "own-world.article4"
+    assert screenshot.load_save(save, str(corpus / "worlds" / "warsaw-pact")).scenario.id == "warsaw-pact"
+    with pytest.raises(ValueError, match="is a game of warsaw-pact, not of tutorial"):
+        screenshot.load_save(save, "tutorial")

@@ -170,8 +170,14 @@ def saves_checks(facts):
                 table.play(table.question.answers[-1])
         table.game.close()
 
+    def keeps_standings(path, was):
+        lost = missing(was, reading.standings(saves.load(path)))
+        demand(not lost, f"{len(lost)} results differ: {lost[0] if lost else ''}")
+
     for path, was in facts["saves"].items():
         yield path, partial(whole, path, was)
+    for path, was in facts.get("standings", {}).items():
+        yield f"{path} keeps its goals, scores and meters", partial(keeps_standings, path, was)
     for path, was in facts.get("tables", {}).items():
         yield f"{path} goes on at its question", partial(at_its_question, path, was)
     for path in facts.get("articles", ()):
@@ -304,6 +310,8 @@ def main(arguments):
     root = Path(release) if Path(release).is_dir() else Path(__file__).parent / release
     facts, passed, failed = json.loads((root / "facts.json").read_text(encoding="utf-8")), 0, 0
     root = root.resolve()
+    if (more := root.with_name(f"{root.name}.json")).is_file():  # facts that the release wrote after its corpus was frozen
+        facts |= json.loads(more.read_text(encoding="utf-8"))
     with tempfile.TemporaryDirectory() as temp:
         for part in parts or PARTS:
             os.chdir(shutil.copytree(root, Path(temp, part)))

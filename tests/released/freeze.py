@@ -140,6 +140,7 @@ def saves_part(plan, facts):
         if "governors" not in game:
             facts["tables"][path.as_posix()] = reading.table_facts(Table.load(path))
         facts["saves"][path.as_posix()] = reading.game_facts(saves.load(path), reading.fuller_morning)
+        facts.setdefault("standings", {})[path.as_posix()] = reading.standings(saves.load(path))
         print(path, path.stat().st_size // 1024, "kB", flush=True)
     facts["articles"] = [f"saves/{name}.article4" for name, game in plan["games"].items() if game.get("article")]
 

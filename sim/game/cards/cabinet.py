@@ -12,6 +12,7 @@ from sim.game.cards.declining import implied_refusals, keep_refusals
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.released_calls import ReleasedCalls
 from sim.game.cards.resolution import resolve_due_answers
+from sim.game.cards.standings import find_last_day_in_office
 from sim.game.cards.subjects import asked_about
 from sim.game.core.clock import next_month
 from sim.game.forecasting.goal_chances import BRANCHES, GoalOdds
@@ -119,12 +120,7 @@ class Cabinet(ReleasedCalls):
 
     def last_day_in_office(self) -> date | None:
         """Return the day on which the player's government fell, or None. Later falls of its successors do not count."""
-        ledger, course = self.ledger, self.game.course
-        if ledger.fallen is None:
-            return None
-        acts = zip(course.entries, course.order_days, strict=True)
-        retired = (day - 1 for act, day in acts if act.get("part") == "retired" and act["state"] == self.state)
-        return date.fromordinal(min([ledger.fallen.day, *(day for day in retired if day > ledger.followed_on)]))
+        return find_last_day_in_office(self.ledger, self.game.course, self.state)
 
     def follow(self) -> Refusal | None:
         """Continue as the successor government."""

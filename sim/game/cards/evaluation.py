@@ -5,6 +5,7 @@ Acting on the cards is in `sim.game.cards.cabinet`.
 
 import math
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from sim.game.cards import dealing, previews
@@ -16,8 +17,9 @@ from sim.game.cards.generic_cards import CHOICE, FoundCard, choice_cards, generi
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.ledger import Ledger, LedgerBuilder, Reached, season_price
 from sim.game.cards.saved_cards import with_saved_cards
+from sim.game.cards.standings import read_recorded_goals
 from sim.game.core.branch import GameBranch, Position
-from sim.game.core.goals import Goal, recorded
+from sim.game.core.goals import Goal
 from sim.game.core.protocols import GameView
 from sim.orders.card_actions import POINT, Act
 from sim.orders.dispatch import OpenDecision, open_decisions
@@ -139,10 +141,7 @@ class Advisers:
         """Return the goals that were decided before the engine judged any, as a save of an earlier version records them."""
         game = self.game
         stored = game.course.before(game.day, game.given_today).ledgers
-        ledger = stored[self.seat_number] if stored else None
-        if ledger is None or not ledger.reached:
-            return ()
-        return tuple(recorded(one.aim, ledger.aims[one.aim], self.state, one.day, one.room >= 0.0) for one in ledger.reached)
+        return read_recorded_goals(stored[self.seat_number], self.state) if stored else ()
 
     def ledger_at(
         self, course: GameBranch, position: Position, months: int, space: StateBuffer, cached: Ledger | None = None
@@ -158,8 +157,10 @@ class Advisers:
         """
         orders, frame = course.orders_before(position[0]) + position[1], course.before(*position)
         stored: Ledger = frame.ledgers[self.seat_number] if frame.ledgers else self.book.opened()
-        if stored.is_recorded and frame.position == position:
-            return stored.copy()
+        if frame.position == position and (stored.is_recorded or frame.origin != "live"):
+            observed = stored.copy()
+            self.book.observe(observed, space)
+            return observed if observed == stored else replace(stored.copy(), is_recorded=True)
         cached = None if cached is None or cached.is_recorded else cached
         is_usable = cached is not None and cached.orders_read <= orders and cached.months_read <= months
         if cached is not None and frame.origin != "live":

@@ -109,7 +109,7 @@ class Ledger:
     """The most card points that it can save up."""
     influence: float = 0.0
     is_recorded: bool = False
-    """Whether those values are not read from the world, but as an earlier version recorded them in a save."""
+    """Whether those values are as a save recorded them, because the installed rules would read others from the world."""
     months_read: int = 0
     orders_read: int = 0
     month: int = 0

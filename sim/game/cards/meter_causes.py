@@ -3,13 +3,11 @@
 from weakref import WeakKeyDictionary
 
 from sim.game.cards.protocols import CabinetView
-from sim.game.core.meters import Cause, Explanation, causes_of_change, explain_meters
+from sim.game.core.meters import UNEXPLAINED, Cause, Explanation, causes_of_change, explain_meters
 from sim.game.core.monthly_samples import Sample
 from sim.orders.meter_readings import Meters
 from sim.vocab.cards import LEVELS
 
-UNEXPLAINED = "unexplained"
-"""The cause of a change from a reading that an earlier version recorded, or whose checkpoint has been dropped."""
 SAME = 1e-6
 
 _explained: WeakKeyDictionary[Sample, dict[str, tuple[Explanation, ...]]] = WeakKeyDictionary()

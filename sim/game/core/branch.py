@@ -15,6 +15,7 @@ import numpy as np
 
 from sim.engine.run import Ruling
 from sim.game.core.monthly_samples import Sample
+from sim.game.core.standings import Standings
 
 RECENT = 24 * 31
 """Days for which a large world state keeps its monthly checkpoints."""
@@ -45,6 +46,8 @@ class Keyframe(NamedTuple):
     ledgers: tuple[Any, ...] = ()
     """The ledger of each player with cards, in player order. They are never modified."""
     origin: Origin = "live"
+    standings: Standings | None = None
+    """The players' results. A checkpoint of version 0.1.0 has none."""
 
     @property
     def position(self) -> Position:

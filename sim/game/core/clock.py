@@ -6,7 +6,6 @@ The interface for screens and orders is in `sim.game.session`.
 from collections.abc import Callable, Iterable
 from datetime import date
 from itertools import islice
-from typing import Any
 
 from sim.engine.day import AT_AN_ERROR, TO_BE_ANSWERED, TO_BE_DRAINED, simulate_until
 from sim.engine.run import Run, drain
@@ -16,6 +15,7 @@ from sim.game.core.failure import Failure, failure_of
 from sim.game.core.monthly_samples import Sample
 from sim.game.core.replay_check import replays
 from sim.game.core.setup import GameStart
+from sim.game.core.standings import Standings
 from sim.orders.meter_readings import read_meters
 from sim.orders.order_log import Desk, Orders
 from sim.scenario.models.name_index import Names
@@ -262,23 +262,30 @@ class GameClock:
         if self.course.is_kept(day, end):
             self.course.keep(self.checkpoint())
 
-    def _frame(self) -> Keyframe:
+    def bare_checkpoint(self) -> Keyframe:
+        """Return a checkpoint of the present position, without ledgers and standings."""
         counts = self.seen_events, self.seen_rulings, self.seen_samples
         return Keyframe(self.day, self.space.content(), *counts, given=self.given_today)
 
     def checkpoint(self) -> Keyframe:
-        """Return a checkpoint of the present position, with its ledgers."""
-        frame = self._frame()
-        return frame._replace(ledgers=self.ledgers_at(self.course, frame))
+        """Return a checkpoint of the present position, with its ledgers and standings."""
+        return self.complete_checkpoint(self.course, self.bare_checkpoint())
 
-    def ledgers_at(self, course: GameBranch, frame: Keyframe) -> tuple[Any, ...]:
-        """Return the ledgers of the players with cards, at the position of `frame` in a branch."""
-        return ()
+    def complete_checkpoint(self, course: GameBranch, frame: Keyframe) -> Keyframe:
+        """Return a checkpoint of a branch with the players' ledgers and standings."""
+        return frame
+
+    @property
+    def saved_standings(self) -> Standings | None:
+        """The standings that a save holds for the present position, or None. They take precedence over the installed rules."""
+        frame = self.course.before(self.day, self.given_today) if self.course.keyframes else None
+        is_here = frame is not None and frame.origin != "live" and frame.position == (self.day, self.given_today)
+        return frame.standings if frame is not None and is_here else None
 
     def _keep_tip(self) -> None:
         """Update the tip of the branch, unless the position is in its past."""
         if not self.is_past:
-            self.course.follow(self.day, self._frame)
+            self.course.follow(self.day, self.bare_checkpoint)
 
     def rewind(self, to: int | date) -> None:
         """Go to the start of an earlier day of this branch, before that day's orders. Nothing is lost.

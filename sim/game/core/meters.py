@@ -25,6 +25,8 @@ Term = tuple[str, str]
 LEAST_CHANCE = 1e-4
 """Stands for a chance of zero, whose logarithm would be infinite."""
 TINY = 1e-9
+UNEXPLAINED = "unexplained"
+"""The cause of a reading that other rules recorded, and of a change from such a reading or from a dropped checkpoint."""
 
 
 class Cause(NamedTuple):

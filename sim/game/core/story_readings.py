@@ -39,7 +39,11 @@ class Indicator(NamedTuple):
 
 def named_ending_of(start: Start, world: World, last_day: date) -> NamedEnding | None:
     """Return the ending of a game that ended on `last_day`, or None if none matches or the game was too short for it."""
-    name = read_out(start, world).ending
+    return describe_ending(start, read_out(start, world).ending, last_day)
+
+
+def describe_ending(start: Start, name: str | None, last_day: date) -> NamedEnding | None:
+    """Return the ending with this id, or None if there is no id or a game that ended on `last_day` was too short for it."""
     if name is None:
         return None
     entry = start.scenario.endings[name]

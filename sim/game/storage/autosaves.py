@@ -13,8 +13,9 @@ from typing import Any
 
 from sim.game.session import Game
 from sim.game.storage.capture import Capture, capture
-from sim.game.storage.save_file import read_header
-from sim.game.storage.saves import ENDING, info, listing, save
+from sim.game.storage.save_file import SaveError, read_header
+from sim.game.storage.save_header import header_from
+from sim.game.storage.saves import ENDING, listing, save
 
 RING = 5
 """How many autosaves of the present game are kept."""
@@ -79,8 +80,10 @@ def named(folder: Path, name: str) -> list[tuple[Path, Header]]:
     """Return the readable saves with this name in a folder, oldest first by save number."""
     found = []
     for path in folder.glob(f"{glob.escape(name)} *{ENDING}"):
-        if info(path).fault is None:
-            found.append((path, read_header(path)))
+        with suppress(SaveError):
+            header = read_header(path)
+            header_from(header, path.name)
+            found.append((path, header))
     return sorted(found, key=lambda one: int(one[1]["number"]))
 
 

@@ -12,6 +12,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 import numpy as np
+from pydantic import BaseModel
 
 from sim import __version__
 from sim.compiler.sources import rules_digest
@@ -19,11 +20,13 @@ from sim.game.cards.saved_cards import with_references
 from sim.game.core.branch import PACKING, GameBranch, Keyframe
 from sim.game.core.monthly_samples import Sample
 from sim.game.core.setup import GameStart
+from sim.game.core.standings import Standings
 from sim.game.session import Game
 from sim.game.storage.contents import REVISION, join_content
 from sim.game.storage.layout_migration import VOCABULARIES, layout_of
 from sim.game.storage.ledger_codec import encode_ledger
 from sim.scenario.models.cards import CardEntry
+from sim.scenario.models.goals import generic_goals_of
 from sim.scenario.models.name_index import SORTS
 from sim.scenario.reader.discovery import shipped
 from sim.world.law import CLAUSE
@@ -98,13 +101,8 @@ class Capture:
             "scenario_digest": begun.scenario_digest if begun else start.digest,
             "start": blocks.add(zlib.compress(start.space.content(), PACKING)) if begun else None,
             "treasuries": dict(begun.treasuries) if begun else {},
-            "cards": {
-                state: {
-                    name: card.model_dump(mode="json", by_alias=True, exclude_unset=True)
-                    for name, card in with_references(used, cards).items()
-                }
-                for state, cards in self.generic_cards.items()
-            },
+            "cards": {state: _dump_entries(with_references(used, cards)) for state, cards in self.generic_cards.items()},
+            "goals": _dump_entries(generic_goals_of(start.scenario)),
             "sample_columns": columns,
             "branches": [self._branch(course, columns, blocks) for course in self.courses],
         }
@@ -139,7 +137,7 @@ def capture(game: Game) -> Capture:
         own.entries, own.events, own.rulings = [*course.entries], [*course.events], [*course.rulings]
         own.samples, own.keyframes = [*course.samples], [*course.keyframes]
         if course.tip.position > own.keyframes[-1].position:
-            own.keyframes.append(course.tip._replace(ledgers=game.ledgers_at(course, course.tip)))
+            own.keyframes.append(game.complete_checkpoint(course, course.tip))
         following = own.after(game.day, game.given_today)
         if course is game.course and following is not None:
             if own.before(game.day, game.given_today).position != (game.day, game.given_today):
@@ -170,6 +168,14 @@ def _shared(own: Sequence[object], parents: Sequence[object]) -> int:
     return next((index for index, (one, other) in pairs if one is not other), min(len(own), len(parents)))
 
 
+def _dump_entries(entries: Mapping[str, BaseModel]) -> dict[str, Any]:
+    return {name: entry.model_dump(mode="json", by_alias=True, exclude_unset=True) for name, entry in entries.items()}
+
+
+def _dump_standings(standings: Standings) -> dict[str, Any]:
+    return {"players": {state: one._asdict() for state, one in standings.players.items()}, "ending": standings.ending}
+
+
 def _sample_row(sample: Sample, columns: list[tuple[str, str, int]]) -> bytes:
     parts = [np.ravel(getattr(sample, group)[name]) for group, name, _ in columns]
     return np.concatenate([[sample.day], *parts], dtype="<f8").tobytes()
@@ -190,4 +196,5 @@ def _checkpoint(frame: Keyframe, before: Keyframe | None, first: Keyframe, block
         "base": blocks.add(frame.since.content) if frame.since is not None else None,
         "ledgers": [encode_ledger(ledger, old) for ledger, old in zip(frame.ledgers, earlier, strict=True)],
         "other_rules": frame.origin == "other rules",
+        "standings": frame.standings and _dump_standings(frame.standings),
     }

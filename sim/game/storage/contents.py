@@ -1,16 +1,18 @@
-"""The content of a format-2 save: a JSON index, followed by the binary blocks that it refers to by number."""
+"""The content of a save since format 2: a JSON index, followed by the binary blocks that it refers to by number."""
 
 import json
 from typing import Annotated, Any, Literal
 
 import numpy as np
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field, FiniteFloat
 
 from sim.game.storage.save_file import encode_json
 
 REVISION = 3
 """The meaning of the stored fields. Raise it, and add a migration, when copying fields by name is not enough."""
 MOST_CHECKPOINTS = 50_000
+MOST_GOALS = 10_000
+"""The most generic goals, and the most goals of one state."""
 
 Count = Annotated[int, Field(ge=0, lt=2**31)]
 
@@ -34,6 +36,21 @@ class StoredTable(Part):
         return np.dtype([(name, f"<{kind}") for name, kind in self.fields])
 
 
+class StoredStanding(Part):
+    """A player's results at a checkpoint (`sim.game.core.standings.Standing`)."""
+
+    score: FiniteFloat
+    goals: dict[str, tuple[FiniteFloat, bool]] = Field(description="by id, each goal's value and whether its condition holds")
+    meters: tuple[FiniteFloat, FiniteFloat, FiniteFloat] | None = Field(description="Threat, Home and Trust")
+
+
+class StoredStandings(Part):
+    """The results at a checkpoint (`sim.game.core.standings.Standings`)."""
+
+    players: dict[str, StoredStanding]
+    ending: str | None
+
+
 class StoredCheckpoint(Part):
     """A checkpoint of a branch."""
 
@@ -46,6 +63,7 @@ class StoredCheckpoint(Part):
     base: Count | None = Field(description="block with a whole world state")
     ledgers: list[dict[str, Any]] = Field(description="for each player with cards, the changes since the checkpoint before")
     other_rules: bool = Field(description="whether the time up to it was simulated under other rules than the header names")
+    standings: StoredStandings | None = Field(None, description="since format 3; none for a checkpoint of version 0.1.0")
 
 
 class StoredBranch(Part):
@@ -73,6 +91,7 @@ class Index(Part):
     start: Count | None = Field(description="block with the compressed world state on the bookmark's day")
     treasuries: dict[str, float] = Field(description="each player's money on the bookmark's day, million USD")
     cards: dict[str, dict[str, Any]] = Field(description="by state, the generic cards that the game has used")
+    goals: dict[str, dict[str, Any]] | None = Field(None, description="the generic goals of the game; since format 3")
     sample_columns: list[tuple[str, str, Count]] = Field(description="group, name and length of each column of the samples")
     branches: list[StoredBranch]
 

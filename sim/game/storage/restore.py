@@ -1,5 +1,6 @@
-"""Rebuild a game from a format-2 save. The past is read, not simulated; only the future uses the installed rules."""
+"""Rebuild a game from a save of format 2 or 3. The past is read, not simulated; only the future uses the installed rules."""
 
+import json
 import zlib
 from dataclasses import replace
 from functools import lru_cache
@@ -9,15 +10,27 @@ from typing import Any
 import numpy as np
 from pydantic import ValidationError
 
+from sim import __version__
 from sim.compiler.sources import rules_digest
 from sim.engine.run import Ruling, Run
 from sim.game.core.bookmarks import Begun
 from sim.game.core.branch import GameBranch, Keyframe, with_changes
 from sim.game.core.monthly_samples import Sample, TerritorialWar
 from sim.game.core.setup import GameStart, Setup
+from sim.game.core.standings import Progress, Standing, Standings
 from sim.game.session import Game
 from sim.game.storage.capture import SAMPLE_GROUPS
-from sim.game.storage.contents import MOST_CHECKPOINTS, REVISION, Index, StoredBranch, StoredCheckpoint, split_content
+from sim.game.storage.contents import (
+    MOST_CHECKPOINTS,
+    MOST_GOALS,
+    REVISION,
+    Index,
+    StoredBranch,
+    StoredCheckpoint,
+    StoredStandings,
+    split_content,
+)
+from sim.game.storage.format2 import derive_standings, load_released_goals
 from sim.game.storage.goal_migration import add_goals
 from sim.game.storage.layout_migration import LayoutMigration
 from sim.game.storage.ledger_codec import decode_ledger
@@ -25,8 +38,11 @@ from sim.game.storage.migration_ad70412 import MigrationAd70412
 from sim.game.storage.migration_before_meters import MigrationBeforeMeters
 from sim.game.storage.save_header import Branch, Header, check_days
 from sim.game.storage.world_validation import WorldValidator
+from sim.orders.meter_readings import Meters
 from sim.scenario.build import Start, build
+from sim.scenario.bytecode.compile_script import compile_script
 from sim.scenario.load import load_text
+from sim.scenario.models.goals import GenericGoal, SavedScenario, generic_goals, goal_slots
 from sim.scenario.reader.text_files import decoded
 from sim.world.buffer import StateBuffer
 
@@ -52,9 +68,14 @@ def restore(header: Header, content: bytes) -> Game:
 
 
 @lru_cache(maxsize=1)
-def _built(text: bytes, name: str, crises: str, uncertain: int) -> Start:
-    """Build a stored scenario once for the saves of one game."""
-    return build(load_text(decoded(text, name), name), crises=crises, uncertain=uncertain)
+def _built(text: bytes, name: str, crises: str, uncertain: int, goals: str, slots: int) -> Start:
+    """Build a stored scenario, with its generic `goals` (JSON) and `slots` for goals, once for the saves of one game."""
+    loaded, stored = load_text(decoded(text, name), name), json.loads(goals)
+    generic = load_released_goals() if stored is None else {id: GenericGoal.model_validate(one) for id, one in stored.items()}
+    if [*generic.items()] != [*generic_goals().items()] or slots > goal_slots(loaded.scenario):
+        scenario = SavedScenario.of(loaded.scenario, generic, slots)
+        loaded = replace(loaded, scenario=scenario, script=compile_script(scenario, loaded.names))
+    return build(loaded, crises=crises, uncertain=uncertain)
 
 
 class _Reader:
@@ -65,7 +86,10 @@ class _Reader:
         if sum(len(branch.checkpoints) for branch in index.branches) > MOST_CHECKPOINTS:
             raise ValueError(f"it has more than {MOST_CHECKPOINTS:,} checkpoints, the limit for a save")
         text = blocks[index.scenario]
-        start = _built(text, header.scenario, header.crises, header.uncertain)
+        slots = next((table.shape[-1] for table in index.layout if table.name == "goals"), 0)
+        if max(slots, len(index.goals or ())) > MOST_GOALS:
+            raise ValueError(f"it has more than {MOST_GOALS:,} goals, the limit for a save")
+        start = _built(text, header.scenario, header.crises, header.uncertain, json.dumps(index.goals), slots)
         self.same_rules = (header.rules, index.scenario_digest, index.revision) == (rules_digest(), start.digest, REVISION)
         self.migration = MIGRATIONS[index.revision](index, start, Run(start, header.seed).space, self.same_rules)
         if self.migration.size > 8 * start.space.drawn.bytes + 2**20:
@@ -117,7 +141,17 @@ class _Reader:
         course.samples = [*parent.samples[: shared["samples"]], *self._samples(stored, course)]
         course.tip = course.keyframes[-1]
         _check_checkpoints(course, self.game.first_day, branch.tip)
+        if self.index.goals is None:
+            self._add_standings(course, shared["checkpoints"])
         return course
+
+    def _add_standings(self, course: GameBranch, first: int) -> None:
+        """Give standings to a branch's own checkpoints, which begin at index `first`, in a save of format 2."""
+        space = self.game.space.fork()
+        for number, frame in enumerate(course.keyframes[first:], first):
+            space.take(frame.unpacked())
+            course.keyframes[number] = frame._replace(standings=derive_standings(self.game, course, frame, space.world))
+        course.tip = course.keyframes[-1]
 
     def _rows(self, table: str, block: int) -> np.ndarray:
         rows = self.migration.rows(table, self.blocks[block])
@@ -146,9 +180,23 @@ class _Reader:
             add_goals(self.game.beginning, space.world, dict(zip(self.game.cabinets, ledgers, strict=True)))
         for cabinet, ledger in zip(self.game.cabinets.values(), ledgers, strict=True):
             self.migration.ledger(ledger, space, cabinet.place)
-        origin = "saved" if self.same_rules and not stored.other_rules else "other rules"
-        counts = stored.events, stored.rulings, stored.samples
-        return Keyframe(stored.day, space.content(), *counts, given=stored.given, ledgers=ledgers, origin=origin)
+        # Cards, prices and scores are Python, which only the version tells apart.
+        is_same = self.same_rules and self.header.version == __version__ and not stored.other_rules
+        return Keyframe(
+            stored.day, space.content(), stored.events, stored.rulings, stored.samples, given=stored.given, ledgers=ledgers,
+            origin="saved" if is_same else "other rules", standings=stored.standings and self._standings(stored.standings),
+        )  # fmt: skip
+
+    def _standings(self, stored: StoredStandings) -> Standings:
+        if stored.players.keys() != {*self.game.seats.people} or stored.ending not in (None, *self.game.scenario.endings):
+            raise ValueError("a checkpoint has the results of other players, or an ending that its scenario lacks")
+        players = {
+            state: Standing(
+                one.score, {id: Progress(*goal) for id, goal in one.goals.items()}, one.meters and Meters(*one.meters)
+            )
+            for state, one in stored.players.items()
+        }
+        return Standings(players, stored.ending)
 
     def _samples(self, stored: StoredBranch, course: GameBranch) -> list[Sample]:
         """Read the monthly samples. A column that the save lacks is computed from the checkpoint of its month."""

@@ -6,6 +6,7 @@ a SHA-256 of all of that. `docs/reference/saves.md` describes header and content
 
 import hashlib
 import json
+import re
 import zlib
 from collections.abc import Iterator
 from pathlib import Path
@@ -13,7 +14,7 @@ from typing import Any, NamedTuple
 
 from sim.utils.atomic_files import write_atomically
 
-FORMAT = 2
+FORMAT = 3
 MAGIC = b"article4 saved game, format "
 LARGEST = 128 * 2**20
 """The most bytes in a file, and in its content once decompressed. The whole real timeline takes 11 MB decompressed."""
@@ -24,6 +25,8 @@ MOST_ORDERS = 5_000_000
 CHECK = 32
 """Bytes of the checksum at the end."""
 CHUNK = 2**20
+PEEK = 4096
+"""The first bytes of a file, which hold the save's number unless its title is very long."""
 _encode = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
 
 
@@ -173,6 +176,16 @@ def read_bytes(path: Path) -> bytes:
 def read_header(path: Path) -> dict[str, Any]:
     """Return the header of a save without decompressing its content. Raises SaveError."""
     return parse(read_bytes(path), path.name).header
+
+
+def peek_number(path: Path) -> int | None:
+    """Return the number at the start of a save's header without verifying the file, or None if it is not found there."""
+    try:
+        with path.open("rb") as file:
+            match = re.search(rb'[{,]"number":(\d{1,20})[,}]', file.read(PEEK))
+    except OSError:
+        return None
+    return int(match[1]) if match else None
 
 
 def read_file(path: Path) -> tuple[dict[str, Any], bytes]:

@@ -1,23 +1,23 @@
 """Save, load, list and verify games.
 
-A save stores the past (chronicle, votes, charts, ledgers and a checkpoint of every month of every branch) and its scenario. It
-opens under later rules with the same past, and depends on no other file. See `docs/reference/saves.md`.
+A save stores the past (chronicle, votes, charts, ledgers and a checkpoint of every month of every branch), its scenario and its
+goals. It opens under later rules with the same past and results, and depends on no other file. See `docs/reference/saves.md`.
 """
 
+import math
 import zlib
 from datetime import date
 from itertools import pairwise
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from sim import __version__
 from sim.game.core.players import PERSON
 from sim.game.session import Game
 from sim.game.storage import format1
 from sim.game.storage.capture import Capture, branch_of, capture, header_of
 from sim.game.storage.replay_loader import beginning_of, laid, lay_branches, remedy
 from sim.game.storage.restore import restore
-from sim.game.storage.save_file import FORMAT, SaveError, parse, read_bytes, read_header, write_save
+from sim.game.storage.save_file import SaveError, parse, peek_number, read_bytes, read_header, write_save
 from sim.game.storage.save_header import LAST_NUMBER, Header, header_from, is_newer
 from sim.scenario.errors import ScenarioError
 from sim.utils.deprecation import moved_attribute
@@ -84,19 +84,16 @@ def load(path: str | Path) -> Game:
     Raises:
         SaveError: If the file is not a save, is damaged, too large, or needs a newer version.
     """
-    return _load(Path(path))[0]
-
-
-def _load(path: Path) -> tuple[Game, Header]:
+    path = Path(path)
     data = read_bytes(path)
     file = parse(data, path.name)
     header = header_from(file.header, path.name)
-    if file.format < FORMAT:
+    if file.format == 1:
         file = parse(format1.converted(file, data, path.parent), path.name)
         header = header_from(file.header, path.name)
     content = file.content()
     try:
-        return restore(header, content), header
+        return restore(header, content)
     except ScenarioError as error:
         raise SaveError(f"the scenario in {path.name} does not load; {_remedy(header)}\n{error}") from None
     except (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError, zlib.error) as error:
@@ -120,14 +117,21 @@ def info(path: Path) -> SaveInfo:
 
 def listing(folder: str | Path) -> list[SaveInfo]:
     """Return the saves in a folder, latest first by number and then by time. Unreadable files come last."""
-    folder = Path(folder)
-    files = sorted(path for path in folder.glob(f"*{ENDING}") if not path.name.startswith("._")) if folder.is_dir() else []
-    return sorted(map(info, files), key=lambda one: (one.fault is None, one.number, one.saved), reverse=True)
+    return sorted(map(info, _list_files(Path(folder))), key=lambda one: (one.fault is None, one.number, one.saved), reverse=True)
+
+
+def _list_files(folder: Path) -> list[Path]:
+    return sorted(path for path in folder.glob(f"*{ENDING}") if not path.name.startswith("._")) if folder.is_dir() else []
 
 
 def next_number(folder: Path) -> int:
     """Return the number for the next save in a folder: one above the highest, up to `LAST_NUMBER`."""
-    return min(LAST_NUMBER, max((one.number for one in listing(folder)), default=0) + 1)
+    claimed = {path: peek_number(path) or math.inf for path in _list_files(folder)}
+    highest = 0
+    for path in sorted(claimed, key=claimed.__getitem__, reverse=True):
+        if claimed[path] > highest:  # only such a file is read whole, because a damaged one must not count
+            highest = max(highest, info(path).number)
+    return min(LAST_NUMBER, highest + 1)
 
 
 class Replayed(NamedTuple):
@@ -154,8 +158,8 @@ def replay(path: str | Path) -> Replayed:
     Raises:
         SaveError: If it cannot be loaded, or if a month played under the installed rules comes out differently.
     """
-    game, header = _load(Path(path))
-    for course in game.courses if header.version == __version__ else ():
+    game = load(path)
+    for course in game.courses:
         for frame in course.keyframes[1:]:
             if frame.origin == "saved" and not game.can_replay(course, frame):
                 raise SaveError(

@@ -1,7 +1,7 @@
 # Generic goals, for states without written goals and for the later years of long games. A state gets one goal of each theme:
 # the first whose `when` holds, among those that it has had least often. `me` is the state, `rival` its opponent in its worst
 # dispute, and `alliance` the organisation in focus. Texts may name `{rival}`.
-# Saves refer to these ids, so never remove or reuse one.
+# A save holds its own copy of these goals, so changes here affect only new games.
 
 nobody-leaves:
   theme: alliance

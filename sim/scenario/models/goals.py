@@ -25,6 +25,20 @@ class GenericGoal(GoalEntry):
     when: Expression | None = Field(None, description="the situation for which it is set")
 
 
+class SavedScenario(Scenario):
+    """A saved game's scenario, with the generic goals and the room for goals that the game began with."""
+
+    generic_goals: dict[str, GenericGoal] = Field(exclude=True)
+    goal_slots: int = Field(exclude=True)
+
+    @classmethod
+    def of(cls, scenario: Scenario, generic_goals: dict[str, GenericGoal], goal_slots: int) -> "SavedScenario":
+        """Add the two to a validated scenario."""
+        return cls.model_construct(
+            scenario.model_fields_set, **vars(scenario), generic_goals=generic_goals, goal_slots=goal_slots
+        )
+
+
 class GoalSource(NamedTuple):
     """A goal with the place where it is written. `state` is "" for a generic goal, and `bookmark` unless it is an aim."""
 
@@ -44,11 +58,21 @@ class GoalSource(NamedTuple):
         return hash_id("/".join(map(str, self.path)))
 
 
+def read_generic_goals(file: Path) -> dict[str, GenericGoal]:
+    """Read a shipped file of generic goals."""
+    written = yaml.load(file.read_text(encoding="utf-8"), LOADER)
+    return {name: GenericGoal.model_validate(entry) for name, entry in written.items()}
+
+
 @cache
 def generic_goals() -> dict[str, GenericGoal]:
-    """Return the generic goals by id, in order of preference."""
-    written = yaml.load(GENERIC_FILE.read_text(encoding="utf-8"), LOADER)
-    return {name: GenericGoal.model_validate(entry) for name, entry in written.items()}
+    """Return the installed generic goals by id, in order of preference."""
+    return read_generic_goals(GENERIC_FILE)
+
+
+def generic_goals_of(scenario: Scenario) -> dict[str, GenericGoal]:
+    """Return the generic goals for games of a scenario: a saved game's own, or else the installed ones."""
+    return scenario.generic_goals if isinstance(scenario, SavedScenario) else generic_goals()
 
 
 def written_goals(scenario: Scenario) -> Iterator[GoalSource]:
@@ -64,7 +88,8 @@ def written_goals(scenario: Scenario) -> Iterator[GoalSource]:
 
 def goals_of(scenario: Scenario) -> list[GoalSource]:
     """Return the written goals, then the generic ones, in the order of the table `goal_definitions`."""
-    return [*written_goals(scenario), *(GoalSource(("goals", name), entry) for name, entry in generic_goals().items())]
+    generic = (GoalSource(("goals", name), entry) for name, entry in generic_goals_of(scenario).items())
+    return [*written_goals(scenario), *generic]
 
 
 def goal_slots(scenario: Scenario) -> int:
@@ -72,4 +97,5 @@ def goal_slots(scenario: Scenario) -> int:
     seats = [len(seat.aims) for mark in scenario.bookmarks.values() for seat in mark.seats.values()]
     written = max([*seats, *(len(state.objectives) for state in scenario.states.values())], default=0)
     themes = len(goals.THEMES) - 1
-    return max(written, themes) + themes * (goals.ROUNDS - 1)
+    needed = max(written, themes) + themes * (goals.ROUNDS - 1)
+    return max(needed, scenario.goal_slots) if isinstance(scenario, SavedScenario) else needed

@@ -11,7 +11,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from sim.game.session import AN_ANSWER, Game
-from sim.game.storage import save_file, saves
+from sim.game.storage import save_file, save_header, saves
+from sim.game.storage.contents import join_content, split_content
 from sim.game.storage.save_file import SaveError
 from sim.orders.order import Order
 
@@ -215,3 +216,40 @@ def test_a_damaged_save_stands_in_the_list_with_its_fault(game, tmp_path):
     assert (good.title, good.fault) == ("good", None)
     assert bad.fault and "not a saved game" in bad.fault
     assert saves.listing(tmp_path / "nowhere") == []
+
+
+def test_the_next_number_needs_only_the_latest_valid_save(whole, tmp_path, monkeypatch):
+    header, content = save_file.unpack(whole, "whole")
+    for number in (1, 7, 3):
+        save_file.write_save(tmp_path / f"{number}.article4", header | {"number": number, "title": ',"number":99,'}, content)
+    (tmp_path / "cut.article4").write_bytes(save_file.pack(header | {"number": 50}, content)[:-1])
+    read, info = [], saves.info
+    monkeypatch.setattr(saves, "info", lambda path: read.append(path.stem) or info(path))
+    assert saves.next_number(tmp_path) == 8 and read == ["cut", "7"]
+    save_file.write_save(tmp_path / "long.article4", header | {"number": 20, "title": "x" * save_file.PEEK}, content)
+    assert saves.next_number(tmp_path) == 21
+
+
+def test_a_development_version_precedes_its_release(monkeypatch):
+    versions = ["0.2.0", "0.3.0.dev0", "0.3.0.dev1", "0.3.0rc1", "0.3.0", "0.3.1", "0.10"]
+    for place, installed in enumerate(versions):
+        monkeypatch.setattr(save_header, "__version__", installed)
+        assert [one for one in (*versions, "9 lives") if save_header.is_newer(one)] == versions[place + 1 :]
+
+
+def test_stored_results_are_shown_and_replay_verifies_them(whole, tmp_path):
+    header, content = save_file.unpack(whole, "whole")
+    index, blocks = split_content(content)
+    standings = index["branches"][-1]["checkpoints"][-1]["standings"]
+    standings["players"]["CEL"] |= {"score": 12.5, "meters": [1, 2, 3]}
+    path = tmp_path / "edited.article4"
+    save_file.write_save(path, header, join_content(index, blocks))
+    game = saves.load(path)
+    assert (game.score("CEL"), game.meters("CEL")) == (12.5, (1, 2, 3))
+    assert [cause.by for cause in game.meter_causes("CEL")] == [1, 2, 3]
+    with pytest.raises(SaveError, match="do not lead to the state saved for 2003-01-01"):
+        saves.replay(path)
+    standings["ending"] = "unknown"
+    save_file.write_save(path, header, join_content(index, blocks))
+    with pytest.raises(SaveError, match="an ending that its scenario lacks"):
+        saves.load(path)
