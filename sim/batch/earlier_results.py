@@ -12,11 +12,12 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
+import polars as pl
 
 from sim.batch import shards
 from sim.batch.agent_records import agent_options
 from sim.batch.assembly import sink_table, write_frame, write_run_metadata, write_summary, years_table
-from sim.batch.data_dictionary import Column
+from sim.batch.data_dictionary import DEALS, Column
 from sim.batch.layout import CARD, EARLIER, FILES, LABELS, REPORT, REQUEST, SCENARIO_COPY, SHARDS, YEARS
 from sim.batch.measures import COLUMN, MeasureSpec
 from sim.batch.metadata_reader import display_names, is_request, read_json
@@ -114,19 +115,27 @@ def set_aside(folder: Path, before: Data) -> Path | None:
     return target
 
 
-def stored_tables(request: Data) -> list[str]:
-    """Return the tables in the shards of a stored request. Format 1 has no deals."""
-    return [name for name in names_of(request["series"]) if name != "deals" or request.get("format", 1) > 1]
+def stored_tables(request: Data, shard: Shard) -> list[str]:
+    """Return the tables in a shard of a stored request. Format 1 has no deals, nor has format 2 before release 0.2.0."""
+    return [name for name in names_of(request["series"]) if name != "deals" or not shard.lacks_table(name)]
+
+
+def no_deals() -> pl.DataFrame:
+    """Return the table `deals` for runs of a version in which states did not bargain."""
+    types = {"seed": pl.UInt64, "faulted": pl.Boolean, "accepted": pl.Boolean, "motion": pl.Int64}
+    by_unit = {"": pl.String, "date": pl.Date}
+    return pl.DataFrame(schema={name: types.get(name) or by_unit.get(one.unit, pl.Float64) for name, one in DEALS.items()})
 
 
 def valid_shards(folders: Iterable[Path], request: Data) -> list[Shard]:
     """Return the undamaged shards of a stored request in some folders, in run order and without overlaps."""
     first_seed, runs = request["seeds"]["first"], request["seeds"]["runs"]
-    marks, tables = released_fingerprints(request), stored_tables(request)
+    marks = released_fingerprints(request)
     valid: list[Shard] = []
     for shard in sorted(shard for folder in folders for shard in shards.find_shards(folder / SHARDS)):
         if (valid[-1].last + 1 if valid else 0) <= shard.first <= shard.last < runs:
             seeds = np.arange(shard.runs, dtype=np.uint64) + np.uint64(first_seed + shard.first)
+            tables = stored_tables(request, valid[0] if valid else shard)
             if any(shard.is_whole(mark, tables, seeds) for mark in marks):
                 valid.append(shard)
     return valid
@@ -154,7 +163,7 @@ def assemble_stored(finished: Sequence[Shard], request: Data, source: Path, targ
     meanings = {measure.column: Column(measure.unit, measure.meaning) for measure in measures}
     findings, go_on = SummaryAccumulator(), threading.Event()
     go_on.set()
-    for name in stored_tables(request):
+    for name in stored_tables(request, finished[0]):
         sink_table(target, name, finished, meanings, findings.take, go_on)
     runs_file = target / "runs.parquet"
     states = [column.removeprefix("member_") for column in column_names(runs_file) if column.startswith("member_")]

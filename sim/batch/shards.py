@@ -44,6 +44,14 @@ class Shard(NamedTuple):
                 return pl.read_parquet(io.BytesIO(archive.read(f"{name}.parquet")))
             return pl.read_ipc_stream(io.BytesIO(archive.read(f"{name}.arrow")))
 
+    def lacks_table(self, name: str) -> bool:
+        """Return whether the shard is a readable archive without a table of this name."""
+        try:
+            with zipfile.ZipFile(self.path) as archive:
+                return all(member.partition(".")[0] != name for member in archive.namelist())
+        except Exception:  # as in `is_whole`, which rejects the shard
+            return False
+
     def sums(self) -> Tally:
         """Read the yearly sums."""
         with zipfile.ZipFile(self.path) as archive, np.load(io.BytesIO(archive.read(SUMS)), allow_pickle=False) as kept:

@@ -9,6 +9,7 @@ from typing import Any
 
 import polars as pl
 
+from sim.batch.earlier_results import no_deals
 from sim.batch.measures import ENDING
 from sim.batch.metadata_reader import read_run_metadata, read_summary
 from sim.batch.parquet import read_table
@@ -65,8 +66,8 @@ class Results:
 
     @cached_property
     def deals(self) -> pl.DataFrame:
-        """One row per offer or deal between states. Raises FileNotFoundError for a result of format 1, which has none."""
-        return self._table("deals")
+        """One row per offer or deal between states. It has no rows if the batch was simulated before states could bargain."""
+        return self._table("deals") if "deals" in self.runs.columns else no_deals()
 
     @cached_property
     def years(self) -> pl.DataFrame:
