@@ -227,7 +227,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("no-territory", "meaning", "a government without territory has a border, town, dispute or land", "remove it"),
     CodeInfo("unknown-flag", "meaning", "there is no such flag", "declare it under `flags` with its first value"),
     CodeInfo("unknown-variable", "meaning", "there is no such variable", "declare it under `variables` with its first value"),
-    CodeInfo("retired-entry", "meaning", "the extended scenario no longer has this event, variable or flag", "remove its uses"),
+    CodeInfo("retired-entry", "meaning", "the extended scenario no longer has this entry", "adapt or remove its uses"),
     CodeInfo("retired-parameter", "meaning", "an earlier release had this parameter; it has no effect now", "remove it"),
     CodeInfo("unknown-parameter", "meaning", "there is no such parameter", "`article4 rules --numbers` lists them"),
     CodeInfo("unknown-function", "meaning", "conditions have no such function", "the reference lists the functions"),

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,7 @@ from sim.scenario.merging.diagnosis import diagnose
 from sim.scenario.merging.extends import (
     Layer,
     ReadContext,
+    Resolved,
     is_inherited,
     read_extension,
     read_text_with_parents,
@@ -29,6 +31,7 @@ from sim.scenario.merging.hidden_events import has_hidden_events
 from sim.scenario.merging.override import overridden
 from sim.scenario.merging.removals import blamed_on_removals
 from sim.scenario.merging.templates import expand_shorthand
+from sim.scenario.merging.vanished_entries import Reader, read_without_vanished
 from sim.scenario.migration.retired import drop_retired_parameters
 from sim.scenario.models.common import Text
 from sim.scenario.models.name_index import Names
@@ -147,9 +150,13 @@ def load_extension(name_or_path: str, file: Path, title: str, overrides: Iterabl
             raise ScenarioError([document.fault("nested-include", (key,), message, "remove the key", at_key=True)])
     name = file.stem if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,63}", file.stem) else "extension"
     defaults = {"format": FORMAT, "id": name, "title": {"en": title}}
-    own = with_files(merge_documents([document]), file.parent)
-    own.data.update(defaults | own.data | {"extends": parent.name})
-    return _sound(_examined(*read_extension(own, parent), None, tuple(overrides)))
+
+    def read_merged(context: ReadContext) -> Resolved:
+        own = with_files(merge_documents([document]), file.parent)
+        own.data.update(defaults | own.data | {"extends": parent.name})
+        return read_extension(own, parent, context)
+
+    return _sound(_examine_mod(*read_merged(ReadContext()), None, tuple(overrides), read_merged))
 
 
 @gc_paused()
@@ -168,7 +175,7 @@ def examine(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = (),
         # A picture or borders that cannot be used leave an error but no document.
         unusable = tuple(fault for layer in layers for fault in layer.written.warnings)
         key = (file, changes, "cards" in written.data, unusable)
-        return made_once(key, documents, lambda: _examined(written, layers, file, changes))
+        return made_once(key, documents, lambda: _examine_mod(written, layers, file, changes, partial(read_with_parents, file)))
     except ScenarioError as error:
         return ExaminedScenario(error.faults)
 
@@ -178,7 +185,7 @@ def examine_text(text: str, name: str = "scenario", overrides: Iterable[str] = (
     """Load a scenario like `load_text`, but return its diagnostics instead of raising them."""
     try:
         written, layers = read_text_with_parents(text, name)
-        return _examined(written, layers, None, tuple(overrides))
+        return _examine_mod(written, layers, None, tuple(overrides), partial(read_text_with_parents, text, name))
     except ScenarioError as error:
         return ExaminedScenario(error.faults)
 
@@ -188,6 +195,15 @@ def _sound(examined: ExaminedScenario) -> LoadedScenario:
     if examined.loaded is None:
         raise ScenarioError(examined.faults)
     return examined.loaded
+
+
+def _examine_mod(
+    written: MergedSource, layers: tuple[Layer, ...], file: Path | None, overrides: tuple[str, ...], read_again: Reader
+) -> ExaminedScenario:
+    """Like `_examined`, but errors that arise because a shipped parent has lost an id become warnings."""
+    examined = _examined(written, layers, file, overrides)
+    repaired = read_without_vanished(read_again, layers) if examined.loaded is None else None
+    return examined if repaired is None else _examined(*repaired, file, overrides)
 
 
 def _examined(

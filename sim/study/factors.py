@@ -6,6 +6,8 @@ from collections.abc import Iterable
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
+from sim.scenario.migration.retired import RETIRED_PARAMETERS
+from sim.utils.deprecation import warn_deprecated
 from sim.world.parameters import PARAMETERS
 
 INTEGER_UNITS = ("count", "persons", "days", "weeks", "months", "day of the month")
@@ -35,14 +37,19 @@ def parse_factors(wanted: Iterable[str]) -> list[Factor]:
     """Parse factor specifications of the form `NAME`, `PATTERN` or `PATTERN=LOW..HIGH`.
 
     `*` matches any characters. The default range is the one that `article4 rules --numbers` lists. If a parameter is named twice,
-    the later range applies. The range of an integer parameter is narrowed to the integers in it.
+    the later range applies. The range of an integer parameter is narrowed to the integers in it. A name may be written as a path
+    (`parameters.NAME`). A retired parameter is left out with a warning.
 
     Raises:
         ValueError: No parameter matches, or a range is malformed or exceeds the listed one.
     """
     found: dict[str, Factor] = {}
+    retired = []
     for text in wanted:
-        pattern, _, span = text.partition("=")
+        pattern, _, span = text.removeprefix("parameters.").partition("=")
+        if pattern in RETIRED_PARAMETERS:
+            retired.append(pattern)
+            continue
         named = [parameter for parameter in PARAMETERS if fnmatchcase(parameter.name, pattern)]
         if not named:
             near = difflib.get_close_matches(pattern, [parameter.name for parameter in PARAMETERS], 3)
@@ -58,6 +65,10 @@ def parse_factors(wanted: Iterable[str]) -> list[Factor]:
                 if low >= high:
                     raise ValueError(f"{parameter.name} takes integers: {span} must include at least two")
             found[parameter.name] = Factor(parameter.name, low, high)
+    if retired and not found:
+        raise ValueError(f"the parameter {retired[0]} is retired and has no effect; article4 rules --numbers lists the others")
+    for name in retired:
+        warn_deprecated(f"The parameter `{name}`", "it has no effect, and is not varied")
     return list(found.values())
 
 

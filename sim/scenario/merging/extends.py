@@ -5,15 +5,16 @@ merge by id, key by key; a time series, text or list is replaced as a whole. Eac
 where a value came from and what it overrode.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
+from sim.scenario.merging.released_keys import has_path, load_released_keys
 from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
-from sim.scenario.merging.retired_entries import stand_in_for_retired, undo_changes_to_retired
+from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
 from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import MAIN_FILE, find_beside, find_shipped, shipped_id, unknown
@@ -28,6 +29,7 @@ from sim.scenario.reader.merged_source import (
     read_scenario,
     read_scenario_text,
 )
+from sim.utils.deprecation import warn_deprecated
 
 MAX_LAYERS = 20
 """Maximum number of files in an `extends` chain, not counting their includes."""
@@ -48,6 +50,8 @@ class Layer(NamedTuple):
 
     written: MergedSource
     cuts: tuple[Cut, ...]
+    shipped_parents: tuple[str, ...] = ()
+    """For a user's file, the shipped scenarios that it extends directly or through other files of the user."""
 
 
 Resolved = tuple[MergedSource, tuple[Layer, ...]]
@@ -60,8 +64,8 @@ class ReadContext:
     Restricting it to some sections (top-level keys) makes reading much faster.
     """
 
-    def __init__(self, is_wanted: Wanted | None = None) -> None:
-        self.is_wanted = is_wanted
+    def __init__(self, is_wanted: Wanted | None = None, repairs: Repairs | None = None) -> None:
+        self.is_wanted, self.repairs = is_wanted, repairs or Repairs()
         self.parents: dict[Path, Resolved] = {}
 
     def written(self, path: Path) -> MergedSource:
@@ -88,14 +92,14 @@ def read_with_parents(path: Path, together: ReadContext | None = None) -> Resolv
     return together.parents[path]
 
 
-def read_text_with_parents(text: str, name: str) -> Resolved:
+def read_text_with_parents(text: str, name: str, together: ReadContext | None = None) -> Resolved:
     """Like `read_with_parents`, for a string, which may extend only shipped scenarios. Raises ScenarioError."""
-    return _resolved(read_scenario_text(text, name), None, (), ReadContext())
+    return _resolved(read_scenario_text(text, name), None, (), together or ReadContext())
 
 
-def read_extension(own: MergedSource, parent: Path) -> Resolved:
+def read_extension(own: MergedSource, parent: Path, together: ReadContext | None = None) -> Resolved:
     """Like `read_with_parents`, for a source that extends the main file `parent` by its name. Raises ScenarioError."""
-    return _resolved(own, parent.with_name(f"extension of {parent.name}"), (), ReadContext())
+    return _resolved(own, parent.with_name(f"extension of {parent.name}"), (), together or ReadContext())
 
 
 def parents_of(path: Path) -> list[dict[str, Any]]:
@@ -145,10 +149,11 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
 
     base: MergedSource | None = None
     layers: tuple[Layer, ...] = ()
-    formats = []
+    formats, shipped = [], []
     for path, name in parents:
         parent, below = _parent(own, path, name, file, way, together)
         layers += below
+        shipped += [id] if (id := shipped_id(_find(name, file))) else below[-1].shipped_parents
         formats.append(parent.data.get("format"))
         if base is None:
             base = inheritable_copy(parent)
@@ -157,6 +162,10 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
         if len(layers) >= MAX_LAYERS:
             raise _too_many_layers(own, path)
     assert base is not None
+    # A shipped scenario must fit its parents as they are.
+    shipped = [] if file is not None and shipped_id(file) else shipped
+    repairs = together.repairs if shipped else Repairs()
+    ignore_entries(own, repairs.left_out)
     taken = [
         path_of(text)
         for key in TAKEN_OUT
@@ -166,8 +175,8 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     ]
     differs = first_difference(base, own, taken, str(base.value(("span", "from"))))
     placeholders = set(base.never)
-    own.warnings += tuple(stand_in_for_retired(base, own, (layer.written for layer in layers)))
-    cuts = _cut(own, base)
+    own.warnings += tuple(stand_in_for_retired(base, own, (layer.written for layer in layers), repairs.retired))
+    cuts = _cut(own, base, layers, shipped, repairs)
     if ("events",) in taken:
         _without_game(base, own)
     elif "record" not in base.data and base.data.get("bookmarks"):
@@ -191,7 +200,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     mark_differences(base, own, differs)
     drop_dependents(base, own, gone)
     _refuse_too_large(own, layers)
-    return base, (*layers, Layer(own, cuts))
+    return base, (*layers, Layer(own, cuts, tuple(shipped)))
 
 
 def _without_game(base: MergedSource, own: MergedSource) -> None:
@@ -289,26 +298,61 @@ def _refuse_too_large(own: MergedSource, layers: tuple[Layer, ...]) -> None:
 # ------------------------------------------------------------------------------------------------------ remove and replace
 
 
-def _cut(own: MergedSource, base: MergedSource) -> tuple[Cut, ...]:
-    """Delete removed and replaced entries from the parents. Raises ScenarioError for each that does not exist."""
+def _cut(
+    own: MergedSource, base: MergedSource, layers: tuple[Layer, ...], shipped: list[str], repairs: Repairs
+) -> tuple[Cut, ...]:
+    """Delete removed and replaced entries from the parents.
+
+    Raises:
+        ScenarioError: For each that does not exist, unless one of the `shipped` parents had it in an earlier release.
+    """
     cuts: list[Cut] = []
+    deleted = [cut for layer in layers if layer.shipped_parents for cut in layer.cuts]
     faults: list[Diagnostic] = []
     parties = _parties(base)
     for key in TAKEN_OUT:
         listed = own.data.get(key)
         for index, text in enumerate(listed if isinstance(listed, list) else ()):
-            if isinstance(text, str):
-                cut = Cut(path_of(text), (key, index))
-                fault = _cut_fault(own, base, cut, text)
-                if fault is None:
-                    cuts.append(cut)
-                    base.drop(cut.path)
-                else:
-                    faults.append(fault)
+            if not isinstance(text, str):
+                continue
+            cut = Cut(_current_path(base, text), (key, index))
+            is_default = cut.path != path_of(text) and not _has(base, cut.path) and _has(base, cut.path[:2])
+            if is_default or (key == "replace" and _is_within(cut.path, repairs.left_out)):
+                continue
+            fault = _cut_fault(own, base, cut, text)
+            if fault is None:
+                cuts.append(cut)
+                base.drop(cut.path)
+            elif _has_vanished(base, cut.path, shipped) and not _is_within(cut.path, [one.path for one in (*deleted, *cuts)]):
+                message = f"there is no {quote(text)} to {key}: the scenario that this one extends no longer has it"
+                own.warnings += (own.fault("retired-entry", cut.by, message, f"delete it from `{key}`", severity="warning"),)
+            else:
+                faults.append(fault)
     if faults:
         raise ScenarioError(faults)
     drop_endings_about(base, own, parties - _parties(base))
     return tuple(cuts)
+
+
+def _current_path(base: MergedSource, text: str) -> KeyPath:
+    """Parse the path of an entry to delete. One of an older format is translated, with a warning."""
+    if _has(base, path_of(text)):
+        return path_of(text)
+    from sim.scenario.migration.old_paths import upgrade_path  # slow to import, and rarely needed
+
+    if (current := upgrade_path(text)) != text:
+        warn_deprecated(f"`{text}`", f"use `{current}`")
+    return path_of(current)
+
+
+def _has_vanished(base: MergedSource, path: KeyPath, shipped: list[str]) -> bool:
+    """Return whether the parents lack a path that one of the `shipped` ones had in an earlier release."""
+    return not _has(base, path) and any(has_path(load_released_keys(parent), path) for parent in shipped)
+
+
+def _is_within(path: KeyPath, entries: Iterable[KeyPath]) -> bool:
+    """Return whether a path is that of one of some entries, or lies below it."""
+    return any(path[: len(entry)] == entry for entry in entries)
 
 
 def _parties(source: MergedSource) -> set[str]:

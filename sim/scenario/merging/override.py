@@ -10,6 +10,7 @@ from typing import Any
 
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_you_mean, quote
 from sim.scenario.migration.old_overrides import OldOverrideError, OldOverrides
+from sim.scenario.migration.old_paths import rename_draft_keys
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.common import first_day_of
 from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
@@ -18,6 +19,7 @@ from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.validation.pydantic_errors import dotted
 from sim.scenario.validation.references import split_pair
+from sim.utils.deprecation import warn_deprecated
 from sim.world.parameters import PARAMETERS
 
 OPTION = "--set"
@@ -26,22 +28,32 @@ FIXED = ("format", "include", "extends", "remove", "replace")
 NULLS = ("", "~", "null", "Null", "NULL")
 
 
-def overridden(written: MergedSource, overrides: Iterable[str]) -> list[Diagnostic]:
-    """Apply `path=value` overrides in order and return their errors. An invalid override changes nothing."""
+def overridden(
+    written: MergedSource, overrides: Iterable[str], applied: list[tuple[str, KeyPath]] | None = None
+) -> list[Diagnostic]:
+    """Apply `path=value` overrides in order and return their errors. An invalid override changes nothing.
+
+    Each override is appended to `applied` with every path that it sets, which for one of an older format may be several.
+    """
     faults: list[Diagnostic] = []
     old_paths = OldOverrides(written)
     for text in overrides:
         try:
             for current in _translate(old_paths, text):
-                _set(written, current)
+                path = _set(written, current)
+                if applied is not None:
+                    applied.append((text, path))
         except ScenarioError as error:
             faults += error.faults
     return faults
 
 
 def _translate(old_paths: OldOverrides, text: str) -> list[str]:
-    """Return the override itself, or its replacements if it has a path of format 1. Raises ScenarioError."""
-    name, _, value = text.partition("=")
+    """Return the override itself, or its replacements if it has a path of an older format. Raises ScenarioError."""
+    name, sign, value = text.partition("=")
+    if (renamed := rename_draft_keys(name)) != name:
+        warn_deprecated(f"`{name}`", f"use `{renamed}`")
+        name, text = renamed, f"{renamed}{sign}{value}"
     if not value.strip() or not name.strip().startswith(("organisations.", "events.")):
         return [text]
     try:
@@ -52,8 +64,8 @@ def _translate(old_paths: OldOverrides, text: str) -> list[str]:
     return [text] if translated is None else translated
 
 
-def _set(written: MergedSource, text: str) -> None:
-    """Apply one override. Raises ScenarioError."""
+def _set(written: MergedSource, text: str) -> KeyPath:
+    """Apply one override and return its path. Raises ScenarioError."""
     name, sign, value = text.partition("=")
     if not sign or not name.strip():
         raise ScenarioError([_fault(text, 0, "bad-override", f"write {OPTION} path=value, not {quote(text)}")])
@@ -65,6 +77,7 @@ def _set(written: MergedSource, text: str) -> None:
     else:
         holder[path[-1]] = document.data
     _replace_origins(written, path, document)
+    return path
 
 
 def _read_value(text: str, value: str) -> Document:

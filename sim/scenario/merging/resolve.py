@@ -5,7 +5,7 @@ This implements `article4 resolve FILE [--why path]`.
 
 import os
 from collections.abc import Iterable, Iterator
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, NamedTuple
 
 import yaml
@@ -14,9 +14,12 @@ from yaml import events
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.merging.extends import Layer, path_of, read_with_parents
 from sim.scenario.merging.templates import expand_shorthand
+from sim.scenario.merging.vanished_entries import read_without_vanished
+from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import OWN_KEYS, MergedSource
+from sim.utils.deprecation import warn_deprecated
 from sim.utils.escaping import for_terminal
 from sim.utils.fast_yaml import DUMPER
 from sim.utils.gc_control import gc_paused
@@ -41,6 +44,8 @@ class Resolved(NamedTuple):
     written: MergedSource
     layers: tuple[Layer, ...]
     overrides: tuple[str, ...]
+    applied: tuple[tuple[str, KeyPath], ...] = ()
+    """Each override with every path that it has set."""
 
     @property
     def data(self) -> dict[str, Any]:
@@ -57,15 +62,18 @@ class Resolved(NamedTuple):
         return self.written.where(path)
 
     def why(self, dotted: str) -> list[ProvenanceStep]:
-        """Return the history of a value, marking the decisive step. Raises ScenarioError if the path never had a value."""
+        """Return the history of a value, marking the decisive step. Raises ScenarioError if the path never had a value.
+
+        A path of an older format stands for the value that now holds its setting.
+        """
         from sim.scenario.models.introspection import SCENARIO
 
-        path = path_of(dotted)
+        path = self._find_path(dotted)
+        if path[0] == "parameters" and path[-1] in RETIRED_PARAMETERS:
+            return [ProvenanceStep("nowhere", "this parameter is retired and has no effect")]
         steps = [step for layer in self.layers for step in _steps(layer, path)]
-        for override in self.overrides:
-            set_path = path_of(override.partition("=")[0])
-            if set_path == path[: len(set_path)] or path == set_path[: len(path)]:
-                steps.append(ProvenanceStep(f"--set {override}", "set", self.written.value(path)))
+        overrides = (text for text, set_path in self.applied if set_path[: len(path)] == path[: len(set_path)])
+        steps += [ProvenanceStep(f"--set {text}", "set", self.written.value(path)) for text in dict.fromkeys(overrides)]
         if not steps and self.written.value(path[:-1]) is not None and (default := SCENARIO.default_at(path)) is not None:
             return [ProvenanceStep("nowhere", "not set, so the default applies:", default, True)]
         if not steps:
@@ -74,6 +82,25 @@ class Resolved(NamedTuple):
         if gone and steps[-1].what != "removed":
             steps[-1] = steps[-1]._replace(stands=True)
         return steps
+
+    def _find_path(self, dotted: str) -> KeyPath:
+        """Parse a path, with list indices as numbers. One of an older format is translated, with a warning."""
+        from sim.scenario.migration.old_paths import upgrade_path  # deferred: it imports the schema
+        from sim.scenario.models.introspection import SCENARIO
+
+        current = upgrade_path(dotted)
+        path: KeyPath = ()
+        for part in path_of(current):
+            path = (*path, int(part) if str(part).isdecimal() and isinstance(self.written.value(path), list) else part)
+        if current == dotted:
+            return path
+        # The setting may be part of a wider value, such as a vote that is written as one word.
+        while len(path) > 3 and self.written.value(path) is None and self.written.value(path[:3]) is not None:
+            if isinstance(self.written.value(path[:-1]), dict) and SCENARIO.default_at(path) is not None:
+                break
+            path = path[:-1]
+        warn_deprecated(f"`{dotted}`", f"use `{'.'.join(map(str, path))}`")
+        return path
 
     def _never(self, path: KeyPath, dotted: str) -> Diagnostic:
         """Return the error for a path that no layer defines."""
@@ -167,23 +194,26 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     Raises:
         ScenarioError: With every error from reading, merging and overriding.
     """
-    written, layers = read_with_parents(find(name_or_path))
+    file = find(name_or_path)
+    written, layers = read_with_parents(file)
+    written, layers = read_without_vanished(partial(read_with_parents, file), layers) or (written, layers)
     given = tuple(overrides)
     faults = expand_shorthand(written)
     faults += [fault for layer in layers for fault in layer.written.warnings if fault.severity == "error"]
+    applied: list[tuple[str, KeyPath]] = []
     if given:
         from sim.scenario.merging.override import (
             overridden,  # deferred: importing the schema takes longer than reading a scenario
         )
 
-        faults += overridden(written, given)
+        faults += overridden(written, given, applied)
     if faults:
         raise ScenarioError(faults)
     if any(layer.cuts for layer in layers) and len(layers) > 1 and written.data.get("bookmarks"):
         from sim.scenario.merging.diagnosis import diagnose  # deferred, as above
 
         diagnose(written, layers[-1].written)  # drops the inherited cards and goals that name something removed
-    return Resolved(written, layers, given)
+    return Resolved(written, layers, given, tuple(applied))
 
 
 def _steps(layer: Layer, path: KeyPath) -> Iterator[ProvenanceStep]:

@@ -1,10 +1,12 @@
 """Keep a scenario working when it names an event, variable or flag that the scenario it extends no longer has.
 
-The parent lists such entries under `retired`. Each one that the extending file names gets a placeholder and a warning.
+The parent lists such entries under `retired`; for a shipped parent, `vanished_entries` also finds them. Each one that the
+extending file names gets a placeholder and a warning.
 """
 
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, quote
@@ -24,20 +26,47 @@ NOT_NAMES = (*PROSE, "retired", "include", "extends", "id")
 _WORD = re.compile(r"[A-Za-z][A-Za-z0-9_-]*")
 
 
-def stand_in_for_retired(base: MergedSource, own: MergedSource, parents: Iterable[MergedSource]) -> list[Diagnostic]:
+@dataclass
+class Repairs:
+    """How to read a mod whose shipped parents have lost some ids.
+
+    Attributes:
+        retired: The section of each id that needs a placeholder.
+        left_out: The reason for each of the mod's entries that is ignored, by path.
+    """
+
+    retired: dict[str, str] = field(default_factory=dict)
+    left_out: dict[KeyPath, str] = field(default_factory=dict)
+
+
+def ignore_entries(own: MergedSource, left_out: dict[KeyPath, str]) -> None:
+    """Delete some entries from a mod's file, and add a warning for each."""
+    for path, reason in left_out.items():
+        if own.value(path) is not None:
+            message = f"{quote('.'.join(map(str, path)))} is ignored: {reason}"
+            hint = "adapt or remove it; `article4 resolve PARENT` shows the present ids"
+            own.warnings += (own.fault("retired-entry", path, message, hint, at_key=True, severity="warning"),)
+            own.drop(path)
+
+
+def stand_in_for_retired(
+    base: MergedSource, own: MergedSource, parents: Iterable[MergedSource], more: dict[str, str]
+) -> list[Diagnostic]:
     """Add a placeholder to the inherited data for each retired entry that the extending file names.
 
     Args:
         base: The inherited data, which is changed in place.
         own: The extending file.
         parents: Every file that it extends, directly or not.
+        more: The section of each further retired entry, by name.
 
     Returns:
         One warning for each placeholder, at the first use of its name.
     """
-    retired = {name: section for parent in parents for section, name in _listed(parent) if base.value((section, name)) is None}
+    listed = more | {name: section for parent in parents for section, name in _listed(parent)}
+    retired = {name: section for name, section in listed.items() if base.value((section, name)) is None}
     warnings = []
-    for path, name in _words(own.data, ()) if retired else ():
+    for path, name in list_words(own.data, ()) if retired else ():
         section = retired.pop(name, None)
         if section is None or _is_defined_anew(own, section, name):
             continue
@@ -79,15 +108,15 @@ def _is_defined_anew(own: MergedSource, section: str, name: str) -> bool:
     return "like" in entry or (any(key in entry for key in TRIGGERS) and ("do" in entry or "crisis" in entry))
 
 
-def _words(node: Any, path: KeyPath) -> Iterator[tuple[KeyPath, str]]:
+def list_words(node: Any, path: KeyPath) -> Iterator[tuple[KeyPath, str]]:
     """Yield every key, and every word of a value that is not display text, with its path."""
     if isinstance(node, dict):
         for key, value in node.items():
             if key not in NOT_NAMES:
                 yield (*path, key), str(key)
-                yield from _words(value, (*path, key))
+                yield from list_words(value, (*path, key))
     elif isinstance(node, list):
         for index, value in enumerate(node):
-            yield from _words(value, (*path, index))
+            yield from list_words(value, (*path, index))
     elif isinstance(node, str):
         yield from ((path, word) for word in _WORD.findall(node))

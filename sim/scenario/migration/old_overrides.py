@@ -4,10 +4,11 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
-from sim.scenario.migration.format1_law import OLD_KEYS, full, written
+from sim.scenario.migration.format1_law import full, written
 from sim.scenario.migration.format1_schema import charter_errors
+from sim.scenario.migration.old_paths import split_charter_path
 from sim.scenario.migration.rewriting import Files
-from sim.scenario.migration.upgrade_law import CHANGES, MOVED, changed, flow, is_old, old_law, settings_of
+from sim.scenario.migration.upgrade_law import MOVED, changed, flow, is_old, old_law, settings_of
 from sim.scenario.migration.upgrade_paths import in_words, laid
 from sim.scenario.reader.document import Document
 from sim.scenario.reader.merged_source import MergedSource
@@ -36,7 +37,7 @@ class OldOverrides:
         Raises:
             OldOverrideError: The key or the value was not valid in format 1.
         """
-        head, keys = _split(name.strip().split("."))
+        head, keys = split_charter_path(name.strip().split("."))
         holder = self.scenario.value(tuple(int(part) if part.isdecimal() else part for part in head[:-1]))
         if not head or not isinstance(holder, dict) or not isinstance(given := laid({}, keys, value) if keys else value, dict):
             return None
@@ -69,15 +70,3 @@ class OldOverrides:
         advice = f"use {' and '.join(f'`{text}`' for text in texts)}" if texts else f"it changes nothing here; see `{successor}`"
         warn_deprecated(f"`{name.strip()}`", advice)
         return texts
-
-
-def _split(parts: list[str]) -> tuple[list[str], list[str]]:
-    """Split a path into that of a charter or an amendment's `set`, and the keys below; the first is empty for other paths."""
-    if parts[0] == "organisations" and parts[2:3] == ["charter"]:
-        return parts[:3], parts[3:]
-    for index, part in enumerate(parts[:-1]):
-        if parts[0] == "events" and index > 2 and part in CHANGES:
-            rest = parts[index + 1 :]
-            if rest[0] == "set" or rest[0] in OLD_KEYS:
-                return [*parts[: index + 1], "set"], rest[1:] if rest[0] == "set" else rest
-    return [], []

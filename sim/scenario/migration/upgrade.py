@@ -9,10 +9,11 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.scenario.errors import ScenarioError
+from sim.scenario.migration.old_paths import rename_draft_key
 from sim.scenario.migration.rewriting import Edit, Files, with_edits
 from sim.scenario.migration.upgrade_law import check_charters, law_by_cases, old_law
 from sim.scenario.migration.upgrade_paths import overrides, paths_by_cases
-from sim.scenario.reader.document import Document, FileDocument, KeyPath
+from sim.scenario.reader.document import Document, FileDocument
 from sim.scenario.reader.formats import FORMAT, NEWEST_FORMAT
 from sim.scenario.reader.strict_yaml import read_text, with_whole_letters
 from sim.utils.text_layout import with_unix_line_ends
@@ -28,14 +29,6 @@ class MigrationStep(NamedTuple):
 
 DRAFT = 0
 """The format of files from before the first release, which declare none."""
-DRAFT_KEYS: tuple[tuple[KeyPath, str], ...] = (
-    (("map", "lon0"), "longitude"),
-    (("map", "lat0"), "latitude"),
-    (("organisations", "*", "charter", "council", "*", "minimum_present"), "quorum"),
-    (("events", "*", "do", "*", "observe"), "observer"),
-    (("events", "*", "crisis", "territory"), "treaty_territory"),
-)
-"""Draft keys and their current names; `*` matches any key or index."""
 
 
 def upgrade_texts(
@@ -103,20 +96,12 @@ def _from_drafts(files: Files) -> Iterable[tuple[Path, Edit]]:
     yield from _say_format(files, 1)
     for file, document in files.documents.items():
         for path, place in document.key_places.items():
-            if name := _present_name(path):
+            if name := rename_draft_key(path):
                 yield file, files.edit(file, place, str(path[-1]), name)
         for begin, override in overrides(files.texts[file]):
             *way, last = override.partition("=")[0].split(".")
-            if name := _present_name((*way, last)):
+            if name := rename_draft_key((*way, last)):
                 yield file, Edit(begin + len(".".join((*way, ""))), last, name)
-
-
-def _present_name(path: KeyPath) -> str | None:
-    """Return the current name of the last key in a draft's path, or None if it is unchanged."""
-    for pattern, name in DRAFT_KEYS:
-        if len(path) == len(pattern) and all(part in ("*", found) for part, found in zip(pattern, path, strict=True)):
-            return name
-    return None
 
 
 def _law_by_cases(files: Files) -> Iterable[tuple[Path, Edit]]:

@@ -1,6 +1,6 @@
 """Check routes, supply lines, budgets, governments without territory, forced choices, endings and indicators."""
 
-from sim.scenario.errors import did_you_mean
+from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.endings import MOST_INDICATORS
 from sim.scenario.validation.context import ValidationContext
@@ -64,7 +64,7 @@ def check_choices(review: ValidationContext) -> None:
             )
         elif option not in choice.options:
             hint = did_you_mean(option, choice.options) or f"one of {', '.join(choice.options)}"
-            review.error("unknown-name", ("choices", event), f"the choice has no option {option}", hint)
+            review.error("unknown-name", ("choices", event), f"the choice has no option {quote(option)}", hint)
 
 
 def check_indicators(review: ValidationContext) -> None:
