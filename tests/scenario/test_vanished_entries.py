@@ -24,7 +24,7 @@ CARD = (
     "bookmark: first-quarter, seats: [VAL], place: capital, speaker: {office: minister}, title: T, text: T, stake: T, "
     f"leave: {{says: So., home: -3}}, answers: {ANSWERS}"
 )
-GOAL = "title: G, day: 2000-12-01, won: So., lost: So."
+GOAL = "title: G, day: 2000-12-01, won: So., lost: So., condition: base_open(foyle-airfield)"
 AIMS = "bookmarks.first-quarter.seats.VAL.aims"
 MODS = [
     ("new-boots", "remove: [cards.new-boots]"),
@@ -52,7 +52,7 @@ MODS = [
     ("foyle-airfield", f"events: {{x: {{when: base_open(foyle-airfield), {NEWS}}}, y: {{after: x, {NEWS}}}}}"),
     (
         "foyle-airfield",
-        f"bookmarks: {{first-quarter: {{seats: {{COS: {{line: L, aims: {{x: {{{GOAL}, condition: base_open(foyle-airfield)}}}}}}}}}}}}",
+        f"bookmarks: {{first-quarter: {{seats: {{COS: {{line: L, aims: {{x: {{{GOAL}}}}}}}}}}}}}",
     ),
 ]
 

@@ -192,3 +192,27 @@ def test_released_results_compare_and_show_only_what_they_stored():
     assert lab.Results(first).summary["names"]["states"]["ARM"] == "ARM"
     assert lab.Results(second).summary["names"]["states"]["ARM"] == "Armenia"
     assert "Crises brought before a council" in lab.Results(first)._repr_html_()
+
+
+def test_partitions_from_before_the_table_of_deals_merge():
+    """Development versions of 0.2.0 wrote format 2 without that table."""
+    shutil.copytree(RELEASED / "7c13c6b" / "results" / "partitions", "out")
+    for path in Path("out").glob("*/.shards/*.zip"):
+        with zipfile.ZipFile(path) as old:
+            members, mark = {name: old.read(name) for name in old.namelist() if name != "deals.arrow"}, old.comment
+        runs = pl.read_ipc_stream(members["runs.arrow"]).drop("deals", "lost_deals")
+        members["runs.arrow"] = runs.write_ipc_stream(None).getvalue()
+        with zipfile.ZipFile(path, "w") as new:
+            new.comment = mark
+            for name, content in members.items():
+                new.writestr(name, content)
+    assert run("merge out --quiet") == 0
+    results = lab.Results("out")
+    assert len(results.runs) == 6 and results.deals.is_empty()
+    assert results.deals.schema == lab.Results(RELEASED / "7c13c6b" / "results" / "batch").deals.schema
+
+
+def test_a_lost_table_of_deals_is_not_taken_for_an_empty_one():
+    shutil.copytree(RELEASED / "7c13c6b" / "results" / "batch", "out", ignore=shutil.ignore_patterns("deals.parquet"))
+    with pytest.raises(FileNotFoundError):
+        _ = lab.Results("out").deals
