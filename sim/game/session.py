@@ -164,7 +164,7 @@ class Game(GameReadings):
         if cabinet is not None:
             found = (*cabinet.recorded_goals(), *found)
         if self.is_out(state):
-            found = forfeit_goals(found, cabinet and cabinet.last_day_in_office(), self.today)
+            found = forfeit_goals(found, None if cabinet is None else cabinet.last_day_in_office(), self.today)
         return found if saved is None else tuple(map(saved.restore_goal, found))
 
     def score(self, state: str) -> float:

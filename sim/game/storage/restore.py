@@ -184,10 +184,12 @@ class _Reader:
         is_same = self.same_rules and self.header.version == __version__ and not stored.other_rules
         return Keyframe(
             stored.day, space.content(), stored.events, stored.rulings, stored.samples, given=stored.given, ledgers=ledgers,
-            origin="saved" if is_same else "other rules", standings=stored.standings and self._standings(stored.standings),
+            origin="saved" if is_same else "other rules", standings=self._standings(stored.standings),
         )  # fmt: skip
 
-    def _standings(self, stored: StoredStandings) -> Standings:
+    def _standings(self, stored: StoredStandings | None) -> Standings | None:
+        if stored is None:
+            return None
         if stored.players.keys() != {*self.game.seats.people} or stored.ending not in (None, *self.game.scenario.endings):
             raise ValueError("a checkpoint has the results of other players, or an ending that its scenario lacks")
         players = {
