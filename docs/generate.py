@@ -26,6 +26,9 @@ MARKER = re.compile(r"^<!-- generated: .*", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()([^)#:\s]+)(?=(?:#[^)]*)?\))")
 """The path of a relative link."""
 HOME = "README.md"
+NAMESAKES = {"sim.agents.View", "sim.hindcast.questions.Question", "sim.engine.replay.replay", "sim.order_log.replay"}
+"""Released names that are not the public name of the same spelling."""
+OWN = ("self", "cls")
 WIDTH = 100
 """A longer signature gets one line per argument."""
 
@@ -107,18 +110,36 @@ def as_markdown(text: str) -> str:
 
 
 def python_api() -> Iterator[str]:
-    """Yield the signature and docstring of every exported name, and of the agents that a model returns."""
-    from sim import lab, model
-    from sim.mesa import agents
+    """Yield an index of the public names, the signature and docstring of each, and the other paths that releases offered."""
+    from sim._public import PUBLIC, RELEASED, names_of
 
-    views = ("State", "Organisation", "Seat", "Relation", "Charter", "Procedure")
-    seen = set()
-    for module, names in ((model, model.__all__), (agents, views), (lab, lab.__all__)):
-        yield f"## {module.__name__}\n"
-        for name in names:
-            if name not in seen:
-                seen.add(name)
-                yield from describe(name, getattr(module, name))
+    yield table(("Import from", "Names"), ((f"[`{path}`](#{path.replace('.', '')})", quoted(names_of(path))) for path in PUBLIC))
+    homes: dict[str, list[tuple[Any, str]]] = {}
+    for path in PUBLIC:
+        yield f"## {path}\n"
+        if path == "sim.viz":  # importing it takes seconds, and the text would depend on the installed Mesa
+            yield f"{quoted(names_of(path))}: as Mesa and Solara document them. Needs the extra `viz`.\n"
+            continue
+        for name in names_of(path):
+            value = getattr(importlib.import_module(path), name)
+            if not any(value is other for other, _ in homes.get(name, ())):
+                yield from describe(name, value)
+            homes.setdefault(name, []).append((value, path))
+    yield "## Other paths of earlier releases\n"
+    yield "These keep working, some with a [warning](deprecations.md). Prefer the short path where there is one.\n"
+    rows = []
+    for path, names in sorted(RELEASED.items()):
+        by_home: dict[str, list[str]] = {}
+        for name in names.split():  # by name, because importing an old path would use up its one warning
+            has_short_path = name in homes and f"{path}.{name}" not in NAMESAKES
+            by_home.setdefault(f"`{homes[name][0][1]}`" if has_short_path else "", []).append(name)
+        rows += [(f"`{path}`", quoted(own) or "The module", home) for home, own in (by_home or {"": []}).items()]
+    yield table(("Path", "Names", "Short path"), rows)
+
+
+def quoted(names: Iterable[str]) -> str:
+    """Return names as a list of code spans."""
+    return ", ".join(f"`{name}`" for name in names)
 
 
 def describe(name: str, value: Any) -> Iterator[str]:
@@ -146,6 +167,7 @@ def describe(name: str, value: Any) -> Iterator[str]:
         if attributes:
             yield table(("Attribute", "Meaning"), attributes)
         for key, member in members.items():
+            member = member.__func__ if isinstance(member, classmethod | staticmethod) else member
             if inspect.isfunction(member) and member.__doc__ and (key == "__init__" or not key.startswith("_")):
                 yield definition(name if key == "__init__" else f"{name}.{key}", member)
 
@@ -161,7 +183,7 @@ def definition(name: str, function: Callable[..., Any]) -> str:
         return f"{one.arg}{annotation}{f' = {ast.unparse(default)}' if default else ''}"
 
     defaults = [None] * (len(positional) - len(given.defaults)) + given.defaults
-    arguments = [argument(one, default) for one, default in zip(positional, defaults, strict=True) if one.arg != "self"]
+    arguments = [argument(one, default) for one, default in zip(positional, defaults, strict=True) if one.arg not in OWN]
     arguments += [f"*{argument(given.vararg)}"] if given.vararg else ["*"] if given.kwonlyargs else []
     arguments += map(argument, given.kwonlyargs, given.kw_defaults)
     arguments += [f"**{argument(given.kwarg)}"] if given.kwarg else []
@@ -179,7 +201,9 @@ def spelling(annotation: ast.expr) -> str:
 
 
 def assignment_of(name: str, value: Any) -> str:
-    """Return the statement that defines a type alias or a constant."""
+    """Return the statement that defines a type alias or a constant, with its value if that is a few words."""
+    if isinstance(value, str) or (isinstance(value, tuple) and len(value) < 20 and all(isinstance(one, str) for one in value)):
+        return f"{name} = {value!r}"
     modules = [
         module for key, module in sorted(sys.modules.items()) if key.startswith("sim.") and vars(module).get(name) is value
     ]
@@ -187,7 +211,8 @@ def assignment_of(name: str, value: Any) -> str:
         ast.unparse(node)
         for module in modules
         for node in ast.parse(inspect.getsource(module)).body
-        if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == name
+        if isinstance(node, ast.Assign | ast.AnnAssign)
+        and any(isinstance(one, ast.Name) and one.id == name and isinstance(one.ctx, ast.Store) for one in ast.walk(node))
     )
 
 

@@ -11,4 +11,4 @@ __all__ = [
 
 MEMBER_STATUSES = tuple(kinds.SEAT_STATUSES[status] for status in kinds.IN)
 
-warn_deprecated("`sim.agents`", "use `sim.mesa.agents`")
+warn_deprecated("`sim.agents`", "use `sim.model`")

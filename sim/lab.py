@@ -42,6 +42,7 @@ from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.study import forecast as forecasts
+from sim.utils.input_warnings import InputWarning
 
 World = str | os.PathLike[str]
 """A scenario id, or the path of a scenario folder or file."""
@@ -407,6 +408,6 @@ def _path(path: World | None) -> Path | None:
 
 
 __all__ = [
-    "AgentError", "AllianceModel", "BatchError", "Comparison", "OrderRefused", "RecordError", "Results", "ScenarioError", "Swept",
-    "batch", "compare", "forecast", "hindcast", "merge", "pack", "report", "run", "sweep", "unpack",
+    "AgentError", "AllianceModel", "BatchError", "Comparison", "InputWarning", "OrderRefused", "RecordError", "Results",
+    "ScenarioError", "Swept", "batch", "compare", "forecast", "hindcast", "merge", "pack", "report", "run", "sweep", "unpack",
 ]  # fmt: skip

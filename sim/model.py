@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from sim.mesa.agents import Organisation, State
+from sim.mesa.agents import Charter, Organisation, Procedure, Relation, Seat, State
 from sim.mesa.decisions import Decision
 from sim.mesa.model import (
     AllianceModel,
@@ -18,10 +18,13 @@ from sim.mesa.model import (
 from sim.mesa.news import CouncilRuling, Offer
 from sim.utils.deprecation import moved_attribute
 from sim.utils.user_code import AgentError
+from sim.vocab.kinds import CRISIS_KINDS, DECISION_KINDS, EVENT_KINDS, MATTERS
+from sim.world.parameters import PARAMETERS
 
 __all__ = [
     "AgentError", "AllianceModel", "CouncilRuling", "Crisis", "Decision", "Event", "Motion", "Offer", "OpenDecision",
-    "OrderRefused", "Organisation", "Policy", "Refusal", "State", "start_of",
+    "OrderRefused", "Organisation", "Policy", "Refusal", "State", "start_of", "Charter", "Procedure", "Relation", "Seat",
+    "CRISIS_KINDS", "DECISION_KINDS", "EVENT_KINDS", "MATTERS", "PARAMETERS",
 ]  # fmt: skip
 
 

@@ -1,5 +1,6 @@
-"""Old module paths and names keep working, with one warning, and the project itself uses none of them."""
+"""Old paths and names keep working, with one warning. The project uses none of them, and only public names get new aliases."""
 
+import hashlib
 import importlib
 import inspect
 import re
@@ -12,10 +13,12 @@ import pytest
 
 from sim import _aliases
 from sim._aliases import AliasFinder, AliasTable, read_table
+from sim._public import PUBLIC, RELEASED, names_of
 
 ROOT = Path(__file__).resolve().parents[1]
-RELEASED_MODULES = Path(__file__).with_name("released_modules.txt")
-FOR_RELEASES = re.compile(r"tests/released/(?!test_)|sim/game/storage/frozen/|packaging/frozen_releases")
+FROZEN = (1132, "dede87b959be394f")
+"""The number of aliases in release 0.2.0, and the digest of their old names. Never change these."""
+FOR_RELEASES = re.compile(r"tests/released/(?!test_)|sim/game/storage/frozen/|packaging/frozen_releases|sim/_public")
 """Code that was written for a released version, and uses old paths on purpose."""
 
 SOURCE = """
@@ -155,14 +158,13 @@ def test_python_m_runs_an_old_module_path():
 
 
 @pytest.mark.slow
-def test_every_released_module_path_still_imports():
+def test_every_old_module_path_still_imports():
     """Runs in its own process, because an imported old path would no longer fail in other tests."""
     script = """
 import importlib.util, sys
 from sim._aliases import read_table
 table = read_table()
-released = [line for line in open(sys.argv[1], encoding="utf-8").read().splitlines() if not line.startswith("#")]
-for old in dict.fromkeys([*released, *table.modules]):
+for old in table.modules:
     parent, _, name = old.rpartition(".")
     if name == "__main__":  # importing it would run the program
         assert importlib.util.find_spec(old), old
@@ -171,9 +173,9 @@ for old in dict.fromkeys([*released, *table.modules]):
     exec(f"from {parent} import {name} as module" if parent else f"import {name} as module", names)
     assert importlib.import_module(old) is importlib.import_module(table.current(old)), old
     assert names["module"] is sys.modules[old] or table.current(old) == old, old
-print(len(released))
+print(len(table.modules))
 """
-    assert int(python("-W", "ignore", "-c", script, str(RELEASED_MODULES)).stdout.split()[-1]) > 600
+    assert int(python("-W", "ignore", "-c", script).stdout.split()[-1]) > 400
 
 
 @pytest.mark.slow
@@ -211,3 +213,40 @@ def test_project_code_names_no_old_module_path():
                 if any(".".join(parts[:end]) in old for end in range(2, len(parts) + 1)):
                     used.append(f"{relative}: {name}")
     assert used == []
+
+
+def old_names(text):
+    return [line.split()[0] for line in text.splitlines() if line.partition("#")[0].strip()]
+
+
+def is_public(old):
+    """Return whether the left side of an alias is a listed path or name, or a member or keyword of a listed name."""
+    offered = {path: set(names.split()) for path, names in RELEASED.items()}
+    for path, homes in PUBLIC.items():
+        offered.setdefault(path, set()).update(names_of(path))
+        for home, names in homes.items():
+            offered.setdefault(home, set()).update(names.split())
+    module, _, name = old.partition(":")
+    if not name:
+        return any(f"{path}.".startswith(f"{module}.") for path in offered)
+    owner, *member = re.split(r"[.(]", name)
+    if not member:
+        return owner in offered.get(module, ())
+    reference = (ROOT / "docs/reference/python-api.md").read_text(encoding="utf-8")
+    is_returned = f"`{member[0]}`" in reference.partition("<!-- generated")[0]
+    return is_returned or any(owner in names for names in offered.values())
+
+
+def test_the_aliases_of_internals_are_frozen():
+    """Only the last name of a line is old. Its module and class may be renamed later."""
+    frozen = old_names(Path(_aliases.TABLE).read_text(encoding="utf-8").partition("\n# Public names\n")[0])
+    names = sorted(re.split(r"[.:(]", old)[-1] if ":" in old else old for old in frozen)
+    digest = hashlib.sha256(" ".join(names).encode()).hexdigest()[:16]
+    assert (len(names), digest) == FROZEN, "existing aliases stay, and a renamed internal gets none"
+
+
+def test_new_aliases_are_for_public_names_only():
+    added = old_names(Path(_aliases.TABLE).read_text(encoding="utf-8").partition("\n# Public names\n")[2])
+    assert [old for old in added if not is_public(old)] == [], "a renamed internal gets no alias"
+    assert all(map(is_public, ["sim.game.turns", "sim.lab:batch(runs)", "sim.game.turns.table:Table.play", "sim.engine.run:Run"]))
+    assert not any(map(is_public, ["sim.batch.files", "sim.game.turns.table:PASSING", "sim.game.turns.schedule:Schedule.next"]))

@@ -180,7 +180,7 @@ def test_mesa_attributes_private_names_and_subclasses_stay_assignable(model):
 def test_old_imports_warn_in_a_plain_script():
     lines = ["import sim.agents", "from sim.model import seed_of", "from sim.order_log import Orders, replay"]
     done = subprocess.run([sys.executable, "-c", "\n".join(lines)], capture_output=True, text=True, check=True)
-    for new in ("sim.mesa.agents", "sim.mesa.model.seed_of", "sim.orders.order_log.Orders", "sim.engine.replay.replay"):
+    for new in ("sim.model", "sim.mesa.model.seed_of", "sim.orders.order_log.Orders", "sim.engine.replay.replay"):
         assert done.stderr.count(f"use `{new}`") == 1
 
 

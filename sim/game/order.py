@@ -5,4 +5,4 @@ from sim.utils.deprecation import warn_deprecated
 
 __all__ = ["Order"]
 
-warn_deprecated("`sim.game.order`", "import `Order` from `sim.game.session`")
+warn_deprecated("`sim.game.order`", "import `Order` from `sim.game`")

@@ -17,8 +17,7 @@ from mesa.agent import AgentSet
 from mesa.experimental.continuous_space import ContinuousSpace
 
 __all__ = [
-    "Agent", "AgentSet", "ContinuousSpace", "DataCollector", "Model", "clock_of", "count_ids_weakly", "drop_mesa_scenario",
-    "keywords_in", "next_scheduled", "restart_clock", "set_clock", "space_with",
+    "Agent", "AgentSet", "DataCollector", "Model", "clock_of", "count_ids_weakly", "next_scheduled", "restart_clock", "set_clock",
 ]  # fmt: skip
 
 FAR = 10**9

@@ -132,7 +132,12 @@ def fuller_python(also=()):
     found = {name: one for name, one in python(also).items() if name in also or ":" not in name}
     if also:
         return found
-    for name, keys in DOCUMENTED.items():
+    documented = dict(DOCUMENTED)
+    with contextlib.suppress(ImportError):  # releases after 0.2.0 list their public names; those of `sim.viz` are Mesa's
+        from sim._public import PUBLIC, names_of
+
+        documented |= {path: names_of(path) for path in PUBLIC if path != "sim.viz"}
+    for name, keys in documented.items():
         module = importlib.import_module(name)
         for key in keys or module.__all__:
             found[f"{name}:{key}"] = {"tier": "documented", **described(getattr(module, key))}
