@@ -122,9 +122,10 @@ def test_solaras_reset_keeps_the_scenario_and_the_parameters():
     given = {"scenario": "tutorial", "rng": 3, "vote_habit": 0.25}
     model = AllianceModel(**given)
     keywords = _build_model_init_kwargs(model, given, add_scenario_when_empty=True, require_model_accepts_scenario=True)
-    for again in (AllianceModel(**keywords), AllianceModel(Scenario(**given))):
+    for again in (AllianceModel(**keywords), AllianceModel(Scenario(**given), rng=3)):
         assert (again.digest(), again.vote_habit) == (model.digest(), 0.25)
     assert AllianceModel(Scenario(), seed=3).seed_used == 3
+    assert len({AllianceModel(Scenario(**given)).seed_used for _ in range(2)}) == 1
 
 
 def test_the_space_renderer_finds_each_state_at_its_capital(start):

@@ -6,6 +6,7 @@ at import time and have no importable name, so they are found again through thei
 
 import io
 import pickle
+import zlib
 from typing import Any
 
 import numpy as np
@@ -17,10 +18,15 @@ from sim.world.parameters import SETTING
 
 
 def pickle_parts(parts: object, layout: BufferLayout) -> bytes:
-    """Return a pickle of objects that refer to a scenario, its static data and world states of one `layout`."""
+    """Return a compressed pickle of objects that refer to a scenario, its static data and world states of one `layout`."""
     file = io.BytesIO()
     _GamePickler(file, layout).dump(parts)
-    return file.getvalue()
+    return zlib.compress(file.getvalue(), 1)  # the tables are mostly zeros
+
+
+def unpickle_parts(content: bytes) -> Any:
+    """Return the objects of `pickle_parts`."""
+    return pickle.loads(zlib.decompress(content))
 
 
 class _GamePickler(pickle.Pickler):

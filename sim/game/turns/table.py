@@ -1,6 +1,5 @@
 """A game as a sequence of questions, for benchmarks and programs. The window asks the same ones (`schedule`)."""
 
-import pickle
 from collections.abc import Callable, Collection, Iterable
 from copy import copy
 from functools import partial
@@ -16,7 +15,7 @@ from sim.game.storage import saves
 from sim.game.turns import descriptions, fight_descriptions, moves
 from sim.game.turns.bargains import initiatives
 from sim.game.turns.copies import copy_of, parts_of
-from sim.game.turns.pickling import pickle_parts
+from sim.game.turns.pickling import pickle_parts, unpickle_parts
 from sim.game.turns.questions import (
     CARD,
     DECISION,
@@ -183,7 +182,7 @@ class Table:
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         """Rebuild the game and its schedule."""
-        parts, ask, memory = pickle.loads(state["game"])
+        parts, ask, memory = unpickle_parts(state["game"])
         game = parts.assemble()
         vars(self).update(state, game=game, schedule=Schedule(game, ask))
         self._set_memory(memory)
