@@ -13,7 +13,7 @@ from sim.game.turns.questions import PASS, IllegalMove, Move, Question
 from sim.game.turns.table import Table
 from sim.seats.session import SeatSession
 
-CHANCES = {"rewind": 0.03, "switch": 0.01, "reload": 0.03, "clone": 0.02, "read": 0.08, "initiative": 0.12, "pass": 0.15}
+CHANCES = {"rewind": 0.03, "switch": 0.02, "reload": 0.03, "clone": 0.02, "read": 0.08, "initiative": 0.12, "pass": 0.15}
 """The probability of each deviation from answering a question."""
 EAGER = ("yes", "force", "call", "rapid_reaction_force", "peacekeeping")
 """Endings of the ids of moves that bring allied troops into fights, which uniform choices would seldom do."""

@@ -30,7 +30,7 @@ from sim.game.turns.copies import copy_of
 from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
 from sim.game.turns.table import Table
 from sim.gui import app
-from sim.gui.screens.flow import dialogs, game_screen
+from sim.gui.screens.flow import dialogs, game_screen, scenario_loader
 from sim.gui.screens.flow.tutorial_steps import STATE
 from sim.gui.screens.inspectors import registry
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen, settle_forecasts
@@ -76,7 +76,7 @@ replay tutorial.article4
 article tutorial.article4
 shot tutorial --panel menu --size 800x600 --text
 seat tutorial --jsonl --as {STATE} --bookmark first-quarter
-bench judgement --suite small --against autopilot --quiet
+bench autopilot --suite small --against autopilot --quiet
 play tutorial.article4
 """
 SEAT_REQUESTS = b'{"do": "start"}\n{"do": "look", "initiatives": true}\n{"do": "law"}\n{"do": "play", "move": "pass"}\n'
@@ -177,6 +177,7 @@ def play_moves(table: Table) -> None:
 
 def draw_screens() -> None:
     """Render whatever else `article4 shot` can show."""
+    scenario_loader.shipped = lambda: ("tutorial",)  # reading all scenarios for their list takes seconds, and simulates nothing
     for name in sorted({*PLACES, *CARDS} - USED["opened"]):
         day = None if name in CARDS and name != "operations" else DAY_OF_A_FIGHT
         render_screen(ScreenshotRequest("tutorial", 1, day, STATE, name, (800, 600))).close()

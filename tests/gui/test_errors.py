@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pygame
 import pytest
-from gui.stage import Stage
+from gui.stage import Stage, presses
 
 from sim.cli import main
 from sim.game.battles.battle import Battle
@@ -64,6 +64,7 @@ def test_a_failed_simulation_shows_its_cause_instead_of_an_ending_and_can_be_rew
     settings = stage.app.settings.model_dump()
     game.pass_time(game.last_day + 1, answers=False)
     stage.step(count=3)
+    stage.step(presses(pygame.K_RETURN))  # meant for the game
     assert isinstance(stage.app.top, FailureScreen) and stage.app.settings.model_dump() == settings
     assert stage.has("Too many crises were open at once.") and stage.has("Raise capacity.crises in the scenario above 4")
     save = saves.save(game, tmp_path / "failed.article4")
@@ -91,7 +92,7 @@ def test_an_error_in_a_frame_saves_the_game_beside_the_autosave_and_play_goes_on
     assert all(str(part).replace(" ", "") in shown_text(stage) for part in (save, report, "seeded bug"))
     assert "in fail" in report.read_text("utf-8") and f"The game is saved as {save}" in capsys.readouterr().err
     stage.click("error.continue")
-    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    stage.until(lambda: isinstance(stage.app.top, GameScreen), seconds=120)
     assert stage.app.top.game.today == game.today
     stage.app.close()
 

@@ -20,7 +20,7 @@ STEPS = int(os.environ.get("RANDOM_PLAY_STEPS", "150"))
 
 
 def test_random_play_with_several_seats_breaks_nothing(tmp_path):
-    done, everything = Counter(), {*CHANCES, *(f"question {kind}" for kind in KINDS), "command:withdraw"}
+    done, everything = Counter(), {*CHANCES, *(f"question {kind}" for kind in KINDS), "category fight"}
     for start, wanted in (
         (("tutorial", ["VAL", "BRE", "COS"], "first-quarter"), everything - {"question card"}),  # it has no dated card
         (("real-timeline", ["KAZ", "RUS"], "bloody-january"), everything),

@@ -22,6 +22,8 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 WIDTH, TEXT_SIZE, GAP, BUTTON_HEIGHT = 760.0, 15.0, 12.0, 42.0
 FRAME_WIDTH, FRAME_HEIGHT = 40.0, 80.0
 """What a dialog's title and margins add to its content."""
+DEAF_SECONDS = 1.0
+"""How long a new notice ignores input, so that a key that was meant for the game does not dismiss it unread."""
 LONGEST_ERROR = 300
 """The characters of an error that are shown. The report has all of it."""
 
@@ -34,8 +36,10 @@ class Choice(NamedTuple):
     icon: str
 
 
-def draw_notice(ui: Ui, id: str, title: str, paragraphs: Sequence[str], choices: Sequence[Choice]) -> str:
+def draw_notice(ui: Ui, id: str, title: str, paragraphs: Sequence[str], choices: Sequence[Choice], is_new: bool) -> str:
     """Draw a notice that fills the screen. Return the id of the choice that was made, or "". The first is the default."""
+    if is_new:
+        ui.deaf_until = ui.instant + DEAF_SECONDS
     draw_night(ui)
     heights = [ui.paragraph_height(WIDTH - FRAME_WIDTH, text, TEXT_SIZE) + GAP for text in paragraphs]
     chosen = ""
@@ -57,6 +61,7 @@ class FailureScreen:
 
     def __init__(self, app: App, game: Game, failure: Failure) -> None:
         self.app, self.game, self.failure = app, game, failure
+        self.is_new = True
         self.earlier = max(date.fromordinal(game.first_day), date.fromordinal(failure.day.toordinal() - 1).replace(day=1))
         """The last first of a month before the failure."""
 
@@ -75,7 +80,8 @@ class FailureScreen:
             Choice("rewind", translate("Go back to {day}", day=format_day(self.earlier)), "git-branch"),
             Choice("menu", translate("Main menu"), "home"),
         )
-        chosen = draw_notice(ui, "failure", translate("The simulation failed"), paragraphs, choices)
+        chosen = draw_notice(ui, "failure", translate("The simulation failed"), paragraphs, choices, self.is_new)
+        self.is_new = False
         if chosen == "rewind":
             self.game.rewind(self.earlier)
             self.app.pop()
@@ -89,6 +95,7 @@ class ErrorScreen:
 
     def __init__(self, app: App, recovery: Recovery) -> None:
         self.app, self.recovery = app, recovery
+        self.is_new = True
 
     def close(self) -> None:
         """Do nothing, because the screen holds no resources."""
@@ -112,7 +119,8 @@ class ErrorScreen:
         choices = [Choice("menu", translate("Main menu"), "home"), Choice("quit", translate("Quit the game"), "log-out")]
         if save is not None:
             choices.insert(0, Choice("continue", translate("Continue"), "play"))
-        chosen = draw_notice(ui, "error", translate("Unexpected error"), self.paragraphs(), choices)
+        chosen = draw_notice(ui, "error", translate("Unexpected error"), self.paragraphs(), choices, self.is_new)
+        self.is_new = False
         if chosen == "quit":
             app.leave()
         elif chosen:
