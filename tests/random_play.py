@@ -64,6 +64,13 @@ class RandomPlayer:
             else:
                 self.move(question)
 
+    def play_until(self, kind: str, most: int) -> None:
+        """Take steps until a question of some kind is open, but at most `most`."""
+        for _ in range(most):
+            if self.table.question is not None and self.table.question.kind == kind:
+                return
+            self.play(1)
+
     def verify(self) -> None:
         """Check that the orders of every branch lead to its checkpoints."""
         assert saves.replay(self.table.save(self.path, number=1)).digest == self.table.game.digest()

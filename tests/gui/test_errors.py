@@ -10,6 +10,7 @@ from gui.stage import Stage, presses
 from sim.cli import main
 from sim.game.battles.battle import Battle
 from sim.game.storage import saves
+from sim.game.turns.questions import FIGHT, Turn
 from sim.game.turns.table import Table
 from sim.gui import recovery
 from sim.gui.app import LEAST_LAYOUT
@@ -23,6 +24,7 @@ from sim.gui.screens.flow.tutorial import begin
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen
 
 TESTS = Path(__file__).parents[1]
+WITHDRAWAL = TESTS / "game" / "turns" / "withdrawal-0.2.0.article4"
 SIZE = (1000, 620)
 TINY = [(80, 600), (900, 80), (1, 1)]
 
@@ -117,7 +119,7 @@ def test_an_error_in_a_thread_is_reported_instead_of_being_waited_for(monkeypatc
 
 
 def test_an_error_in_the_evaluation_of_a_fight_is_not_waited_for(monkeypatch):
-    stage = stage_with(saves.load(TESTS / "game" / "turns" / "withdrawal-0.2.0.article4"))
+    stage = stage_with(saves.load(WITHDRAWAL))
     screen = stage.app.top
     monkeypatch.setattr(Battle, "outlook", fail)
     screen.operations.close()
@@ -125,6 +127,31 @@ def test_an_error_in_the_evaluation_of_a_fight_is_not_waited_for(monkeypatch):
     screen.operations.front.weighing.first.exception()
     with pytest.raises(KeyError, match="seeded bug"):
         screen.operations.tend(waits=False)
+    stage.app.close()
+
+
+def test_an_ally_that_has_withdrawn_is_not_shown_the_fight():
+    stage = stage_with(saves.load(WITHDRAWAL))
+    view = stage.app.top.view
+    for seat in ("NIC", "SIB"):
+        view.schedule.close(Turn(seat, FIGHT, 22))
+    view.take_seat("CUB")
+    view.open("operations", 22)
+    stage.step(count=2)
+    assert (view.panel, view.fight_waits) == ("", False)
+    stage.app.close()
+
+
+def test_the_same_order_for_two_units_has_two_buttons():
+    stage = stage_with(saves.load(WITHDRAWAL), (1000, 4000))
+    view = stage.app.top.view
+    view.take_seat("NIC")
+    actions = view.actions("NIC")
+    guards = [action for action in actions if action.order.option == "guard"]
+    stage.ui.memory["actions.tab"] = len({action.group for action in actions}) - 1
+    view.open("actions")
+    stage.step(count=2)
+    assert len({target.id for target in stage.ui.targets if ".command.guard." in target.id}) == len(guards) > 1
     stage.app.close()
 
 

@@ -14,13 +14,14 @@ from gui.test_monkey import random_events
 from random_play import RandomPlayer, random_table
 
 from sim.game.storage import saves
+from sim.game.turns.questions import CARD, DECISION, FIGHT, VOTE
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.scenario.reader.discovery import shipped
 
 SEED = int(os.environ.get("RANDOM_PLAY_SEED", "1"))
 FRAMES = int(os.environ.get("RANDOM_PLAY_FRAMES", "400"))
 ROUNDS = 8
-"""Random input seldom gets far in a game, so between its rounds a program plays on."""
+"""Random input seldom gets far in a game, so between its rounds a program plays on to a question of a random kind."""
 AWAY = 25
 """The frames after which input that has left the game's screen is brought back."""
 SIDES = (1, 80, 320, 530, 600, 800, 1024, 1280, 1920)
@@ -66,7 +67,8 @@ def test_random_input_breaks_no_screen_of_any_scenario(scenario, tmp_path, monke
             if thread.name == "loading":
                 thread.join()
         player.table.refresh()
-        player.play(6)
+        player.play(2)
+        player.play_until(chance.choice((FIGHT, FIGHT, VOTE, DECISION, CARD)), 25)
     stage.app.close()
     player.verify()
     assert all(save.fault is None for save in saves.listing(tmp_path / "saves"))

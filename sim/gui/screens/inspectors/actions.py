@@ -89,6 +89,8 @@ def action_rows(ui: Ui, view: View, found: list[Action], flow: Flow, id: str) ->
     for action in found:
         o = action.order
         key = f"{id}.{o.kind}.{o.option}.{o.whom or ''}.{o.subject}.{o.organisation or ''}"
+        if o.kind == "command":  # its value names the unit and the location
+            key += f".{o.value:g}"
         action_row(ui, view, action, flow.take(42, 4), key)
 
 
