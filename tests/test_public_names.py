@@ -15,6 +15,8 @@ from sim._public import PUBLIC, RELEASED, names_of
 
 ROOT = Path(__file__).resolve().parents[1]
 CORPORA = ROOT / "tests" / "released"
+CHECKER = ("check.py", "freeze.py", "reading.py", "surface.py")
+"""These run on every release. The other programs beside them only test this one."""
 LAZY = [path for path, homes in PUBLIC.items() if path not in homes]
 SHORT = {f"{path}.{name}" for path in PUBLIC for name in names_of(path)} | PUBLIC.keys()
 LISTED = SHORT | RELEASED.keys() | {f"{path}.{name}" for path, names in RELEASED.items() for name in names.split()}
@@ -33,9 +35,8 @@ def imports_in(source):
 def test_every_name_that_a_release_offered_is_listed():
     surfaces = [json.loads(path.read_text(encoding="utf-8"))["python"] for path in CORPORA.glob("*/surface.json")]
     offered = {name.replace(":", ".") for surface in surfaces for name in surface if ":" in name}
-    for program in CORPORA.rglob("*.py"):
-        if not program.name.startswith("test_"):
-            offered |= imports_in(program.read_text(encoding="utf-8"))
+    for program in (*CORPORA.glob("*/**/*.py"), *(CORPORA / name for name in CHECKER)):
+        offered |= imports_in(program.read_text(encoding="utf-8"))
     assert len(surfaces) >= 3 and len(offered) > 200
     assert sorted(name for name in offered - LISTED if not name.startswith("sim._public")) == []
 

@@ -45,7 +45,8 @@ def keywords_in(scenario: object) -> dict[str, Any] | None:
     """Return the values that are set in one of Mesa's own `Scenario` objects (3.5 and later), or None for anything else."""
     if not any(base.__name__ == "Scenario" and base.__module__.startswith("mesa.") for base in type(scenario).__mro__):
         return None
-    return {name: value for name, value in vars(scenario).items() if value is not None}
+    values = vars(scenario) | {"rng": getattr(scenario, "rng", None)}  # Mesa 4 keeps it in a slot
+    return {name: value for name, value in values.items() if value is not None}
 
 
 def drop_mesa_scenario(model: Any) -> None:

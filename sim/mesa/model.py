@@ -120,7 +120,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         """
         if (keywords := keywords_in(scenario)) is not None:
             scenario, own_rng = keywords.pop("scenario", "real-timeline"), keywords.pop("rng", None)
-            rng, parameters = own_rng if rng is None else rng, keywords | parameters
+            rng, parameters = own_rng if rng is None and "seed" not in parameters else rng, keywords | parameters
         seed = parameters.pop("seed", None)  # not in the signature, or `mesa.batch_run` would rename its column `rng`
         if seed is not None and rng is not None:
             raise ValueError("give the seed as `rng` or as `seed`, not both")
