@@ -20,7 +20,7 @@ def xlsx(**sheets):
     """Return a minimal workbook with the given rows."""
     main, links = "http://schemas.openxmlformats.org/spreadsheetml/2006/main", "http://schemas.openxmlformats.org/officeDocument"
     buffer = io.BytesIO()
-    with zipfile.ZipFile(buffer, "w") as archive:
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
         listed = "".join(f'<sheet name="{name}" sheetId="{n}" r:id="r{n}"/>' for n, name in enumerate(sheets, 1))
         archive.writestr(
             "xl/workbook.xml",
@@ -192,9 +192,10 @@ def test_formulas_that_mean_no_value_stay_missing(read):
     assert [row.cells["population"] for row in table] == ["#N/A", "", "3"] and table.notes == []
 
 
-def test_a_sheet_whose_compressed_data_is_damaged_is_refused(read):
-    content = bytearray(ods(ODS_ERROR))
-    content[content.index(b"content.xml") + len("content.xml")] = 0xFF
+@pytest.mark.parametrize("sheet", [b"content.xml", b"xl/worksheets/s1.xml"])
+def test_a_sheet_whose_compressed_data_is_damaged_is_refused(sheet, read):
+    content = bytearray(ods(ODS_ERROR) if sheet == b"content.xml" else xlsx(S=[["population"], [3]]))
+    content[content.index(sheet) + len(sheet)] = 0xFF
     with pytest.raises(TableError, match="damaged"):
         read(bytes(content))
 
