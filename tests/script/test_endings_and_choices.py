@@ -136,7 +136,7 @@ def test_check_reports_an_ending_that_can_never_hold(tmp_path, capsys, ending, c
         (ARMY.replace("budgets:\n", "budgets:\n  own: {name: Own, payer: UNI}\n"), "UNI already holds", "combine"),
         (ARMY + "events: {go: {at: 2001-01-01, do: [{garrison: {id: nort, payer: BIG}}]}}\n", 'no garrison "nort"', "north"),
         ("disputes: {line: {between: [UNI, BIG]}}\n", "UNI is a government without territory", "territory: false"),
-        (FORK + "choices: {fork: clos}\n", "no option clos", "close"),
+        (FORK + "choices: {fork: clos}\n", 'no option "clos"', "close"),
         (FORK.replace("recorded: stay", "recorded: go"), "not an option", "stay, close, never"),
         (ENDINGS + "expect: {often: {share: ending(close), at_least: 0.1}}\n", 'there is no ending "close"', "closed"),
         (ENDINGS.replace("flag(shut)", "ending(other)"), "cannot refer to an ending", "reorder"),

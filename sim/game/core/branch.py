@@ -26,8 +26,11 @@ PACKING = 1
 
 Position = tuple[int, int]
 """A point in a branch: the day, and how many of that day's orders have been given."""
-Origin = Literal["live", "saved", "other rules"]
-"""Where the stretch of time that ends in a checkpoint was simulated: in this process, before saving, or under other rules."""
+Origin = Literal["live", "saved", "other version", "other rules"]
+"""Where the stretch of time that ends in a checkpoint was simulated: in this process, before saving, or under other rules.
+
+Another version with the same compiled rules may still differ in its prices and scores, which are Python.
+"""
 
 
 class Keyframe(NamedTuple):

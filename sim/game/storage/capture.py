@@ -196,5 +196,6 @@ def _checkpoint(frame: Keyframe, before: Keyframe | None, first: Keyframe, block
         "base": blocks.add(frame.since.content) if frame.since is not None else None,
         "ledgers": [encode_ledger(ledger, old) for ledger, old in zip(frame.ledgers, earlier, strict=True)],
         "other_rules": frame.origin == "other rules",
+        "other_version": frame.origin == "other version",
         "standings": frame.standings and _dump_standings(frame.standings),
     }

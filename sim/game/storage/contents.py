@@ -63,6 +63,7 @@ class StoredCheckpoint(Part):
     base: Count | None = Field(description="block with a whole world state")
     ledgers: list[dict[str, Any]] = Field(description="for each player with cards, the changes since the checkpoint before")
     other_rules: bool = Field(description="whether the time up to it was simulated under other rules than the header names")
+    other_version: bool = Field(False, description="whether it was simulated under those rules by another version")
     standings: StoredStandings | None = Field(None, description="since format 3; none for a checkpoint of version 0.1.0")
 
 

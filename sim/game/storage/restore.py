@@ -14,7 +14,7 @@ from sim import __version__
 from sim.compiler.sources import rules_digest
 from sim.engine.run import Ruling, Run
 from sim.game.core.bookmarks import Begun
-from sim.game.core.branch import GameBranch, Keyframe, with_changes
+from sim.game.core.branch import GameBranch, Keyframe, Origin, with_changes
 from sim.game.core.monthly_samples import Sample, TerritorialWar
 from sim.game.core.setup import GameStart, Setup
 from sim.game.core.standings import Progress, Standing, Standings
@@ -180,12 +180,15 @@ class _Reader:
             add_goals(self.game.beginning, space.world, dict(zip(self.game.cabinets, ledgers, strict=True)))
         for cabinet, ledger in zip(self.game.cabinets.values(), ledgers, strict=True):
             self.migration.ledger(ledger, space, cabinet.place)
-        # Cards, prices and scores are Python, which only the version tells apart.
-        is_same = self.same_rules and self.header.version == __version__ and not stored.other_rules
         return Keyframe(
             stored.day, space.content(), stored.events, stored.rulings, stored.samples, given=stored.given, ledgers=ledgers,
-            origin="saved" if is_same else "other rules", standings=self._standings(stored.standings),
+            origin=self._origin(stored), standings=self._standings(stored.standings),
         )  # fmt: skip
+
+    def _origin(self, stored: StoredCheckpoint) -> Origin:
+        if stored.other_rules or not self.same_rules:
+            return "other rules"
+        return "other version" if stored.other_version or self.header.version != __version__ else "saved"
 
     def _standings(self, stored: StoredStandings | None) -> Standings | None:
         if stored is None:

@@ -249,6 +249,9 @@ def test_stored_results_are_shown_and_replay_verifies_them(whole, tmp_path):
     assert [cause.by for cause in game.meter_causes("CEL")] == [1, 2, 3]
     with pytest.raises(SaveError, match="do not lead to the state saved for 2003-01-01"):
         saves.replay(path)
+    save_file.write_save(path, header | {"version": "0.2.9"}, join_content(index, blocks))
+    again = saves.replay(saves.save(saves.load(path), path))  # another version may have had another formula
+    assert again.differing_days == 31 and again.game.score("CEL") == 12.5
     standings["ending"] = "unknown"
     save_file.write_save(path, header, join_content(index, blocks))
     with pytest.raises(SaveError, match="an ending that its scenario lacks"):
