@@ -22,9 +22,11 @@ from sim.world import parameters  # noqa: F401  # states the layout of the setti
 if TYPE_CHECKING:
     from sim.compiler.program import Program
 
-ABOUT_SECONDS = 30
-"""Approximate time of a full compilation on an ordinary two-core machine; shown in `NOTICE`."""
-NOTICE = f"the rules were edited since they were compiled: compiling what is new (all of them take about {ABOUT_SECONDS} s)"
+ABOUT_SECONDS = 150
+"""Approximate CPU time of a full compilation. A test compares it with the measurement on the manual's page on performance."""
+NOTICE = (
+    f"the rules were edited since they were compiled: compiling what is new (all of them take about {ABOUT_SECONDS} CPU seconds)"
+)
 FEW = 8
 """With at most this many uncompiled phases of the day, one process is faster than starting workers."""
 MOST_PARTS = 4

@@ -1,21 +1,15 @@
-"""What bargaining costs in a batch, and what it does in games.
+"""What bargaining does in games.
 
-    python tests/bench/bench_deals.py batch [--runs N]
-    python tests/bench/bench_deals.py games [--seeds N] [BOOKMARK:STATE[:WORLD] ...]
+    python tests/bench/bench_deals.py [--seeds N] [BOOKMARK:STATE[:WORLD] ...]
 
-`batch` times the same seeds with and without deals, interleaved in one process. `games` plays each start by the baseline
-`judgement` and counts the seat's decisions about the alliance. A vote is contested if its chance is between 10 % and
-90 %. It can be moved if one affordable offer changes that chance by 15 points in either direction and is likely to be accepted.
+It plays each start by the baseline `judgement` and counts the seat's decisions about the alliance. A vote is contested if
+its chance is between 10 % and 90 %. It can be moved if one affordable offer changes that chance by 15 points in either direction
+and is likely to be accepted.
 """
 
 import argparse
-import time
 from collections import Counter
 
-import numpy as np
-
-from sim.batch.worker import LocalWorker
-from sim.game.core.setup import start_of
 from sim.game.session import Game
 from sim.game.turns.baselines import judgement
 from sim.game.turns.table import Table
@@ -25,26 +19,6 @@ STARTS = (
     "bloody-january:KAZ",
 )  # fmt: skip
 ALLIANCE = ("vote", "deal", "keep", "appeal", "contribute", "consent", "renew", "membership")
-ROUNDS = 5
-
-
-def batch(runs: int) -> None:
-    """Print the CPU time of a run with and without deals, and how deals change the council's answers."""
-    workers = {
-        name: LocalWorker(start_of("real-timeline", (f"parameters.bargaining={value}",), "scripted", False))
-        for name, value in (("without", 0), ("with", 1))
-    }
-    seeds, times, results = np.arange(1, runs + 1, dtype=np.uint64), {name: [] for name in workers}, {}
-    for _ in range(ROUNDS + 1):
-        for name, worker in workers.items():
-            began = time.process_time()
-            results[name] = worker.live(seeds)
-            times[name].append(time.process_time() - began)
-    for name, lived in results.items():
-        years, per_run = lived.years, {field: lived.runs[field].mean() for field in ("offers", "deals", "promises_broken")}
-        per_run |= {field: years[field].sum(axis=1).mean() for field in ("appeals", "granted_aid", "granted_force", "refused")}
-        print(f"{name}: {1000 * min(times[name]) / runs:.2f} ms a run;", ", ".join(f"{k} {v:.2f}" for k, v in per_run.items()))
-    print(f"ratio {min(times['with']) / min(times['without']):.2f}")
 
 
 def look_at_vote(game: Game, seat: str, serial: int, counts: Counter[str]) -> None:
@@ -90,12 +64,7 @@ def games(starts: list[str], seeds: int) -> None:
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("what", choices=("batch", "games"))
     parser.add_argument("starts", nargs="*", default=list(STARTS))
-    parser.add_argument("--runs", type=int, default=200)
     parser.add_argument("--seeds", type=int, default=4)
     options = parser.parse_args()
-    if options.what == "batch":
-        batch(options.runs)
-    else:
-        games(options.starts, options.seeds)
+    games(options.starts, options.seeds)

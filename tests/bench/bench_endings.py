@@ -16,7 +16,7 @@ import argparse
 import random
 import sys
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from fnmatch import filter as matching
 from pathlib import Path
@@ -116,10 +116,21 @@ def shares(campaign: Campaign, runs: int) -> bool:
     return max(found.values()) <= MOST_SHARE and sum(value > LEAST_SHARE for value in found.values()) >= SEEN
 
 
-def turns(campaign: Campaign, runs: int, names: Iterable[str]) -> bool:
-    """Print how far each choice moves an ending, and return whether all move one far enough."""
+class Move(NamedTuple):
+    """The ending that a choice moves most: its share under the worst and the best option, and the number of seeds."""
+
+    choice: str
+    ending: str
+    low: float
+    worst: str
+    high: float
+    best: str
+    seeds: int
+
+
+def largest_moves(campaign: Campaign, runs: int, names: Iterable[str]) -> Iterator[Move]:
+    """Yield the largest move of each choice, or of each pattern of choices."""
     free = campaign.outcomes({}, range(1, 5 * runs + 1))
-    is_met = True
     for name in names:
         events = matching(campaign.choices, name)
         seeds = [seed for seed, one in enumerate(free, 1) if one.reached.intersection(events)][:runs]
@@ -130,11 +141,17 @@ def turns(campaign: Campaign, runs: int, names: Iterable[str]) -> bool:
             for ending in campaign.endings
         }
         ending = max(spreads, key=lambda one: spreads[one][-1][0] - spreads[one][0][0])
-        (low, worst), (high, best) = spreads[ending][0], spreads[ending][-1]
+        yield Move(name, ending, *spreads[ending][0], *spreads[ending][-1], len(seeds))
+
+
+def turns(campaign: Campaign, runs: int, names: Iterable[str]) -> bool:
+    """Print how far each choice moves an ending, and return whether all move one far enough."""
+    is_met = True
+    for name, ending, low, worst, high, best, seeds in largest_moves(campaign, runs, names):
         verdict = "" if high - low >= LEAST_MOVE else "  MISSED"
         is_met &= not verdict
         moved = f"{ending}: {worst} {low:.0%}, {best} {high:.0%}"
-        print(f"{name:24} {100 * (high - low):3.0f} points  {moved}  (n={len(seeds)}){verdict}")
+        print(f"{name:24} {100 * (high - low):3.0f} points  {moved}  (n={seeds}){verdict}")
     return is_met
 
 
@@ -176,17 +193,32 @@ def improved(campaign: Campaign, state: str, script: Script, ending: str, runs: 
     return script
 
 
-def strategies(campaign: Campaign, runs: int) -> bool:
-    """Print the best script found for each ending, and return whether enough endings are reached in half of the seeds."""
+class Steering(NamedTuple):
+    """The best script found for an ending, and the share of fresh seeds in which it gets there."""
+
+    ending: str
+    state: str
+    script: Script
+    share: float
+
+
+def best_scripts(campaign: Campaign, runs: int) -> Iterator[Steering]:
+    """Yield the best script found for each ending."""
     scenario = campaign.start.scenario
     seats = {state for mark in scenario.bookmarks.values() for state in mark.seats} or set(scenario.states)
     states = sorted(seats & {choice.state for choice in campaign.choices.values()})
     scripts = {state: scripts_of(campaign, state, 5 * runs) for state in states}
-    trial, reached = range(1, runs // 5 + 2), 0
+    trial = range(1, runs // 5 + 2)
     for ending in campaign.endings if states else ():
         state = max(states, key=lambda one: share(campaign.outcomes(scripts[one][ending], trial), ending))
         script = improved(campaign, state, scripts[state][ending], ending, runs)
-        value = share(campaign.outcomes(script, range(FRESH, FRESH + runs)), ending)
+        yield Steering(ending, state, script, share(campaign.outcomes(script, range(FRESH, FRESH + runs)), ending))
+
+
+def strategies(campaign: Campaign, runs: int) -> bool:
+    """Print the best script found for each ending, and return whether enough endings are reached in half of the seeds."""
+    reached = 0
+    for ending, state, script, value in best_scripts(campaign, runs):
         reached += value >= REACHED
         print(f"{ending:24} {value:4.0%}  {state}: {' '.join(f'{name}={option}' for name, option in script.items())}")
     print(f"{reached} endings are reached in half of the seeds; the target is {REACHABLE}")

@@ -1,16 +1,15 @@
 """Does it pay to lead a fight oneself? Habits, the General Staff, and a rule that weighs chances, over the fights of the
 bookmarks.
 
-python tests/bench/bench_operations.py --seeds 12
-
 Points are those by which orders are weighed (`sim.game.battles.battle.Outlook.points`): what the end is worth, the ground that
 was held on the way, the dead, and the influence that was spent. Who does nothing leaves it to the commanders on the spot; a habit
 gives the same order every turn where it may.
 """
 
-import argparse
 from collections.abc import Callable
-from statistics import fmean, stdev
+from statistics import fmean
+
+from bench.measures.figure import Figure, mean_difference, scaled, table
 
 from sim.game.battles.battle import GROUND, INFLUENCE, LIFE, WORTHS, Battle, fight, led_by, next_turn
 from sim.game.session import Game
@@ -50,15 +49,15 @@ def staff(battle: Battle) -> tuple[Order, ...]:
 
 RULES: dict[str, Rule] = {
     "General Staff": staff,
-    "does nothing": lambda battle: (),
-    "weighs chances": weigh,
-    "always guard": always("guard"),
-    "always attack": always("assault"),
-    "always evacuate": always("evacuate"),
-    "always reinforce": always("reinforce"),
-    "always assign": always("assign"),
-    "always bring home": always("recall", "withdraw"),
-    "always offer talks": always("talks"),
+    "Local commanders only": lambda battle: (),
+    "Weigh every order": weigh,
+    "Always guard": always("guard"),
+    "Always attack": always("assault"),
+    "Always evacuate": always("evacuate"),
+    "Always reinforce": always("reinforce"),
+    "Always assign": always("assign"),
+    "Always bring home": always("recall", "withdraw"),
+    "Always offer talks": always("talks"),
 }
 
 
@@ -93,32 +92,18 @@ def play(bookmark: str, seat: str, seed: int, rule: Rule) -> tuple[float, float,
     return worth - INFLUENCE * spent / (1.0 - GROUND), fmean(ground) if ground else worth, dead
 
 
-def main() -> None:
-    """Print the table."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--seeds", type=int, default=12)
-    parser.add_argument("--first", type=int, default=101)
-    parser.add_argument("--only", nargs="*", help="names of rules")
-    given = parser.parse_args()
-    rules = {name: rule for name, rule in RULES.items() if not given.only or name in given.only or name == "General Staff"}
-    seeds = range(given.first, given.first + given.seeds)
-    found: dict[str, list[float]] = {name: [] for name in rules}
+def measure_battles(scale: float) -> dict[str, Figure]:
+    """Lead each fight by every rule, with the same seeds."""
+    seeds = range(501, 501 + scaled(12, scale, least=1))
+    points: dict[str, list[float]] = {name: [] for name in RULES}
     for bookmark, seat in FIGHTS:
-        lived = {name: [play(bookmark, seat, seed, rule) for seed in seeds] for name, rule in rules.items()}
-        usual = max(1.0, fmean(dead for _, _, dead in lived["General Staff"]))
-        line = []
-        for name, games in lived.items():
-            points = [(1 - GROUND) * worth + GROUND * held - LIFE * dead / (dead + usual) for worth, held, dead in games]
-            found[name] += points
-            ground, dead = fmean(held for _, held, _ in games), fmean(dead for _, _, dead in games)
-            line.append(f"{name} {fmean(points):.0f} (ground {ground:.0f}, {dead:,.0f} dead)")
-        print(f"{bookmark}, {seat}: " + "; ".join(line), flush=True)
-    print()
-    for name, points in found.items():
-        gains = [one - staffs for one, staffs in zip(points, found["General Staff"], strict=True)]
-        half = 1.96 * stdev(gains) / len(gains) ** 0.5 if len(gains) > 1 else 0.0
-        print(f"{name:20s}{fmean(points):6.1f}   against the staff {fmean(gains):+5.1f} ± {half:.1f}")
-
-
-if __name__ == "__main__":
-    main()
+        games = {name: [play(bookmark, seat, seed, rule) for seed in seeds] for name, rule in RULES.items()}
+        usual = max(1.0, fmean(dead for _, _, dead in games["General Staff"]))
+        for name, results in games.items():
+            points[name] += [(1 - GROUND) * worth + GROUND * held - LIFE * dead / (dead + usual) for worth, held, dead in results]
+    rows = []
+    for name, own in sorted(points.items(), key=lambda item: -fmean(item[1])):
+        gains = [one - staffs for one, staffs in zip(own, points["General Staff"], strict=True)]
+        rows.append((name, f"{fmean(own):.0f}", "" if name == "General Staff" else mean_difference(gains, 1)))
+    method = f"{len(seeds) * len(FIGHTS)} games of each strategy, in the battles of {len(FIGHTS)} bookmarks; 95 % intervals."
+    return {"battles": Figure(table(("Strategy", "Points", "Against the General Staff"), rows), method)}

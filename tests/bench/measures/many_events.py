@@ -1,25 +1,16 @@
-"""What three hundred events cost a run: `python tests/bench/bench_events.py [--events 300] [--rounds 15]`.
+"""The real timeline with many more events, for `speed.py` to measure what they cost.
 
 The events are of the sorts that authors write (`TRIGGERS`): they wait for a condition over states, pairs, seats, organisations,
 crises, flags, variables or dates, with levels that lie where these quantities live; others have a date, come by hazard, on a
 hook, after another event. What they do is to change a variable of their own, so that the history is the same with them and
-without, to the last vote (which is checked), and the whole difference is their cost. Runs take turns; medians of processor time.
+without, to the last vote (which is checked), and the whole difference is their cost.
 """
 
-import argparse
 import itertools
-import statistics
-import sys
-import time
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT)]
-
-from sim.engine.compiling import compile_rules  # noqa: E402
-from sim.engine.run import Run  # noqa: E402
-from sim.scenario.build import Start, build  # noqa: E402
-from sim.scenario.load import load, load_text  # noqa: E402
+from sim.engine.run import Run
+from sim.scenario.build import Start, build
+from sim.scenario.load import load, load_text
 
 BASE = "real-timeline"
 CONDITIONS = (
@@ -69,47 +60,16 @@ def with_events(count: int) -> Start:
         written = condition.format(a=a, b=b, level=f"{level:.2f}", year=year)
         trigger = TRIGGERS[number % len(TRIGGERS)].format(condition=written, a=a, year=year, before=number - 1)
         lines.append(f"  watch-{number}: {{{trigger}, do: [{{shift: {{variable: count, by: 1}}}}]}}")
-    return build(load_text("\n".join(lines) + "\n"))
+    start = build(load_text("\n".join(lines) + "\n"))
+    if history(start) != history(with_events(0)):
+        raise RuntimeError("the events change the history, so the difference in time would not be their cost")
+    return start
 
 
-def life(start: Start, seed: int) -> tuple[float, Run]:
-    """Processor seconds of one run, and the run."""
-    run = Run(start, seed)
-    began = time.process_time()
+def history(start: Start) -> bytes:
+    """Return what must not differ at the end of a run: states, seats, pairs and the votes of rulings."""
+    run = Run(start, 1)
     run.finish()
-    return time.process_time() - began, run
-
-
-def history(run: Run) -> bytes:
-    """What must not differ: states, seats and rulings with their votes as they are at the end."""
     world = run.space.world
     tables = (world.states, world.seats, world.pairs, world.rulings["yes"], world.rulings["verdict"])
     return b"".join(table.tobytes() for table in tables)
-
-
-def main() -> None:
-    """Print the cost of the events."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--events", type=int, default=300)
-    parser.add_argument("--rounds", type=int, default=15)
-    asked = parser.parse_args()
-    compile_rules()
-    starts = {count: with_events(count) for count in (0, asked.events)}
-    times: dict[int, list[float]] = {count: [] for count in starts}
-    happened = 0
-    for seed in range(asked.rounds):
-        histories = set()
-        for count, start in starts.items():
-            seconds, run = life(start, seed)
-            times[count].append(seconds)
-            histories.add(history(run))
-        happened = int(run.space.world.variables["value"][-1])
-        if len(histories) != 1:
-            raise RuntimeError(f"the history of run {seed} is another with the events: what was measured is not their cost")
-    plain, busy = (statistics.median(times[count]) for count in starts)
-    print(f"a run: {plain * 1000:.2f} ms; with {asked.events} events more: {busy * 1000:.2f} ms, {busy / plain - 1:+.0%}")
-    print(f"(the events happened {happened} times in the last run)")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,27 +1,18 @@
 """Score forecasts of how fights end, without hindsight inputs, before and after deriving resolve from regime and dispute.
 
-    python tests/bench/bench_fights.py development      the fights on which the rules and the derivation were set
-    python tests/bench/bench_fights.py held-out         the tenth sample of other regions and the unseen further crises
-    python tests/bench/bench_fights.py responses        the real timeline's appeals and responses, without hindsight inputs
-
 Each fight is simulated from its first evening, without outside help. Do not change a rule because of the held-out scores.
 """
 
-import argparse
-import sys
-from pathlib import Path
 from typing import NamedTuple
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
-
 import numpy as np
+from bench.measures.figure import Figure, interval, scaled, table
 
 from sim.hindcast import baselines
 from sim.hindcast.conditional_forecasts import crisis_now, forecast_origins
 from sim.hindcast.conflict_outcomes import LONGEST, YEAR
 from sim.hindcast.hindsight import without_hindsight
 from sim.hindcast.questions import history_with, questions_of, read_occasions, record_of, world_with
-from sim.hindcast.runner import hindcast
 from sim.hindcast.scores import FLOOR, bootstrap_counts, mean, scored
 from sim.scenario.build import build
 from sim.theatre.outlook import COLUMNS, foresee
@@ -30,9 +21,8 @@ from sim.vocab.theatre import OUTCOMES
 
 RECORD = record_of("real-timeline")
 OTHERS, FURTHER = RECORD.parent / "other-fights", RECORD.parent / "further-crises"
-HELD_OUT = ("drawn_tenth", "unseen")
+HELD_OUT = {"drawn_tenth": "from the last sample of other regions", "unseen": "among the smaller crises of members"}
 TERMS = ("resolve_personal_rule", "resolve_party_rule", "resolve_disputed_land")
-BEFORE, AFTER = "without regime and dispute", "with regime and dispute"
 
 
 class Fight(NamedTuple):
@@ -100,45 +90,30 @@ def frequencies(scored_fights, known, by_kind):
     return np.array(rows)
 
 
-def responses(runs):
-    """Print the scores of appeals and responses, which depend on the course of the fighting and so on the same inputs."""
-    start, occasions = without_hindsight(build(world_with("real-timeline", None, ()))), read_occasions(RECORD)
-    result = hindcast(start, occasions, questions_of(start, occasions, RECORD), range(1, runs + 1), 1)
-    for name, log in (("response", result.answers[0].log), ("appeal", result.appeals[0].log)):
-        print(f"{name}: log {log.value:.2f} [{log.low:.2f}, {log.high:.2f}]")
+def score_row(label, before, after, known):
+    """Return a row of the table, and the change of the log score that the terms for regime and dispute make."""
+    ended, ids = np.array([one.ended for one in after]), [str(index) for index in range(len(after))]
+    forecasts = [np.array([one.shares for one in sample]) for sample in (before, after)]
+    old, new = (np.log(np.maximum(chances[np.arange(len(ids)), ended], FLOOR)) for chances in forecasts)
+    forecasts += [frequencies(after, known, by_kind=True), frequencies(after, after, by_kind=False)]
+    without, own, by_kind, base_rate = (scored("", chances, ended, (), ids, ranks=False).log for chances in forecasts)
+    change = mean(old - new, bootstrap_counts(ids))
+    return (
+        f"{len(after)} {label}", interval(own.value, own.low, own.high), f"{by_kind.value:.2f}", f"{base_rate.value:.2f}",
+        f"{without.value:.2f}", interval(change.value, change.low, change.high, "+"),
+    )  # fmt: skip
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("part", choices=("development", "held-out", "responses"))
-    parser.add_argument("--runs", type=int, default=1000)
-    given = parser.parse_args()
-    if given.part == "responses":
-        responses(given.runs)
-        return
-    is_held_out = given.part == "held-out"
-    before, after = (fights(is_held_out, has_terms, given.runs) for has_terms in (False, True))
-    known = fights(False, True, 1) if is_held_out else after
-    ended, samples = np.array([one.ended for one in after]), np.array([one.sample for one in after])
-    forecasts = {
-        BEFORE: np.array([one.shares for one in before]),
-        AFTER: np.array([one.shares for one in after]),
-        "base rate of the development fights": frequencies(after, known, by_kind=False),
-        "the same, by kind and aim": frequencies(after, known, by_kind=True),
-    }
-    parts = {"all": np.ones(len(ended), bool)} | {name: samples == name for name in HELD_OUT if is_held_out}
-    for title, part in parts.items():
-        ids, own = [str(index) for index in np.flatnonzero(part)], [one for one, is_in in zip(after, part, strict=True) if is_in]
-        print(f"{title}: {len(ids)} fights")
-        rows = {name: chances[part] for name, chances in forecasts.items()}
-        for name, chances in (rows | {"base rate of the same fights": frequencies(own, own, by_kind=False)}).items():
-            scores = scored(name, chances, ended[part], (), ids, ranks=False)
-            log = scores.log
-            print(f"  {name:36} log {log.value:.2f} [{log.low:.2f}, {log.high:.2f}]  Brier {scores.brier.value:.2f}")
-        old, new = (np.log(np.maximum(rows[name][np.arange(len(ids)), ended[part]], FLOOR)) for name in (BEFORE, AFTER))
-        change = mean(old - new, bootstrap_counts(ids))
-        print(f"  change of the log score: {change.value:+.2f} [{change.low:+.2f}, {change.high:+.2f}]")
-
-
-if __name__ == "__main__":
-    main()
+def measure_fights(scale: float) -> dict[str, Figure]:
+    """Score the held-out fights, together and by sample, and then those on which the rules were set."""
+    runs = scaled(1000, scale)
+    held_out, development = (
+        [fights(is_held_out, has_terms, runs) for has_terms in (False, True)] for is_held_out in (True, False)
+    )
+    known = development[1]
+    rows = [score_row("held out", *held_out, known)]
+    for sample, label in HELD_OUT.items():
+        rows.append(score_row(f"of them, {label}", *([one for one in arm if one.sample == sample] for arm in held_out), known))
+    rows.append(score_row("development fights, **in sample**", *development, known))
+    head = ("Fights", "Simulation", "Frequencies by kind", "Base rate", "Without regime and dispute", "Change from them")
+    return {"fights": Figure(table(head, rows), f"{runs:,} runs of each fight.")}

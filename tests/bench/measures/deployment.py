@@ -1,7 +1,5 @@
 """Measure what a vote for troops changes in the crisis of each shipped start.
 
-    python tests/bench/bench_deployment.py [--runs 200] [--only bloody-january]
-
 The crisis of a start is the first fight of its period, a border clash aside, for which a force can be raised and whose target is
 a playable state; of those that are open on its first day, the newest. Failing that, it is the first whose target is a member of
 the alliance. On its first morning, the council adopts the force that fits the crisis in one arm, and refuses it in the other. The
@@ -10,22 +8,19 @@ with the same seeds in both arms: members decide on their contingents. The fight
 as it is once a player gives an order in it; otherwise a certainty of the script would be compared with a chance of the model.
 """
 
-import argparse
-import sys
 from collections.abc import Iterator
-from pathlib import Path
 from typing import NamedTuple
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
-
 import numpy as np
+from bench.measures.figure import Figure, mean_difference, percent, scaled
+from bench.measures.figure import table as markdown_table
 
 from sim.charter.appeals import conclude, table
 from sim.charter.contributions import deploy
 from sim.compiler import call
 from sim.engine.day import OF_NOBODY, TO_BE_DRAINED, begin_if_new, simulate_until
 from sim.game.core.bookmarks import HOUR, begun_at
-from sim.game.forecasting.crisis_outcomes import STILL_HIDDEN, Fight
+from sim.game.forecasting.crisis_outcomes import STILL_HIDDEN
 from sim.game.forecasting.hidden_information import seeds_of
 from sim.hindcast.questions import world_with
 from sim.orders.troop_orders import theatre_of
@@ -123,7 +118,7 @@ def force_for(case: Case, setting: Setting) -> int | None:
     return None
 
 
-def endings(case: Case, setting: Setting, force: int, is_granted: bool, runs: int, is_bound: bool) -> tuple[np.ndarray, float]:
+def endings(case: Case, setting: Setting, force: int, is_granted: bool, runs: int) -> tuple[np.ndarray, float]:
     """Return the outcome of the crisis for each seed, as an index into `OUTCOMES`, and the mean number of dead."""
     found, dead, space = np.zeros(runs, int), 0.0, case.space.fork()
     world, serial = space.world, int(case.space.world.crises["serial"][case.crisis])
@@ -132,8 +127,7 @@ def endings(case: Case, setting: Setting, force: int, is_granted: bool, runs: in
         np.copyto(space.buffer, case.space.buffer)
         world.now["seed"] = seed
         call(hide, world, setting, row, np.uint64(seed), STILL_HIDDEN)
-        if not is_bound:
-            call(open_end, world, case.crisis)
+        call(open_end, world, case.crisis)
         answer(case, space, setting, force, is_granted)
         while world.theatres["crisis"][row] == serial and world.now["day"][0] <= last and not world.now["fault"][0]:
             run_until(space, setting, max(int(world.now["day"][0]), min(last, int(world.theatres["next_turn"][row]))) + 1)
@@ -142,49 +136,26 @@ def endings(case: Case, setting: Setting, force: int, is_granted: bool, runs: in
     return found, dead
 
 
-def forecast_gap(case: Case, setting: Setting, force: int) -> tuple[str, float]:
-    """Return the ending that the game's forecast, which looks ten years ahead, sees changed most, and the change in points."""
-    found = []
-    for is_granted in (True, False):
-        space = case.space.fork()
-        answer(case, space, setting, force, is_granted)
-        found.append(Fight(space, setting, int(space.world.crises["serial"][case.crisis]), words.HOLDER, 32).forecast())
-    gaps = {end: 100.0 * (found[0].chance(end).value - found[1].chance(end).value) for end in words.OUTCOMES[1:]}
-    return max(gaps.items(), key=lambda item: abs(item[1]))
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--runs", type=int, default=200)
-    parser.add_argument("--only", help="the id of one bookmark")
-    parser.add_argument("--recorded-ends", action="store_true", help="let a recorded end bind the fight")
-    given, decided, count = parser.parse_args(), 0, 0
+def measure_deployment(scale: float) -> dict[str, Figure]:
+    """Grant and refuse troops in each start's crisis, and report the outcome that this moves most."""
+    runs, rows, decided = scaled(60, scale), [], 0
     for name, start in starts():
-        if given.only not in (None, name):
-            continue
-        case, count = crisis_of(start, name), count + 1
+        case = crisis_of(start, name)
         if case is None:
-            print(f"{name:24} no fight for which the alliance can raise a force")
+            rows.append((f"`{name}`", "No fight for which a force can be raised", *[""] * 5))
             continue
         force = force_for(case, start.setting)
         assert force is not None
-        arms = (endings(case, start.setting, force, arm, given.runs, given.recorded_ends) for arm in (True, False))
-        (granted, dead), (blocked, dead_alone) = arms
-        changes = {end: 100.0 * ((granted == end).astype(int) - (blocked == end)) for end in range(1, len(words.OUTCOMES))}
+        (granted, dead), (refused, dead_alone) = (endings(case, start.setting, force, arm, runs) for arm in (True, False))
+        changes = {end: 100.0 * ((granted == end).astype(int) - (refused == end)) for end in range(1, len(words.OUTCOMES))}
         end = max(changes, key=lambda end: abs(changes[end].mean()))
-        gap, error = changes[end].mean(), 1.96 * changes[end].std() / given.runs**0.5
-        crisis = case.space.world.crises[case.crisis]
-        event = start.names.events[crisis.event] if crisis.event >= 0 else kinds.CRISIS_KINDS[crisis.kind]
-        foreseen, foreseen_gap = forecast_gap(case, start.setting, force)
-        decided += abs(gap) >= TARGET
-        print(
-            f"{name:24} {event:22} {words.OUTCOMES[end]:18} granted {np.mean(granted == end):4.0%}  "
-            f"blocked {np.mean(blocked == end):4.0%}  {gap:+4.0f} ± {error:2.0f}  dead {dead:,.0f} against {dead_alone:,.0f}  "
-            f"forecast: {foreseen} {foreseen_gap:+.0f}",
-            flush=True,
-        )
-    print(f"{decided} of {count} starts reach {TARGET:.0f} points")
-
-
-if __name__ == "__main__":
-    main()
+        decided += abs(changes[end].mean()) >= TARGET
+        rows.append(
+            (
+                f"`{name}`", words.OUTCOMES[end].replace("_", " ").capitalize(), percent(np.mean(granted == end)),
+                percent(np.mean(refused == end)), mean_difference(changes[end].tolist()), f"{dead:,.0f}", f"{dead_alone:,.0f}",
+            )
+        )  # fmt: skip
+    head = ("Start", "Outcome moved most", "With troops", "Without", "Points", "Dead with troops", "Without")
+    summary = f"Troops move an outcome by at least {TARGET:.0f} points in {decided} of {len(rows)} starts."
+    return {"deployment": Figure(f"{markdown_table(head, rows)}\n{summary}", f"{runs} runs of each arm; 95 % intervals.")}

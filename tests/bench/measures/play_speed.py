@@ -1,20 +1,15 @@
-"""Measure what the PettingZoo environment adds to the headless game. The target is a ratio of at most 1.5.
-
-    python tests/bench/programs/bench_environment.py [--seeds 3] [--repeats 2]
+"""The speed of play without a window, and what the PettingZoo environment adds. The target is a ratio of at most 1.5.
 
 Random moves are recorded once. Then a `Table` plays their ids, and the environment plays their slots and builds the observation
 before each. Both are timed in turn, in CPU seconds and including the start of the game, and the best of the repeats counts.
 """
 
-import argparse
-import sys
 import time
 from collections.abc import Callable
 from functools import partial
-from pathlib import Path
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3]))
+from bench.measures.figure import Figure, scaled, table
 
 from sim.game.turns.baselines import RandomPlayer
 from sim.game.turns.questions import KINDS
@@ -23,7 +18,7 @@ from sim.seats import article4_v0
 from sim.seats.pages import MORE
 
 STARTS = (("KAZ",), ("KAZ", "RUS"))
-MODES = {"without fights": tuple(kind for kind in KINDS if kind != "fight"), "all questions": KINDS}
+MODES = {"Without fights": tuple(kind for kind in KINDS if kind != "fight"), "All": KINDS}
 
 
 def record(env: Any, seed: int) -> list[tuple[int, str]]:
@@ -69,28 +64,19 @@ def timed(play: Callable[[], str]) -> tuple[float, str]:
     return time.process_time() - began, digest
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--seeds", type=int, default=3)
-    parser.add_argument("--repeats", type=int, default=2)
-    parser.add_argument("--only", choices=MODES, help="measure one mode")
-    arguments = parser.parse_args()
-    for mode in [arguments.only] if arguments.only else MODES:
+def measure_play_speed(scale: float) -> dict[str, Figure]:
+    """Time the same random games at a table and in the environment."""
+    games, repeats, rows = scaled(4, scale), scaled(2, scale), []
+    for mode, ask in MODES.items():
         steps, seconds = 0, [0.0, 0.0]
-        for seed in range(1, arguments.seeds + 1):
-            env = article4_v0.env(seats=STARTS[(seed - 1) % len(STARTS)], ask=MODES[mode])
+        for seed in range(1, games + 1):
+            env = article4_v0.env(seats=STARTS[(seed - 1) % len(STARTS)], ask=ask)
             actions = record(env, seed)
-            rounds = [
-                [timed(partial(play, env, seed, actions)) for play in (headless, stepped)] for _ in range(arguments.repeats)
-            ]
+            rounds = [[timed(partial(play, env, seed, actions)) for play in (headless, stepped)] for _ in range(repeats)]
             assert len({digest for one in rounds for _, digest in one}) == 1, "the two played different games"
             steps += len(actions)
             seconds = [total + min(one[way][0] for one in rounds) for way, total in enumerate(seconds)]
-        print(
-            f"{mode}: {steps} steps; headless {seconds[0]:.2f} s, environment {seconds[1]:.2f} s "
-            f"({steps / seconds[1]:.0f} steps a CPU second); ratio {seconds[1] / seconds[0]:.2f}"
-        )
-
-
-if __name__ == "__main__":
-    main()
+        rows.append((mode, *(f"{steps / one:.0f}" for one in seconds), f"{seconds[1] / seconds[0]:.2f}"))
+    head = ("Questions", "Steps a CPU second at a `Table`", "In the PettingZoo environment", "Ratio of the times")
+    method = f"{games} random games of the real timeline, with their start; the fastest of {repeats} repeats counts."
+    return {"play-speed": Figure(table(head, rows), method)}
