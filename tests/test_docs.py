@@ -22,6 +22,7 @@ CALL = re.compile(r"article4 (?!needs |saved game)([a-z][a-z-]*)([^`\n]*)")  # e
 PAGES = [ROOT / "README.md", *sorted(DOCS.rglob("*.md"))]
 EXAMPLES = [page for page in PAGES if page.parent.name in ("tutorials", "how-to", "explanation") and page.name != "install.md"]
 """The pages whose code blocks are run. `test_readme.py` covers installation."""
+FEW_RUNS = 4
 
 
 def page_id(page):
@@ -91,12 +92,15 @@ def test_the_site_builds_with_its_generated_reference(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("page", [page for page in EXAMPLES if blocks(page, "sh")], ids=page_id)
-def test_shell_examples_run(page, tmp_path, monkeypatch, capsys):
-    """Commands run in this process, which saves starting Python for each."""
+def test_shell_examples_run(page, tmp_path, monkeypatch, capsys, pytestconfig):
+    """Commands run in this process, which saves starting Python for each. Only a release makes all their runs."""
     monkeypatch.chdir(tmp_path)
     for line in "".join(blocks(page, "sh")).splitlines():
         program, *arguments = shlex.split(line)
         assert program == "article4"
+        if "--runs" in arguments and not pytestconfig.option.release:
+            count = arguments.index("--runs") + 1
+            arguments[count] = str(min(int(arguments[count]), FEW_RUNS))
         assert main(arguments) == 0, capsys.readouterr().err
         if "--out" in arguments:
             assert (tmp_path / arguments[arguments.index("--out") + 1]).exists()
@@ -112,6 +116,7 @@ def test_python_examples_run(page, tmp_path, monkeypatch, capsys):
 
 
 @pytest.mark.slow
+@pytest.mark.extended
 def test_the_example_study_runs(tmp_path):
     here = Path(sys.executable).parent
     environment = os.environ | {"PATH": f"{here}{os.pathsep}{os.environ['PATH']}"}

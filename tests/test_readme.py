@@ -115,6 +115,7 @@ def test_every_package_that_is_imported_is_declared():
 
 
 @pytest.mark.slow
+@pytest.mark.extended
 def test_the_first_block_does_the_main_job(newcomer):
     copy, printed = newcomer
     assert "1,000 runs" in printed[blocks("sh")[0]]
@@ -128,6 +129,7 @@ def test_continuous_integration_runs_exactly_the_test_command():
 
 
 @pytest.mark.slow
+@pytest.mark.extended
 def test_shell_blocks_print_what_they_promise(newcomer):
     _, printed = newcomer
     text = "\n".join(printed.values())
@@ -137,12 +139,14 @@ def test_shell_blocks_print_what_they_promise(newcomer):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("block", blocks("python"), ids=range(len(blocks("python"))))
+@pytest.mark.extended
 def test_python_blocks_run_from_another_folder(newcomer, tmp_path, block):
     copy, _ = newcomer
     assert "1992-05-15" in carry_out([str(copy / ".venv/bin/python"), "-W", "error::FutureWarning", "-c", block], tmp_path)
 
 
 @pytest.mark.slow
+@pytest.mark.extended
 def test_an_installed_package_finds_its_scenarios_from_another_folder(newcomer, tmp_path):
     copy, _ = newcomer
     assert "real-timeline" in carry_out([str(copy / ".venv/bin/article4"), "scenarios"], tmp_path)
@@ -151,6 +155,7 @@ def test_an_installed_package_finds_its_scenarios_from_another_folder(newcomer, 
 
 
 @pytest.mark.slow
+@pytest.mark.extended
 def test_an_installed_package_checks_its_scenarios_and_caches_the_parsed_files(newcomer, tmp_path, monkeypatch):
     copy, _ = newcomer
     monkeypatch.setenv("ARTICLE4_CACHE", str(tmp_path / "cache"))
@@ -160,6 +165,7 @@ def test_an_installed_package_checks_its_scenarios_and_caches_the_parsed_files(n
 
 
 @pytest.mark.slow
+@pytest.mark.extended
 def test_an_installed_package_has_all_that_the_game_shows(newcomer, tmp_path):
     """Fonts, icons, scenes, texts and the entry for a desktop's menu: the game begins without the checkout."""
     copy, _ = newcomer

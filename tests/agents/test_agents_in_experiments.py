@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+from contextlib import nullcontext
 from pathlib import Path
 
 import polars as pl
@@ -11,6 +12,7 @@ import pytest
 from sim import lab
 from sim.batch.layout import RUN_TABLES
 from sim.cli import main
+from sim.experiments import batches
 from sim.experiments.agents import Entry, entries_of
 from sim.model import State
 from sim.utils.user_code import load_object
@@ -48,6 +50,18 @@ class Crashes(State):
 """
 
 
+@pytest.fixture(scope="module")
+def pool():
+    with batches.local_processes(1) as workers:
+        yield workers
+
+
+@pytest.fixture
+def shared_pool(pool, monkeypatch):
+    """Starting a worker takes longer than most experiments here. Tests of crashes and of several workers start their own."""
+    monkeypatch.setattr(batches, "local_processes", lambda jobs: nullcontext(pool))
+
+
 def tables(folder):
     return {name: pl.read_parquet(file) for name in RUN_TABLES if (file := folder / f"{name}.parquet").exists()}
 
@@ -70,9 +84,11 @@ def test_agents_that_return_none_give_the_tables_of_a_plain_batch(tmp_path):
 
 
 @pytest.fixture(scope="module")
-def grudges(tmp_path_factory):
+def grudges(tmp_path_factory, pool):
     folder = tmp_path_factory.mktemp("agents") / "grudges"
-    lab.batch("real-timeline", 10, out=folder, jobs=1, agents=[GRUDGE, f"KAZ={FREE_RIDER}"])
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(batches, "local_processes", lambda jobs: nullcontext(pool))
+        lab.batch("real-timeline", 10, out=folder, jobs=1, agents=[GRUDGE, f"KAZ={FREE_RIDER}"])
     return folder
 
 
@@ -112,6 +128,7 @@ def test_partitions_on_dask_give_the_same_results_without_the_file(grudges, tmp_
         assert (tmp_path / "out" / name).read_bytes() == (grudges / name).read_bytes()
 
 
+@pytest.mark.usefixtures("shared_pool")
 def test_an_archive_never_runs_its_code_unless_it_is_named(tmp_path, capsys):
     mark, file = tmp_path / "ran", tmp_path / "marking.py"
     file.write_text(f"open({str(mark)!r}, 'w').close()\n" + (EXAMPLES / "learner.py").read_text())
@@ -126,6 +143,7 @@ def test_an_archive_never_runs_its_code_unless_it_is_named(tmp_path, capsys):
     assert mark.exists()
 
 
+@pytest.mark.usefixtures("shared_pool")
 def test_compare_gives_one_side_the_agents_and_traces_the_divergence(tmp_path):
     found = lab.compare("real-timeline", "real-timeline", runs=8, seeds_parted=2, out=tmp_path, jobs=1, agents={"B": FREE_RIDER})
     cards = [json.loads((tmp_path / name / "card.json").read_text()) for name in ("real-timeline", "real-timeline-B")]
@@ -136,6 +154,7 @@ def test_compare_gives_one_side_the_agents_and_traces_the_divergence(tmp_path):
     assert "--agents B:free_rider.py:FreeRider" in lab.report(tmp_path).read_text(encoding="utf-8")
 
 
+@pytest.mark.usefixtures("shared_pool")
 def test_a_sweep_varies_the_parameters_under_the_agents(tmp_path):
     class Silent(State):
         decides = "appeal"
@@ -151,6 +170,7 @@ def test_a_sweep_varies_the_parameters_under_the_agents(tmp_path):
     assert json.loads((tmp_path / "sweep.json").read_text())["agents"][0]["name"].endswith(":Silent")
 
 
+@pytest.mark.usefixtures("shared_pool")
 def test_a_hindcast_compares_the_agents_with_the_built_in_judgement(capsys):
     class Remembering(State):
         """Changes nothing, but fails unless it has heard of the past."""
@@ -171,6 +191,7 @@ def test_a_hindcast_compares_the_agents_with_the_built_in_judgement(capsys):
     assert first["change"]["value"] == pytest.approx(first["own"] - first["built_in"]) and first["own"] != first["built_in"]
 
 
+@pytest.mark.usefixtures("shared_pool")
 def test_finished_runs_survive_a_failing_agent_and_its_repair(tmp_path, capsys):
     file, out = tmp_path / "faulty.py", tmp_path / "out"
     file.write_text(FAULTY)
@@ -194,7 +215,9 @@ def test_finished_runs_survive_a_failing_agent_and_its_repair(tmp_path, capsys):
         ("random", "is not a subclass of sim.model.State"),
     ],
 )
-def test_a_faulty_agent_gets_one_message(tmp_path, capsys, name, message):
+def test_a_faulty_agent_gets_one_message(tmp_path, capsys, request, name, message):
+    if name != "Crashes":
+        request.getfixturevalue("shared_pool")
     (tmp_path / "faulty.py").write_text(FAULTY)
     command = ["batch", "real-timeline", "--runs", "1", "--jobs", "1", "--out", str(tmp_path / "out"), "--quiet"]
     assert main([*command, "--agents", f"{tmp_path / 'faulty.py'}:{name}"]) == 1

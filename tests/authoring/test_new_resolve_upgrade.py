@@ -5,6 +5,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from gate.cases import SCENARIOS
 
 from sim.authoring.upgrade import DRAFT_KEYS, STEPS, upgraded
 from sim.cli import main
@@ -33,7 +34,7 @@ def test_a_new_world_is_clean_and_lives_and_tells_its_story(tmp_path, capsys):
     assert load(folder).scenario.id == "my-world"
 
 
-@pytest.mark.parametrize("parent", shipped())
+@pytest.mark.parametrize("parent", SCENARIOS)
 def test_a_new_world_from_any_shipped_one_is_clean(parent, tmp_path, capsys):
     assert main(["new", "mine", "--from", parent, "--into", str(tmp_path)]) == 0
     path = tmp_path / "mine"

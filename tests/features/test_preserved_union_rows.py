@@ -73,8 +73,7 @@ STRATEGIES = {
 @pytest.mark.parametrize("ending", STRATEGIES)
 def test_one_government_can_steer_to_an_ending(ending: str) -> None:
     reached = share(life.holds(f"ending({ending})") for life in forced(*STRATEGIES[ending].split(), seeds=100))
-    print(f"{ending}: {reached:.0%}")  # for the README, with -s
-    assert reached >= 0.5 - 0.08, "the target is half of the seeds; 100 seeds measure it to within 8 points"
+    assert reached >= 0.5
 
 
 def test_a_council_vote_moves_the_army_clause() -> None:

@@ -14,6 +14,9 @@ def test_plain(): pass
 def test_busy_child():
     subprocess.run([sys.executable, "-S", "-c", "import time\\nwhile time.process_time() < 0.6: pass"], check=True)
 
+@pytest.mark.extended
+def test_install(): pass
+
 @pytest.mark.release
 def test_long(): pass
 
@@ -24,17 +27,16 @@ def test_window(): pass
 
 @pytest.fixture
 def run(pytester, monkeypatch):
-    monkeypatch.delenv(tiers.REQUIRE_TOOLS, raising=False)
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     monkeypatch.setattr(cpu_times, "RECORDED", pytester.makefile(".json", '{"files": {}, "slow": {}}'))
     pytester.makepyfile(test_suite=SUITE)
-    pytester.makeini("[pytest]\nmarkers =\n release\n needs\n slow")
+    pytester.makeini("[pytest]\nmarkers =\n extended\n release\n needs\n slow")
     return lambda *options: pytester.runpytest_inprocess(*options, plugins=[tiers, cpu_times])
 
 
 def test_a_missing_program_is_listed_and_release_tests_are_left_out(run):
     result = run("-k", "not busy")
-    result.assert_outcomes(passed=1, skipped=1, deselected=2)
+    result.assert_outcomes(passed=1, skipped=1, deselected=3)
     result.stdout.fnmatch_lines(["*left out for lack of a program*", "no-such-program: test_suite.py::test_window"])
 
 
@@ -42,16 +44,15 @@ def test_a_release_test_runs_when_it_is_named(run):
     run("test_suite.py::test_long").assert_outcomes(passed=1)
 
 
-def test_a_missing_program_fails_a_release_and_continuous_integration(run, monkeypatch):
-    run("--release", "-k", "not busy").assert_outcomes(passed=2, errors=1)
-    monkeypatch.setenv(tiers.REQUIRE_TOOLS, "1")
-    run("-k", "not busy").assert_outcomes(passed=1, errors=1)
+def test_a_missing_program_fails_a_release_and_continuous_integration(run):
+    run("--release", "-k", "not busy").assert_outcomes(passed=3, errors=1)
+    run("--extended", "-k", "not busy").assert_outcomes(passed=2, errors=1)
 
 
 def test_the_time_of_a_child_process_is_recorded_and_marks_its_test_as_slow(run):
     run("--save-times").stdout.fnmatch_lines(["*CPU time: *", "*slowest tests*", "* s  test_suite.py::test_busy_child"])
     assert json.loads(cpu_times.LAST_RUN.read_text())["test_suite.py::test_busy_child"] >= 0.5
-    run("-m", "not slow").assert_outcomes(passed=1, skipped=1, deselected=2)
+    run("-m", "not slow").assert_outcomes(passed=1, skipped=1, deselected=3)
 
 
 def test_saving_keeps_other_files_and_forgets_deleted_ones(tmp_path):

@@ -9,6 +9,7 @@ from gui.games import game_on
 from gui.stage import Stage, presses
 
 import sim.gui
+from sim.game.session import Game
 from sim.gui.kit import fonts
 from sim.gui.kit.graphemes import clean_line, digits, replace_surrogates, split_graphemes
 from sim.gui.kit.keys import command_name
@@ -86,8 +87,17 @@ def test_every_letter_can_be_written_moved_over_and_taken_away(game, id):
     game.app.top.view.dialog = None
 
 
+@pytest.fixture(scope="module")
+def short_game():
+    """A game that is quick to save."""
+    stage = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), (1280, 720), reduced_motion=True)
+    yield stage
+    stage.app.close()
+
+
 @pytest.mark.parametrize("text", WRITTEN.values(), ids=WRITTEN)
-def test_a_game_is_saved_under_any_name_and_listed(game, text):
+def test_a_game_is_saved_under_any_name_and_listed(short_game, text):
+    game = short_game
     field(game, "save.title")
     game.key("ctrl+u")
     game.write(text)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from brief import python
-from world_sizes import WITH_MUCH_OF_THEIR_OWN
+from gate.cases import MULTI_FILE_SCENARIOS
 
 from sim.engine.run import Run
 from sim.scenario.build import build
@@ -89,7 +89,7 @@ print(json.dumps(found))
 def found(tmp_path_factory):
     """How each world ended in a program with guarded tables, as plain Python; one for all, since it takes long to begin."""
     folder = tmp_path_factory.mktemp("mornings")
-    for scenario in WITH_MUCH_OF_THEIR_OWN:
+    for scenario in MULTI_FILE_SCENARIOS:
         (folder / scenario).mkdir()
         run = Run(build(load(scenario), crises="both"), 1)
         first, span = run.day, run.last_day - run.day
@@ -98,7 +98,7 @@ def found(tmp_path_factory):
                 pass
             (folder / scenario / f"{part}.world").write_bytes(run.space.content())
     environment = {**os.environ, "NUMBA_DISABLE_JIT": "1", "PYTHONPATH": str(ROOT)}
-    command = python(GUARDED, str(folder), str(DAYS), *WITH_MUCH_OF_THEIR_OWN)
+    command = python(GUARDED, str(folder), str(DAYS), *MULTI_FILE_SCENARIOS)
     done = subprocess.run(command, env=environment, cwd=ROOT, capture_output=True, text=True, timeout=900)
     assert done.returncode == 0, done.stderr
     return json.loads(done.stdout)
@@ -108,6 +108,6 @@ def test_the_guard_sees_a_row_before_the_first(found):
     assert "IndexError: row -1" in found["guard"]
 
 
-@pytest.mark.parametrize("scenario", WITH_MUCH_OF_THEIR_OWN)
+@pytest.mark.parametrize("scenario", MULTI_FILE_SCENARIOS)
 def test_a_shipped_world_never_reads_nobodys_row(scenario, found):
     assert found[scenario] == "lived"

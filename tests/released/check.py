@@ -13,6 +13,7 @@ import shlex
 import shutil
 import sys
 import tempfile
+import time
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
@@ -319,11 +320,12 @@ def main(arguments):
             for name, test in PARTS[part](facts):
                 if not any(text in name for text in wanted) or any(text in name for text in unwanted):
                     continue
+                began = time.perf_counter()
                 try:
                     test()
                     passed += 1
                     if "-v" in arguments:
-                        print(f"ok     {part}: {name}", flush=True)
+                        print(f"ok     {part}: {name} ({time.perf_counter() - began:.1f} s)", flush=True)
                 except Exception as error:
                     failed += 1
                     kind = "" if isinstance(error, AssertionError) else f"{type(error).__name__}: "

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 from itertools import combinations
 
 import pytest
-from world_sizes import WITH_MUCH_OF_THEIR_OWN
+from gate.cases import MULTI_FILE_SCENARIOS
 
 from sim.game.session import Game
 from sim.report.theatres import place_name, place_names
@@ -71,7 +71,7 @@ def test_unrest_is_in_the_capital_and_the_largest_town_whoever_stirs_it():
     assert set(towns_fought_at("unrest", "RUS", "GEO")) == {"Moscow", "Saint Petersburg"}
 
 
-@pytest.mark.parametrize("world", WITH_MUCH_OF_THEIR_OWN)
+@pytest.mark.parametrize("world", MULTI_FILE_SCENARIOS)
 def test_the_places_of_a_scene_lie_together(world):
     states = load(world).scenario.states
     for name, state in states.items():

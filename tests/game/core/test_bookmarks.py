@@ -1,7 +1,7 @@
 """Days on which a player comes in, in every shipped world that has some: the country has a past, and is asked something."""
 
 import pytest
-from world_sizes import WITH_MUCH_OF_THEIR_OWN
+from gate.cases import MULTI_FILE_SCENARIOS
 
 from sim.game.cards.dealing import HAND
 from sim.game.session import Game
@@ -11,7 +11,7 @@ from sim.vocab import kinds
 A_YEAR = 365
 
 
-@pytest.mark.parametrize("world", [world for world in WITH_MUCH_OF_THEIR_OWN if world not in ("real-timeline", "present")])
+@pytest.mark.parametrize("world", [world for world in MULTI_FILE_SCENARIOS if world not in ("real-timeline", "present")])
 def test_a_world_without_a_record_has_lived_by_its_governments_judgement(world):
     bookmarks = load(world).scenario.bookmarks
     if not bookmarks:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from gate.cases import INDEPENDENT_SCENARIOS, rest_for_release
 
 from sim.game.session import Game, next_month
 from sim.game.storage import save_file, saves, world_validation
@@ -33,7 +34,7 @@ def past(game):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", shipped())
+@pytest.mark.parametrize("name", rest_for_release(shipped(), *INDEPENDENT_SCENARIOS))
 def test_a_whole_game_of_every_shipped_scenario_is_read_back(name, tmp_path):
     game = Game.start(name, seed=3, crises="both")
     game.pass_time(game.last_day + 1, answers=False)

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import numpy as np
 import pytest
-from world_sizes import WITH_MUCH_OF_THEIR_OWN
+from gate.cases import MULTI_FILE_SCENARIOS
 
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
@@ -31,7 +31,7 @@ def crises_of(game: Game) -> tuple:
     return marks(game.snapshot, territory, NOTHING, capitals_of(game), placed=with_places(game.scenario)).crises
 
 
-@pytest.mark.parametrize("world", WITH_MUCH_OF_THEIR_OWN)
+@pytest.mark.parametrize("world", MULTI_FILE_SCENARIOS)
 def test_marks_of_many_crises_stand_in_the_land_of_the_state_in_trouble(world):
     """Four at once in every state, two of them fights with a neighbour: as crowded as it gets."""
     game = Game.start(world, 1, {})

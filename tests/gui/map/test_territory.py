@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from gate.cases import SCENARIOS
 
 from sim.engine.run import Run
 from sim.game.core.snapshot import Snapshot
@@ -11,7 +12,7 @@ from sim.gui.map.territory import Territory, first_view, projection_of
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.maps import MapEntry
-from sim.scenario.reader.discovery import find, shipped
+from sim.scenario.reader.discovery import find
 
 CONTROL = {"UA-CRIMEA": {"control": {"2014-03-18": "RUS"}}, "GE-ABKHAZIA": {"control": {"1993": None, "2008-08-26": "RUS"}}}
 
@@ -24,7 +25,7 @@ def _splits(written):
         yield from _splits(part)
 
 
-@pytest.mark.parametrize("scenario", shipped())
+@pytest.mark.parametrize("scenario", SCENARIOS)
 def test_every_state_of_a_shipped_scenario_has_land(scenario):
     loaded = load(find(scenario))
     territory = Territory(loaded.scenario.map, loaded.names.states)

@@ -5,7 +5,7 @@ from functools import cache
 
 import pygame
 import pytest
-from world_sizes import WITH_MUCH_OF_THEIR_OWN
+from gate.cases import MULTI_FILE_SCENARIOS
 
 from sim.game.core.setup import start_of
 from sim.game.diplomacy.agenda import ASKED
@@ -87,7 +87,7 @@ def scripted(world: str) -> list[tuple[str, str]]:
     return [(name, choice.state) for name, event in events.items() if (choice := choice_in(event.do)) is not None]
 
 
-@pytest.mark.parametrize("world", WITH_MUCH_OF_THEIR_OWN)
+@pytest.mark.parametrize("world", MULTI_FILE_SCENARIOS)
 def test_every_scripted_choice_is_read_with_its_words_and_what_it_does(world):
     for state in dict(map(reversed, scripted(world))):
         read = Read(world, state)
@@ -108,7 +108,7 @@ def test_every_scripted_choice_is_read_with_its_words_and_what_it_does(world):
                 assert all(effect.casefold() in said for effect in answer.effects), event
 
 
-@pytest.mark.parametrize("world", WITH_MUCH_OF_THEIR_OWN)
+@pytest.mark.parametrize("world", MULTI_FILE_SCENARIOS)
 def test_no_dialog_shows_a_placeholder_or_an_id(world):
     scenario = start_of(world, (), "scripted", False).scenario
     focus = scenario.organisations[scenario.focus]
@@ -122,7 +122,7 @@ def test_no_dialog_shows_a_placeholder_or_an_id(world):
     seen["cut"] = read.words("cut", motion(read))
     seen["amend"] = []
     # Clauses are called the same in every world: one world shows them all, the others a few with their own states in them.
-    for clause in view.clauses(scenario.focus)[:: 1 if world == WITH_MUCH_OF_THEIR_OWN[0] else 9]:
+    for clause in view.clauses(scenario.focus)[:: 1 if world == MULTI_FILE_SCENARIOS[0] else 9]:
         read.app.ui.memory["amend.clause"] = clause.clause
         seen["amend"] += read.words("amend", scenario.focus)
     seen["contingents"] = read.words("contingents", 700_000)

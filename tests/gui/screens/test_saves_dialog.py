@@ -5,8 +5,11 @@ from pathlib import Path
 
 import pytest
 from gui.games import stage_on
+from gui.stage import Stage
 
+from sim.game.session import Game
 from sim.gui.save_slots import file_name, list_saves, save_game
+from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.save_dialogs import moment_words
 
 
@@ -17,6 +20,16 @@ def stage(tmp_path, monkeypatch):
     made.app.top.view.autosave()
     made.app.top.view.dialog = ("load", None)
     made.step(count=3)
+    yield made
+    made.app.close()
+
+
+@pytest.fixture
+def short_game(tmp_path, monkeypatch):
+    """A game that is quick to save many times."""
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    made = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1280, 720))
+    made.app.top.view.autosave()
     yield made
     made.app.close()
 
@@ -42,8 +55,8 @@ def test_the_hour_of_a_save_is_that_of_the_clock_on_the_wall(monkeypatch, zone, 
 
 
 @pytest.mark.parametrize("title", ["autosave 1", "autosave-1", "Autosave", "quick save 1", "quick", "Quick save"])
-def test_a_save_that_a_player_has_named_is_never_in_the_programs_way(stage, title):
-    view = stage.app.top.view
+def test_a_save_that_a_player_has_named_is_never_in_the_programs_way(short_game, title):
+    view = short_game.app.top.view
     assert save_game(view.game, file_name(title), title) == ""
     first = view.game.today
     for _ in range(7):
