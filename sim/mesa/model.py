@@ -66,7 +66,8 @@ class AllianceModel(WorldAccess, ParameterAttributes):
     """A Mesa model that simulates a scenario one day per step.
 
     Change the world state only through the agents, `order` and `edit`, so that the order log records every change. Each
-    parameter, such as `vote_habit`, can be read as an attribute; assigning another number raises AttributeError.
+    parameter, such as `vote_habit`, can be read as an attribute; assigning another number raises AttributeError, or in a
+    subclass warns.
 
     Attributes:
         start: The initial state.

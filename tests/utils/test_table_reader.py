@@ -176,7 +176,7 @@ FAILED_FORMULAS = {
 }
 
 
-@pytest.mark.parametrize("form", [pytest.param(one, marks=[pytest.mark.release] * (one == "xls")) for one in FAILED_FORMULAS])
+@pytest.mark.parametrize("form", FAILED_FORMULAS)
 def test_a_failed_formula_is_not_a_missing_value(form, read):
     content, message = FAILED_FORMULAS[form]
     table = read(content)
