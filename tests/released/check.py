@@ -13,7 +13,6 @@ import shlex
 import shutil
 import sys
 import tempfile
-import time
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
@@ -320,12 +319,12 @@ def main(arguments):
             for name, test in PARTS[part](facts):
                 if not any(text in name for text in wanted) or any(text in name for text in unwanted):
                     continue
-                began = time.perf_counter()
+                began = sum(os.times()[:4])
                 try:
                     test()
                     passed += 1
                     if "-v" in arguments:
-                        print(f"ok     {part}: {name} ({time.perf_counter() - began:.1f} s)", flush=True)
+                        print(f"ok     {part}: {name} ({sum(os.times()[:4]) - began:.1f} CPU s)", flush=True)
                 except Exception as error:
                     failed += 1
                     kind = "" if isinstance(error, AssertionError) else f"{type(error).__name__}: "
