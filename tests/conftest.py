@@ -1,4 +1,4 @@
-"""Shared test settings, and the scheduling of parallel runs. `pytest -n 3` helps even on two cores, because some tests wait."""
+"""Shared test settings, and the scheduling of parallel runs. The tiers and the CPU times are in `gate/`."""
 
 import gc
 import os

@@ -157,7 +157,7 @@ def test_python_m_runs_an_old_module_path():
     assert "May 1992" in python("-c", script).stdout
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_every_old_module_path_still_imports():
     """Runs in its own process, because an imported old path would no longer fail in other tests."""
     script = """
@@ -178,7 +178,6 @@ print(len(table.modules))
     assert int(python("-W", "ignore", "-c", script).stdout.split()[-1]) > 400
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.* is a deprecated alias")
 def test_every_renamed_name_has_its_replacement(monkeypatch):
     monkeypatch.setattr(_aliases, "_warned", set())

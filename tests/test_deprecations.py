@@ -176,7 +176,6 @@ def test_mesa_attributes_private_names_and_subclasses_stay_assignable(model):
     assert (state.pos, state._memory, learner.memory) == ((1, 2), [], [])
 
 
-@pytest.mark.slow
 def test_old_imports_warn_in_a_plain_script():
     lines = ["import sim.agents", "from sim.model import seed_of", "from sim.order_log import Orders, replay"]
     done = subprocess.run([sys.executable, "-c", "\n".join(lines)], capture_output=True, text=True, check=True)

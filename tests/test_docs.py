@@ -72,7 +72,7 @@ def test_the_package_metadata_agrees_with_the_credits():
     assert [path.name for path in texts if path.name not in credits] == []
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_the_site_builds_with_its_generated_reference(tmp_path):
     """A strict build fails on any broken link or anchor."""
     command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--site-dir", tmp_path]
@@ -90,7 +90,6 @@ def test_the_site_builds_with_its_generated_reference(tmp_path):
         assert f'id="{entry.key}"' in html("diagnostics")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("page", [page for page in EXAMPLES if blocks(page, "sh")], ids=page_id)
 def test_shell_examples_run(page, tmp_path, monkeypatch, capsys, pytestconfig):
     """Commands run in this process, which saves starting Python for each. Only a release makes all their runs."""
@@ -106,7 +105,6 @@ def test_shell_examples_run(page, tmp_path, monkeypatch, capsys, pytestconfig):
             assert (tmp_path / arguments[arguments.index("--out") + 1]).exists()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("page", [page for page in EXAMPLES if blocks(page, "python")], ids=page_id)
 def test_python_examples_run(page, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
@@ -115,8 +113,7 @@ def test_python_examples_run(page, tmp_path, monkeypatch, capsys):
         assert capsys.readouterr().out
 
 
-@pytest.mark.slow
-@pytest.mark.extended
+@pytest.mark.release
 def test_the_example_study_runs(tmp_path):
     here = Path(sys.executable).parent
     environment = os.environ | {"PATH": f"{here}{os.pathsep}{os.environ['PATH']}"}

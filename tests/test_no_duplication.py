@@ -65,8 +65,8 @@ def found():
     return places
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.__name__)
+@pytest.mark.extended
 def test_no_fact_is_written_twice(fault, found):
     assert found[fault] == []
 

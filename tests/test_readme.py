@@ -83,8 +83,8 @@ def test_the_table_of_dependencies_names_each_one_and_the_extras_are_told():
         assert "<" in entry or entry.startswith("article4[") or entry.startswith("types-"), f"{entry} has no upper bound"
 
 
-NEED_AN_EXTRA = ("mcp_server.py", "environment.py", "article4_v0.py")
-"""Modules of `sim.seats` that are imported only on request, behind a message that names the extra."""
+NEED_AN_EXTRA = ("mcp_server.py", "environment.py", "article4_v0.py", "viz.py")
+"""Modules that are imported only on request, behind a message that names the extra."""
 
 
 def imported(nodes: Iterable[ast.AST]) -> set[str]:
@@ -101,20 +101,20 @@ def provided(entries: Iterable[str]) -> set[str]:
     return {name for name, made_by in makers.items() if wanted & {one.lower().replace("_", "-") for one in made_by}}
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_every_package_that_is_imported_is_declared():
     """Without extras everything begins, and no function needs a package that no extra brings."""
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     extras = project["optional-dependencies"]
     always = provided(project["dependencies"])
     somewhere = always | provided(entry for name in ("agents", "cluster", "figures") for entry in extras[name])
+    somewhere |= {"pandas", "solara"}  # through `mesa` and `mesa[viz]`
     for path in (ROOT / "sim").rglob("*.py"):
         tree = ast.parse(path.read_text(encoding="utf-8"))
         assert imported([*ast.walk(tree)]) <= somewhere, path
         assert imported(tree.body) <= (somewhere if path.name in NEED_AN_EXTRA else always), path
 
 
-@pytest.mark.slow
 @pytest.mark.extended
 def test_the_first_block_does_the_main_job(newcomer):
     copy, printed = newcomer
@@ -123,12 +123,10 @@ def test_the_first_block_does_the_main_job(newcomer):
         assert (copy / "out" / name).is_file()
 
 
-@pytest.mark.slow
 def test_continuous_integration_runs_exactly_the_test_command():
     assert blocks("sh")[1].strip() in (ROOT / ".ci" / "run").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 @pytest.mark.extended
 def test_shell_blocks_print_what_they_promise(newcomer):
     _, printed = newcomer
@@ -137,7 +135,6 @@ def test_shell_blocks_print_what_they_promise(newcomer):
         assert promised in text, promised
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("block", blocks("python"), ids=range(len(blocks("python"))))
 @pytest.mark.extended
 def test_python_blocks_run_from_another_folder(newcomer, tmp_path, block):
@@ -145,7 +142,6 @@ def test_python_blocks_run_from_another_folder(newcomer, tmp_path, block):
     assert "1992-05-15" in carry_out([str(copy / ".venv/bin/python"), "-W", "error::FutureWarning", "-c", block], tmp_path)
 
 
-@pytest.mark.slow
 @pytest.mark.extended
 def test_an_installed_package_finds_its_scenarios_from_another_folder(newcomer, tmp_path):
     copy, _ = newcomer
@@ -154,7 +150,6 @@ def test_an_installed_package_finds_its_scenarios_from_another_folder(newcomer, 
     assert "site-packages" in where
 
 
-@pytest.mark.slow
 @pytest.mark.extended
 def test_an_installed_package_checks_its_scenarios_and_caches_the_parsed_files(newcomer, tmp_path, monkeypatch):
     copy, _ = newcomer
@@ -164,7 +159,6 @@ def test_an_installed_package_checks_its_scenarios_and_caches_the_parsed_files(n
     assert not (copy / "sim" / "_shipped").exists()
 
 
-@pytest.mark.slow
 @pytest.mark.extended
 def test_an_installed_package_has_all_that_the_game_shows(newcomer, tmp_path):
     """Fonts, icons, scenes, texts and the entry for a desktop's menu: the game begins without the checkout."""

@@ -55,7 +55,8 @@ def show_folded(text: str, indent: int) -> None:
 
 def write_text(text: str) -> None:
     """Print a result for a program, as it is: the caller has escaped what the format does not allow."""
-    typer.echo(text if is_terminal(sys.stdout) else text.encode(), nl=False)
+    takes_bytes = hasattr(sys.stdout, "buffer") and not is_terminal(sys.stdout)  # a notebook's stream takes only text
+    typer.echo(text.encode() if takes_bytes else text, nl=False)
 
 
 def line_of(data: Any, indent: int | None = None) -> str:

@@ -104,7 +104,6 @@ def test_bad_input_gets_one_message(arguments, code, words, capsys):
     assert not list(Path().glob("*.html"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("colours", "width"), [(LIGHT, 1280), (DARK, 500)])
 @pytest.mark.needs("chromium")
 def test_the_page_loads_nothing_fits_the_window_and_is_accessible(tmp_path, colours, width):

@@ -5,7 +5,7 @@ import shutil
 from pathlib import Path
 
 import pytest
-from gate.cases import SCENARIOS
+from gate.cases import variants_for_release
 
 from sim.authoring.upgrade import DRAFT_KEYS, STEPS, upgraded
 from sim.cli import main
@@ -34,7 +34,8 @@ def test_a_new_world_is_clean_and_lives_and_tells_its_story(tmp_path, capsys):
     assert load(folder).scenario.id == "my-world"
 
 
-@pytest.mark.parametrize("parent", SCENARIOS)
+@variants_for_release
+@pytest.mark.parametrize("parent", shipped())
 def test_a_new_world_from_any_shipped_one_is_clean(parent, tmp_path, capsys):
     assert main(["new", "mine", "--from", parent, "--into", str(tmp_path)]) == 0
     path = tmp_path / "mine"

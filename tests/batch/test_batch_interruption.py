@@ -42,6 +42,7 @@ def finish(path, reference):
     return told
 
 
+@pytest.mark.extended
 def test_an_interrupt_keeps_what_is_finished(tmp_path, reference):
     process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)
     wait_for_shards(tmp_path, 3, process)
@@ -68,6 +69,7 @@ def test_a_second_interrupt_ends_it_at_once(tmp_path, reference):
     finish(tmp_path, reference)
 
 
+@pytest.mark.essential
 def test_a_killed_batch_goes_on(tmp_path, reference):
     for shards in (2, 5):
         process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)
@@ -88,7 +90,6 @@ def duration(tmp_path_factory):
     return time.monotonic() - began
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("turn", range(MOMENTS))
 def test_an_interrupt_at_any_moment(tmp_path, reference, duration, turn):
     """From the first import to the last file."""
@@ -118,6 +119,7 @@ def limited_to(size):
     return lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (size, size))
 
 
+@pytest.mark.extended
 def test_a_full_disk_while_writing_a_shard_loses_nothing(tmp_path, reference):
     process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)
     wait_for_shards(tmp_path, 3, process)

@@ -113,7 +113,6 @@ perform(start_of(MINIMAL), Path(sys.argv[2]), 3, series=True, jobs=2)
 """
 
 
-@pytest.mark.slow
 def test_compiled_and_plain_rules_give_the_same_bytes(tmp_path):
     """Both in processes of their own: whether rules are compiled is settled when they are imported."""
     for name, plain in (("compiled", "0"), ("plain", "1")):

@@ -202,13 +202,11 @@ def test_workers_keep_finished_games_and_an_edited_agent_resumes_only_on_request
     assert worlds[0] == worlds[1] and not [*out.glob("saves/*-failed*")]
 
 
-@pytest.mark.slow
 def test_a_worker_that_crashes_is_reported(agents, tmp_path):
     with pytest.raises(AgentError, match=r"a process crashed .*mine.py:crashes on first-quarter-VAL-20001"):
         run_benchmark(f"{agents}:crashes", tmp_path, games=2, against=[], jobs=2)
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="sends a signal to a process group")
 def test_ctrl_c_ends_the_workers_and_says_how_to_resume(agents, tmp_path):
     command = [sys.executable, "-m", "sim.cli", "bench", f"{agents}:waits", "--games", "2", "--jobs", "2"]

@@ -56,6 +56,7 @@ def test_a_missing_encoding_is_detected(code):
     assert uses_default_encoding(ast.parse(code).body[0].value)
 
 
+@pytest.mark.extended
 def test_no_text_file_is_opened_without_an_encoding():
     calls = [
         f"{path}:{node.lineno}"

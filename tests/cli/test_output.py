@@ -5,6 +5,8 @@ import json
 import os
 import subprocess
 import sys
+from contextlib import redirect_stdout
+from io import StringIO
 from pathlib import Path
 
 import pytest
@@ -107,3 +109,9 @@ def test_a_quiet_run_prints_the_digest_alone(capsys):
     quiet = capsys.readouterr().out.split()
     assert main(["run", str(ROOT / "tests" / "worlds" / "minimal.yaml"), "--seed", "3"]) == 0
     assert len(quiet) == 1 and f"digest {quiet[0]}" in capsys.readouterr().err
+
+
+def test_json_can_be_redirected_into_a_string():
+    with redirect_stdout(StringIO()) as printed:
+        assert main(["resolve", "tutorial", "--json"]) == 0
+    assert json.loads(printed.getvalue())

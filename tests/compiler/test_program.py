@@ -56,7 +56,6 @@ def printed(script, **environment):
     return subprocess.run(command, cwd=ROOT, env=surroundings, capture_output=True, text=True, check=True).stdout
 
 
-@pytest.mark.slow
 def test_numbas_own_compiler_gives_the_same_answers():
     """The voting power in a council, through `ARTICLE4_COMPILER=numba` and through ours. A whole run agrees too, in minutes."""
     script = """

@@ -73,7 +73,6 @@ def results_in(folder):
     return found
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", EXPERIMENTS)
 def test_the_commands_of_a_report_and_of_its_archive_reproduce_the_results(name, monkeypatch):
     if "edited" in name:
@@ -113,7 +112,6 @@ def test_a_comparison_of_finished_folders_names_them():
     assert results_in("reproduced") == results_in("out")
 
 
-@pytest.mark.slow
 def test_a_comparison_that_follows_the_record_is_reproduced():
     run(f"compare real-timeline real-timeline --set B:{HABIT}=0 --from 2024-06-01 --as-recorded --runs 2 --quiet --out out")
     for command in on_the_page("out"):
@@ -121,7 +119,6 @@ def test_a_comparison_that_follows_the_record_is_reproduced():
     assert results_in("reproduced") == results_in("out")
 
 
-@pytest.mark.slow
 def test_the_command_of_a_hindcast_gives_the_same_tables():
     crises = (
         ("batken_1999", "1999-08-22", "KGZ"),

@@ -98,7 +98,6 @@ def test_partitions_of_different_sweeps_are_refused_and_overlapping_ones_are_not
     assert run(f"{SWEEP} --shard 1/22 --out other") == 2 and not Path("other").exists()
 
 
-@pytest.mark.slow
 def test_a_cluster_gives_the_same_results(whole):
     with LocalCluster(n_workers=1, threads_per_worker=2, host="127.0.0.1", dashboard_address=None, scheduler_port=0) as cluster:
         assert run(f"{SWEEP} --cluster {cluster.scheduler_address} --quiet --out sweep") == 0

@@ -71,6 +71,7 @@ STRATEGIES = {
 
 
 @pytest.mark.parametrize("ending", STRATEGIES)
+@pytest.mark.extended
 def test_one_government_can_steer_to_an_ending(ending: str) -> None:
     reached = share(life.holds(f"ending({ending})") for life in forced(*STRATEGIES[ending].split(), seeds=100))
     assert reached >= 0.5

@@ -138,6 +138,6 @@ def test_history_has_a_sample_a_month():
 
 def test_a_failed_run_says_so():
     one = game()
-    one.space.world.now["fault"] = kinds.FULL_CRISES
+    one.space.world.now["fault"], one.space.world.now["fault_day"] = kinds.FULL_CRISES, one.day
     assert one.advance(LATE).why == A_FAULT
     assert one.is_over

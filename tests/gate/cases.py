@@ -1,4 +1,4 @@
-"""Parameters for tests that are too dear to repeat on every case in every run."""
+"""Which shipped scenarios a dear test repeats on."""
 
 import pytest
 
@@ -10,22 +10,5 @@ INDEPENDENT_SCENARIOS = (
     *(name for name in shipped() if "\nextends:" not in (scenario_folder() / name / "scenario.yaml").read_text("utf-8")),
     "preserved-ussr",  # it extends the real timeline, but replaces most of it
 )
-
-
-def rest_for_release(cases, *always):
-    """Return the cases as parameters, of which all but `always` run only with `--release`.
-
-    Raises:
-        ValueError: If one of `always` is not among the cases, so that a renamed case cannot empty the default run.
-    """
-    cases = list(cases)
-    if unknown := [case for case in always if case not in cases]:
-        raise ValueError(f"not among the cases: {unknown}")
-    return [
-        pytest.param(*(case if isinstance(case, tuple) else (case,)), marks=() if case in always else pytest.mark.release)
-        for case in cases
-    ]
-
-
-SCENARIOS = rest_for_release(shipped(), *INDEPENDENT_SCENARIOS, "ballot-2010")
-"""Every shipped scenario. The default run takes the independent ones and one variant."""
+variants_for_release = pytest.mark.release(but=(*INDEPENDENT_SCENARIOS, "ballot-2010"))
+"""For a test of every shipped scenario: outside a release it takes the independent ones and one variant."""

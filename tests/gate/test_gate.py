@@ -1,10 +1,12 @@
 """The gate's own plugins, run on a small suite."""
 
 import json
+from pathlib import Path
 
 import pytest
 from gate import cpu_times, tiers
 
+ROOT = Path(__file__).parents[2]
 SUITE = """
 import subprocess, sys
 import pytest
@@ -38,6 +40,26 @@ def test_a_missing_program_is_listed_and_release_tests_are_left_out(run):
     result = run("-k", "not busy")
     result.assert_outcomes(passed=1, skipped=1, deselected=3)
     result.stdout.fnmatch_lines(["*left out for lack of a program*", "no-such-program: test_suite.py::test_window"])
+
+
+def test_some_cases_are_exempt_and_must_exist(run, pytester):
+    cases = "import pytest\n@pytest.mark.release(but=[%r])\n@pytest.mark.parametrize('n', ['one', 'two'])\ndef test_it(n): pass"
+    pytester.makepyfile(test_exempt=cases % "two", test_renamed=cases % "three")
+    run("test_exempt.py", "-vv").stdout.fnmatch_lines(["*test_it[[]two] PASSED*", "*1 passed, 1 deselected*"])
+    run("test_renamed.py").stderr.fnmatch_lines(["*test_it has no case 'three'"])
+
+
+def test_the_schedule_defers_tests_only_in_a_run_of_the_whole_suite(run, pytester, monkeypatch):
+    schedule = {"extended": ["test_suite.py::test_plain"], "release": []}
+    monkeypatch.setattr(tiers, "SCHEDULE", pytester.makefile(".json", schedule=json.dumps(schedule)))
+    run("-k", "plain").assert_outcomes(passed=0)
+    run("-k", "plain", "--extended").assert_outcomes(passed=1)
+    run("-k", "plain", "test_suite.py").assert_outcomes(passed=1)
+
+
+def test_the_schedule_names_files_that_exist():
+    scheduled = [test for tests in json.loads(tiers.SCHEDULE.read_text(encoding="utf-8")).values() for test in tests]
+    assert [test for test in scheduled if not (ROOT / cpu_times.file_of(test)).is_file()] == []
 
 
 def test_a_release_test_runs_when_it_is_named(run):

@@ -1,10 +1,14 @@
-"""Choose which tests run, by the markers `extended`, `release` and `needs`, and list what was left out."""
+"""Choose which tests run, by their markers and the schedule, and list what was left out."""
 
+import json
 import shutil
 from collections import Counter
+from pathlib import Path
 
 import pytest
 
+SCHEDULE = Path(__file__).with_name("schedule.json")
+"""The unmarked tests that a run of the whole suite leaves to a later tier. `tests/bench/gate/schedule.py` writes it."""
 ALTERNATIVES = {"chromium": ("chromium", "chromium-browser", "google-chrome")}
 """Other names under which a program is installed."""
 LACKS = "this machine lacks "
@@ -22,17 +26,44 @@ def excluded_tiers(config):
     return ("release",) if config.option.extended else ("extended", "release")
 
 
+def is_marked(item, tier):
+    """Return whether a test has a tier's marker. `but=` exempts the cases with these ids."""
+    marker = item.get_closest_marker(tier)
+    if marker is None or "but" not in marker.kwargs:
+        return marker is not None
+    return item.callspec.id not in marker.kwargs["but"]
+
+
+def check_exemptions(items):
+    """Raise UsageError if `but=` names no case, because a renamed case would silently leave the default run."""
+    unmatched = {}
+    for item in items:
+        for marker in (*item.iter_markers("extended"), *item.iter_markers("release")):
+            for text in marker.kwargs.get("but", ()):
+                key = item.nodeid.partition("[")[0], text
+                unmatched[key] = unmatched.get(key, True) and item.callspec.id != text
+    if errors := [f"{test} has no case {text!r}" for (test, text), is_unmatched in unmatched.items() if is_unmatched]:
+        raise pytest.UsageError(*errors)
+
+
 def pytest_addoption(parser):
-    parser.addoption("--extended", action="store_true", help="also run the tests marked `extended`; fail if a program is missing")
-    parser.addoption("--release", action="store_true", help="like --extended, and also run the tests marked `release`")
+    parser.addoption("--extended", action="store_true", help="also run the extended tests; fail if a program is missing")
+    parser.addoption("--release", action="store_true", help="like --extended, but run every test")
 
 
+@pytest.hookimpl(tryfirst=True)  # before `-k` and `-m` remove cases
 def pytest_collection_modifyitems(config, items):
     """Deselect the excluded tiers. A test that the command line names always runs."""
     named = tuple(argument.partition("::")[2] for argument in config.args if "::" in argument)
-    wanted, left_out = [], []
+    if not named:
+        check_exemptions(items)
+    tiers, wanted, left_out = excluded_tiers(config), [], []
+    schedule = json.loads(SCHEDULE.read_text(encoding="utf-8"))
+    is_whole_suite = not config.option.file_or_dir
+    deferred = {test for tier in tiers for test in schedule[tier]} if is_whole_suite else set()
     for item in items:
-        is_excluded = any(map(item.get_closest_marker, excluded_tiers(config)))
+        is_excluded = any(is_marked(item, tier) for tier in tiers)
+        is_excluded |= item.nodeid in deferred and item.get_closest_marker("essential") is None
         (left_out if is_excluded and not item.name.startswith(named) else wanted).append(item)
     config.hook.pytest_deselected(items=left_out)
     items[:] = wanted

@@ -35,7 +35,6 @@ def played(command: list[str], **options) -> str:
     return done.stdout
 
 
-@pytest.mark.slow
 @pytest.mark.needs("unshare")
 def test_on_a_full_disk_the_game_says_so_and_loses_nothing(tmp_path):
     if subprocess.run(["unshare", "-rm", "true"], capture_output=True).returncode != 0:
@@ -45,7 +44,6 @@ def test_on_a_full_disk_the_game_says_so_and_loses_nothing(tmp_path):
     assert "No space left on device; nothing was lost" in said and "saved again" in said
 
 
-@pytest.mark.slow
 def test_a_disk_that_refuses_to_grow_a_file_is_told_and_the_older_save_stays(tmp_path):
     def bounded():
         resource.setrlimit(resource.RLIMIT_FSIZE, (4096, resource.RLIM_INFINITY))
@@ -108,7 +106,6 @@ def test_the_clock_of_the_day_moves_nothing_in_play(tmp_path, monkeypatch):
     stage.app.close()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("panel", ["", *sorted(PANELS), "council"])
 def test_in_the_smallest_window_every_panel_can_be_read_and_closed(panel, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))

@@ -54,7 +54,6 @@ def drawn(name: str) -> np.ndarray:
     return pixels
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(SCREENS))
 def test_a_screen_looks_as_approved(name, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))

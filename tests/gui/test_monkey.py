@@ -73,7 +73,6 @@ def random_event(chance: random.Random, stage: Stage) -> pygame.event.Event:
     return pygame.event.Event(pygame.KEYDOWN, key=pygame.key.key_code(name), mod=mod, unicode="")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_inputs_at_random_break_nothing_and_play_back(seed, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))

@@ -56,6 +56,8 @@ def answer(stage: Stage, turn: Turn, move: str) -> None:
 
 
 @pytest.mark.parametrize("seats", [("KAZ",), ("RUS", "KAZ")])
+@pytest.mark.extended
+@pytest.mark.release(but=["seats0"])
 def test_window_and_table_ask_the_same(seats, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     table = Table.start("real-timeline", seats, "bloody-january", 3)

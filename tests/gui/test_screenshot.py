@@ -32,7 +32,6 @@ WITH_A_MAP = ("council", "start", "tutorial")
 """Places drawn with the crisp map below them, which takes most of the time and is the same below all others."""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("place", [place for place in screenshot.PLACES if place != "none"])
 def test_every_place_is_drawn(place, tmp_path, monkeypatch):
     if place not in WITH_A_MAP:

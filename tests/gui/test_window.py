@@ -18,7 +18,6 @@ def player(tmp_path, display):
     made.close()
 
 
-@pytest.mark.slow
 def test_menu_save_and_load_in_a_real_window(player, tmp_path):
     player.wait("Where do you start?")
     player.click("opening.tutorial", until="#table.start [")
@@ -35,7 +34,6 @@ def test_menu_save_and_load_in_a_real_window(player, tmp_path):
     player.wait("#table.start [")
 
 
-@pytest.mark.slow
 def test_the_first_month_in_a_real_window(player):
     """From the first screen to the second month: a day, a card, an answer."""
     player.wait("Begin as ")

@@ -12,7 +12,6 @@ WORLD, RUNS = "real-timeline", 40
 FOLDER = record_of(WORLD).parent / FURTHER.parent
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("half", "most"), [("fitted", 0.65), ("unseen", 0.95)])
 def test_answers_are_forecast_and_few_governments_ask(half, most):
     """The log scores are 0.53 and 0.79. They were 1.00 and 1.31 while four governments in ten asked, where one in eight did."""

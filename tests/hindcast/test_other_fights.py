@@ -16,6 +16,7 @@ DRAWN = (
     "drawn", "drawn_again", "drawn_third", "drawn_fourth", "drawn_fifth",
     "drawn_sixth", "drawn_seventh", "drawn_eighth", "drawn_ninth", "drawn_tenth",
 )  # fmt: skip
+pytestmark = pytest.mark.release  # both tests need the forecasts of all 226 fights
 
 
 @pytest.fixture(scope="module")

@@ -4,12 +4,9 @@ import ast
 import pkgutil
 from pathlib import Path
 
-import pytest
-
 TESTS = Path(__file__).resolve().parents[1]
 
 
-@pytest.mark.slow
 def test_what_a_script_imports_from_the_package_is_there():
     for script in (TESTS / "bench").rglob("*.py"):
         for node in ast.parse(script.read_text(encoding="utf-8")).body:

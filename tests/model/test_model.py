@@ -559,7 +559,6 @@ def test_batch_run_of_mesa_in_one_process():
         assert 0.0 <= row["credibility"] <= 1.0
 
 
-@pytest.mark.slow
 def test_batch_run_of_mesa_in_two_processes(start):
     def by_seed(rows):
         return sorted((row["rng"], *(row[name] for name in model.REPORTERS)) for row in rows)

@@ -16,6 +16,8 @@ from sim.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 STRETCHES, DAYS = 8, 25
 

@@ -3,8 +3,6 @@
 import os
 from pathlib import Path
 
-import pytest
-
 from sim.game.storage import saves
 
 OTHER_LIBRARY = """
@@ -14,7 +12,6 @@ math.asin = lambda x: math.nextafter(asin(x), 0.0)
 """
 
 
-@pytest.mark.slow
 def test_a_game_begun_at_a_bookmark_opens_with_another_maths_library(tmp_path, monkeypatch):
     save = Path(__file__).with_name("e06bd7f") / "saves" / "cards-osh.article4"
     (tmp_path / "sitecustomize.py").write_text(OTHER_LIBRARY, encoding="utf-8")

@@ -6,12 +6,20 @@ import sys
 from pathlib import Path
 
 import pytest
+from gate.tiers import excluded_tiers
 
 import sim
 
 HERE = Path(__file__).parent
 RELEASES = sorted(facts.parent.name for facts in HERE.glob("*/facts.json"))
+LATEST = "7c13c6b"
 PARTS = ("surface", "programs", "commands", "settings", "worlds", "results", "saves")
+SAMPLE = (
+    "commands ", "python ", "vocabulary ", "columns ", "settings", "orders.json", "readme.py", "mesa_model.py", "table.py",
+    "read_results.py", "saves/own-world.article4", "saves/generic-goals", "saves/tutorial-finished", "worlds/my-world",
+    "warsaw-pact.article4world", "results/batch", "archive.zip", "archive-sweep", ": merge",
+)  # fmt: skip
+"""Parts of the names of the checks in the default run."""
 
 
 def run(script, *arguments):
@@ -22,18 +30,21 @@ def run(script, *arguments):
 
 
 def test_no_corpus_is_missing():
-    assert {"ad70412", "e06bd7f"} <= set(RELEASES)
+    assert {"ad70412", "e06bd7f", "7c13c6b"} <= set(RELEASES)
     assert all((HERE / release / "results" / "interrupted" / ".shards").is_dir() for release in RELEASES)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("release", RELEASES)
-def test_what_a_release_offered_or_wrote_still_works(release):
-    done = run("check.py", release, *PARTS)
+@pytest.mark.essential
+def test_what_a_release_offered_or_wrote_still_works(release, pytestconfig):
+    """The default run checks each surface and a sample of every kind of file. `--extended` checks all of the latest."""
+    is_complete = ("extended" if release == LATEST else "release") not in excluded_tiers(pytestconfig)
+    parts = PARTS if is_complete else [*PARTS, *(f"-k{text}" for text in SAMPLE)]
+    done = run("check.py", release, *parts, "-v")
     assert done.returncode == 0, done.stdout + done.stderr
+    assert {line.split()[1] for line in done.stdout.splitlines() if line.startswith("ok ")} == {f"{part}:" for part in PARTS}
 
 
-@pytest.mark.slow
 def test_a_corpus_is_never_written_twice():
     done = run("freeze.py", str(HERE / RELEASES[0]))
     assert done.returncode == 1 and "already holds a corpus" in done.stderr

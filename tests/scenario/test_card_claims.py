@@ -2,10 +2,11 @@
 
 import pytest
 from game.cards.written_cards import card_with
-from gate.cases import SCENARIOS
+from gate.cases import variants_for_release
 
 from sim.scenario.load import load
 from sim.scenario.models.card_claims import unsupported_claims
+from sim.scenario.reader.discovery import shipped
 
 ENLIST = {"enlist": {"of": "war", "men": 2000}}
 SHIFT = {"shift": {"legitimacy": "me", "by": 0.1}}
@@ -37,6 +38,7 @@ def test_the_number_of_men_must_be_that_of_the_effect():
     ]
 
 
-@pytest.mark.parametrize("world", SCENARIOS)
+@variants_for_release
+@pytest.mark.parametrize("world", shipped())
 def test_shipped_cards_claim_nothing_that_they_do_not_do(world):
     assert [(name, claim) for name, card in load(world).scenario.cards.items() for claim in unsupported_claims(card)] == []

@@ -303,7 +303,6 @@ def one_change(data: dict, chance: random.Random) -> str:
     return f"{path} {how}"
 
 
-@pytest.mark.slow
 def test_one_change_anywhere_gives_one_error_at_most():
     """All but one in a hundred: an arbiter made an alliance, for one, breaks two rules at once."""
     chance = random.Random(4)

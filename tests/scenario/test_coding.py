@@ -35,7 +35,6 @@ def test_committed_files_equal_what_the_rule_gives(record: CodingSources, name: 
     assert (SCENARIO / name).read_text(encoding="utf-8") == FILES[name](record)
 
 
-@pytest.mark.slow
 def test_the_rule_is_deterministic(record: CodingSources) -> None:
     assert FILES["pairs.yaml"](record) == FILES["pairs.yaml"](CodingSources(SCENARIO))
 
@@ -56,7 +55,6 @@ def before(record: CodingSources, knot: date) -> CodingSources:
     return changed(record, dyads=dyads, dyad_file={**record.dyad_file, "key_votes": votes})
 
 
-@pytest.mark.slow
 def test_no_knot_after_the_beginning_uses_what_came_later(record: CodingSources) -> None:
     pasts = {knot: before(record, knot) for knot in record.knots("pairs")[2:]}
     for pair in record.dyads:

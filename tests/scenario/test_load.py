@@ -318,7 +318,6 @@ def reworded(node: object, key: str = "") -> object:
     return f"{node}, revised" if key in ("source", "note") and isinstance(node, str) else node
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("world", [SIX, "real-timeline", "tutorial", "siberia"])
 def test_words_that_a_run_does_not_read_leave_the_digest_as_it_is(world):
     files = {"include", "extends", "remove", "replace", "bookmarks", "cards"}  # no run reads a card, and each has little room
@@ -360,7 +359,6 @@ def test_the_last_digit_of_the_machines_mathematics_is_not_in_the_digest(monkeyp
     assert build(load(SIX)).digest == before
 
 
-@pytest.mark.slow
 def test_the_digest_does_not_change_from_run_to_run():
     program = (
         "from sim.scenario.load import load; from sim.scenario.build import build\n"

@@ -3,12 +3,13 @@
 import math
 
 import pytest
-from gate.cases import SCENARIOS
+from gate.cases import variants_for_release
 
 from sim.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.battlefields import distance_degrees
+from sim.scenario.reader.discovery import shipped
 
 FUNCTIONS = ("sin", "cos", "tan", "asin", "acos", "atan", "atan2", "hypot", "exp", "log", "log10", "pow")
 
@@ -26,8 +27,8 @@ def outcome(scenario):
     return start.setting.roads["distance"].tobytes(), run.space.digest()
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("scenario", SCENARIOS)
+@variants_for_release
+@pytest.mark.parametrize("scenario", shipped())
 def test_a_run_is_the_same_with_another_maths_library(monkeypatch, scenario):
     expected = outcome(scenario)
     shift_last_bit(monkeypatch, 0.0)

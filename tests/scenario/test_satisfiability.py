@@ -95,7 +95,6 @@ TRUTHS = st.recursive(
 )
 
 
-@pytest.mark.slow
 @given(TRUTHS, st.sampled_from([0.0, 0.3, 0.5, 1.0]), st.sampled_from([0.3, 0.5, 0.7]), st.integers(0, 10))
 @settings(deadline=None, max_examples=400)
 def test_what_the_machine_finds_true_is_possible_and_what_it_finds_false_can_be_false(text, stability, other, status):

@@ -664,7 +664,6 @@ def measured(paths: list[Path]) -> list[tuple[str, str, float, int]]:
     return [tuple(json.loads(line)) for line in process.stdout.splitlines()]
 
 
-@pytest.mark.slow
 def test_hostile_files_are_refused_within_200_megabytes(tmp_path):
     hostile = HOSTILE | large_hostile()
     paths = [written(tmp_path, text.encode(), f"{i}.yaml") for i, (text, _) in enumerate(hostile.values())]

@@ -81,7 +81,6 @@ def read_by_players(node: object, path: tuple[str, ...] = ()) -> Iterator[tuple[
             yield from read_by_players(value, (*path, str(place)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("world", shipped())
 def test_whatever_a_player_reads_of_a_world_is_there_in_russian(world):
     """Titles, briefings, aims, cards and bookmarks have words of their own; places and states may have theirs from the names."""

@@ -44,7 +44,7 @@ def digest(plain: str) -> str:
     return done.stdout
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_compiled_and_plain_give_the_same_bytes():
     plain, compiled = digest("1"), digest("0")
     assert plain == compiled

@@ -422,7 +422,6 @@ conditions = st.recursive(
 )
 
 
-@pytest.mark.slow
 @settings(max_examples=300, deadline=None)
 @given(conditions)
 def test_the_machine_agrees_with_a_plain_reading(compiled, condition):

@@ -573,7 +573,6 @@ def attendance(seeds, **seat):
     return held, attended, away
 
 
-@pytest.mark.slow
 def test_an_exercise_is_held_by_those_who_want_it():
     held, attended, away = attendance(40)
     assert held > 30 and attended + away == 3 * held

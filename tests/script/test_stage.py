@@ -159,7 +159,6 @@ LEASE = """  lease:
 """
 
 
-@pytest.mark.slow
 def test_the_computer_chooses_by_weight_among_open_options():
     from sim.script.choices import settle_choice
 

@@ -132,7 +132,6 @@ def history(start: Start, seed: int, *, checks_all: bool) -> tuple[list[tuple[in
     return seen, world.states.tobytes() + world.seats.tobytes() + world.pairs.tobytes(), read_array(start.setting, world).tolist()
 
 
-@pytest.mark.slow
 @settings(max_examples=80, deadline=None, suppress_health_check=list(HealthCheck))
 @given(
     st.lists(st.tuples(trigger, effect), min_size=1, max_size=8),
@@ -140,6 +139,7 @@ def history(start: Start, seed: int, *, checks_all: bool) -> tuple[list[tuple[in
     st.lists(objective, max_size=4).map(tuple),
     st.integers(0, 2**32),
 )
+@pytest.mark.extended
 def test_all_comes_out_as_if_every_check_were_taken_each_week(events, measures, objectives, seed):
     start = start_of(events, measures, objectives)
     sleeping, working = (history(start, seed, checks_all=every) for every in (False, True))

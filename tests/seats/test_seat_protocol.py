@@ -124,7 +124,6 @@ def test_a_wrong_command_line_gets_one_message_on_standard_error(arguments, code
     assert message in printed.err and not printed.out
 
 
-@pytest.mark.slow
 def test_json_lines_lose_nothing_at_a_signal_or_at_the_end_of_input(tmp_path):
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True, "cwd": ROOT}
     environment = os.environ | {"ARTICLE4_HOME": str(tmp_path)}
@@ -145,7 +144,6 @@ def test_json_lines_lose_nothing_at_a_signal_or_at_the_end_of_input(tmp_path):
     assert answers == {"the-airport-is-gone": "call", "the-order": "speak"}
 
 
-@pytest.mark.slow
 def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
     program, *arguments = command(*JANUARY, "--mcp", "--saves", tmp_path)
     texts = []
@@ -183,7 +181,6 @@ def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
     assert [message["text"] for message in game.notes["seats"]["messages"]] == ["Nobody reads this."]
 
 
-@pytest.mark.slow
 def test_mcp_answers_a_line_that_is_not_json_and_saves_at_a_signal(tmp_path):
     hello = {"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}}
     calls = [{"name": "start", "arguments": {}}, {"name": "play", "arguments": {"move": APPEAL}}]

@@ -33,13 +33,11 @@ window.onload = () => axe.run(document).then(found => {
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("part", "colours"), [("", LIGHT), ("one", LIGHT), ("one", DARK)])
 def test_no_error_no_request_and_nothing_in_the_way_of_a_reader(folder, tmp_path, part, colours):  # noqa: F811
     check_in_a_browser(folder / part, tmp_path, colours)
 
 
-@pytest.mark.slow
 def test_the_page_of_a_sweep_loads_cleanly_and_is_accessible(tmp_path):
     lab.sweep("tutorial", ["vote_habit", "decay_unrest"], points=20, runs=2, out=tmp_path / "sweep")
     assert 'class="band"' in page(tmp_path / "sweep") and "Clear: vote_habit" in page(tmp_path / "sweep")

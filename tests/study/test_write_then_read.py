@@ -3,19 +3,21 @@
 import zipfile
 
 import pytest
-from gate.cases import SCENARIOS
+from gate.cases import variants_for_release
 
 from sim import lab
 from sim.cli.app import run_command_line
 from sim.scenario.build import build
 from sim.scenario.load import load
+from sim.scenario.reader.discovery import shipped
 
 
 def run(*arguments):
     assert run_command_line([*map(str, arguments)]) == 0
 
 
-@pytest.mark.parametrize("name", SCENARIOS)
+@variants_for_release
+@pytest.mark.parametrize("name", shipped())
 def test_resolved_and_packed_scenarios_load_unchanged(name, tmp_path, capsys):
     run("resolve", name)
     (tmp_path / "flat.yaml").write_text(capsys.readouterr().out, encoding="utf-8")
@@ -27,7 +29,8 @@ def test_resolved_and_packed_scenarios_load_unchanged(name, tmp_path, capsys):
         assert again.scenario.cards == original.scenario.cards
 
 
-@pytest.mark.parametrize("name", SCENARIOS)
+@variants_for_release
+@pytest.mark.parametrize("name", shipped())
 def test_results_and_archives_open_and_verify(name, tmp_path, capsys):
     run("batch", name, "--runs", 2, "--series", "--jobs", 1, "--quiet", "--out", tmp_path / "out")
     run("pack", tmp_path / "out")

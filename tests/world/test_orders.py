@@ -411,7 +411,6 @@ LIKELY = st.sampled_from(sorted(OPTIONS)).flatmap(likely)
 ORDERS = st.one_of(LIKELY, LIKELY, WILD)
 
 
-@pytest.mark.slow
 @settings(max_examples=300, deadline=None)
 @given(st.lists(ORDERS, min_size=1, max_size=12))
 def test_any_order_is_either_taken_or_leaves_every_byte_as_it_was(asked):
@@ -436,7 +435,6 @@ EDITS = st.tuples(
 )
 
 
-@pytest.mark.slow
 @settings(max_examples=300, deadline=None)
 @given(EDITS)
 def test_any_edit_is_either_made_or_leaves_every_byte_as_it_was(asked):

@@ -72,12 +72,10 @@ def errors(tmp_path_factory):
     return found
 
 
-@pytest.mark.slow
 def test_the_type_checker_accepts_a_correct_rule(errors):
     assert errors["correct"] == set()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mistake", MISTAKES)
 def test_the_type_checker_reports_a_mistake(errors, mistake):
     assert errors[mistake] == {MISTAKES[mistake][2]}

@@ -49,15 +49,16 @@ def read_map(folder):
     return reached, json.loads((folder / "cpu_times.json").read_text(encoding="utf-8"))
 
 
+def collect_tests(*options):
+    """Return the ids of the tests that pytest would run with these options."""
+    command = [sys.executable, "-m", "pytest", "--collect-only", *options]
+    lines = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines()
+    return {line for line in lines if line.startswith("tests/") and "::" in line}
+
+
 def collect_tiers():
     """Return the first tier that runs each test. Those that need a program count as extended."""
-    tiers = {}
-    for tier, options in TIERS.items():
-        command = [sys.executable, "-m", "pytest", "--collect-only", *(options or ["-m", "not needs"])]
-        for line in subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines():
-            if "::" in line:
-                tiers.setdefault(line, tier)
-    return tiers
+    return {test: tier for tier in reversed(TIERS) for test in collect_tests(*(TIERS[tier] or ["-m", "not needs"]))}
 
 
 def report(folder):

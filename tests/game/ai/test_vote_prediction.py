@@ -66,7 +66,6 @@ def test_without_such_states_nobody_is_asked():
     assert all(AIMS not in dict(voter.terms) for voter in game.motion(game.motions()[0]).voters)
 
 
-@pytest.mark.slow
 def test_of_votes_shown_as_90_to_100_percent_so_many_come_and_so_in_every_band():
     """Over many seeds and motions: the share that came, with its interval, reaches into the band in which it was shown."""
     games = [shown_in("tutorial", seed, LOOK_AHEAD) for seed in range(1, 6)]

@@ -101,7 +101,6 @@ def do(game: Game, what: str, how) -> None:
         game.switch(how % len(game.courses))
 
 
-@pytest.mark.slow
 @settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture])
 @given(st.lists(acts, min_size=4, max_size=25))
 def test_whatever_a_player_does_it_plays_back_to_the_same_bytes(tmp_path_factory, doings):

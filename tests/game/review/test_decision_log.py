@@ -60,7 +60,6 @@ def test_clocks_change_nothing_in_a_game(clock):
 PLAYED = sorted((Path(__file__).parents[2] / "played").glob("*.article4"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("path", PLAYED, ids=lambda path: path.stem)
 def test_a_game_that_was_played_in_a_window_opens_and_plays_on(path):
     """These were played under development versions, and converted by the commits that wrote them."""

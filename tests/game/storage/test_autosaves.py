@@ -42,7 +42,6 @@ def reached(path: Path, day: int) -> set[str]:
     return found
 
 
-@pytest.mark.slow
 def test_of_several_games_no_autosaved_moment_is_lost(tmp_path):
     lived: list[tuple[int, str]] = []
     first, second = begun(), begun()

@@ -6,7 +6,6 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from gate.cases import INDEPENDENT_SCENARIOS, rest_for_release
 
 from sim.game.session import Game, next_month
 from sim.game.storage import save_file, saves, world_validation
@@ -33,8 +32,7 @@ def past(game):
     )  # fmt: skip
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("name", rest_for_release(shipped(), *INDEPENDENT_SCENARIOS))
+@pytest.mark.parametrize("name", shipped())
 def test_a_whole_game_of_every_shipped_scenario_is_read_back(name, tmp_path):
     game = Game.start(name, seed=3, crises="both")
     game.pass_time(game.last_day + 1, answers=False)
@@ -122,7 +120,6 @@ def test_every_reference_in_the_layout_has_a_known_target():
     assert indices - listed == {"proposals.subject", "rulings.subject", "decisions.option", "events.chosen"}
 
 
-@pytest.mark.slow
 def test_an_old_save_whose_scenario_is_missing_says_where_to_put_it(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_CACHE", str(tmp_path / "cache"))
     monkeypatch.chdir(tmp_path)
@@ -135,7 +132,6 @@ def test_an_old_save_whose_scenario_is_missing_says_where_to_put_it(tmp_path, mo
     assert saves.load(path).today == date(2001, 5, 5)
 
 
-@pytest.mark.slow
 def test_months_played_under_older_rules_are_visited_on_their_first_day():
     game = saves.load(RELEASED / "ad70412" / "saves" / "whole-world.article4")
     tip = past(game)
@@ -149,7 +145,6 @@ def test_months_played_under_older_rules_are_visited_on_their_first_day():
     assert game.today == date(2025, 1, 1) and not np.any(game.space.world.now["fault"])
 
 
-@pytest.mark.slow
 def test_a_save_of_the_first_release_keeps_its_amendments_and_scripted_events():
     """Written by ad70412 after Kazakhstan had `border_incidents_excluded` voted off. The scenario has since gained an event."""
     game = saves.load(Path(__file__).parents[1] / "ad70412-preserved-ussr.article4")

@@ -40,6 +40,7 @@ def until_vote(table: Table) -> Table:
     return table
 
 
+@pytest.mark.extended
 def test_every_question_has_text_data_and_distinct_moves():
     table, player, seen = january(ask=KINDS), at_random(1), set()
     while (question := table.question) is not None and table.game.today < date(2022, 7, 1):

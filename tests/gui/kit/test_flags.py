@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pygame
 import pytest
-from gate.cases import SCENARIOS
+from gate.cases import variants_for_release
 
 from sim.gui.kit.flags import flag_code
 from sim.gui.kit.shapes import flag
@@ -14,11 +14,13 @@ from sim.gui.map.atlas import atlas
 from sim.gui.portrait_choice import flag_beside
 from sim.lint.map_regions import lands
 from sim.scenario.load import load
+from sim.scenario.reader.discovery import shipped
 
 FLAGS = Path(__file__).resolve().parents[3] / "assets" / "flags"
 
 
-@pytest.mark.parametrize("world", SCENARIOS)
+@variants_for_release
+@pytest.mark.parametrize("world", shipped())
 def test_every_real_state_has_its_flag(world):
     scenario = load(world).scenario
     real = [name for name in scenario.states if name in atlas().pieces and name not in scenario.map.shown_as]

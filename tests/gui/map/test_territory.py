@@ -3,7 +3,7 @@
 from datetime import date
 
 import pytest
-from gate.cases import SCENARIOS
+from gate.cases import variants_for_release
 
 from sim.engine.run import Run
 from sim.game.core.snapshot import Snapshot
@@ -12,7 +12,7 @@ from sim.gui.map.territory import Territory, first_view, projection_of
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.maps import MapEntry
-from sim.scenario.reader.discovery import find
+from sim.scenario.reader.discovery import find, shipped
 
 CONTROL = {"UA-CRIMEA": {"control": {"2014-03-18": "RUS"}}, "GE-ABKHAZIA": {"control": {"1993": None, "2008-08-26": "RUS"}}}
 
@@ -25,7 +25,8 @@ def _splits(written):
         yield from _splits(part)
 
 
-@pytest.mark.parametrize("scenario", SCENARIOS)
+@variants_for_release
+@pytest.mark.parametrize("scenario", shipped())
 def test_every_state_of_a_shipped_scenario_has_land(scenario):
     loaded = load(find(scenario))
     territory = Territory(loaded.scenario.map, loaded.names.states)

@@ -122,7 +122,7 @@ def test_no_dialog_shows_a_placeholder_or_an_id(world):
     seen["cut"] = read.words("cut", motion(read))
     seen["amend"] = []
     # Clauses are called the same in every world: one world shows them all, the others a few with their own states in them.
-    for clause in view.clauses(scenario.focus)[:: 1 if world == MULTI_FILE_SCENARIOS[0] else 9]:
+    for clause in view.clauses(scenario.focus)[:: 1 if world == "tutorial" else 9]:
         read.app.ui.memory["amend.clause"] = clause.clause
         seen["amend"] += read.words("amend", scenario.focus)
     seen["contingents"] = read.words("contingents", 700_000)

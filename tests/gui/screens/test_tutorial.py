@@ -59,7 +59,6 @@ def wait_for_advice(stage: Stage, screen: GameScreen) -> None:
     raise AssertionError(f"nothing is marked for {advice(screen)}:\n{stage.ui.dump()}")
 
 
-@pytest.mark.slow
 def test_following_the_advice_wins_every_goal_and_the_ending_shows_the_difference():
     stage = guided()
     screen = play(stage)
@@ -80,7 +79,6 @@ def test_following_the_advice_wins_every_goal_and_the_ending_shows_the_differenc
     stage.app.close()
 
 
-@pytest.mark.slow
 def test_a_player_who_refuses_everything_reaches_the_ending_with_less():
     stage = guided()
 
@@ -105,7 +103,6 @@ def test_a_player_who_refuses_everything_reaches_the_ending_with_less():
     stage.app.close()
 
 
-@pytest.mark.slow
 def test_a_player_who_closes_everything_once_is_led_on_to_the_ending():
     stage, closed = guided(), set()
 
