@@ -59,7 +59,7 @@ def test_the_schedule_defers_tests_only_in_a_run_of_the_whole_suite(run, pyteste
 
 def test_the_schedule_names_files_that_exist():
     scheduled = [test for tests in json.loads(tiers.SCHEDULE.read_text(encoding="utf-8")).values() for test in tests]
-    assert [test for test in scheduled if not (ROOT / cpu_times.file_of(test)).is_file()] == []
+    assert [test for test in scheduled if not (ROOT / cpu_times.file_of(test)).is_file()] == [], "rename or delete them"
 
 
 def test_a_release_test_runs_when_it_is_named(run):
