@@ -1,5 +1,7 @@
 """Fights of other regions, which no rule was set against: how often they end here as they did."""
 
+from functools import cache
+
 import numpy as np
 import pytest
 
@@ -16,28 +18,26 @@ DRAWN = (
     "drawn", "drawn_again", "drawn_third", "drawn_fourth", "drawn_fifth",
     "drawn_sixth", "drawn_seventh", "drawn_eighth", "drawn_ninth", "drawn_tenth",
 )  # fmt: skip
-pytestmark = pytest.mark.release  # both tests need the forecasts of all 226 fights
 
 
-@pytest.fixture(scope="module")
-def fights() -> dict[str, tuple[Fight, ...]]:
-    """The first sixteen, the ten that were coded later, and those that were drawn."""
-    start, found = build(load(WORLD)), {}
-    for name in ("decisions", "later", *DRAWN):
-        record = record_of(str(WORLD)).with_name(f"{name}.yaml")
-        occasions = read_occasions(record)
-        asked = forecast_origins(start, occasions, questions_of(start, occasions, record))
-        found[name] = fights_of(forecasts(asked, start.setting, RUNS, 1, lambda *_: None))
-    return found
+@cache
+def fights_in(name: str) -> tuple[Fight, ...]:
+    """The forecasts for one record: the first sixteen fights, the ten that were coded later, or some that were drawn."""
+    start, record = build(load(WORLD)), record_of(str(WORLD)).with_name(f"{name}.yaml")
+    occasions = read_occasions(record)
+    asked = forecast_origins(start, occasions, questions_of(start, occasions, record))
+    return fights_of(forecasts(asked, start.setting, RUNS, 1, lambda *_: None))
 
 
-def test_more_of_them_end_as_history_did_than_a_guess_would_have_it(fights):
-    found = [one for several in fights.values() for one in several]
+@pytest.mark.release
+def test_more_of_them_end_as_history_did_than_a_guess_would_have_it():
+    found = [one for name in ("decisions", "later", *DRAWN) for one in fights_in(name)]
     right, guessed = np.mean([one.right for one in found]), np.mean([one.guessed for one in found])
     assert len(found) == 226
     assert right > max(0.63, 2.0 * guessed), "0.70 with these rules, 0.66 at the first run of the last draw; a guess has 0.33"
 
 
-def test_a_fight_is_fought_out(fights):
+@pytest.mark.essential
+def test_a_fight_is_fought_out():
     """None of the wars that took years on record is still undecided in most runs."""
-    assert all(one.shares[0] < 0.5 for one in fights["decisions"])
+    assert all(one.shares[0] < 0.5 for one in fights_in("decisions"))

@@ -44,7 +44,7 @@ def read_map(folder):
         for line in path.read_text(encoding="utf-8").splitlines():
             if line.startswith("#"):
                 lines = reached[line[1:]]
-            else:
+            elif line.rpartition(".py:")[2].isdigit():  # a test that limits a child's disk space can cut a line short
                 lines.add(sys.intern(line))
     return reached, json.loads((folder / "cpu_times.json").read_text(encoding="utf-8"))
 

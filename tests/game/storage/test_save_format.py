@@ -6,6 +6,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from gate.cases import variants_for_release
 
 from sim.game.session import Game, next_month
 from sim.game.storage import save_file, saves, world_validation
@@ -32,6 +33,7 @@ def past(game):
     )  # fmt: skip
 
 
+@variants_for_release
 @pytest.mark.parametrize("name", shipped())
 def test_a_whole_game_of_every_shipped_scenario_is_read_back(name, tmp_path):
     game = Game.start(name, seed=3, crises="both")
