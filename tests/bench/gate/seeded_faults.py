@@ -102,7 +102,9 @@ def find_catching_tier(fault, tests, tiers):
                 ]
                 environment = os.environ | {"PYTHONPATH": str(copy)}
                 try:
-                    done = subprocess.run(command, cwd=copy, env=environment, capture_output=True, text=True, timeout=4 * MOST_SECONDS)
+                    done = subprocess.run(
+                        command, cwd=copy, env=environment, capture_output=True, text=True, timeout=4 * MOST_SECONDS
+                    )
                 except subprocess.TimeoutExpired:
                     return tier, "a test hangs"
                 if failures := [line.split()[1] for line in done.stdout.splitlines() if line.startswith(("FAILED ", "ERROR "))]:
