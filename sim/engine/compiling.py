@@ -22,7 +22,7 @@ from sim.world import parameters  # noqa: F401  # states the layout of the setti
 if TYPE_CHECKING:
     from sim.compiler.program import Program
 
-ABOUT_SECONDS = 150
+ABOUT_SECONDS = 120
 """Approximate CPU time of a full compilation. A test compares it with the measurement on the manual's page on performance."""
 NOTICE = (
     f"the rules were edited since they were compiled: compiling what is new (all of them take about {ABOUT_SECONDS} CPU seconds)"
