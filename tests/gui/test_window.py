@@ -48,6 +48,8 @@ def test_the_first_month_in_a_real_window(player):
         assert time.monotonic() < until, said[:4000]
         if "#operations.staff [" in said:
             player.click("operations.staff")
+        elif "#downfall.follow [" in said:  # the seed is random, and under some the government falls
+            player.click("downfall.follow")
         elif "choose an answer first" in said:
             player.key("1")
         elif any(one in said for one in TO_GO_ON):  # a vote, its count, the end of a fight, what was answered
