@@ -68,8 +68,10 @@ def field(stage, id: str) -> None:
     panel = {"votes.search": "votes", "handbook.search": "handbook", "tree.typed": "tree"}.get(id)
     if panel:
         view.open(panel)
-    screen.log.searching = id == "log.search"
+    screen.log.searching = False
     stage.step(count=3)
+    if id == "log.search":  # opened as a player does, so that no case depends on an earlier one
+        stage.click("log.find")
     stage.click(id)
 
 
