@@ -18,6 +18,7 @@ include:
   - observers.yaml
   - crises.yaml
   - pressures.yaml
+  - hindsight.yaml
   - leaders.yaml
   - exercises.yaml
   - polls.yaml

@@ -15,6 +15,7 @@ from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import ratio
 from sim.world.deals import is_paid_in_money
 from sim.world.pools import crisis_slot
+from sim.world.queries import is_ruling
 from sim.world.rng import L_DEAL, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -34,7 +35,8 @@ def bid_for_votes(world: WorldRows, setting: SettingRows) -> None:
     for motion in range(world.now[0].proposals_used):
         proposal = world.proposals[motion]
         is_tomorrow = proposal.serial > 0 and proposal.stage == kinds.PROPOSAL_OPEN and proposal.deadline == world.now[0].day + 1
-        if is_tomorrow and proposal.instrument != kinds.CONSULTATION and not is_being_withdrawn(world, proposal.serial):
+        is_worth_buying = proposal.instrument != kinds.CONSULTATION and not is_ruling(proposal)
+        if is_tomorrow and is_worth_buying and not is_being_withdrawn(world, proposal.serial):
             prices.poll(world, setting, motion)
             campaign(world, setting, motion, proposal.proposer, deals.YES)
             campaign(world, setting, motion, opponent_of(world, motion), deals.NO)
@@ -162,6 +164,7 @@ def cheapest_vote(
         price = prices.reluctance(world, setting, proposal.organisation, seller, term=term, subject=proposal.serial)
         price += prices.leverage(world, setting, seller, term, proposal.serial) - prices.relations(world, setting, seller, buyer)
         price, gain = max(0.0, price), campaign_gain(world, setting, motion, seller, term)
+        gain *= prices.compliance(world, setting, motion, buyer, seller, term=term, worth=price + p.deal_margin)
         if price < WITHIN_REACH * p.deal_most_worth and gain > best * (price + p.deal_margin):
             found, best, best_gain, best_price = seller, ratio(gain, price + p.deal_margin), gain, price
     return found, best_gain, best_price

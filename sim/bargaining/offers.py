@@ -5,7 +5,7 @@ from sim.bargaining.obstacles import request_obstacle
 from sim.bargaining.wants import want
 from sim.compiler import rule
 from sim.vocab import deals, kinds
-from sim.vocab.arithmetic import logistic, ratio
+from sim.vocab.arithmetic import clamp, logistic, ratio
 from sim.vocab.calendar import year_of
 from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance, note_deal
 from sim.world.deals import NO_OR_YES, is_vote, log_deal, open_deal, refuse, set_term, strike
@@ -15,6 +15,8 @@ from sim.world.row_types import SettingRows, WorldRows
 
 ANSWER_DAYS = 7
 """Days that a played state has to answer an offer that no other decision depends on."""
+LEAST_WORTH = 0.01
+"""The worth of a token payment, in logits. It is above 0, which stands for a promise without a price."""
 ANSWER, BID, KEEPING, TABLING = range(4)
 """RNG steps of bargaining."""
 
@@ -62,6 +64,7 @@ def appraise(world: WorldRows, setting: SettingRows, deal: int) -> None:
     organisation, buyer, seller, motion = record.organisation, record.giver, record.taker, motion_of(world, get.term, get.subject)
     fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=give.term, motion=motion)
     worth = fixed + rate * record.money
+    give.worth = get.worth = clamp(worth, LEAST_WORTH, p.deal_most_worth)
     get.compensated = prices.reluctance(world, setting, organisation, seller, term=get.term, subject=get.subject)
     rent = prices.leverage(world, setting, seller, get.term, get.subject)
     if record.proposer == buyer:

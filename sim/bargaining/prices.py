@@ -14,10 +14,10 @@ from sim.judgement.membership import tie
 from sim.judgement.terms import can_block
 from sim.judgement.vote import abstention_band, leader_leaning, leaning_of, weigh
 from sim.vocab import deals, kinds
-from sim.vocab.arithmetic import clamp, exp, log, ratio
+from sim.vocab.arithmetic import clamp, exp, log, logistic, ratio
 from sim.world.deals import MILLION, is_base, is_paid_in_money, is_vote
 from sim.world.pools import clear_vote, deployment_slot, proposal_slot
-from sim.world.promises import MIDDLING
+from sim.world.promises import MIDDLING, discount_for_stakes, honour_of, weight_of_promise
 from sim.world.queries import is_in_voting_body
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -68,6 +68,19 @@ def swing(world: WorldRows, setting: SettingRows, motion: int, voter: int, term:
     if world.states[voter].played == 0:
         present = chance_of_adoption(world, setting, motion)
     return max(0.0, with_yes - present if term == deals.YES else present - with_no)
+
+
+@rule
+def compliance(world: WorldRows, setting: SettingRows, motion: int, buyer: int, seller: int, term: int, worth: float) -> float:
+    """Return the share of a seller's other votes that a deal of this worth turns into the promised one. Requires `poll`."""
+    if world.states[seller].played == 1:
+        return 1.0
+    utility = world.votes[motion, seller].utility
+    if term == deals.NO:
+        utility = -utility - abstention_band(world, setting, motion)
+    pull = weight_of_promise(setting, expected_loss(utility), honour_of(world, seller, buyer), worth)
+    pull *= discount_for_stakes(world, setting, world.proposals[motion].crisis)
+    return 1.0 - ratio(logistic(-utility - pull), logistic(-utility))
 
 
 @rule

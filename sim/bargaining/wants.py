@@ -7,7 +7,7 @@ from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import clamp, ratio, share
 from sim.world.business import RULE_CLAUSES, is_election_near
 from sim.world.law import value_of_clause
-from sim.world.queries import is_member
+from sim.world.queries import is_member, is_ruling
 from sim.world.row_types import SettingRows, WorldRows
 
 MAIN_GOAL = 2.0
@@ -57,7 +57,7 @@ def situation(world: WorldRows, setting: SettingRows, organisation: int, state: 
         may_stand = is_election_near(world, organisation) and is_member(world, organisation, state)
         return MODERATE if may_stand and group.secretary != state and group.leading != state else 0.0
     if term == deals.SHORTER_MANDATE:
-        if motion < 0 or world.proposals[motion].matter != kinds.USE_OF_FORCE:
+        if motion < 0 or world.proposals[motion].matter != kinds.USE_OF_FORCE or is_ruling(world.proposals[motion]):
             return 0.0
         vote, is_cut = world.votes[motion, state], world.proposals[motion].burden <= setting.parameters[0].lowest_burden
         return 0.0 if is_cut else share(-(vote.term_cost + vote.term_overstretch) / MAIN_GOAL)

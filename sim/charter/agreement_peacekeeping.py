@@ -16,13 +16,14 @@ general principle of peacekeeping and is assumed here.
 from sim.compiler import rule
 from sim.vocab import kinds
 from sim.world.chronicle import log_event
+from sim.world.pools import turn_to
 
 
 @rule
 def note_host_answer(world, organisation, crisis, consents):
     """Record whether the host accepts the peacekeepers that an organisation offers. Clause PK.3."""
     record = world.crises[crisis]
-    record.organisation = organisation
+    turn_to(record, organisation)
     record.sought = kinds.PEACEKEEPERS
     record.host_consents = consents
     event = kinds.E_HOST_CONSENTED if consents == 1 else kinds.E_HOST_REFUSED

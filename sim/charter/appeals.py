@@ -1,20 +1,31 @@
 """Process an appeal: test each rung of the ladder against the law, then grant the first lawful one or put it to a vote.
 
-A ruling with reason and article is logged for every refused rung and for the final answer.
+A decision with reason and article is logged for every refused rung and for the final answer.
 """
 
 from sim.charter.ladder import matter_of, next_rung
-from sim.charter.powers import case_of, censures, measure_refusal, owes_help, power_in, unasked_measure, unrequested_measures
+from sim.charter.powers import (
+    censures,
+    claim_needed,
+    is_troops,
+    measure_refusal,
+    owes_help,
+    power_in,
+    unasked_measure,
+    unrequested_measures,
+)
 from sim.charter.rulings import give_answer, write_ruling
 from sim.charter.treaty_01_no_force_no_alliances import note_breach
 from sim.charter.treaty_02_consultation import needs_no_vote
 from sim.charter.treaty_06_use_of_force import deciding_arbiter
 from sim.compiler import rule
 from sim.vocab import kinds, law
+from sim.world.cases import case_of
 from sim.world.chronicle import log_event, new_serial
-from sim.world.pools import is_caused_by_government, open_proposal, refer_to
+from sim.world.pools import close_decision, is_caused_by_government, open_proposal, refer_to, turn_to
 from sim.world.queries import hearing_organisation, is_member
 from sim.world.rng import derive_key
+from sim.world.row_types import WorldRows
 from sim.world.yearly_counters import count_answer
 
 
@@ -26,7 +37,9 @@ def hear_appeal(world, crisis, organisation, sought):
     """
     record = world.crises[crisis]
     note_breach(world, organisation, crisis)
-    record.organisation = organisation
+    turn_to(record, organisation)
+    if record.ruling == law.REJECTED:  # a new appeal renews the claim
+        record.ruling = law.UNRULED
     if owes_help(world, organisation, crisis):
         record.owed = 1
     if sought != kinds.NO_INSTRUMENT:
@@ -53,6 +66,30 @@ def hear_appeal(world, crisis, organisation, sought):
         value=record.intensity,
     )
     return sought != kinds.NO_INSTRUMENT
+
+
+@rule
+def appeal_by_motion(world: WorldRows, crisis: int, sought: int) -> None:
+    """Count a target's own motion for help as its appeal, in place of a decision that is still open. Clause 4.4."""
+    record = world.crises[crisis]
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        if decision.serial > 0 and decision.kind == kinds.APPEAL and decision.subject == record.serial:
+            close_decision(world, question)
+    if record.appeal != kinds.APPEAL_ASKED:
+        record.settled = 0
+        hear_appeal(world, crisis, record.organisation, sought)
+    record.sought = max(record.sought, sought)
+
+
+@rule
+def are_troops_moved(world: WorldRows, serial: int, measure: int) -> bool:
+    """Return True if a measure sends troops, and a motion for it or a ruling on it is open in the crisis with this serial."""
+    for motion in range(world.now[0].proposals_used):
+        proposal = world.proposals[motion]
+        if proposal.serial > 0 and proposal.crisis == serial and proposal.instrument == measure:
+            return is_troops(measure)
+    return False
 
 
 @rule
@@ -121,8 +158,9 @@ def note_answer(world, crisis, granted):
 def offer(world, setting, crisis, first, days):
     """Grant or table the highest lawful rung of the ladder, starting at `first` and going down.
 
-    Clauses 2.2, 6.1. A motion is voted on after `days` days; its random numbers are keyed by crisis, rung and attempt.
-    Peacekeepers that lack only a mandate are referred to the arbiter. If no rung is lawful, the appeal ends with nothing granted.
+    Clauses 2.2, 4.11, 6.1. A motion is voted on after `days` days; its random numbers are keyed by crisis, rung and attempt.
+    Peacekeepers that lack only a mandate are referred to the arbiter, and troops that only a contestable case bars wait for a
+    ruling. If no rung is lawful, the appeal ends with nothing granted.
     """
     record = world.crises[crisis]
     organisation = record.organisation
@@ -131,13 +169,17 @@ def offer(world, setting, crisis, first, days):
         reason, article = measure_refusal(world, organisation, crisis, rung)
         if reason == kinds.NO_REASON:
             if not needs_no_vote(rung):
-                table(world, crisis, organisation, rung, world.now[0].day + days)
+                table(world, crisis, organisation, rung, world.now[0].day + days, claim=law.NO_FUNCTION)
                 return
             log_answer(world, crisis, rung, verdict=kinds.ADOPTED, reason=kinds.NO_REASON, article=law.CONSULTATION)
             break
         arbiter = deciding_arbiter(world, organisation)
         if reason == kinds.NO_MANDATE and record.host_consents == 1 and arbiter >= 0:
-            table(world, crisis, arbiter, rung, world.now[0].day + days)
+            table(world, crisis, arbiter, rung, world.now[0].day + days, claim=law.NO_FUNCTION)
+            return
+        claim = claim_needed(world, organisation, crisis, rung)
+        if claim != law.NO_FUNCTION:
+            table(world, crisis, organisation, rung, world.now[0].day + days, claim=claim)
             return
         log_answer(world, crisis, rung, verdict=kinds.NO_VERDICT, reason=reason, article=article)
         rung = next_rung(world, organisation, rung)
@@ -178,20 +220,22 @@ def log_answer(world, crisis, rung, verdict, reason, article):
 
 
 @rule
-def table(world, crisis, council, rung, deadline):
+def table(world, crisis, council, rung, deadline, claim):
     """Put a rung to the vote, proposed by the target if it appealed and otherwise by the chair. Clauses 4.4, 6.1, 6.3.
 
     `council` is the organisation itself, or the arbiter when a mandate is sought. The two votes use separate random numbers.
+    With a `claim`, the vote is a ruling on whether the crisis is that case, which would make the rung lawful.
     """
     record = world.crises[crisis]
     attempt = max(0, record.appeals - 1)
     mover = record.target if record.appeal == kinds.APPEAL_ASKED else world.organisations[record.organisation].chair
     step = rung if council == record.organisation else rung + len(kinds.HELP)
+    is_ruling = claim != law.NO_FUNCTION
     motion = open_proposal(
         world,
         council,
         matter=matter_of(rung),
-        instrument=rung,
+        instrument=kinds.NO_INSTRUMENT if is_ruling else rung,  # the chronicle must not announce a vote on troops
         sought=record.sought,
         crisis=record.serial,
         target=record.target,
@@ -199,15 +243,18 @@ def table(world, crisis, council, rung, deadline):
         subject=SEAT_AFTER[rung],
         value=0.0,
         deadline=deadline,
-        occasion=derive_key(record.occasion, step, attempt),
+        occasion=derive_key(record.occasion, RULING_STEP if is_ruling else step, attempt),
         attempt=attempt,
     )
     if motion >= 0 and council == record.organisation:
-        organ = world.powers[council, power_in(world, council, case_of(world, council, crisis))].organ
+        world.proposals[motion].instrument, world.proposals[motion].claim = rung, claim
+        organ = world.powers[council, power_in(world, council, claim if is_ruling else case_of(world, council, crisis))].organ
         if organ > 0:
             refer_to(world, motion, organ)
 
 
+RULING_STEP = 2 * len(kinds.INSTRUMENTS)
+"""RNG step of a ruling, beyond those of the rungs and their mandates."""
 SEAT_AFTER = (-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1, kinds.SUSPENDED, kinds.EXPELLED)
 """For each measure, the membership status it gives the state it is taken against; -1 for no change."""
 STANDS_FOR = (

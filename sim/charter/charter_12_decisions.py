@@ -31,7 +31,7 @@ from sim.vocab import kinds, law
 from sim.vocab.arithmetic import ratio
 from sim.world.aid_costs import is_paid_for
 from sim.world.pools import crisis_slot
-from sim.world.queries import is_in_voting_body, is_member
+from sim.world.queries import has_limited_format, is_in_voting_body, is_member
 
 
 @rule
@@ -177,7 +177,7 @@ def verdict_on(world, setting, motion, yes, no, abstain, absent):
     verdict = count_by_rule(world, setting, motion, yes, no, abstain=abstain, absent=absent)
     if not is_paid_for(world, setting, motion):
         return kinds.NOBODY_PAYS if verdict == kinds.ADOPTED or no == 0 else verdict
-    if procedure.limited_format == 1 and no == 0 and yes > 1 and not wants_consent_of_all(world, motion):
+    if has_limited_format(world, motion) and no == 0 and yes > 1 and not wants_consent_of_all(world, motion):
         if verdict != kinds.ADOPTED or (procedure.rule <= kinds.UNANIMITY and abstain + absent > 0):
             return kinds.ADOPTED_LIMITED
     return verdict

@@ -9,7 +9,7 @@ from sim.charter.charter_21_observers_and_partners import status_refusal
 from sim.charter.charter_27_amendment import amendment_refusal, set_charter_field
 from sim.charter.contributions import deploy, pay_aid
 from sim.charter.ladder import next_rung
-from sim.charter.powers import is_troops, measure_refusal
+from sim.charter.powers import is_troops, measure_refusal, owes_help
 from sim.charter.rulings import count, give_answer, log_votes, write_ruling
 from sim.charter.sanctions import impose, sanction_refusal
 from sim.compiler import rule
@@ -19,7 +19,7 @@ from sim.world.chronicle import log_event
 from sim.world.memberships import raise_grievance
 from sim.world.pools import free_proposal
 from sim.world.promises import settle_votes
-from sim.world.queries import in_force, is_sanction
+from sim.world.queries import in_force, is_ruling, is_sanction
 
 NOTHING_MORE = -1
 
@@ -82,6 +82,8 @@ def resent(world, setting, motion):
 def function_of(world, motion):
     """Return the legal function under which a motion is decided. Removing a member counts as suspension, not accession."""
     matter = world.proposals[motion].matter
+    if is_ruling(world.proposals[motion]):
+        return world.proposals[motion].claim
     return law.SUSPENSION if matter == kinds.MEMBERSHIP and is_sanction(world, motion) else law.OF_MATTER[matter]
 
 
@@ -106,7 +108,7 @@ def motion_refusal(world, setting, motion, crisis):
         if reason == kinds.NO_REASON and proposal.matter == kinds.SUSPENDING:
             return seat_refusal(world, motion)
         return reason, function
-    if crisis >= 0 and not is_for_mandate(world, motion, crisis):
+    if crisis >= 0 and not is_for_mandate(world, motion, crisis) and not is_ruling(proposal):
         return measure_refusal(world, proposal.organisation, crisis, proposal.instrument)
     return kinds.NO_REASON, law.NO_FUNCTION
 
@@ -145,7 +147,7 @@ def log_motion(world, motion, crisis, adopted):
         crisis,
         proposal.target,
         sought=proposal.sought,
-        instrument=proposal.instrument,
+        instrument=kinds.NO_INSTRUMENT if is_ruling(proposal) else proposal.instrument,  # a ruling grants nothing
         serial=proposal.serial,
         asked_on=proposal.opened,
     )
@@ -154,10 +156,11 @@ def log_motion(world, motion, crisis, adopted):
     world.rulings[row].subject = proposal.subject
     world.rulings[row].value = proposal.value
     world.rulings[row].business = proposal.business
+    world.rulings[row].claim = proposal.claim
     last = 1
     if crisis >= 0:
         below = next_rung(world, world.crises[crisis].organisation, proposal.instrument)
-        if is_for_mandate(world, motion, crisis) or (not adopted and below > kinds.NO_INSTRUMENT):
+        if is_ruling(proposal) or is_for_mandate(world, motion, crisis) or (not adopted and below > kinds.NO_INSTRUMENT):
             last = 0
     give_answer(world, row, proposal.verdict, proposal.reason, proposal.article, attempt=proposal.attempt, last=last)
     log_votes(world, row, motion)
@@ -169,9 +172,11 @@ def announce(world, motion, adopted, yes):
     """Log the outcome of a motion, and every vote other than yes, as events."""
     proposal = world.proposals[motion]
     organisation, serial = proposal.organisation, proposal.serial
-    event, detail, value = kinds.E_FAILED, proposal.instrument, float(yes)
+    event, detail, value = kinds.E_FAILED, kinds.NO_INSTRUMENT if is_ruling(proposal) else proposal.instrument, float(yes)
     if proposal.reason != kinds.NO_REASON:
         event, detail, value = kinds.E_INADMISSIBLE, proposal.reason, float(proposal.article)
+    elif is_ruling(proposal) and proposal.verdict != kinds.NO_VERDICT and proposal.verdict != kinds.WITHDRAWN:
+        event, detail = kinds.E_UPHELD if adopted else kinds.E_REJECTED, proposal.claim
     elif adopted:
         event = kinds.E_PASSED
     elif proposal.verdict == kinds.WITHDRAWN:
@@ -204,9 +209,17 @@ def announce(world, motion, adopted, yes):
 
 @rule
 def answer_crisis(world, setting, motion, crisis, adopted):
-    """Apply the outcome of a crisis motion. Return the rung to offer next, or -1. Clauses 4.3, 6.2, 6.3, PK.1."""
+    """Apply the outcome of a crisis motion. Return the rung to offer next, or -1. Clauses 4.3, 4.11, 6.2, 6.3, PK.1."""
     proposal, record = world.proposals[motion], world.crises[crisis]
     rung = proposal.instrument
+    if is_ruling(proposal):  # the same rung is offered again, under the case as ruled
+        if proposal.organisation != record.organisation:
+            return NOTHING_MORE
+        if proposal.verdict != kinds.NO_VERDICT or record.stage == kinds.CRISIS_OPEN:
+            record.ruling = law.UPHELD if adopted else law.REJECTED
+        if owes_help(world, record.organisation, crisis):
+            record.owed = 1
+        return rung
     if is_for_mandate(world, motion, crisis):
         event = kinds.E_MANDATE_GRANTED if adopted else kinds.E_MANDATE_REFUSED
         log_event(

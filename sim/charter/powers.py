@@ -7,10 +7,11 @@ the ladder (`rungs`). Anything not listed is forbidden.
 from sim.charter.charter_19_membership import is_frozen_in_law
 from sim.charter.charter_20_suspension import is_suspended
 from sim.charter.charter_21_observers_and_partners import is_friend
-from sim.charter.treaty_04_collective_defence import case_of
+from sim.charter.treaty_04_collective_defence import open_claim
 from sim.charter.treaty_06_use_of_force import is_off_member_land
 from sim.compiler import rule
 from sim.vocab import kinds, law
+from sim.world.cases import case_of
 from sim.world.facts import power_in
 from sim.world.pools import declines_troops, is_caused_by_government
 from sim.world.queries import has_measure, in_force, is_member
@@ -80,7 +81,7 @@ def measure_refusal(world, organisation, crisis, measure):
 
     The checks run in a fixed order: the target's membership status, whether the measure is on the ladder, whether it was
     requested, whether the case allows it, and mandate and consent. Consultations and statements need no request, mandate or
-    consent. Clauses 2.3, 2.4, 4.2, 4.4, 4.5, 4.8, 6.2, 7.1, 21.3, PK.1, PK.2, PK.3, RR.1.
+    consent. Clauses 1.2, 2.3, 2.4, 4.2, 4.4, 4.5, 4.8, 6.2, 7.1, 21.3, PK.1, PK.2, PK.3, RR.1.
     """
     record = world.crises[crisis]
     if not in_force(world, organisation):
@@ -110,6 +111,20 @@ def measure_refusal(world, organisation, crisis, measure):
     if needs & law.NEEDS_CONSENT != 0 and record.host_consents == 0 and not (abroad and asked):  # a request implies consent
         return kinds.NO_HOST_CONSENT, law.CONSENT
     return kinds.NO_REASON, law.NO_FUNCTION
+
+
+@rule
+def claim_needed(world: WorldRows, organisation: int, crisis: int, measure: int) -> int:
+    """Return the graver case that a ruling must establish to make troops lawful; 0 if no ruling would. Clause 4.11."""
+    claim = open_claim(world, organisation, crisis)
+    if claim == law.NO_FUNCTION or not is_troops(measure):
+        return law.NO_FUNCTION
+    record = world.crises[crisis]
+    reason, _ = measure_refusal(world, organisation, crisis, measure)
+    record.ruling = law.UPHELD
+    reason_if_upheld, _ = measure_refusal(world, organisation, crisis, measure)
+    record.ruling = law.UNRULED
+    return claim if reason != kinds.NO_REASON and reason_if_upheld == kinds.NO_REASON else law.NO_FUNCTION
 
 
 @rule

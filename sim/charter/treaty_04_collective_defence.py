@@ -15,31 +15,23 @@
 4.9 The arbiter (the UN Security Council) is notified at once.
 4.10 Each member chooses the kind of help that it gives. Not modelled: help outside the contingent is a matter of the
      dynamics of aid.
+4.11 Practice: the members, not the text, say what a crisis is (January and September 2022). Where a charter makes a case
+     contestable and only that case bars troops, the council first rules on it, under its rule for the use of force. A ruling
+     binds all members, so it has no limited format.
 
 Source: Treaty of 1992, Article 4; protocol of 10 December 2010; statements of the Secretariat of 2020, 2021 and 2024.
 """
 
 from sim.compiler import rule
-from sim.vocab import law
-from sim.world.queries import is_member
-
-OF_KIND = (
-    law.NO_FUNCTION, law.ATTACK, law.ATTACK, law.REVOLT, law.REVOLT, law.TERROR, law.TRAFFICKING, law.DISASTER, law.PRESSURE,
-    law.COUP, law.ATROCITIES,
-)  # fmt: skip
-"""The default legal case for each kind of crisis (`kinds.CRISIS_KINDS`)."""
+from sim.vocab import kinds, law
+from sim.world.cases import graver_case
+from sim.world.row_types import WorldRows
 
 
 @rule
-def case_of(world, organisation, crisis):
-    """Return the legal case (a legal function, 1 to 13) of a crisis for an organisation. Clauses 1.2, 4.1, 4.6, 4.7."""
+def open_claim(world: WorldRows, organisation: int, crisis: int) -> int:
+    """Return the graver case on which a council may still rule in a crisis, or 0. Clauses 4.6, 4.7, 4.11."""
     record = world.crises[crisis]
-    if record.aggressor >= 0 and record.aggressor != record.target and is_member(world, organisation, record.aggressor):
-        if is_member(world, organisation, record.target):
-            return law.QUARREL
-    case = OF_KIND[record.kind]
-    if case == law.ATTACK and record.delimited == 0:
-        return law.BORDER
-    if (case == law.REVOLT or case == law.TERROR) and record.external >= world.charters[organisation].evidence:
-        return law.MEDDLING
-    return case
+    if record.stage != kinds.CRISIS_OPEN or record.ruling != law.UNRULED or record.organisation != organisation:
+        return law.NO_FUNCTION
+    return graver_case(world, organisation, crisis)

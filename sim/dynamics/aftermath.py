@@ -12,8 +12,9 @@ from sim.dynamics.rupture import split_alliances
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, ratio, share
 from sim.vocab.theatre import GOVERNMENT_FALLEN
+from sim.world.appeals import is_before_council, next_alliance
 from sim.world.memberships import move_affinity, move_credibility, move_opinion, raise_grievance
-from sim.world.pools import end_crisis, free_ended_crises, is_referred_to
+from sim.world.pools import end_crisis, free_ended_crises, is_referred_to, open_appeal
 from sim.world.queries import is_member
 
 
@@ -144,7 +145,10 @@ def settle_crisis(world, setting, crisis):
 
 @rule
 def settle(world, setting):
-    """End crises whose end date has come, apply the aftermath of answered appeals, and free finished crises."""
+    """End crises whose end date has come, apply the aftermath of answered appeals, and free finished crises.
+
+    A target that has one alliance's answer turns to its next.
+    """
     today = world.now[0].day
     over = False
     for crisis in range(world.now[0].crises_used):
@@ -155,6 +159,10 @@ def settle(world, setting):
             if record.settled == 0 and settle_crisis(world, setting, crisis):
                 record.settled = 1
                 split_alliances(world, setting, record)
+            alliance = next_alliance(world, record) if record.settled == 1 else -1
+            if alliance >= 0 and not is_before_council(world, record.serial):
+                record.asked_below = alliance + 1
+                open_appeal(world, crisis, alliance)
             over = over or record.stage == kinds.CRISIS_ENDED
     if over:
         free_ended_crises(world)

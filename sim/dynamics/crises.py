@@ -10,7 +10,7 @@ from sim.dynamics.rupture import split_alliances
 from sim.vocab import kinds
 from sim.vocab.arithmetic import share
 from sim.world.memberships import move_affinity, register_for_decay
-from sim.world.pools import ask_for_appeal, end_crisis
+from sim.world.pools import ask_for_appeal, end_crisis, help_received
 
 
 @rule
@@ -34,7 +34,7 @@ def decay_theatre_intensity(world, crisis):
 def fade(world, setting, crisis):
     """Apply a week of decay to a crisis without a theatre; aid speeds it up. The effect of troops is in `operations`."""
     record = world.crises[crisis]
-    helped = setting.parameters[0].aid_relief if record.granted >= kinds.MATERIAL_AID else 0.0
+    helped = setting.parameters[0].aid_relief if help_received(record) >= kinds.MATERIAL_AID else 0.0
     record.intensity = share(record.intensity * max(0.0, 1.0 - record.decay - helped))
 
 
@@ -63,7 +63,7 @@ def ask_target(world, setting, crisis):
     """Let a target appeal again if the crisis is intense and near its peak, it got no troops, and enough time has passed."""
     p = setting.parameters[0]
     record = world.crises[crisis]
-    if record.settled == 0 or record.granted >= kinds.PEACEKEEPERS or record.appeals >= int(p.appeals_most):
+    if record.settled == 0 or help_received(record) >= kinds.PEACEKEEPERS or record.appeals >= int(p.appeals_most):
         return
     if record.intensity < p.appeal_again_intensity or record.intensity < p.appeal_again_rising * record.peak:
         return

@@ -4,16 +4,12 @@ from sim.compiler import rule
 from sim.vocab import kinds
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import WEEK, next_week_start
-from sim.vocab.theatre import LAND
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.pools import close_decision, crisis_slot, open_decision
 from sim.world.queries import can_attack
+from sim.world.standoff import widen
 
 OPTIONS = (1 << kinds.STAND_DOWN) | (1 << kinds.HOLD) | (1 << kinds.DO_ESCALATE)
-
-
-FRESH = 0.5
-"""Reserves that an attacker adds when it escalates, as a share of its initial strength. An assumption."""
 
 
 @rule
@@ -35,6 +31,8 @@ def ask_attacker(world, setting, crisis):
     today = world.now[0].day
     if not is_attack(record.kind) or record.aggressor < 0 or is_fixed(setting, record):
         return
+    if record.theatre >= 0 and world.theatres[record.theatre].reacts_on != 0:  # it waits for the council's answer
+        return
     if today - record.reviewed >= int(setting.parameters[0].review_weeks) * WEEK:
         record.reviewed = today
         open_decision(
@@ -46,17 +44,6 @@ def ask_attacker(world, setting, crisis):
             deadline=next_week_start(today),
             legal=OPTIONS,
         )
-
-
-@rule
-def widen(world, crisis, step):
-    """Escalate a theatre: add reserves and pursue all objectives. A clash that has become a war now aims at territory."""
-    theatre, attacker = world.theatres[crisis.theatre], world.theatre_sides[crisis.theatre, 1]
-    theatre.level = share(theatre.level + step)
-    theatre.enough = 1.0
-    if crisis.kind == kinds.AGGRESSION:
-        theatre.aim = LAND
-    attacker.reserve += FRESH * attacker.start
 
 
 @rule
@@ -82,7 +69,7 @@ def change_course(world, setting, crisis, option):
         if record.intensity >= p.clash_to_war:
             record.kind = kinds.AGGRESSION
         if record.theatre >= 0:
-            widen(world, record, p.escalation_step)
+            widen(world, record.theatre, record.kind == kinds.AGGRESSION, p.escalation_step)
     else:
         return
     log_event(

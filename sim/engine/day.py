@@ -16,7 +16,7 @@ from sim.judgement.answers import answer_due
 from sim.judgement.arrangements import arrange_new_forces
 from sim.judgement.initiatives import take_monthly_initiatives, work_on_motions
 from sim.judgement.secretariat import consider_official_actions
-from sim.living import consequences, record, schedule
+from sim.living import consequences, reaction, record, schedule
 from sim.script import triggers as script
 from sim.script.recorded_events import weigh_recorded
 from sim.script.resources import review_resources
@@ -78,6 +78,7 @@ def simulate_day(world, setting):
         answer_deals(world, setting)
         answer_due(world, setting)
         charter.enact(world, setting)
+        reaction.carry_out_reactions(world, setting)
         script.take_answers(world, setting)
     is_living = now.history_due < NEVER
     if is_living and (now.history_due <= today or now.history_seed != now.seed):
@@ -94,6 +95,8 @@ def simulate_day(world, setting):
         membership.consider_boycotts(world, setting)
     is_fought = now.theatre_due <= today
     if is_fought:
+        if is_busy:  # today's turn must know of today's appeal
+            reaction.follow_appeals(world, setting)
         advance_theatres(world, setting)
     is_troubled = is_fought or (is_week and has_crisis(world))
     is_moving = is_week and has_force(world)
@@ -121,6 +124,8 @@ def simulate_day(world, setting):
         consequences.note_events(world, setting)
     if is_busy or is_troubled:
         aftermath.settle(world, setting)
+    if is_busy:
+        reaction.follow_appeals(world, setting)
     has_resources = setting.resource_counts[0].is_used == 1
     if has_resources and is_week:
         move_stocks(world, setting)

@@ -15,8 +15,8 @@ from sim.charter.powers import owes_help
 from sim.compiler import entry, rule
 from sim.compiler.ffi import Reals, Wholes
 from sim.dynamics import diplomacy
-from sim.judgement.appeal import sought_by_target
 from sim.judgement.pledges import SURELY, pledge
+from sim.judgement.request import sought_by_target
 from sim.judgement.vote import HAND, PURSE, is_away, leaning_of, odds, weigh
 from sim.vocab import kinds
 from sim.world.aid_costs import aid_needed

@@ -30,7 +30,7 @@ def raise_to_present_chances(world: WorldRows, setting: SettingRows, force: Chan
             dispute = dispute_between(world, first, second)
             if dispute >= 0 or setting.roads[first, second].neighbours == 1:
                 assess(world, setting, first, second, dispute)
-                assess_allies(world, setting, first, second, dispute, covered=0)
+                assess_allies(world, setting, first, second, dispute, event=-1)
                 force[first, second] = max(force[first, second], attack_chance(world.situation[0], setting, history.FORCE))
                 war[first, second] = max(war[first, second], attack_chance(world.situation[0], setting, history.WAR))
 

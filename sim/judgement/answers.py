@@ -4,7 +4,7 @@ from sim.compiler import rule
 from sim.judgement.appeal import judge_appeal
 from sim.judgement.consent import judge_consent
 from sim.judgement.contribution import judge_contribution
-from sim.judgement.escalation import judge_escalation
+from sim.judgement.escalation import judge_escalation, judge_reaction
 from sim.judgement.membership import judge_invitation, judge_renewal
 from sim.judgement.pledges import SURELY, pledge
 from sim.judgement.vote import judge_vote, leader_leaning
@@ -73,7 +73,9 @@ def answer(world, setting, question):
     elif decision.kind == kinds.ESCALATE:
         crisis = crisis_slot(world, decision.subject)
         option = kinds.HOLD
-        if crisis >= 0:
+        if crisis >= 0 and decision.organisation >= 0:
+            option, probability = judge_reaction(world, setting, crisis)
+        elif crisis >= 0:
             step = (world.now[0].day - world.crises[crisis].opened) // 7
             option, probability = judge_escalation(world, setting, crisis, step)
     elif decision.kind == kinds.RENEW:

@@ -1,19 +1,18 @@
-"""Whether a state in a crisis asks for help, and for which measure."""
+"""Whether a state in a crisis asks for help. `sim.judgement.request` chooses the measure."""
 
 from sim.compiler import entry, rule
-from sim.judgement.terms import is_home_affair, is_internal, is_nonstate, is_troops, is_war, weight_of
+from sim.judgement.request import available_instrument, of_use, sought_by_target
+from sim.judgement.terms import is_attack_on_member, is_home_affair, is_internal, is_nonstate, is_troops, is_war, weight_of
 from sim.vocab import kinds, questions
 from sim.vocab.arithmetic import clamp, logistic, ratio
-from sim.vocab.theatre import HOLDER, LAND
+from sim.vocab.theatre import HOLDER
 from sim.world.consultation import note_chance, noted
 from sim.world.queries import in_force, is_member, member_count
 from sim.world.rng import L_APPEAL, derive_key, random_uniform
-from sim.world.row_types import CrisisRow, SettingRows, TheatreRow, WorldRows
+from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 WAVERING = 0.35
 """Resolve below which troops begin to desert (0.2 is wavering, 0.4 indifferent)."""
-TRUCE = 0.1
-"""Maximum level of fire at which a truce is considered to hold."""
 
 
 @rule
@@ -27,20 +26,36 @@ def share_of_strength(world: WorldRows, organisation: int, state: int) -> float:
 
 
 @rule
+def self_reliance(world: WorldRows, crisis: CrisisRow) -> float:
+    """Return how far a target is too proud to ask, from 0 to 1: its share of the alliance's forces, less if it is outnumbered."""
+    own = share_of_strength(world, crisis.organisation, crisis.target)
+    if not is_war(crisis.kind) or crisis.aggressor < 0:
+        return own
+    army, enemy = world.states[crisis.target].active_military, world.states[crisis.aggressor].active_military
+    return own * army / enemy if enemy > army else own
+
+
+@rule
 def appeal_utility(world: WorldRows, setting: SettingRows, crisis: int) -> float:
-    """Return the net utility of appealing, in logits: need beyond the state's own capacity, less pride, doubt and a weak case."""
+    """Return the net utility, in logits, of appealing for the measure that the target would request."""
+    return utility_of_asking(world, setting, crisis, sought_by_target(world, setting, crisis))
+
+
+@rule
+def utility_of_asking(world: WorldRows, setting: SettingRows, crisis: int, sought: int) -> float:
+    """Return the net utility of asking for a measure: need beyond the state's own capacity, less pride, doubt and a weak case."""
     p = setting.parameters[0]
     record = world.crises[crisis]
     state = world.states[record.target]
     organisation = record.organisation
-    utility = noted(world, questions.HABIT, p.appeal_habit)
+    custom = world.organisations[organisation].appeal_habit if is_attack_on_member(world, organisation, record) else 0.0
+    utility = noted(world, questions.HABIT, p.appeal_habit + custom)
     utility += noted(world, questions.NEED, p.appeal_need * (record.intensity - 0.5 * state.stability))
-    sought = sought_by_target(world, setting, crisis)
     asked = weight_of(setting, kinds.USE_OF_FORCE, sought)
     claim = clamp(ratio(asked, p.weight_material_aid), 0.0, 1.0)  # statements cost no pride and need no legal case
     utility += noted(world, questions.MODESTY, p.appeal_modesty * max(0.0, 1.0 - asked))
     utility += noted(world, questions.CREDIBILITY, p.appeal_credibility * world.organisations[organisation].credibility)
-    utility += noted(world, questions.PRIDE, -p.appeal_pride * share_of_strength(world, organisation, record.target) * claim)
+    utility += noted(world, questions.PRIDE, -p.appeal_pride * self_reliance(world, record) * claim)
     utility += noted(world, questions.PATRON, -p.appeal_patron * bilateral_support(world, organisation, record.target))
     utility += noted(world, questions.GRIEVANCE, -p.appeal_grievance * world.seats[organisation, record.target].grievance)
     if record.self_inflicted == 1:
@@ -106,58 +121,6 @@ def bilateral_support(world: WorldRows, organisation: int, state: int) -> float:
         if record.host == state and record.holder == leading and record.status == kinds.BASE_OPEN:
             garrison += record.personnel
     return ratio(garrison, garrison + world.states[state].active_military)
-
-
-@rule
-def is_truce(contest: TheatreRow) -> bool:
-    """Return True for a territorial conflict with almost no firing, which calls for an interposition force."""
-    return contest.aim == LAND and contest.fire <= TRUCE
-
-
-@rule
-def sought_by_target(world: WorldRows, setting: SettingRows, crisis: int) -> int:
-    """Return the measure the target would request. A leading power at war wants only a statement of support."""
-    record = world.crises[crisis]
-    if record.theatre >= 0 and record.kind == kinds.INSURGENCY and is_truce(world.theatres[record.theatre]):
-        return kinds.PEACEKEEPERS
-    leads = world.organisations[record.organisation].leading == record.target
-    if leads and is_war(record.kind) and record.self_inflicted == 0:
-        return kinds.STATEMENT
-    return wanted_instrument(setting, record)
-
-
-@rule
-def wanted_instrument(setting: SettingRows, crisis: CrisisRow) -> int:
-    """Return the measure that fits the crisis, whether or not the organisation has it."""
-    p = setting.parameters[0]
-    if crisis.kind == kinds.AGGRESSION:
-        return kinds.COLLECTIVE_DEFENCE if crisis.intensity >= p.sought_defence_intensity else kinds.MATERIAL_AID
-    if crisis.kind == kinds.BORDER_CLASH:
-        return kinds.MISSION if crisis.intensity >= p.sought_mission_intensity else kinds.CONSULTATION
-    if crisis.kind == kinds.UNREST:
-        return kinds.PEACEKEEPERS if crisis.intensity >= p.sought_force_intensity else kinds.MATERIAL_AID
-    if crisis.kind == kinds.INSURGENCY or crisis.kind == kinds.TERROR or crisis.kind == kinds.DISASTER:
-        return kinds.RAPID_REACTION_FORCE if crisis.intensity >= p.sought_force_intensity else kinds.MATERIAL_AID
-    if crisis.kind == kinds.TRAFFICKING:
-        return kinds.RAPID_REACTION_FORCE if crisis.intensity >= p.sought_force_intensity else kinds.MISSION
-    return kinds.STATEMENT
-
-
-@rule
-def available_instrument(wanted: int, legal: int) -> int:
-    """Return the highest measure at or below `wanted` in the bit mask `legal`, or 0 if there is none."""
-    for instrument in range(wanted, 0, -1):
-        if (legal >> instrument) & 1 == 1:
-            return instrument
-    return kinds.NO_INSTRUMENT
-
-
-@rule
-def of_use(kind: int, legal: int) -> int:
-    """Return the bit mask `legal` without peacekeepers if the crisis is a disaster or trafficking, where they are of no use."""
-    if kind == kinds.DISASTER or kind == kinds.TRAFFICKING:
-        return legal & ~(1 << kinds.PEACEKEEPERS)
-    return legal
 
 
 @entry

@@ -1,6 +1,7 @@
 """Whether a member sends troops to a deployment, and under which caveat."""
 
 from sim.compiler import rule
+from sim.judgement.terms import is_attack_on_member
 from sim.vocab import contingents, deals, kinds, questions
 from sim.vocab.arithmetic import logistic
 from sim.world.consultation import noted
@@ -58,7 +59,10 @@ def contribution_utility(world, setting, force, state):
     seat = world.seats[organisation, state]
     pair = world.pairs[state, deployment.host]
     side = -1.0 if marches_on_its_host(world, force) else 1.0
-    utility = noted(world, questions.HABIT, p.contribute_habit)
+    habit, crisis = p.contribute_habit, crisis_slot(world, deployment.crisis)
+    if crisis >= 0 and is_attack_on_member(world, organisation, world.crises[crisis]):
+        habit += world.organisations[organisation].help_habit
+    utility = noted(world, questions.HABIT, habit)
     utility += noted(world, questions.SOLIDARITY, p.contribute_solidarity * pair.affinity * side)
     burden = 1.0 - p.contribute_lifted if world.contingents[force, state].lifter >= 0 else 1.0
     distance = -burden * p.contribute_distance * setting.roads[state, deployment.host].distance / p.distance_scale

@@ -1,12 +1,16 @@
-"""Whether an aggressor escalates, holds or stands down."""
+"""Whether an aggressor escalates, holds or stands down: in a routine review, and after a council's answer."""
 
 from sim.compiler import rule
 from sim.vocab import kinds, questions
-from sim.vocab.arithmetic import clamp, log, logistic
+from sim.vocab.arithmetic import clamp, log, logistic, ratio, share
 from sim.world.consultation import note_chance, noted
 from sim.world.queries import appeal_organisation, strength
 from sim.world.rng import L_ESCALATION, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
+from sim.world.standoff import reaction_at
+
+REACTION = 2
+"""RNG step of the reaction to a council's answer."""
 
 
 @rule
@@ -18,8 +22,19 @@ def deterrence(world: WorldRows, setting: SettingRows, organisation: int) -> flo
 
 
 @rule
-def escalation_utility(world: WorldRows, setting: SettingRows, crisis: int) -> float:
-    """Return the aggressor's net utility of escalating, in logits."""
+def feared_backing(world: WorldRows, setting: SettingRows, crisis: int) -> float:
+    """Return how far an aggressor fears the target's alliance in a routine review, from 0 to 1."""
+    record = world.crises[crisis]
+    organisation = appeal_organisation(world, record.target)
+    if organisation < 0:
+        return 0.0
+    news = world.theatres[record.theatre].surprise if record.theatre >= 0 else 0.0  # troops were granted, or refused
+    return clamp(deterrence(world, setting, organisation) + news, 0.0, 1.0)
+
+
+@rule
+def escalation_utility(world: WorldRows, setting: SettingRows, crisis: int, feared: float) -> float:
+    """Return the aggressor's net utility of escalating, in logits, if it fears this allied backing, from 0 to 1."""
     p = setting.parameters[0]
     record = world.crises[crisis]
     aggressor, target = record.aggressor, record.target
@@ -31,9 +46,7 @@ def escalation_utility(world: WorldRows, setting: SettingRows, crisis: int) -> f
     utility += noted(world, questions.DEPENDENCE, -p.escalate_dependence * world.pairs[aggressor, target].dependence)
     organisation = appeal_organisation(world, target)
     if organisation >= 0:
-        news = world.theatres[record.theatre].surprise if record.theatre >= 0 else 0.0  # troops were granted, or refused
-        deterred = p.escalate_deterrence * clamp(deterrence(world, setting, organisation) + news, 0.0, 1.0)
-        utility += noted(world, questions.DETERRENCE, -deterred)
+        utility += noted(world, questions.DETERRENCE, -p.escalate_deterrence * feared)
         leading = world.organisations[organisation].leading
         if leading >= 0 and leading != aggressor:
             dependence_on_leader = -p.escalate_dependence * world.pairs[aggressor, leading].dependence
@@ -44,7 +57,7 @@ def escalation_utility(world: WorldRows, setting: SettingRows, crisis: int) -> f
 @rule
 def judge_escalation(world: WorldRows, setting: SettingRows, crisis: int, step: int) -> tuple[int, float]:
     """Return (option, probability of escalating) from an ordered logit over escalate, hold and stand down."""
-    utility = escalation_utility(world, setting, crisis)
+    utility = escalation_utility(world, setting, crisis, feared_backing(world, setting, crisis))
     probability = logistic(utility)
     record = world.crises[crisis]
     u = random_uniform(
@@ -58,3 +71,32 @@ def judge_escalation(world: WorldRows, setting: SettingRows, crisis: int, step: 
     if u < at_least_hold:
         return kinds.HOLD, probability
     return kinds.STAND_DOWN, probability
+
+
+@rule
+def reaction_odds(world: WorldRows, setting: SettingRows, crisis: int, feared: float, faced: float) -> tuple[float, float]:
+    """Return the probabilities that an attacker (withdraws, presses on) when it faces another backing than it feared.
+
+    Its plan was the right one for what it feared, so its private inclination lies in the band of holding. Only news moves that
+    band: an answer that it expected changes nothing.
+    """
+    band = setting.parameters[0].escalate_hold_band
+    before, after = escalation_utility(world, setting, crisis, feared), escalation_utility(world, setting, crisis, faced)
+    low, high = logistic(before), logistic(before + band)
+    return share(ratio(high - logistic(after + band), high - low)), share(ratio(logistic(after) - low, high - low))
+
+
+@rule
+def judge_reaction(world: WorldRows, setting: SettingRows, crisis: int) -> tuple[int, float]:
+    """Return (option, probability of pressing on) after a council's answer, by the odds that the theatre holds."""
+    record = world.crises[crisis]
+    if record.theatre < 0:
+        note_chance(world, kinds.HOLD, 1.0)
+        return kinds.HOLD, 0.0
+    contest = world.theatres[record.theatre]
+    escalation_utility(world, setting, crisis, contest.feared)  # records the motives for a user's agent
+    note_chance(world, kinds.DO_ESCALATE, contest.presses)
+    note_chance(world, kinds.HOLD, 1.0 - contest.presses - contest.withdraws)
+    occasion = derive_key(record.occasion, REACTION, record.appeals)
+    u = random_uniform(world.now[0].seed, L_ESCALATION, occasion, world.states[record.aggressor].number, 0)
+    return reaction_at(contest, u), contest.presses

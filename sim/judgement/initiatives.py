@@ -12,7 +12,7 @@ from sim.vocab import kinds
 from sim.vocab.arithmetic import hazard_probability, logistic
 from sim.vocab.calendar import week_of
 from sim.world.pools import open_decision
-from sim.world.queries import is_member
+from sim.world.queries import is_member, is_ruling
 from sim.world.rng import L_LOBBY, L_MEDIATION, L_PRESSURE, derive_key, partial_key, random_uniform, uniform_for_key
 
 MONTH = 1.0 / 12.0
@@ -142,7 +142,8 @@ def work_on_motions(world, setting):
         proposal = world.proposals[motion]
         if proposal.serial > 0 and proposal.stage == kinds.PROPOSAL_OPEN and proposal.deadline == tomorrow:
             sponsor, is_word = proposal.proposer, proposal.matter == kinds.DECLARATION and proposal.crisis > 0
-            if sponsor >= 0 and world.states[sponsor].played == 0 and (proposal.matter <= kinds.AID or is_word):
+            is_negotiable = (proposal.matter <= kinds.AID or is_word) and not is_ruling(proposal)
+            if sponsor >= 0 and world.states[sponsor].played == 0 and is_negotiable:
                 work_on_motion(world, setting, motion, sponsor)
 
 

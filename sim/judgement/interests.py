@@ -1,4 +1,4 @@
-"""The vote terms that come from bargaining: a government's own interest in a motion, and its promises."""
+"""The vote term that comes from a government's own interest in a motion."""
 
 from sim.compiler import rule
 from sim.judgement.terms import outside_fear
@@ -6,7 +6,6 @@ from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import clamp, ratio
 from sim.world.business import RULE_CLAUSES, bill_of, usual_bill
 from sim.world.law import charter_clause, value_of_clause
-from sim.world.promises import pull_on_vote
 from sim.world.row_types import InterestRow, SettingRows, WorldRows
 
 NO_EXIT = charter_clause("no_exit")
@@ -37,13 +36,6 @@ def interest(world: WorldRows, setting: SettingRows, motion: int, voter: int, se
     if proposal.business == deals.EXERCISE:
         part *= 1.0 - outside_fear(world, proposal.organisation, voter)  # a threatened member gets something for its money
     return total - p.interest_bill * part
-
-
-@rule
-def promises(world: WorldRows, setting: SettingRows, motion: int, voter: int, band: float) -> float:
-    """What the government has promised in deals: the payment that it took and the reputation that it would lose."""
-    pull = pull_on_vote(world, setting, motion, voter)
-    return pull - band if pull < 0.0 else pull  # a no lies beyond the band of abstention
 
 
 @rule

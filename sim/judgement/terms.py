@@ -6,11 +6,12 @@ parameters.
 """
 
 from sim.compiler import rule
-from sim.vocab import history, kinds
+from sim.vocab import history, kinds, law
 from sim.vocab.arithmetic import clamp, ratio
 from sim.vocab.theatre import RAID
 from sim.world.pools import is_caused_by_government
 from sim.world.queries import is_member, strength
+from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 A_FRIEND = 0.5
 """Affinity for the leading power at or above which a government does not fear being sanctioned next."""
@@ -330,15 +331,37 @@ def legality(world, setting, crisis, instrument, weight):
     quality = 2.0 * crisis.clarity - 1.0
     if crisis.treaty_territory == 0:
         quality -= p.legality_off_territory
-    if crisis.delimited == 0:
+    is_disputed = crisis.delimited == 0 and crisis.ruling != law.UPHELD
+    if is_disputed:
         quality -= p.legality_undelimited
     if crisis.self_inflicted == 1:
         quality -= p.legality_self_inflicted
-    is_weak = crisis.treaty_territory == 0 or crisis.delimited == 0 or crisis.self_inflicted == 1
+    is_weak = crisis.treaty_territory == 0 or is_disputed or crisis.self_inflicted == 1
     is_promised = crisis.owed == 1 or not is_member(world, crisis.organisation, crisis.target)
     if is_troops(instrument) and not is_promised and not is_weak:
         quality -= p.legality_uncovered
     return p.vote_legality * clamp(quality, -1.0, 1.0) * (p.vote_legality_unweighed + weight)
+
+
+@rule
+def merits(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> float:
+    """Legality in a ruling: how far the facts bear out the graver case.
+
+    Scale tells an armed attack from a border incident, and the evidence of a foreign hand tells meddling from a revolt.
+    """
+    p = setting.parameters[0]
+    margin = crisis.peak - p.ruling_scale
+    if not is_war(crisis.kind):
+        margin = crisis.external - world.charters[crisis.organisation].evidence
+    quality = 2.0 * margin - (p.legality_self_inflicted if crisis.self_inflicted == 1 else 0.0)
+    return p.vote_legality * clamp(quality, -1.0, 1.0) * (p.vote_legality_unweighed + 1.0)
+
+
+@rule
+def is_attack_on_member(world: WorldRows, organisation: int, crisis: CrisisRow) -> bool:
+    """Return True if an outside state attacks a member on treaty territory, where an alliance's own habits apply."""
+    is_from_outside = is_war(crisis.kind) and crisis.aggressor >= 0 and not is_member(world, organisation, crisis.aggressor)
+    return is_from_outside and crisis.treaty_territory == 1 and is_member(world, organisation, crisis.target)
 
 
 @rule

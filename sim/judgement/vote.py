@@ -12,7 +12,8 @@ from sim.vocab.arithmetic import clamp, logistic
 from sim.world.aid_costs import part_of_bill
 from sim.world.consultation import note_chance
 from sim.world.pools import crisis_slot
-from sim.world.queries import is_boycotting
+from sim.world.promises import pull_on_vote
+from sim.world.queries import has_limited_format, is_boycotting, is_ruling
 from sim.world.rng import L_VOTE, random_uniform
 from sim.world.row_types import SettingRows, VoteRow, WorldRows
 
@@ -65,7 +66,12 @@ def weigh(world: WorldRows, setting: SettingRows, motion: int, voter: int, leani
         kind, external = record.kind, record.external
         vote.term_shared_threat = terms.shared_threat(world, setting, voter, record)
         vote.term_ties_to_aggressor = terms.ties_to_aggressor(world, setting, voter, record, weight)
-        vote.term_legality = terms.legality(world, setting, record, proposal.instrument, weight)
+        if is_ruling(proposal):
+            vote.term_legality = terms.merits(world, setting, record)
+        else:
+            vote.term_legality = terms.legality(world, setting, record, proposal.instrument, weight)
+        if world.organisations[organisation].help_habit != 0.0 and terms.is_attack_on_member(world, organisation, record):
+            vote.term_habit += world.organisations[organisation].help_habit
         vote.term_credibility = terms.credibility(world, setting, organisation, voter, record)
         vote.term_prospects = terms.idle(setting, record, leading, proposal.instrument, weight)
         if proposal.instrument >= kinds.MATERIAL_AID:
@@ -95,11 +101,11 @@ def weigh(world: WorldRows, setting: SettingRows, motion: int, voter: int, leani
         weight=weight,
     )
     vote.term_interest = interests.interest(world, setting, motion, voter, served)
-    vote.term_promises = interests.promises(world, setting, motion, voter, abstention_band(world, setting, motion))
+    vote.term_promises = pull_on_vote(world, setting, motion, voter)
     plainness = terms.resolve(setting, proposal.matter, voter, leading)
     if plainness != 1.0:
         scale_terms(vote, plainness)
-    if may_not_abstain(world, motion, voter):
+    if may_not_abstain(world, motion, voter) and not is_ruling(proposal):  # a ruling needs its active support
         vote.term_anticipation += abstention_band(world, setting, motion)  # without an objection, it votes yes
     vote.utility = total(vote)
     vote.probability = logistic(vote.utility)
@@ -131,19 +137,19 @@ def scale_terms(vote: VoteRow, plainness: float) -> None:
 def abstention_band(world: WorldRows, setting: SettingRows, motion: int) -> float:
     """Return the width of the abstention band in logits. It is wider when only those that vote yes must send troops."""
     p, proposal = setting.parameters[0], world.proposals[motion]
-    if proposal.matter == kinds.USE_OF_FORCE and world.procedures[proposal.organisation, proposal.matter].limited_format == 1:
+    if proposal.matter == kinds.USE_OF_FORCE and has_limited_format(world, motion):
         return p.vote_abstain_band + p.vote_unbound
     return p.vote_abstain_band
 
 
 @rule
 def may_not_abstain(world: WorldRows, motion: int, voter: int) -> bool:
-    """Return True for the leading power in a vote on troops that the law provides for: no force exists without it."""
+    """Return True for the leading power in a ruling, or in a vote on troops that are owed: no force exists without it."""
     proposal = world.proposals[motion]
     if proposal.matter != kinds.USE_OF_FORCE or world.organisations[proposal.organisation].leading != voter:
         return False
     crisis = crisis_slot(world, proposal.crisis)
-    return crisis >= 0 and world.crises[crisis].owed == 1
+    return crisis >= 0 and (world.crises[crisis].owed == 1 or is_ruling(proposal))
 
 
 @rule

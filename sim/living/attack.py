@@ -5,7 +5,7 @@ There are three questions: whether force is used, and if so whether there are de
 
 from sim.compiler import rule
 from sim.living import coefficients
-from sim.living.deterrence import allies_strength, belief_in_help
+from sim.living.deterrence import allies_strength, belief_in_help, chance_from_any_ally, imagine_usual_attack
 from sim.living.governments import has_conflict
 from sim.vocab import history, kinds, questions
 from sim.vocab.arithmetic import log, logistic, ratio
@@ -47,15 +47,27 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
 
 
 @rule
-def assess_allies(world: WorldRows, setting: SettingRows, attacker: int, target: int, dispute: int, covered: int) -> None:
-    """Add the target's allies to `world.situation`. This simulates a council vote, so callers avoid it where they can.
+def assess_allies(world: WorldRows, setting: SettingRows, attacker: int, target: int, dispute: int, event: int) -> None:
+    """Add the target's allies to `world.situation`. This simulates the council, so callers avoid it where they can.
 
-    `covered` is 1 if the attack is known to be on treaty territory. Otherwise their dispute says whether it is.
+    `event` is the recorded event that plans the attack, or -1 for a typical war over the two states' dispute.
     """
-    covered = 1 if dispute < 0 or world.disputes[dispute].off_territory == 0 else covered
     situation, allies = world.situation[0], allies_strength(world, attacker, target)
-    situation.allies_share = ratio(allies, allies + strength(world, attacker) + strength(world, target))
-    situation.belief = belief_in_help(world, setting, attacker, target, dispute, covered=covered) if allies > 0.0 else 0.0
+    situation.allies_share, situation.belief = ratio(allies, allies + strength(world, attacker) + strength(world, target)), 0.0
+    if allies <= 0.0:
+        return
+    covered = 1 if dispute < 0 or world.disputes[dispute].off_territory == 0 else 0
+    if event >= 0 and setting.recorded[event].intensity > 0.0:
+        plan = setting.recorded[event]
+        situation.belief = belief_in_help(
+            world, setting, attacker, target, intensity=plan.intensity, clarity=plan.clarity, delimited=plan.delimited,
+            covered=plan.on_territory,
+        )  # fmt: skip
+        return
+    if event >= 0:
+        covered = max(covered, setting.recorded[event].on_territory)
+    crisis = imagine_usual_attack(world, setting, attacker, target, dispute, covered=covered)
+    situation.belief = chance_from_any_ally(world, setting, crisis, is_asked=False)
 
 
 @rule

@@ -1,4 +1,4 @@
-"""What attacks, appeals and changes of government leave behind. They are read from the chronicle, whoever caused them."""
+"""What attacks and changes of government leave behind. They are read from the chronicle, whoever caused them."""
 
 from sim.compiler import rule
 from sim.living import coefficients
@@ -143,16 +143,6 @@ def note_outcome(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> N
 
 
 @rule
-def note_answer(world: WorldRows, row: ChronicleRow) -> None:
-    """Add the answer to a member under attack to the organisation's track record."""
-    crisis = crisis_slot(world, row.subject)
-    if crisis >= 0 and world.crises[crisis].kind == kinds.AGGRESSION:
-        record = world.track_records[row.organisation]
-        record.asked += 1.0
-        record.came += 1.0 if kinds.PEACEKEEPERS <= row.detail <= kinds.COLLECTIVE_DEFENCE else 0.0
-
-
-@rule
 def note_events(world: WorldRows, setting: SettingRows) -> None:
     """Apply the consequences of the chronicle's new rows."""
     now = world.now[0]
@@ -166,7 +156,5 @@ def note_events(world: WorldRows, setting: SettingRows) -> None:
             note_attack(world, setting, row)
         elif row.kind == kinds.E_OUTCOME:
             note_outcome(world, setting, row)
-        elif row.kind == kinds.E_ANSWERED:
-            note_answer(world, row)
         elif row.kind == kinds.E_LEADER and row.detail != kinds.NO_EXIT:
             succeed(world, setting, row.who, row.detail, row.whom)

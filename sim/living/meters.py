@@ -55,7 +55,7 @@ def war_chance(world: WorldRows, setting: SettingRows, attacker: int, target: in
         return 0.0
     assess(world, setting, attacker, target, dispute)
     if deterred == 1:
-        assess_allies(world, setting, attacker, target, dispute, covered=0)
+        assess_allies(world, setting, attacker, target, dispute, event=-1)
     return attack_chance(world.situation[0], setting, history.WAR)
 
 
@@ -117,7 +117,7 @@ def home_risk(world: WorldRows, setting: SettingRows, state: int) -> float:
 def help_chance(world: WorldRows, setting: SettingRows, attacker: int, state: int) -> float:
     """Return the chance that allies vote for troops and send them against an attack on the land that their treaty covers.
 
-    `attacker` is -1 for armed groups from abroad.
+    `attacker` is -1 for armed groups.
     """
     dispute = dispute_between(world, attacker, state) if attacker >= 0 else -1
     return chance_of_help(world, setting, attacker, state, dispute, covered=1)

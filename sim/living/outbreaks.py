@@ -83,7 +83,7 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
     force = unrecorded_chance(world, weight, force, reference.force)
     undeterred = unrecorded_chance(world, weight, attack_chance(situation, setting, history.WAR), reference.war)
     if opening.draw < undeterred:
-        assess_allies(world, setting, attacker, target, dispute, covered=0)
+        assess_allies(world, setting, attacker, target, dispute, event=-1)
         if opening.draw < unrecorded_chance(world, weight, attack_chance(situation, setting, history.WAR), reference.war):
             return history.WAR
     if opening.draw >= force:
@@ -110,7 +110,7 @@ def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dis
     attacker, target, situation = opening.first, opening.second, world.situation[0]
     borrow_rows(world)
     assess(world, setting, attacker, target, dispute)
-    assess_allies(world, setting, attacker, target, dispute, covered=0)
+    assess_allies(world, setting, attacker, target, dispute, event=-1)
     weight = joint_fidelity(world, setting, attacker, target)
     reference = setting.pair_reference[attacker, target, reference_year(world, setting)]
     force = unrecorded_chance(world, weight, attack_chance(situation, setting, history.FORCE), reference.force)

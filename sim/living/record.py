@@ -73,7 +73,7 @@ def chance_of_recorded(world: WorldRows, setting: SettingRows, event: int) -> fl
     dispute = dispute_between(world, recorded.first, recorded.second)
     assess(world, setting, recorded.first, recorded.second, dispute)
     if recorded.risk == history.WAR:
-        assess_allies(world, setting, recorded.first, recorded.second, dispute, covered=recorded.on_territory)
+        assess_allies(world, setting, recorded.first, recorded.second, dispute, event=event)
     log_motives(world, setting, recorded.first, recorded.second, risk=recorded.risk, event=event)
     return attack_chance(world.situation[0], setting, recorded.risk)
 

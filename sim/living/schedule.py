@@ -85,9 +85,6 @@ def update_states(world: WorldRows, year: int, retention: float) -> None:
         government.coup_heat *= retention
         for other in range(world.states.shape[0]):
             world.feuds[state, other].heat *= retention
-    for organisation in range(world.organisations.shape[0]):
-        world.track_records[organisation].asked *= retention
-        world.track_records[organisation].came *= retention
 
 
 @rule

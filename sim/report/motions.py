@@ -9,7 +9,7 @@ from sim.report.deals import BUSINESS
 from sim.report.names import base_words, describe_clause, display_name, state_or
 from sim.report.phrases import MEASURES
 from sim.scenario.models.name_index import Names
-from sim.vocab import deals, kinds
+from sim.vocab import deals, kinds, law
 
 SEATS = {
     kinds.MEMBER: "admission of {state}",
@@ -53,6 +53,21 @@ RUSSIAN_MATTERS = {
     kinds.AMENDMENT: "поправка", kinds.RECOGNITION: "признание", kinds.FOREIGN_BASE: "иностранная база",
     kinds.PROCEDURE: "процедура",
 }  # fmt: skip
+
+
+FINDINGS = {
+    "en": {law.ATTACK: "{state} is under armed attack", law.MEDDLING: "the violence in {state} is directed from abroad"},
+    "ru": {law.ATTACK: "совершено вооружённое нападение ({state})", law.MEDDLING: "насилие направляется извне ({state})"},
+}
+"""What a ruling establishes, by the case that is claimed."""
+RULING = {"en": "a ruling that {finding}", "ru": "решение о том, что {finding}"}
+UNNAMED_RULING = {"en": "a ruling on the crisis in {state}", "ru": "решение о характере кризиса ({state})"}
+"""The template for a ruling in an event, whose row does not hold the claim."""
+
+
+def finding_words(claim: int, target: int, names: Names) -> str:
+    """Describe what a ruling on a claim (`law.ATTACK` or `law.MEDDLING`) establishes; "" for any other number."""
+    return FINDINGS[names.language].get(claim, "").format(state=state_or(names, target))
 
 
 def in_russian(row: np.record, names: Names) -> str:
@@ -99,6 +114,8 @@ def motion_phrase(matter: int, instrument: int, target: int, names: Names) -> st
 
 def asked_words(matter: int, instrument: int, target: int, names: Names) -> str:
     """Describe a motion from the fields that an event carries: "the status of Russia", "material aid for Armenia"."""
+    if matter == kinds.USE_OF_FORCE and instrument == kinds.NO_INSTRUMENT and target >= 0:
+        return UNNAMED_RULING[names.language].format(state=state_or(names, target))
     if names.language == "ru":
         return asked_in_russian(matter, instrument, target, names)
     state = state_or(names, target)
@@ -111,6 +128,8 @@ def asked_words(matter: int, instrument: int, target: int, names: Names) -> str:
 
 def describe_motion(row: np.record, names: Names) -> str:
     """Describe a row of `proposals` or `rulings`: "suspension of Russia", "material aid for Armenia"."""
+    if row.claim:
+        return RULING[names.language].format(finding=finding_words(int(row.claim), int(row.target), names))
     if int(row.business) in BUSINESS["en"]:
         named = names.text("states", int(row.subject)) if row.business == deals.STATEMENT else ""
         return BUSINESS[names.language][int(row.business)].format(state=names.text("states", int(row.target)), named=named)

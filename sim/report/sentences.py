@@ -12,7 +12,7 @@ import numpy as np
 
 from sim.report.deals import payment_words, term_words
 from sim.report.history_phrases import OF_LIVING_HISTORY, REWORDED, SUCCESSION
-from sim.report.motions import motion_phrase
+from sim.report.motions import finding_words, motion_phrase
 from sim.report.names import date_text, describe_clause, display_name, sentence_case, state_or
 from sim.report.phrases import (
     ASKED,
@@ -71,8 +71,8 @@ def motion_words_of(told: EventContext) -> str:
     """Describe the motion that an event is about, as far as its row identifies it."""
     row, names = told.row, told.names
     if row.kind == kinds.E_PROPOSAL_OPENED:
-        if told.motion and row.detail == kinds.NO_INSTRUMENT and row.value in (kinds.AID, kinds.PROCEDURE):
-            return told.motion  # routine business, which the row does not identify
+        if told.motion and row.detail == kinds.NO_INSTRUMENT and row.value in (kinds.USE_OF_FORCE, kinds.AID, kinds.PROCEDURE):
+            return told.motion  # a ruling or routine business, which the row does not identify
         matter = int(row.value) if 0 <= row.value < len(kinds.MATTERS) else kinds.PROCEDURE
         return motion_phrase(matter, int(row.detail), int(row.whom), names)
     if row.kind == kinds.E_INADMISSIBLE:
@@ -151,6 +151,7 @@ WORDS: dict[str, Callable[[EventContext], str]] = {
     ),
     "concern": lambda told: CONCERNS[told.language][int(told.row.value)] if told.row.kind in UNASKED else "",
     "motion": motion_words_of,
+    "finding": lambda told: finding_words(int(told.row.detail), int(told.row.who), told.names),
     "payment": lambda told: payment_words(int(told.row.detail) // deals.TERM_BASE, float(told.row.value), told.language),
     "request": lambda told: term_words(int(told.row.detail) % deals.TERM_BASE, told.language),
     "promise": lambda told: term_words(int(told.row.detail), told.language),
@@ -194,11 +195,11 @@ ARBITER_INFORMED = {
 UNKNOWN = {
     "en": {
         "who": "a state", "whom": "a state", "organisation": "the organisation", "treaty": "the treaty", "detail": "something",
-        "crisis": "a crisis",
+        "crisis": "a crisis", "finding": "the crisis is a graver case",
     },
     "ru": {
         "who": "государство", "whom": "государство", "organisation": "организация", "treaty": "договор", "detail": "нечто",
-        "crisis": "кризис",
+        "crisis": "кризис", "finding": "кризис серьёзнее, чем считалось",
     },
 }  # fmt: skip
 """Default text for an unknown field, if the template gives none."""

@@ -3,6 +3,7 @@
 from datetime import date
 
 from sim.scenario.build_law import LONG_AGO, NOBODY
+from sim.scenario.models.effects.crises import bounds_of
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import (
@@ -66,6 +67,9 @@ def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
             entry.risk, entry.first, entry.second = risk.kind, names.state(risk.first), names.state(risk.second)
             entry.chance = chances.get(name, 0.0)
             entry.on_territory = event.crisis is not None and event.crisis.treaty_territory
+            if event.crisis is not None and event.crisis.target == risk.second:
+                entry.intensity, entry.clarity = bounds_of(event.crisis.intensity)[1], event.crisis.clarity
+                entry.delimited = event.crisis.delimited
     _fill_reference(setting, scenario, names)
     _fill_consequences(setting, scenario, names)
 

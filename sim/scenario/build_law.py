@@ -74,6 +74,7 @@ def fill_organisations(world: World, scenario: Scenario, names: Names) -> None:
         row.force_created = "force" in entry.charter.ladder and "rapid_reaction_force" not in asleep
         row.peacekeepers_created = "peacekeepers" in entry.charter.ladder and "peacekeepers" not in asleep
         row.channel, row.air_defence, row.arms_discount = entry.channel, entry.air_defence, entry.arms_discount
+        row.appeal_habit, row.help_habit = entry.habits.appeal, entry.habits.help
 
 
 def term_of(entry: OrganisationEntry, office: str, first: date) -> int:

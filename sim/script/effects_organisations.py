@@ -1,5 +1,7 @@
 """Effects on an organisation: its law, existence, forces, exercises and sessions."""
 
+from sim.charter.appeals import appeal_by_motion, are_troops_moved, offer
+from sim.charter.powers import claim_needed
 from sim.compiler import rule
 from sim.script.interpreter import open_crisis_of
 from sim.script.occasions import occasion_of
@@ -16,7 +18,7 @@ from sim.script.opcodes import (
     VACANCY,
     YES_OR_NO,
 )
-from sim.vocab import kinds
+from sim.vocab import kinds, law
 from sim.vocab.arithmetic import logistic, share
 from sim.vocab.calendar import NEVER, add_months, add_years
 from sim.world.chronicle import log_event, schedule_wakeup
@@ -266,7 +268,9 @@ def propose(world, setting, line, event):
     """Apply `propose`: a member tables a motion written by the author, such as the text of a statement.
 
     A motion on a crisis requires an open crisis of its event that no other organisation is handling; otherwise it is dropped, and
-    a competing organisation is logged. Its target is that of the crisis unless the author names another.
+    a competing organisation is logged. Its target is that of the crisis unless the author names another. The target's own motion
+    for help counts as its appeal. Troops that are already before the council are not moved again, and troops that need a ruling
+    wait for one.
     """
     step, more = setting.instructions[line], setting.instructions[line + 1]
     organisation, about = step.a, more.a
@@ -286,13 +290,20 @@ def propose(world, setting, line, event):
     if reason != kinds.NO_REASON or (more.c >= 0 and crisis < 0):
         return
     serial, occasion = 0, occasion_of(world, setting, event, step.b, step.c)
+    deadline = world.now[0].day + max(1, int(world.charters[organisation].days))
+    instrument = int(more.x)
     if crisis >= 0:
         serial = world.crises[crisis].serial
         world.crises[crisis].organisation = organisation
         if about < 0:
             about = world.crises[crisis].target
-    deadline = world.now[0].day + max(1, int(world.charters[organisation].days))
-    instrument = int(more.x)
+        if step.x == 1.0 and are_troops_moved(world, serial, instrument):
+            return
+        if step.c == world.crises[crisis].target and kinds.CONSULTATION <= instrument <= kinds.COLLECTIVE_DEFENCE:
+            appeal_by_motion(world, crisis, instrument)
+        if claim_needed(world, organisation, crisis, instrument) != law.NO_FUNCTION:
+            offer(world, setting, crisis, instrument, deadline - world.now[0].day)
+            return
     motion = open_proposal(
         world,
         organisation,

@@ -27,7 +27,8 @@ def matches_hook(world: World, setting: Setting, number: int, told: int) -> bool
 @rule
 def is_of_council(kind):
     """Return True for event kinds whose subject is the serial of a motion."""
-    return kind == kinds.E_PASSED or kind == kinds.E_FAILED or kind == kinds.E_VOTE
+    is_ruling = kind == kinds.E_UPHELD or kind == kinds.E_REJECTED
+    return is_ruling or kind == kinds.E_PASSED or kind == kinds.E_FAILED or kind == kinds.E_VOTE
 
 
 @rule

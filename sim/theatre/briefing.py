@@ -8,6 +8,7 @@ from sim.theatre.setup import clear_formation
 from sim.theatre.turn import days_of
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.world.pools import help_received
 from sim.world.row_types import SettingRows, WorldRows
 
 WATCHED = 0.5
@@ -20,7 +21,7 @@ def brief(world: WorldRows, setting: SettingRows, theatre: int, crisis: int) -> 
     contest, record = world.theatres[theatre], world.crises[crisis]
     if record.organisation >= 0:
         contest.shield = world.organisations[record.organisation].credibility
-    is_aided = record.granted >= kinds.MATERIAL_AID and record.granted <= kinds.COLLECTIVE_DEFENCE
+    is_aided = kinds.MATERIAL_AID <= help_received(record) <= kinds.COLLECTIVE_DEFENCE
     contest.supplied = 1 if is_aided and not is_cut_off(world, theatre) else 0
     if record.granted == kinds.MISSION or record.granted == kinds.MEDIATION:
         contest.mediation = max(contest.mediation, WATCHED)

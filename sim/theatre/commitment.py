@@ -10,6 +10,7 @@ from sim.theatre.prospects import in_all
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, log, logistic, ratio, share
+from sim.world.pools import help_received
 from sim.world.queries import is_member, keeps_troops_home, strength
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.troops import side_helped
@@ -60,7 +61,7 @@ def hear_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: in
             if deployment.stage == kinds.MOBILISING:
                 contest.mobilising = 1
     asked_for_troops = kinds.PEACEKEEPERS <= record.sought <= kinds.COLLECTIVE_DEFENCE
-    is_refused = record.appeal == kinds.APPEAL_ANSWERED and asked_for_troops and record.granted < kinds.PEACEKEEPERS
+    is_refused = record.appeal == kinds.APPEAL_ANSWERED and asked_for_troops and help_received(record) < kinds.PEACEKEEPERS
     if contest.answered == 0 and is_refused:
         note_answer(world, setting, theatre, crisis, world.now[0].day)
 

@@ -15,6 +15,7 @@ from sim.theatre.consequences import final_status
 from sim.theatre.outlook import copy_theatre, seed_of
 from sim.theatre.plans import command, plan
 from sim.theatre.setup import hide
+from sim.theatre.standoff import expect_no_answer
 from sim.theatre.turn import days_of, simulate_turn
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio
@@ -101,6 +102,7 @@ def look_ahead(world: World, setting: Setting, theatre: int, side: int, first: i
         copy_theatre(world, spare, theatre)
         contest, seed = world.theatres[theatre], seed_of(first + run)
         hide(world, setting, theatre, seed, fog)
+        expect_no_answer(contest)
         guess(world, setting, theatre, 1 - side, seed)
         seen[run, 6] = world.theatre_sides[theatre, 1 - side].target
         now.day = max(today, contest.next_turn)

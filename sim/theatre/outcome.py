@@ -20,6 +20,7 @@ from sim.theatre.prospects import (
 )
 from sim.theatre.protests import heard, is_crowd, refuses, stay_at_home
 from sim.theatre.setup import deployed_share
+from sim.theatre.standoff import has_enough, is_relieved
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
@@ -103,8 +104,10 @@ def with_ground_kept(world, theatre, outcome):
 
 @rule
 def ended_by_others(world, theatre):
-    """Return the outcome of a crisis ended from outside: the recorded one, else the one implied by the positions."""
+    """Return the outcome of a crisis ended from outside: the recorded one, else that of its standoff or positions."""
     contest = world.theatres[theatre]
+    if contest.ends == words.RUNNING and contest.standoff != words.RUNNING:
+        return contest.standoff
     return contest.ends if contest.ends != words.RUNNING else with_ground_kept(world, theatre, as_it_stands(contest))
 
 
@@ -120,8 +123,8 @@ def outcome_of_exhaustion(world, setting, theatre):
         return words.SETTLED if contest.aim == words.CLASH else words.HELD_OUT  # withdrawing from a clash is no defeat
     if is_frozen(world, theatre):
         return words.FROZEN_LINE
-    if contest.aim == words.LAND and contest.enough < 1.0 and contest.taken >= contest.enough * contest.wanted:
-        return words.FROZEN_LINE  # a limited offensive stops at its objective
+    if has_enough(contest) and not is_relieved(world, theatre):
+        return words.FROZEN_LINE  # a limited offensive stops at its objective, unless allies have come to undo it
     if all_taken and (holder.target < 0 or contest.aim == words.LAND):
         holder.will -= SPENT  # the holder has nothing left to defend
     if holder.will < SPENT or holder.men < SPENT * holder.start or (all_taken and contest.aim == words.POWER):

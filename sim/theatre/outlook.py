@@ -10,6 +10,7 @@ import numpy as np
 
 from sim.compiler import entry, rule
 from sim.theatre.setup import hide
+from sim.theatre.standoff import expect_no_answer
 from sim.theatre.turn import days_of, simulate_turn
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -57,6 +58,7 @@ def foresee(world: World, setting: Setting, theatre: int, first: int, longest: i
         copy_theatre(world, spare, theatre)
         contest, seed = world.theatres[theatre], seed_of(first + run)
         hide(world, setting, theatre, seed, fog)
+        expect_no_answer(contest)
         now.day = today
         while contest.outcome == words.RUNNING and now.day - today < longest:
             simulate_turn(world, setting, theatre, seed)

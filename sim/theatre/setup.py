@@ -375,6 +375,8 @@ def begin_theatre(world, contest, crisis):
     contest.dead, contest.civilians, contest.own_dead = 0.0, 0.0, 0.0
     contest.answered, contest.mobilising = 0, 0
     contest.rival, contest.reach, contest.expected, contest.surprise = 0.0, 0.0, 0.0, 0.0
+    contest.standoff, contest.reacts_on = words.RUNNING, 0
+    contest.feared, contest.withdraws, contest.presses = 0.0, 0.0, 0.0
 
 
 @rule

@@ -9,6 +9,7 @@ from sim.theatre.losses import reckon
 from sim.theatre.outcome import feel, verdict
 from sim.theatre.plans import command, plan
 from sim.theatre.protests import swell
+from sim.theatre.standoff import keeps_standing_off, pause_if_awaited, sample_reaction
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import WEEK
@@ -48,6 +49,10 @@ def simulate_turn(world, setting, theatre, seed):
     holder, challenger = world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
     lost0, lost1 = holder.lost, challenger.lost
     weigh_commitment(world, setting, theatre)
+    sample_reaction(world, setting, theatre, key)
+    if keeps_standing_off(world, theatre):
+        contest.commands, contest.offer, contest.turn = 0, 0, contest.turn + 1
+        return
     gather(world, setting, theatre)
     contest.quiet = 0 if fight(world, setting, theatre, key) > 0 else contest.quiet + 1
     reckon(world, setting, theatre, days)
@@ -56,12 +61,13 @@ def simulate_turn(world, setting, theatre, seed):
     declare(world, setting, theatre, key)
     swell(world, setting, theatre, days)
     contest.outcome = verdict(world, setting, theatre, key, days)
+    pause_if_awaited(world, theatre)
     if contest.offer > 0:
         asked = 1.0 if contest.offer == 1 else -1.0
         holder.will = share(holder.will - asked * REFUSED_OFFER)
         challenger.will = share(challenger.will + asked * REFUSED_OFFER)
         contest.offer = 0
     contest.commands = 0
-    if contest.outcome == words.RUNNING:
+    if contest.outcome == words.RUNNING and contest.standoff == words.RUNNING:
         make_plans(world, setting, theatre, key)
     contest.turn += 1

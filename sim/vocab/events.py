@@ -762,6 +762,38 @@ E_GARRISON_PAID = event(
     "{who} takes over the pay of {garrison|a garrison}",
     "{who} берёт на содержание: {garrison|гарнизон}",
 )
+E_UPHELD = event(
+    "claim upheld", "council",
+    "{organisation} rules that {finding} ({value:.0f} in favour)",
+    "{organisation} признаёт, что {finding}; за {value:.0f}",
+    Hook("claim_upheld", "a council rules that a crisis is an attack or foreign meddling", TARGET, "the proposer"),
+    detail="case",
+)
+E_REJECTED = event(
+    "claim rejected", "council",
+    "{organisation} refuses to rule that {finding} ({value:.0f} in favour)",
+    "{organisation} отказывается признать, что {finding}; за {value:.0f}",
+    Hook("claim_rejected", "a council refuses such a ruling", TARGET, "the proposer"),
+    detail="case",
+)
+E_STANDOFF = event(
+    "standoff", "crises",
+    "The fighting in {whom|the country} pauses: {who} holds its gains, and both sides wait for the allies",
+    "Бои стихают ({whom|страна}): {who} удерживает захваченное, стороны ждут решения союзников",
+    Hook("standoff", "an attacker stops while its target's allies decide on troops or send them", ATTACKER, TARGET),
+)
+E_ATTACKER_WITHDREW = event(
+    "attacker withdrew", "crises",
+    "{who} withdraws from {whom|the country} rather than face allied troops",
+    "{who} отводит войска, чтобы не столкнуться с союзниками ({whom|страна})",
+    Hook("attacker_withdrew", "an attacker withdraws after a council has granted troops", ATTACKER, TARGET),
+)
+E_ATTACKER_HELD = event(
+    "attacker held", "crises",
+    "The allies' answer does not change the course of {who} against {whom|its target}",
+    "Ответ союзников не меняет планов нападающей стороны ({who}; {whom|противник})",
+    Hook("attacker_held", "an attacker keeps to its plan after a council's answer", ATTACKER, TARGET),
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

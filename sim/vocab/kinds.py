@@ -4,7 +4,7 @@ A name's number is its index in the tuple. Numbers are stored in world states an
 are defined in `sim.vocab.events`; their numbers are also available here as `E_...`.
 """
 
-from sim.vocab import deals, history, theatre
+from sim.vocab import deals, history, law, theatre
 from sim.vocab.events import *  # noqa: F403
 
 CRISIS_KINDS = (
@@ -425,5 +425,6 @@ DETAILS = {
     "motive": history.ATTACK_MOTIVES,
     "regime": history.REGIMES,
     "term": deals.TERMS,
+    "case": ("none", *law.CASES),
 }
 """The vocabularies that an event's `detail` can index, by the name used in `sim.vocab.events`."""

@@ -69,6 +69,13 @@ WIDER = {"border": "attack", "meddling": "attack", "terror": "revolt"}
 """The case whose powers apply when a charter does not mention a case."""
 WIDER_CASE = tuple(0 if name not in WIDER else POWERS.index(WIDER[name]) + 1 for name in ("", *POWERS))
 
+GRAVER = {"border": "attack", "revolt": "meddling", "terror": "meddling"}
+"""The cases that a charter can make contestable, each with the case that a council may rule it to be."""
+GRAVER_CASE = tuple(CASES.index(GRAVER[name]) + 1 if name in GRAVER else 0 for name in ("", *CASES))
+RULINGS = ("none", "upheld", "rejected")
+"""What a council has ruled on the claim that a crisis is the graver case."""
+UNRULED, UPHELD, REJECTED = range(3)
+
 ELSEWHERE = 64
 """Multiplier used by `under_law_of`; greater than the number of legal functions."""
 

@@ -79,7 +79,7 @@ def open_deal(
         promise = world.promises[deal, side]
         promise.debtor = giver if side == deals.GIVE else taker
         promise.creditor = taker if side == deals.GIVE else giver
-        promise.status, promise.compensated = deals.NOT_OWED, 0.0
+        promise.status, promise.compensated, promise.worth = deals.NOT_OWED, 0.0, 0.0
         set_term(world, setting, deal, side, term=deals.NOTHING, subject=0, value=0.0)
     return deal
 

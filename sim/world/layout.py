@@ -65,7 +65,6 @@ class World(Tables):
     scratch: np.ndarray
     governments: np.ndarray
     feuds: np.ndarray
-    track_records: np.ndarray
     openings: np.ndarray
     situation: np.ndarray
     spare_situation: np.ndarray

@@ -6,11 +6,11 @@ Pools are sized for the worst year and are usually almost empty, so scans stop a
 """
 
 from sim.compiler import rule
-from sim.vocab import kinds
+from sim.vocab import kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import fail, log_event, new_serial, schedule_wakeup
 from sim.world.queries import has_measure, hearing_organisation, help_on_ladder, is_in_voting_body, peacekeeping_union
-from sim.world.row_types import CrisisRow
+from sim.world.row_types import CrisisRow, WorldRows
 from sim.world.yearly_counters import count_crisis
 
 IMAGINED = 2**62
@@ -144,6 +144,9 @@ def open_crisis(
             record.organisation = -1
             record.sought = kinds.NO_INSTRUMENT
             record.granted = kinds.NO_INSTRUMENT
+            record.granted_elsewhere = kinds.NO_INSTRUMENT
+            record.first_asked, record.asked_below = -1, 0
+            record.ruling = law.UNRULED
             record.mandated = 0
             record.host_consents = 0
             record.reviewed = world.now[0].day
@@ -193,6 +196,21 @@ def declines_troops(crisis: CrisisRow) -> bool:
 
 
 @rule
+def help_received(crisis: CrisisRow) -> int:
+    """Return the highest instrument that any organisation has granted in a crisis."""
+    return max(crisis.granted, crisis.granted_elsewhere)
+
+
+@rule
+def turn_to(crisis: CrisisRow, organisation: int) -> None:
+    """Put a crisis before an organisation. Another one's ruling, obligation and grant are not this one's."""
+    if crisis.organisation >= 0 and crisis.organisation != organisation:
+        crisis.granted_elsewhere, crisis.granted = help_received(crisis), kinds.NO_INSTRUMENT
+        crisis.ruling, crisis.owed = law.UNRULED, 0
+    crisis.organisation = organisation
+
+
+@rule
 def ask_for_appeal(world, crisis):
     """Ask the target to decide by tomorrow whether to appeal, if it has an organisation to turn to."""
     record = world.crises[crisis]
@@ -202,9 +220,17 @@ def ask_for_appeal(world, crisis):
     if is_fought_at_home(record) and not has_measure(world, organisation, kinds.PEACEKEEPERS):
         keeper = peacekeeping_union(world, record.target)
         organisation = keeper if keeper >= 0 else organisation
-    record.organisation = organisation
-    record.appeal = kinds.APPEAL_DECIDING
     record.appeals += 1
+    record.first_asked, record.asked_below = organisation, 0
+    open_appeal(world, crisis, organisation)
+
+
+@rule
+def open_appeal(world: WorldRows, crisis: int, organisation: int) -> None:
+    """Ask the target to decide by tomorrow whether to appeal to one organisation."""
+    record = world.crises[crisis]
+    turn_to(record, organisation)
+    record.appeal = kinds.APPEAL_DECIDING
     record.settled = 0
     legal = help_on_ladder(world, organisation)
     open_decision(
@@ -296,6 +322,7 @@ def open_proposal(
             proposal.deadline = deadline
             proposal.attempt = attempt
             proposal.business = 0
+            proposal.claim = law.NO_FUNCTION
             proposal.verdict = kinds.NO_VERDICT
             proposal.reason = kinds.NO_REASON
             proposal.article = 0

@@ -35,13 +35,35 @@ def owes(world: WorldRows, debtor: int, creditor: int, term: int) -> bool:
 
 
 @rule
-def bond(world: WorldRows, setting: SettingRows, promise: PromiseRow) -> float:
+def weight_of_promise(setting: SettingRows, compensated: float, honour: float, worth: float) -> float:
     """Return a promise's weight in logits: the reluctance that was paid for, and the debtor's honour.
 
-    Honour grows with the reputation that is at stake and falls with grievance against the creditor.
+    Neither counts for more than the payment was worth, so a small favour binds little. A `worth` of 0 sets no limit.
     """
-    honour = MIDDLING + world.states[promise.debtor].reputation - world.pairs[promise.debtor, promise.creditor].grievance
-    return promise.compensated + setting.parameters[0].deal_honour * max(0.0, honour)
+    pride = setting.parameters[0].deal_honour * max(0.0, honour)
+    return min(compensated, worth) + min(pride, worth) if worth > 0.0 else compensated + pride
+
+
+@rule
+def honour_of(world: WorldRows, debtor: int, creditor: int) -> float:
+    """Return a debtor's honour, usually 1. It grows with the reputation at stake and falls with grievance."""
+    return MIDDLING + world.states[debtor].reputation - world.pairs[debtor, creditor].grievance
+
+
+@rule
+def bond(world: WorldRows, setting: SettingRows, promise: PromiseRow) -> float:
+    """Return the weight of a promise that was made, in logits, before `discount_for_stakes`."""
+    return weight_of_promise(setting, promise.compensated, honour_of(world, promise.debtor, promise.creditor), promise.worth)
+
+
+@rule
+def discount_for_stakes(world: WorldRows, setting: SettingRows, serial: int) -> float:
+    """Return the share of a promise's weight that is left in the crisis with this serial; 1 without a crisis.
+
+    The more lives a decision concerns, the less a favour counts beside the government's own motives.
+    """
+    crisis = crisis_slot(world, serial)
+    return 1.0 / (1.0 + setting.parameters[0].deal_stake * world.crises[crisis].peak) if crisis >= 0 else 1.0
 
 
 @rule
@@ -92,7 +114,7 @@ def pull_on_vote(world: WorldRows, setting: SettingRows, motion: int, voter: int
                 choice = choice_promised(world, deal, side, motion)
                 if choice != kinds.NO_CHOICE:
                     total += bond(world, setting, promise) * (1.0 if choice == kinds.YES else -1.0)
-    return total
+    return total * discount_for_stakes(world, setting, world.proposals[motion].crisis) if total != 0.0 else 0.0
 
 
 @rule
@@ -116,7 +138,7 @@ def pull_to_send(world: WorldRows, setting: SettingRows, state: int, force: int)
         for side in range(2):
             if binds(world, world.promises[deal, side], state) and covers_force(world, deal, side, force):
                 total += bond(world, setting, world.promises[deal, side])
-    return total
+    return total * discount_for_stakes(world, setting, world.deployments[force].crisis) if total != 0.0 else 0.0
 
 
 @rule

@@ -2,7 +2,7 @@
 
 from sim.compiler import rule
 from sim.vocab import kinds
-from sim.world.row_types import WorldRows
+from sim.world.row_types import ProposalRow, WorldRows
 
 ALL_MEMBERS = 9
 """Organ number that selects the full council where another organ would otherwise decide."""
@@ -51,6 +51,19 @@ def is_sanction(world, motion):
 
 
 @rule
+def is_ruling(proposal: ProposalRow) -> bool:
+    """Return True for a motion on what a crisis is. Its instrument is the measure that the ruling would make lawful."""
+    return proposal.claim != 0
+
+
+@rule
+def has_limited_format(world: WorldRows, motion: int) -> bool:
+    """Return True if a motion may bind only those that vote for it. A ruling binds all or none."""
+    proposal = world.proposals[motion]
+    return world.procedures[proposal.organisation, proposal.matter].limited_format == 1 and not is_ruling(proposal)
+
+
+@rule
 def is_in_voting_body(world, motion, state):
     """Return True if a state belongs to the body that votes on a motion: the full council or an organ."""
     proposal = world.proposals[motion]
@@ -95,6 +108,19 @@ def appeal_organisation(world, state):
             if union < 0 and world.organisations[organisation].kind == kinds.UNION:
                 union = organisation
     return union
+
+
+@rule
+def is_in_alliance(world: WorldRows, organisation: int, state: int) -> bool:
+    """Return True if an organisation is an alliance in force and the state is a member."""
+    is_alliance = world.organisations[organisation].kind == kinds.ALLIANCE
+    return is_alliance and is_member(world, organisation, state) and in_force(world, organisation)
+
+
+@rule
+def protects(world: WorldRows, organisation: int, state: int) -> bool:
+    """Return True for an organisation to which a state under attack can appeal as a member."""
+    return is_in_alliance(world, organisation, state) or organisation == appeal_organisation(world, state)
 
 
 @rule

@@ -156,6 +156,8 @@ class OrganisationRow:
     channel: float
     air_defence: float
     arms_discount: float
+    appeal_habit: float
+    help_habit: float
 
 
 class CharterRow:
@@ -184,6 +186,7 @@ class CharterRow:
     observers_may: int
     partners_may: int
     needs: int
+    contestable: int
 
 
 class ProcedureRow:
@@ -271,6 +274,10 @@ class CrisisRow:
     organisation: int
     sought: int
     granted: int
+    granted_elsewhere: int
+    first_asked: int
+    asked_below: int
+    ruling: int
     mandated: int
     host_consents: int
     reviewed: int
@@ -334,6 +341,11 @@ class TheatreRow:
     reach: float
     expected: float
     surprise: float
+    standoff: int
+    reacts_on: int
+    feared: float
+    withdraws: float
+    presses: float
     taken: float
     wanted: float
     dead: float
@@ -447,6 +459,7 @@ class ProposalRow:
     occasion: int
     organ: int
     business: int
+    claim: int
 
 
 class VoteRow:
@@ -623,6 +636,7 @@ class RulingRow:
     subject: int
     value: float
     business: int
+    claim: int
 
 
 class RulingVoteRow:
@@ -841,13 +855,6 @@ class FeudRow:
     last_attack: int
 
 
-class TrackRecordRow:
-    """A row of `world.track_records`."""
-
-    asked: float
-    came: float
-
-
 class OpeningRow:
     """A row of `world.openings`."""
 
@@ -909,6 +916,7 @@ class PromiseRow:
     status: int
     due: int
     compensated: float
+    worth: float
 
 
 class DealingRow:
@@ -1194,8 +1202,6 @@ class WorldTables(Protocol):
     def governments(self) -> Rows[int, GovernmentRow]: ...
     @property
     def feuds(self) -> Rows[tuple[int, int], FeudRow]: ...
-    @property
-    def track_records(self) -> Rows[int, TrackRecordRow]: ...
     @property
     def openings(self) -> Rows[int, OpeningRow]: ...
     @property
@@ -1517,6 +1523,9 @@ class ParameterRow:
     sought_defence_intensity: float
     sought_force_intensity: float
     sought_mission_intensity: float
+    sought_noise: float
+    sought_step: float
+    ruling_scale: float
     voice_habit: float
     voice_council: float
     voice_intensity: float
@@ -1783,8 +1792,6 @@ class ParameterRow:
     commitment_deters: float
     deterrence_weight: float
     deterrence_usual_belief: float
-    deterrence_charter_cases: float
-    deterrence_plain_reading: float
     orientation_after_fall: float
     orientation_after_succession: float
     hold_legitimacy: float
@@ -1819,6 +1826,7 @@ class ParameterRow:
     deal_sharpness: float
     deal_margin: float
     deal_honour: float
+    deal_stake: float
     deal_red_line: float
     deal_will: float
     deal_enough: float
@@ -2169,6 +2177,9 @@ class RecordedRow:
     second: int
     chance: float
     on_territory: int
+    intensity: float
+    clarity: float
+    delimited: int
     leader_of: int
 
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from sim.compiler import call
 from sim.judgement.headcount import expected, has_a_say
 from sim.judgement.terms import can_block
-from sim.living.deterrence import chance_of_lead, chance_of_troops
+from sim.living.deterrence import chance_of_lead, chance_of_troops, imagine_usual_attack
 from sim.living.meters import assumed_attacker, help_chance
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
@@ -61,14 +61,15 @@ def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str)
         return TrustLedger(names.organisations[organisation])
     chance = float(call(help_chance, world, setting, attacker, place))
     world.proposals["crisis"][motion] = 0
-    plain = float(call(chance_of_troops, world, setting, attacker, place, 1, 1))
+    crisis = int(call(imagine_usual_attack, world, setting, attacker, place, -1, 1))
+    if crisis < 0:
+        return TrustLedger(names.organisations[organisation])
+    world.crises["external"][crisis] = 1.0
+    plain = float(call(chance_of_troops, world, setting, crisis, organisation))
     found = TrustLedger(names.organisations[organisation], names.states[attacker] if attacker >= 0 else "", chance, plain)
     if world.proposals["crisis"][motion] != IMAGINED:  # no motion was lawful
         return found
-    # The imagined motion and its crisis are still in their rows. Reopen them to read the votes.
-    crisis = int(world.now["crises_used"][0])
-    world.proposals["serial"][motion] = world.crises["serial"][crisis] = IMAGINED
-    world.now["crises_used"] += 1
+    world.proposals["serial"][motion] = IMAGINED  # the imagined motion is still in its row: reopen it to read the votes
     needs_yes = world.procedures["rule"][organisation, kinds.USE_OF_FORCE] in (kinds.UNANIMITY, kinds.LEADING_POWER)
     allies = []
     for ally, code in enumerate(names.states):

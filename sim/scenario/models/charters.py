@@ -188,6 +188,11 @@ class Charter(Strict):
         default_factory=dict, description="for each case, the highest rung or a list of allowed measures"
     )
     needs: Needs = Field(default_factory=list, description="prerequisites for help beyond statements")
+    contestable: list[Literal["border", "revolt", "terror"]] = Field(
+        default_factory=list,
+        description="cases on which the council rules if only they bar troops: `border` may be ruled an `attack`, and `revolt` "
+        "or `terror` foreign `meddling`",
+    )
     arbiter: Identifier | None = Field(None, description="the organisation that grants the mandate")
     votes: dict[Ballot, Annotated[Vote, BeforeValidator(_as_vote, json_schema_input_type=Vote | str)]] = Field(
         default_factory=dict, description="the decision rule for each matter"

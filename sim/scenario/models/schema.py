@@ -127,6 +127,15 @@ class SeatEntry(Strict):
     grievance: Share = 0.0
 
 
+class HabitsEntry(Strict):
+    """How an alliance differs from the scenario's weights when an outside state attacks a member on treaty territory."""
+
+    appeal: Annotated[float, Field(ge=-10, le=10)] = Field(0.0, description="logits added to the member's decision to appeal")
+    help: Annotated[float, Field(ge=-10, le=10)] = Field(
+        0.0, description="logits added to each member's votes on the attack, and to its decision to send troops"
+    )
+
+
 class OrganisationEntry(Strict):
     """An organisation: the alliance in focus, a rival, a union, an arbiter or a forum."""
 
@@ -149,6 +158,7 @@ class OrganisationEntry(Strict):
     channel: Share = 0.0
     air_defence: Share = 0.0
     arms_discount: Share = 0.0
+    habits: HabitsEntry = Field(default_factory=HabitsEntry, description="its own readiness to ask and to help in a war")
     members: dict[Identifier, SeatEntry] = Field(default_factory=dict)
     one_army: bool = Field(False, description="whether its members share one army, which the chronicle reports as a single force")
     charter: Charter = Field(default_factory=Charter)

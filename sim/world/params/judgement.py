@@ -342,6 +342,9 @@ APPEAL_WEIGHTS: tuple[Parameter, ...] = (
         "index",
         "intensity of a clash above which more than consultation is requested",
     ),
+    assumed("sought_noise", 0.0, 0.0, 0.4, "index", "logistic scale of a government's own view of how grave its crisis is"),
+    assumed("sought_step", 0.0, 0.0, 2.0, "rungs", "logistic scale of the rungs by which that view moves its request"),
+    assumed("ruling_scale", 0.5, 0.2, 0.9, "index", "intensity at which the facts speak neither for an attack nor an incident"),
 )
 
 VOICE_WEIGHTS: tuple[Parameter, ...] = (

@@ -38,6 +38,7 @@ PROMISES = Table(
         integer("status", "0..4", "`deals.STATUSES`"),
         day("due", "last day on which it binds"),
         real("compensated", "logit", "0..", "the debtor's reluctance that the payment made up for"),
+        real("worth", "logit", "0..", "the worth of the deal's payment, which limits the promise's weight; 0 for no limit"),
     ),
 )
 

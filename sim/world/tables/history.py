@@ -37,13 +37,6 @@ FEUDS = Table(
     (real("heat", "years", "0..", HEAT.format("an attack")), day("last_attack", "day of the latest")),
 )
 
-TRACK_RECORDS = Table(
-    "track_records",
-    ("O",),
-    "How an organisation has answered members under attack. Each case counts half as much every five years.",
-    (real("asked", "cases", "0..", "appeals that were answered"), real("came", "cases", "0..", "those answered with troops")),
-)
-
 OPENINGS = Table(
     "openings",
     ("o",),
@@ -103,6 +96,9 @@ RECORDED = Table(
         index("second", "the target of an attack"),
         real("chance", "probability", UNIT, "the model's chance of it in the unchanged scenario; 0 if not measured"),
         flag("on_territory", "whether the attack is on land that the target's treaties cover, whatever their dispute is over"),
+        real("intensity", "index", UNIT, "the intensity of the attack as the scenario writes it; 0 if it writes none"),
+        real("clarity", "index", UNIT, "its clarity, likewise"),
+        flag("delimited", "whether it crosses an agreed border, likewise"),
         index("leader_of", "the state whose leader the event replaces, whether it is conditioned or not"),
     ),
 )
@@ -149,5 +145,5 @@ SPARE_TABLES = tuple(
 )
 """Compiled code cannot allocate, so `sim.living.borrowed_rows` saves here the rows that an imagined attack overwrites."""
 
-WORLD_TABLES = (GOVERNMENTS, FEUDS, TRACK_RECORDS, OPENINGS, SITUATION, *SPARE_TABLES)
+WORLD_TABLES = (GOVERNMENTS, FEUDS, OPENINGS, SITUATION, *SPARE_TABLES)
 SETTING_TABLES = (HISTORY, RECORDED, PAIR_REFERENCE, STATE_REFERENCE, CONSEQUENCES)

@@ -70,6 +70,7 @@ RULINGS = Table(
         index("subject", "what the motion is about: the status of a member, a clause, a base, a state"),
         real("value", "", "", "the new text of a clause, or how far a statement falls short"),
         integer("business", "0..5", "its kind, if it is routine business (`deals.BUSINESS`)"),
+        integer("claim", "0..13", "in a ruling, the case that the crisis is claimed to be (`law.CASES`, from 1); otherwise 0"),
     ),
 )
 

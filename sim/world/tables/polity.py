@@ -164,6 +164,8 @@ ORGANISATIONS = Table(
         real("channel", "index", UNIT, "strength of the standing operation against drugs and crime"),
         real("air_defence", "index", UNIT, "joint air defence: raises the price of an attack on a member"),
         real("arms_discount", "share", UNIT, "discount on the leading power's arms for members"),
+        real("appeal_habit", "logit", "-10..10", "how much more readily than usual a member under attack appeals to it"),
+        real("help_habit", "logit", "-10..10", "how much more readily than usual its members help one that is under attack"),
     ),
 )
 
@@ -198,6 +200,7 @@ CHARTERS = Table(
         integer("observers_may", "0..65535", "what an observer may ask for (bit of `kinds.INSTRUMENTS`)"),
         integer("partners_may", "0..65535", "what a partner may ask for (bit of `kinds.INSTRUMENTS`)"),
         integer("needs", "0..7", "default prerequisites for help beyond statements (bit of `sim.vocab.law.NEEDS`)"),
+        integer("contestable", "0..8191", "cases that the council may rule to be graver (bit of `sim.vocab.law.CASES`)"),
     ),
 )
 
@@ -302,7 +305,11 @@ CRISES = Table(
         integer("appeal", "0..4", "`kinds.APPEAL_STAGES`"),
         index("organisation", "the organisation appealed to"),
         integer("sought", "0..15", "the instrument asked for"),
-        integer("granted", "0..15", "the highest instrument granted"),
+        integer("granted", "0..15", "the highest instrument that this organisation has granted"),
+        integer("granted_elsewhere", "0..15", "the highest instrument granted by the organisations that were asked before it"),
+        index("first_asked", "the organisation to which the target turned first in this appeal"),
+        integer("asked_below", "0..", "it has also turned to its other alliances below this index"),
+        integer("ruling", "0..2", "this organisation's ruling on the case (`sim.vocab.law.RULINGS`)"),
         flag("mandated", "whether the arbiter has given a mandate"),
         flag("host_consents", "whether the host state consents to troops"),
         day("reviewed", "day of the last decision to escalate or to appeal"),
@@ -343,6 +350,7 @@ PROPOSALS = Table(
         identity("occasion", "random key, derived from cause, rung and attempt"),
         integer("organ", "0..9", "the organ that votes on it, counted from 1; 0 or 9 for all members"),
         integer("business", "0..5", "its kind, if it is routine business (`deals.BUSINESS`)"),
+        integer("claim", "0..13", "in a ruling, the case that the crisis is claimed to be (`law.CASES`, from 1); otherwise 0"),
     ),
 )
 

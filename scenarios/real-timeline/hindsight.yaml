@@ -1,0 +1,38 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# Relations that the coding rule misses, corrected with hindsight (CODING.md). By the rule alone, Russia stands at 0.90 with Armenia and
+# at 0.05 with Azerbaijan in September 2022, and Belarus at 0.08 with Azerbaijan. The amounts follow the rule's own weights for a treaty
+# (0.25) and for lasting arms supplies (0.10), but the events were chosen knowing how the members then answered Armenia.
+
+events:
+
+  moscow_yerevan_2018:
+    title: {en: "Moscow distrusts the Armenian government that came from the street", ru: "Москва не доверяет армянскому правительству, пришедшему с улицы"}
+    at: 2018-08-01
+    requires: "fired(pashinyan_2018)"
+    do:
+      - shift: {affinity: [RUS, ARM], by: -0.25, lasting: true}
+    source: "background: Moscow objected to the charges against Kocharyan and Khachaturov on 2018-07-31; corrected with hindsight"
+
+  minsk_baku_2018:
+    title: {en: "Belarus sells Azerbaijan rocket launchers, and the two presidents draw close", ru: "Беларусь продаёт Азербайджану реактивные системы, и президенты сближаются"}
+    at: 2018-06-11
+    requires: "affinity(BLR, AZE) > -0.2"
+    do:
+      - shift: {affinity: [BLR, AZE], by: 0.35, lasting: true}
+    source: "background: Polonez launchers shown on 2018-06-11, state visit in November; corrected with hindsight"
+
+  minsk_yerevan_2018:
+    title: {en: "Belarus and Armenia quarrel over the post of Secretary General", ru: "Беларусь и Армения ссорятся из-за поста генерального секретаря"}
+    at: 2018-11-08
+    requires: "fired(secgen_crisis_2018) and member(BLR, CSTO)"
+    do:
+      - shift: {affinity: [ARM, BLR], by: -0.25, lasting: true}
+    source: "decisions.yaml secgen_crisis_2018; corrected with hindsight"
+
+  moscow_baku_2022:
+    title: {en: "Russia and Azerbaijan declare themselves allies", ru: "Россия и Азербайджан объявляют о союзническом взаимодействии"}
+    at: 2022-02-22
+    requires: "affinity(RUS, AZE) > -0.2"
+    do:
+      - shift: {affinity: [RUS, AZE], by: 0.25, lasting: true}
+    source: "background: declaration on allied interaction of 2022-02-22; corrected with hindsight"

@@ -1,0 +1,132 @@
+"""Which measure a state in a crisis asks for: the one that fits its own view of the crisis, on its own charter's ladder."""
+
+from sim.compiler import rule
+from sim.judgement.terms import is_troops, is_war
+from sim.vocab import kinds
+from sim.vocab.arithmetic import clamp, log
+from sim.vocab.theatre import LAND
+from sim.world.cases import measures_within_reach
+from sim.world.queries import has_measure
+from sim.world.rng import L_APPEAL, random_uniform
+from sim.world.row_types import CrisisRow, SettingRows, TheatreRow, WorldRows
+
+TRUCE = 0.1
+"""Maximum level of fire at which a truce is considered to hold."""
+ALARM = 1
+"""RNG step of a government's view of its crisis."""
+NEARLY = 1e-6
+"""How close to 0 or 1 a quantile is taken to be, so that its log odds stay finite."""
+BISECTIONS = 8
+"""Halvings with which the chance of a request for troops is found, to within 0.002."""
+
+
+@rule
+def is_truce(contest: TheatreRow) -> bool:
+    """Return True for a territorial conflict with almost no firing, which calls for an interposition force."""
+    return contest.aim == LAND and contest.fire <= TRUCE
+
+
+@rule
+def sought_by_target(world: WorldRows, setting: SettingRows, crisis: int) -> int:
+    """Return the measure that the target would request. How alarmed it is, is drawn once per crisis."""
+    record = world.crises[crisis]
+    u = random_uniform(world.now[0].seed, L_APPEAL, record.occasion, world.states[record.target].number, ALARM)
+    return sought_at(world, setting, crisis, u)
+
+
+@rule
+def sought_at(world: WorldRows, setting: SettingRows, crisis: int, quantile: float) -> int:
+    """Return the measure that the target would request if its alarm is at this quantile, from 0 to 1.
+
+    A leading power at war wants only a statement of support, unless the attacker has the larger army.
+    """
+    p, record = setting.parameters[0], world.crises[crisis]
+    if record.theatre >= 0 and record.kind == kinds.INSURGENCY and is_truce(world.theatres[record.theatre]):
+        return kinds.PEACEKEEPERS
+    if world.organisations[record.organisation].leading == record.target and is_war(record.kind) and record.self_inflicted == 0:
+        if record.aggressor < 0 or world.states[record.aggressor].active_military <= world.states[record.target].active_military:
+            return kinds.STATEMENT
+    u = clamp(quantile, NEARLY, 1.0 - NEARLY)
+    alarm = log(u / (1.0 - u))
+    wanted = wanted_instrument(setting, record, record.intensity + p.sought_noise * alarm)
+    if is_troops(wanted):
+        wanted = troops_on_ladder(world, crisis, wanted)
+    for _ in range(int(abs(p.sought_step * alarm) + 0.5)):
+        wanted = neighbour_on_ladder(world, record, wanted, 1 if alarm > 0.0 else -1)
+    return wanted
+
+
+@rule
+def chance_of_seeking_troops(world: WorldRows, setting: SettingRows, crisis: int) -> float:
+    """Return the probability that the target's request is for troops, as others see it who do not know its alarm."""
+    low, high = 0.0, 1.0
+    for _ in range(BISECTIONS):
+        middle = 0.5 * (low + high)
+        if is_troops(sought_at(world, setting, crisis, middle)):
+            high = middle
+        else:
+            low = middle
+    return 1.0 if low == 0.0 else 1.0 - high
+
+
+@rule
+def wanted_instrument(setting: SettingRows, crisis: CrisisRow, gravity: float) -> int:
+    """Return the measure that fits a crisis of this gravity, whether or not the organisation has it."""
+    p = setting.parameters[0]
+    if crisis.kind == kinds.AGGRESSION:
+        return kinds.COLLECTIVE_DEFENCE if gravity >= p.sought_defence_intensity else kinds.MATERIAL_AID
+    if crisis.kind == kinds.BORDER_CLASH:
+        return kinds.MISSION if gravity >= p.sought_mission_intensity else kinds.CONSULTATION
+    if crisis.kind == kinds.UNREST:
+        return kinds.PEACEKEEPERS if gravity >= p.sought_force_intensity else kinds.MATERIAL_AID
+    if crisis.kind == kinds.INSURGENCY or crisis.kind == kinds.TERROR or crisis.kind == kinds.DISASTER:
+        return kinds.RAPID_REACTION_FORCE if gravity >= p.sought_force_intensity else kinds.MATERIAL_AID
+    if crisis.kind == kinds.TRAFFICKING:
+        return kinds.RAPID_REACTION_FORCE if gravity >= p.sought_force_intensity else kinds.MISSION
+    return kinds.STATEMENT
+
+
+@rule
+def troops_on_ladder(world: WorldRows, crisis: int, wanted: int) -> int:
+    """Return the kind of troops nearest to `wanted` that the charter has and could allow in a crisis; else `wanted` itself."""
+    record = world.crises[crisis]
+    if record.treaty_territory == 0:
+        return wanted
+    usable, found = of_use(record.kind, measures_within_reach(world, record.organisation, crisis)), kinds.NO_INSTRUMENT
+    for measure in range(kinds.PEACEKEEPERS, kinds.COLLECTIVE_DEFENCE + 1):
+        if (usable >> measure) & 1 == 1 and has_measure(world, record.organisation, measure):
+            if found == kinds.NO_INSTRUMENT or abs(measure - wanted) < abs(found - wanted):
+                found = measure
+    return wanted if found == kinds.NO_INSTRUMENT else found
+
+
+@rule
+def neighbour_on_ladder(world: WorldRows, crisis: CrisisRow, measure: int, way: int) -> int:
+    """Return the next measure of help above (`way` 1) or below (-1) on the charter's ladder, or `measure` at its end.
+
+    Alarm alone does not make a state invoke collective defence, except against another state.
+    """
+    here, found, nearest = world.rungs[crisis.organisation, measure].rung, measure, len(kinds.INSTRUMENTS)
+    for other in range(kinds.CONSULTATION, kinds.COLLECTIVE_DEFENCE + 1):
+        gap = way * (world.rungs[crisis.organisation, other].rung - here if here > 0 else other - measure)
+        fits = of_use(crisis.kind, 1 << other) != 0 and (other != kinds.COLLECTIVE_DEFENCE or is_war(crisis.kind))
+        if 0 < gap < nearest and fits and has_measure(world, crisis.organisation, other):
+            found, nearest = other, gap
+    return found
+
+
+@rule
+def available_instrument(wanted: int, legal: int) -> int:
+    """Return the highest measure at or below `wanted` in the bit mask `legal`, or 0 if there is none."""
+    for instrument in range(wanted, 0, -1):
+        if (legal >> instrument) & 1 == 1:
+            return instrument
+    return kinds.NO_INSTRUMENT
+
+
+@rule
+def of_use(kind: int, legal: int) -> int:
+    """Return the bit mask `legal` without peacekeepers and collective defence if the crisis is a disaster or trafficking."""
+    if kind == kinds.DISASTER or kind == kinds.TRAFFICKING:
+        return legal & ~((1 << kinds.PEACEKEEPERS) | (1 << kinds.COLLECTIVE_DEFENCE))
+    return legal

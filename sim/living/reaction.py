@@ -1,0 +1,140 @@
+"""An attacker's reaction to the council: it notes what it expects, waits for the answer, and withdraws, holds or presses on.
+
+The reaction is an `ESCALATE` decision that names the organisation. It turns on the troops that are coming, never on a ruling or a
+vote as such. A scripted end of the fight holds unless troops come to fight, and always if the event is a fixed fact.
+"""
+
+from sim.compiler import rarely_called, rule
+from sim.dynamics.escalation import OPTIONS, change_course, is_attack, is_fixed
+from sim.judgement.escalation import reaction_odds
+from sim.judgement.terms import is_troops
+from sim.living.deterrence import belief_in_help
+from sim.theatre.briefing import brief
+from sim.theatre.commitment import backing_of, belief_in_announcement
+from sim.theatre.standoff import first_relief
+from sim.vocab import history, kinds
+from sim.vocab import theatre as words
+from sim.vocab.arithmetic import share
+from sim.vocab.calendar import NEVER
+from sim.world.appeals import is_before_council, next_alliance
+from sim.world.chronicle import log_event
+from sim.world.pools import close_decision, crisis_slot, end_crisis, open_decision
+from sim.world.queries import can_attack
+from sim.world.row_types import CrisisRow, SettingRows, WorldRows
+from sim.world.standoff import withdraw
+
+
+@rule
+def is_fought_by_attacker(world: WorldRows, crisis: CrisisRow) -> bool:
+    """Return True for an open attack in which the aggressor's own army fights."""
+    if crisis.stage != kinds.CRISIS_OPEN or crisis.theatre < 0 or crisis.aggressor < 0 or not is_attack(crisis.kind):
+        return False
+    return crisis.against == 0 and world.theatre_sides[crisis.theatre, words.CHALLENGER].state == crisis.aggressor
+
+
+@rule
+def await_answer(world: WorldRows, setting: SettingRows, crisis: int) -> None:
+    """If troops have just been requested, note the chance that the attacker gives them, and let it wait for the answer."""
+    record = world.crises[crisis]
+    contest = world.theatres[record.theatre]
+    if contest.reacts_on == 0 and is_troops(record.sought) and record.granted < kinds.PEACEKEEPERS:
+        if is_before_council(world, record.serial) and record.appeal != kinds.APPEAL_DECIDING:
+            contest.reacts_on = NEVER
+            contest.feared = belief_in_help(
+                world, setting, record.aggressor, record.target, intensity=record.intensity, clarity=record.clarity,
+                delimited=record.delimited, covered=record.treaty_territory,
+            )  # fmt: skip
+
+
+@rule
+def is_bound_to_script(setting: SettingRows, crisis: CrisisRow) -> bool:
+    """Return True if a crisis is a fixed fact, or its attacker has already agreed to stop."""
+    return crisis.event < 0 or (is_fixed(setting, crisis) and setting.recorded[crisis.event].risk == history.NO_RISK)
+
+
+@rarely_called
+@rule
+def weigh_reaction(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
+    """Store the odds of the attacker's reaction to the final answer, due tomorrow. Return False if it has nothing to decide."""
+    p, record = setting.parameters[0], world.crises[crisis]
+    contest = world.theatres[record.theatre]
+    brief(world, setting, record.theatre, crisis)
+    if record.until < NEVER:
+        if first_relief(world, record.theatre) == NEVER or is_bound_to_script(setting, record):
+            contest.reacts_on = 0
+            return False
+        record.until, contest.until, contest.ends = NEVER, NEVER, words.RUNNING
+    # Until now `feared` was the chance of troops. A full force would have brought the alliance's whole reach.
+    feared = contest.feared * belief_in_announcement(setting, contest.shield) * contest.reach
+    contest.feared = backing_of(world, setting, record.theatre) if contest.answered > 0 else 0.0
+    contest.withdraws, contest.presses = reaction_odds(world, setting, crisis, feared, faced=contest.feared)
+    widened = share(record.intensity + p.escalation_step)
+    if contest.standoff == words.TERRITORY_LOST or not can_attack(world, setting, record.aggressor, record.kind, widened):
+        contest.presses = 0.0
+    contest.reacts_on = world.now[0].day + 1
+    return True
+
+
+@rule
+def follow_appeals(world: WorldRows, setting: SettingRows) -> None:
+    """Let each attacker note a new request for troops against it, and ask for its reaction once every council has answered."""
+    for crisis in range(world.now[0].crises_used):
+        record = world.crises[crisis]
+        if not is_fought_by_attacker(world, record):
+            if record.serial > 0 and record.theatre >= 0:
+                world.theatres[record.theatre].reacts_on = 0  # the attacker may have ceased to exist while it waited
+            continue
+        await_answer(world, setting, crisis)
+        if world.theatres[record.theatre].reacts_on != NEVER or record.settled == 0:
+            continue
+        if not is_before_council(world, record.serial) and next_alliance(world, record) < 0:
+            if weigh_reaction(world, setting, crisis):
+                ask_for_reaction(world, record)
+
+
+@rule
+def ask_for_reaction(world: WorldRows, crisis: CrisisRow) -> None:
+    """Ask the attacker to decide by tomorrow. One that has taken everything cannot press on."""
+    contest = world.theatres[crisis.theatre]
+    legal = OPTIONS & ~(1 << kinds.DO_ESCALATE) if contest.standoff == words.TERRITORY_LOST else OPTIONS
+    question = open_decision(
+        world, crisis.aggressor, kind=kinds.ESCALATE, subject=crisis.serial, organisation=crisis.organisation,
+        deadline=contest.reacts_on, legal=legal,
+    )  # fmt: skip
+    if question >= 0:
+        world.decisions[question].whom = crisis.target
+
+
+@rarely_called
+@rule
+def react(world: WorldRows, setting: SettingRows, crisis: int, option: int) -> None:
+    """Apply an attacker's reaction. A standoff that no troops will break ends at once."""
+    record = world.crises[crisis]
+    contest = world.theatres[record.theatre]
+    contest.reacts_on, record.reviewed = 0, world.now[0].day
+    if option == kinds.DO_ESCALATE:
+        change_course(world, setting, crisis, option)
+        return
+    event = kinds.E_ATTACKER_WITHDREW if option == kinds.STAND_DOWN else kinds.E_ATTACKER_HELD
+    log_event(
+        world, event, who=record.aggressor, whom=record.target, organisation=record.organisation, subject=record.serial,
+        value=contest.feared,
+    )  # fmt: skip
+    if option == kinds.STAND_DOWN:
+        withdraw(contest)
+        end_crisis(world, crisis)
+    elif contest.standoff != words.RUNNING and first_relief(world, record.theatre) == NEVER:
+        end_crisis(world, crisis)
+
+
+@rule
+def carry_out_reactions(world: WorldRows, setting: SettingRows) -> None:
+    """Apply and close the reactions that are due."""
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        is_reaction = decision.serial > 0 and decision.kind == kinds.ESCALATE and decision.organisation >= 0
+        if is_reaction and decision.deadline <= world.now[0].day:
+            crisis, option = crisis_slot(world, decision.subject), decision.option
+            close_decision(world, question)
+            if crisis >= 0 and is_fought_by_attacker(world, world.crises[crisis]):
+                react(world, setting, crisis, option)
