@@ -146,6 +146,7 @@ def _organisation(case: Case, leader: str, members: list[str]) -> dict[str, Any]
                 "disaster": "aid",  # a standing disaster relief force is the exception
                 "coup": [*GOOD_OFFICES, "suspension"] if case.year >= INTO_HOME_AFFAIRS else ["statement"],
             },
+            "contestable": ["revolt"],  # organisations that might not act in internal affairs found a foreign hand in them
             "needs": "request",
             "votes": {"default": {"rule": case.rule, "without": "parties"}},
             "organs": {"secretary": {"months": 60, "may": GOOD_OFFICES}},

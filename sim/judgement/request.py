@@ -5,7 +5,7 @@ from sim.judgement.terms import is_troops, is_war
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, log
 from sim.vocab.theatre import LAND
-from sim.world.cases import measures_within_reach
+from sim.world.cases import measures_in_crisis
 from sim.world.queries import has_measure
 from sim.world.rng import L_APPEAL, random_uniform
 from sim.world.row_types import CrisisRow, SettingRows, TheatreRow, WorldRows
@@ -27,6 +27,14 @@ def is_truce(contest: TheatreRow) -> bool:
 
 
 @rule
+def needs_only_words(world: WorldRows, crisis: CrisisRow) -> bool:
+    """Return True for a leading power under attack, unless the attacker has the larger army."""
+    if world.organisations[crisis.organisation].leading != crisis.target or not is_war(crisis.kind) or crisis.self_inflicted == 1:
+        return False
+    return crisis.aggressor < 0 or world.states[crisis.aggressor].active_military <= world.states[crisis.target].active_military
+
+
+@rule
 def sought_by_target(world: WorldRows, setting: SettingRows, crisis: int) -> int:
     """Return the measure that the target would request. How alarmed it is, is drawn once per crisis."""
     record = world.crises[crisis]
@@ -36,20 +44,16 @@ def sought_by_target(world: WorldRows, setting: SettingRows, crisis: int) -> int
 
 @rule
 def sought_at(world: WorldRows, setting: SettingRows, crisis: int, quantile: float) -> int:
-    """Return the measure that the target would request if its alarm is at this quantile, from 0 to 1.
-
-    A leading power at war wants only a statement of support, unless the attacker has the larger army.
-    """
+    """Return the measure that the target would request if its alarm is at this quantile, from 0 to 1."""
     p, record = setting.parameters[0], world.crises[crisis]
     if record.theatre >= 0 and record.kind == kinds.INSURGENCY and is_truce(world.theatres[record.theatre]):
         return kinds.PEACEKEEPERS
-    if world.organisations[record.organisation].leading == record.target and is_war(record.kind) and record.self_inflicted == 0:
-        if record.aggressor < 0 or world.states[record.aggressor].active_military <= world.states[record.target].active_military:
-            return kinds.STATEMENT
     u = clamp(quantile, NEARLY, 1.0 - NEARLY)
     alarm = log(u / (1.0 - u))
     wanted = wanted_instrument(setting, record, record.intensity + p.sought_noise * alarm)
-    if is_troops(wanted):
+    if needs_only_words(world, record):
+        wanted = kinds.STATEMENT
+    elif is_troops(wanted):
         wanted = troops_on_ladder(world, crisis, wanted)
     for _ in range(int(abs(p.sought_step * alarm) + 0.5)):
         wanted = neighbour_on_ladder(world, record, wanted, 1 if alarm > 0.0 else -1)
@@ -88,11 +92,18 @@ def wanted_instrument(setting: SettingRows, crisis: CrisisRow, gravity: float) -
 
 @rule
 def troops_on_ladder(world: WorldRows, crisis: int, wanted: int) -> int:
-    """Return the kind of troops nearest to `wanted` that the charter has and could allow in a crisis; else `wanted` itself."""
+    """Return the kind of troops nearest to `wanted` that the charter has and could allow in a crisis; else `wanted` itself.
+
+    A government claims collective defence against an army or an armed rising. Against a crowd or terrorists it asks for that only
+    where the law already allows it.
+    """
     record = world.crises[crisis]
     if record.treaty_territory == 0:
         return wanted
-    usable, found = of_use(record.kind, measures_within_reach(world, record.organisation, crisis)), kinds.NO_INSTRUMENT
+    lawful, claimable = measures_in_crisis(world, record.organisation, crisis)
+    if not is_war(record.kind) and record.kind != kinds.INSURGENCY:
+        claimable &= ~(1 << kinds.COLLECTIVE_DEFENCE)
+    usable, found = of_use(record.kind, lawful | claimable), kinds.NO_INSTRUMENT
     for measure in range(kinds.PEACEKEEPERS, kinds.COLLECTIVE_DEFENCE + 1):
         if (usable >> measure) & 1 == 1 and has_measure(world, record.organisation, measure):
             if found == kinds.NO_INSTRUMENT or abs(measure - wanted) < abs(found - wanted):

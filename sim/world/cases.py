@@ -36,10 +36,8 @@ def graver_case(world: WorldRows, organisation: int, crisis: int) -> int:
 
 
 @rule
-def measures_within_reach(world: WorldRows, organisation: int, crisis: int) -> int:
-    """Return a bit mask of the measures that a charter allows in a crisis, as it is or as the council could rule it."""
-    measures = world.powers[organisation, power_in(world, organisation, case_of(world, organisation, crisis))].measures
+def measures_in_crisis(world: WorldRows, organisation: int, crisis: int) -> tuple[int, int]:
+    """Return bit masks of the measures that a charter allows in a crisis: as it is, and as the council could rule it."""
+    lawful = world.powers[organisation, power_in(world, organisation, case_of(world, organisation, crisis))].measures
     graver = graver_case(world, organisation, crisis)
-    if graver != law.NO_FUNCTION:
-        measures |= world.powers[organisation, power_in(world, organisation, graver)].measures
-    return measures
+    return lawful, world.powers[organisation, power_in(world, organisation, graver)].measures if graver != law.NO_FUNCTION else 0

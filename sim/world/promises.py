@@ -58,9 +58,9 @@ def bond(world: WorldRows, setting: SettingRows, promise: PromiseRow) -> float:
 
 @rule
 def discount_for_stakes(world: WorldRows, setting: SettingRows, serial: int) -> float:
-    """Return the share of a promise's weight that is left in the crisis with this serial; 1 without a crisis.
+    """Return the share of a promise's weight that is left in a vote on the crisis with this serial; 1 without a crisis.
 
-    The more lives a decision concerns, the less a favour counts beside the government's own motives.
+    The more lives a vote concerns, the less a favour counts beside the government's own motives.
     """
     crisis = crisis_slot(world, serial)
     return 1.0 / (1.0 + setting.parameters[0].deal_stake * world.crises[crisis].peak) if crisis >= 0 else 1.0
@@ -138,7 +138,7 @@ def pull_to_send(world: WorldRows, setting: SettingRows, state: int, force: int)
         for side in range(2):
             if binds(world, world.promises[deal, side], state) and covers_force(world, deal, side, force):
                 total += bond(world, setting, world.promises[deal, side])
-    return total * discount_for_stakes(world, setting, world.deployments[force].crisis) if total != 0.0 else 0.0
+    return total
 
 
 @rule

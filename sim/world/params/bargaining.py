@@ -16,7 +16,7 @@ BARGAINING_PARAMETERS: tuple[Parameter, ...] = (
     assumed("deal_sharpness", 2.0, 0.2, 10.0, "factor", "how precisely a government's reservation price is known"),
     assumed("deal_margin", 0.9, 0.0, 5.0, "logit", "how far an offer exceeds the expected reservation price"),
     assumed("deal_honour", 3.0, 0.0, 10.0, "logit", "weight of a promise for a government of middling reputation"),
-    assumed("deal_stake", 2.0, 0.0, 10.0, "factor", "a promise's weight in a crisis is divided by 1 + this times the intensity"),
+    assumed("deal_stake", 2.0, 0.0, 10.0, "factor", "a promised vote on a crisis weighs 1 / (1 + this times its intensity)"),
     assumed("deal_red_line", 0.6, 0.0, 1.0, "index", "affinity above which a vote for force or sanctions is not for sale"),
     assumed("deal_will", 0.3, 0.0, 5.0, "per logit", "probability of making a bid, per logit of expected benefit"),
     assumed("deal_enough", 0.9, 0.0, 1.0, "share", "probability of its preferred outcome at which a state stops bidding"),

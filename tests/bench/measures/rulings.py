@@ -1,0 +1,152 @@
+"""What turns on a council's ruling, and whether an attacker expects what the council then does."""
+
+from collections.abc import Iterator
+from statistics import fmean
+from typing import NamedTuple
+
+import numpy as np
+import yaml
+from bench.measures.figure import Figure, percent, scaled, table
+
+from sim.engine.run import Run
+from sim.scenario.build import Start, build
+from sim.scenario.load import load_text
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+
+SEPTEMBER = "armenia_sept_2022"
+MAJORITY = {
+    "majority": {
+        "at": "1992-05-16",
+        "do": [{"amend": {"organisation": "CSTO", "set": {"votes": {"use_of_force": {"rule": "majority"}}}}}],
+    }
+}
+NO_INVASION = {"ukraine_2022": {"requires": "false"}}
+WORLDS = {
+    "As recorded": {},
+    "No invasion of Ukraine": NO_INVASION,
+    "Nor an alliance of Moscow and Baku": NO_INVASION | {"moscow_baku_2022": {"requires": "false"}},
+}
+YEAR = 365
+
+
+def variant(events: dict, **options) -> Start:
+    """Build the real timeline with some events added or changed."""
+    document = {"format": 3, "id": "variant", "title": "A variant", "extends": "real-timeline", "events": events}
+    return build(load_text(yaml.safe_dump(document)), **options)
+
+
+def september(start: Start, runs: int) -> tuple[float, float, float, float]:
+    """Return the share of runs with the attack and, among those, the claims upheld, the troops expected and the troops sent."""
+    event, upheld, expected, sent = start.names.event(SEPTEMBER), [], [], []
+    for seed in range(1, runs + 1):
+        run = Run(start, seed)
+        rows, rulings = run.finish()
+        if not run.space.world.events["fired"][event]:
+            continue
+        beliefs = rows["value"][(rows["kind"] == kinds.E_HELP_EXPECTED) & (rows["subject"] == event)]
+        expected.append(float(beliefs[0]) if len(beliefs) else 0.0)
+        upheld += [one.ruling.verdict == kinds.ADOPTED for one in rulings if one.ruling.event == event and one.ruling.claim]
+        arrivals = rows[(rows["kind"] == kinds.E_ARRIVED) & (rows["whom"] == start.names.state("ARM"))]
+        sent.append(bool((arrivals["day"] >= run.space.world.events["last_day"][event]).any()))
+    return len(sent) / runs, *(fmean(values or [0.0]) for values in (upheld, expected, sent))
+
+
+def measure_september(runs: int) -> Figure:
+    """Compare consensus with a majority in September 2022, in three worlds."""
+    rows = [
+        [title, rule, *map(percent, september(variant(events | change), runs))]
+        for title, events in WORLDS.items()
+        for rule, change in (("Consensus", {}), ("Majority", MAJORITY))
+    ]
+    head = ["World", "Rule", "Azerbaijan attacks", "Claim upheld", "Troops expected", "Troops arrive"]
+    return Figure(
+        table(head, rows),
+        f"{runs:,} runs of each. Claims are a share of the rulings, and troops a share of the attacks. The expectation is the "
+        "attacker's, before it attacks.",
+    )
+
+
+class Aftermath(NamedTuple):
+    """A crisis a year after its ruling."""
+
+    land: int
+    """0 if the target holds its land, 1 if the challenger holds some, 2 if the target has ceded it."""
+    has_fallen: bool
+    """Whether the target's leader was ousted. The day is left out, because it follows the length of the council's debate."""
+    troops: bool
+
+
+def aftermath(run: Run, serial: int, choice: int, is_disarmed: bool) -> Aftermath:
+    """Make all members cast one vote on the ruling that is due today, and simulate a year. This advances `run`."""
+    world = run.space.world
+    motion = world.proposals[world.proposals["serial"] == serial][0]
+    world.decisions["option"][(world.decisions["kind"] == kinds.VOTE) & (world.decisions["subject"] == serial)] = choice
+    if is_disarmed:
+        allies = np.isin(world.seats["status"][motion["organisation"]], kinds.IN)
+        allies[motion["target"]] = False
+        run.setting.traits["at_home_since"][allies] = run.day
+    rows = np.concatenate([part.events for part in run.live(min(run.day + YEAR, run.last_day + 1))])
+    own = rows[rows["subject"] == motion["crisis"]]
+    outcomes, fights = own["detail"][own["kind"] == kinds.E_OUTCOME], world.theatres["crisis"] == motion["crisis"]
+    land = int((world.theatre_places["status"][fights] == words.LOST)[world.theatre_places["worth"][fights] > 0].any())
+    if len(outcomes):
+        land = {words.FROZEN_LINE: 1, words.TERRITORY_LOST: 2}.get(int(outcomes[0]), 0)
+    has_troops = bool(((rows["kind"] == kinds.E_ARRIVED) & (rows["whom"] == motion["target"])).any())
+    exits = rows["detail"][(rows["kind"] == kinds.E_LEADER) & (rows["who"] == motion["target"])]
+    return Aftermath(land, bool(np.isin(exits, (kinds.OUSTED, kinds.DEPOSED)).any()), has_troops)
+
+
+def forced_pairs(start: Start, runs: int, event: int | None) -> Iterator[tuple[int, dict[bool, tuple[Aftermath, Aftermath]]]]:
+    """Yield the kind of crisis for each ruling, with its (upheld, rejected) aftermaths by whether the allies keep their troops."""
+    at_home = start.setting.traits["at_home_since"].copy()
+    for seed in range(1, runs + 1):
+        for ruling, _ in Run(start, seed).finish()[1]:
+            if not ruling.claim or ruling.verdict == kinds.NO_VERDICT or event not in (None, ruling.event):
+                continue
+            run = Run(start, seed)
+            for _ in run.live(int(ruling.day)):
+                pass
+            morning, pairs = run.space.buffer.copy(), {}
+            for is_disarmed in (False, True):
+                arms = []
+                for choice in (kinds.YES, kinds.NO):
+                    np.copyto(run.space.buffer, morning)
+                    arms.append(aftermath(run, int(ruling.serial), choice, is_disarmed))
+                    run.setting.traits["at_home_since"] = at_home
+                pairs[is_disarmed] = tuple(arms)
+            yield int(ruling.crisis_kind), pairs
+
+
+def forced_row(title: str, pairs: list[dict[bool, tuple[Aftermath, Aftermath]]]) -> list[object]:
+    """Summarise pairs of forced rulings."""
+    armed, disarmed = [one[False] for one in pairs], [one[True] for one in pairs]
+    shares = [
+        [upheld.troops for upheld, _ in armed],
+        [upheld[:2] != rejected[:2] for upheld, rejected in armed],
+        [upheld[:2] != rejected[:2] for upheld, rejected in disarmed],
+    ]
+    return [title, len(pairs), *(percent(fmean(values or [0.0])) for values in shares)]
+
+
+def measure_forced(runs: int) -> Figure:
+    """Force each ruling both ways, in September 2022 and in free history."""
+    recorded, free = variant({}), list(forced_pairs(variant({}, crises="drawn"), runs, None))
+    wars = (kinds.AGGRESSION, kinds.BORDER_CLASH)
+    rows = [
+        forced_row("Armenia, September 2022", [one for _, one in forced_pairs(recorded, runs, recorded.names.event(SEPTEMBER))]),
+        forced_row("Free history, all", [one for _, one in free]),
+        forced_row("Free history, attacks", [one for kind, one in free if kind in wars]),
+        forced_row("Free history, fighting at home", [one for kind, one in free if kind not in wars]),
+    ]
+    head = ["Rulings", "Pairs", "Troops arrive if upheld", "Land or government differs", "The same if no ally may send troops"]
+    return Figure(
+        table(head, rows),
+        f"Every ruling of {runs:,} runs is upheld in one copy of the world and rejected in another. The members vote on troops "
+        "as usual. Land and government are compared a year later.",
+    )
+
+
+def measure_rulings(scale: float) -> dict[str, Figure]:
+    """Measure the figures of the page on rulings."""
+    return {"september-2022": measure_september(scaled(1000, scale)), "forced-rulings": measure_forced(scaled(400, scale))}
