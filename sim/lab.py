@@ -327,7 +327,7 @@ def hindcast(
         agents, cluster: As for `batch`. The agents forecast each crisis too; `agents` in the result compares them.
 
     Returns:
-        The forecasts and their scores, alongside those of the baseline models.
+        The forecasts and their scores, alongside those of the baseline models, and the paired `differences` from them.
 
     Raises:
         ScenarioError: The scenario is invalid.
@@ -340,7 +340,7 @@ def hindcast(
     occasions = read_occasions(file)
     questions = questions_of(start, occasions, file)
     seeds, way = range(seed, seed + runs), _execution(jobs, False, cluster, None)
-    return run_hindcast(start, occasions, questions, seeds, way, agents=agents)
+    return run_hindcast(str(world), start, occasions, questions, seeds, way, agents=agents)
 
 
 def forecast(

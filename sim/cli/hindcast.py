@@ -75,8 +75,9 @@ def command(
 
     Each crisis is forecast twice: from recorded history up to the day before it began, and from freely simulated history (with
     `--from DATE --as-recorded`, simulated from that date). Whether the target asked for help and how the organisation
-    responded are scored separately. No forecast sees its own recorded outcome. With --agents, your agents forecast each crisis
-    too, and are compared with the built-in judgement.
+    responded are scored separately. No forecast sees its own recorded outcome. For a held-out --record, the baseline models are
+    fitted on the scenario's own records. With --agents, your agents forecast each crisis too, and are compared with the built-in
+    judgement.
     """
     from sim.experiments.hindcasts import run_hindcast
     from sim.hindcast.alliances import forecast_alliances
@@ -84,7 +85,6 @@ def command(
     from sim.hindcast.page import save_hindcast, write_page
     from sim.hindcast.questions import (
         alliances_beside,
-        history_with,
         questions_of,
         read_occasions,
         record_of,
@@ -124,7 +124,7 @@ def command(
         questions = questions_of(start, occasions, file, first)
         compile_first(quiet)
         way = ExecutionOptions(jobs or usable_cores(), cluster=cluster)
-        found = run_hindcast(start, history_with(scenario, occasions), questions, seeds, way, origin, progress, agents)
+        found = run_hindcast(scenario, start, occasions, questions, seeds, way, origin, progress, agents)
         begins = since or start.scenario.span.first
         told = f"{runs:,} runs from each forecast origin, and as many from {begins}; seeds from {seed}; {date.today()}."
         tables, panels, values, forecasts = blocks(found), calibration(found), as_values(found), forecasts_by_id(found)

@@ -8,13 +8,15 @@ from sim.experiments.batches import connected
 from sim.experiments.options import ExecutionOptions, OptionError
 from sim.hindcast.agent_forecasts import compare_agents, forecast_with_agents
 from sim.hindcast.conditional_forecasts import Progress
-from sim.hindcast.questions import Question
+from sim.hindcast.questions import Question, history_with
 from sim.hindcast.runner import Hindcast, hindcast
+from sim.hindcast.training import training_origins
 from sim.history.recorded_decisions import Occasion
 from sim.scenario.build import Start
 
 
 def run_hindcast(
+    world: str,
     start: Start,
     occasions: Sequence[Occasion],
     questions: Sequence[Question],
@@ -26,20 +28,23 @@ def run_hindcast(
 ) -> Hindcast:
     """Run `sim.hindcast.runner.hindcast`, which documents the arguments, and let `agents` forecast the same crises.
 
+    `world` is the id or path of the scenario. Its own record is replayed too, and gives the baseline models their training data.
+
     Raises:
         AgentError: An agent failed.
         UserCodeError: An agent cannot be loaded.
         OptionError: A cluster is given without agents.
     """
     own, records = with_agents(start, agents)
+    if own.agents is None and way.cluster is not None:
+        raise OptionError("only the forecasts of --agents run on a cluster", "--cluster")
+    occasions, training = history_with(world, tuple(occasions)), training_origins(world, questions)
     if own.agents is None:
-        if way.cluster is not None:
-            raise OptionError("only the forecasts of --agents run on a cluster", "--cluster")
-        return hindcast(start, occasions, questions, seeds, way.jobs, origin, progress)
+        return hindcast(start, occasions, questions, seeds, way.jobs, origin, progress, training)
     with connected(way, has_agents=True) as ready:  # first, so that a faulty agent fails at once
         assert ready.workers is not None
         made = forecast_with_agents(own, occasions, questions, seeds, ready.workers, progress)
-    found = hindcast(start, occasions, questions, seeds, way.jobs, origin, progress)
+    found = hindcast(start, occasions, questions, seeds, way.jobs, origin, progress, training)
     compared = compare_agents(own.agents.label, records, made, found.forecasts)
 
     def second(scores: tuple, added: tuple) -> tuple:

@@ -16,7 +16,7 @@ from sim.engine.crisis_rollouts import draw_hidden
 from sim.engine.run import Run
 from sim.hindcast.conditional_forecasts import HORIZON, Forecast, ForecastAccumulator, Progress, forecast_origins
 from sim.hindcast.questions import Question
-from sim.hindcast.scores import Scores, bootstrap_counts, losses, mean, scored
+from sim.hindcast.scores import Scores, bootstrap_counts, losses, mean, scored, verdict_on
 from sim.history.recorded_decisions import ANSWERS, MISSION, Occasion
 from sim.history.replay_record import HistoryReplay
 from sim.mesa.news import news_of
@@ -47,8 +47,7 @@ class ScoreComparison(NamedTuple):
     @property
     def verdict(self) -> str:
         """What the interval supports."""
-        low, high = self.change.low or 0.0, self.change.high or 0.0
-        return "better" if high < 0.0 else "worse" if low > 0.0 else "the same" if low == high else "not clearly different"
+        return verdict_on(self.change)
 
 
 class AgentHindcast(NamedTuple):

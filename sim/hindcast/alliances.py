@@ -19,7 +19,7 @@ from sim.hindcast.appeal_model import ASKING, weights_without
 from sim.hindcast.cases import KINDS, Case
 from sim.hindcast.conditional_forecasts import ForecastOrigin, Progress, count_outcomes, origin_without_record
 from sim.hindcast.questions import Question
-from sim.hindcast.scores import ReliabilityBin, Scores, bands, scored
+from sim.hindcast.scores import Baseline, PairedScores, ReliabilityBin, ScoredQuestion, Scores, bands, score_question, scored
 from sim.history.recorded_decisions import MISSION, Occasion
 from sim.scenario.build import Start, build
 from sim.scenario.load import load_text
@@ -212,6 +212,8 @@ class AllianceHindcast:
     """Scores for whether the target appealed, where it could. After a coup there is no government entitled to appeal."""
     bands: tuple[ReliabilityBin, ...]
     """Reliability bins of the response forecasts."""
+    differences: tuple[PairedScores, ...]
+    """The unadjusted simulation minus each baseline model. `question` is `answers`, `usual` or `appeals`."""
 
 
 def forecast_alliances(
@@ -257,15 +259,22 @@ def forecast_alliances(
     usual = shown & np.array([case.cause["kind"] not in RARE for case in cases])
     could_ask = shown & np.array([eve.can_ask for eve in eves])
     told = recalibrate(chances, outcomes, organisations, crises)[shown]
+    every, of_usual, appeals = (
+        score_with_baselines(question, cases, forecasts, recorded, mask) if mask.sum() >= least else ScoredQuestion()
+        for question, forecasts, recorded, mask, least in (
+            ("answers", chances, outcomes, shown, 1),
+            ("usual", chances, outcomes, usual, 2),
+            ("appeals", np.column_stack([1.0 - wants, wants]), has_asked, could_ask, 1),
+        )
+    )
     return AllianceHindcast(
         tuple(asked_about),
         told,
-        tuple(score_with_baselines(cases, chances, outcomes, shown)),
-        tuple(score_with_baselines(cases, chances, outcomes, usual)) if usual.sum() > 1 else (),
-        tuple(score_with_baselines(cases, np.column_stack([1.0 - wants, wants]), has_asked, could_ask))
-        if could_ask.any()
-        else (),
+        every.scores,
+        of_usual.scores,
+        appeals.scores,
         tuple(bands(told.ravel(), np.eye(told.shape[1])[outcomes[shown]].ravel() > 0)),
+        (*every.differences, *of_usual.differences, *appeals.differences),
     )
 
 
@@ -279,17 +288,22 @@ def recalibrate(chances: np.ndarray, outcomes: np.ndarray, organisations: Sequen
     return baselines.from_facts(np.log(chances + FAINT), outcomes, chances.shape[1], organisations, crises)
 
 
-def score_with_baselines(cases: Sequence[Case], chances: np.ndarray, outcomes: np.ndarray, shown: np.ndarray) -> Iterable[Scores]:
-    """Score the forecasts and the baseline models on the cases in the mask `shown`. Baselines are fitted on all other cases."""
+def score_with_baselines(
+    question: str, cases: Sequence[Case], chances: np.ndarray, outcomes: np.ndarray, shown: np.ndarray
+) -> ScoredQuestion:
+    """Score the forecasts and the baseline models on the cases in the mask `shown`.
+
+    Baselines are fitted on the cases of the other organisations, as the simulation's weights of an appeal are.
+    """
     answers = chances.shape[1]
     organisations, crises = [case.organisation for case in cases], [case.crisis for case in cases]
     facts = np.array([case.facts() for case in cases])
     yes = range(MISSION, answers) if answers > MISSION else (1,)
     groups = [crisis for crisis, is_shown in zip(crises, shown, strict=True) if is_shown]
-    for name, given in (
-        (LEVELLED, recalibrate(chances, outcomes, organisations, crises)),
-        (SMALL_WORLDS, chances),
-        (OTHERS_RATE, baselines.base_rate(outcomes, answers, organisations, crises)),
-        (OTHERS_FACTS, baselines.from_facts(facts, outcomes, answers, organisations, crises)),
-    ):
-        yield scored(name, given[shown], outcomes[shown], yes, groups, name != OTHERS_RATE)
+    rates = baselines.base_rate(outcomes, answers, organisations, crises)[shown]
+    regression = baselines.from_facts(facts, outcomes, answers, organisations, crises)[shown]
+    source = "the other organisations"
+    models = [Baseline(OTHERS_RATE, rates, source, is_constant=True), Baseline(OTHERS_FACTS, regression, source)]
+    result = score_question(question, {SMALL_WORLDS: chances[shown]}, models, outcomes[shown], yes, groups)
+    levelled = scored(LEVELLED, recalibrate(chances, outcomes, organisations, crises)[shown], outcomes[shown], yes, groups)
+    return result._replace(scores=(levelled, *result.scores))

@@ -1,17 +1,54 @@
 """Baseline models that use no simulation. The simulation adds predictive value only if it beats them.
 
-Each question is forecast from the other questions, excluding other organisations' responses to the same crisis.
+They are fitted on the simulation's own training data. Where the scored questions are that data, or there is none, each question
+is forecast from the other questions, excluding other organisations' responses to the same crisis.
 """
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 import numpy as np
 from scipy.optimize import minimize
+
+from sim.hindcast.questions import FEWEST
+from sim.hindcast.scores import Baseline
 
 PRIOR = 0.5
 """Pseudo-count added to each outcome (Jeffreys prior), so that an unseen outcome remains possible."""
 SHRINKAGE = 10.0
 """L2 penalty on the coefficients of standardised covariates, chosen for the best leave-one-alliance-out forecasts."""
+BASE_RATE, PLAIN_FACTS = "base rate of the other crises", "plain facts of the day"
+
+
+class Sample(NamedTuple):
+    """The cases of one question: their outcomes, and optionally their covariates, one row per case."""
+
+    outcomes: np.ndarray
+    facts: np.ndarray | None = None
+
+
+def fit_baselines(cases: Sample, training: Sample, answers: int, groups: Sequence[str], noun: str) -> list[Baseline]:
+    """Return the forecasts of the base rate and, if the cases have covariates, of the regression.
+
+    Args:
+        cases: What is scored.
+        training: What the baselines are fitted on. With fewer than `FEWEST` cases, they are fitted on the other groups instead.
+        answers: The number of possible outcomes.
+        groups: The crisis of each scored case.
+        noun: What the cases are, in the plural.
+    """
+    is_trained = len(training.outcomes) >= FEWEST
+    if is_trained:
+        source = f"{len(training.outcomes)} training {noun}"
+        rates = np.tile(frequencies(training.outcomes, answers), (len(groups), 1))
+    else:
+        source, rates = f"the other scored {noun}", base_rate(cases.outcomes, answers, groups)
+    baselines = [Baseline(BASE_RATE, rates, source, is_constant=True)]
+    if cases.facts is not None and training.facts is not None and is_trained:
+        baselines.append(Baseline(PLAIN_FACTS, regression(training.facts, training.outcomes, answers, cases.facts), source))
+    elif cases.facts is not None:
+        baselines.append(Baseline(PLAIN_FACTS, from_facts(cases.facts, cases.outcomes, answers, groups), source))
+    return baselines
 
 
 def folds(groups: Sequence[str], crises: Sequence[str]) -> Iterator[tuple[np.ndarray, np.ndarray]]:
@@ -29,9 +66,14 @@ def base_rate(outcomes: np.ndarray, answers: int, groups: Sequence[str], crises:
     """Return, for each question, the smoothed frequency of each outcome in its training fold."""
     rows = np.zeros((len(outcomes), answers))
     for asked, known in folds(groups, crises or groups):
-        counts = np.bincount(outcomes[known], minlength=answers) + PRIOR
-        rows[asked] = counts / counts.sum()
+        rows[asked] = frequencies(outcomes[known], answers)
     return rows
+
+
+def frequencies(outcomes: np.ndarray, answers: int) -> np.ndarray:
+    """Return the smoothed frequency of each outcome."""
+    counts = np.bincount(outcomes, minlength=answers) + PRIOR
+    return counts / counts.sum()
 
 
 def always(answer: int, questions: int, answers: int) -> np.ndarray:
@@ -45,11 +87,15 @@ def from_facts(
     """Return out-of-fold forecasts of a logistic regression on the covariates `facts` (one row per question)."""
     rows = np.zeros((len(outcomes), answers))
     for asked, known in folds(groups, crises or groups):
-        middle, spread = facts[known].mean(axis=0), facts[known].std(axis=0)
-        spread[spread == 0.0] = 1.0
-        scaled = (facts - middle) / spread
-        rows[asked] = chances(fitted(scaled[known], outcomes[known], answers), scaled[asked])
+        rows[asked] = regression(facts[known], outcomes[known], answers, facts[asked])
     return rows
+
+
+def regression(facts: np.ndarray, outcomes: np.ndarray, answers: int, new_facts: np.ndarray) -> np.ndarray:
+    """Fit a logistic regression on standardised `facts`, and return its forecasts for `new_facts`."""
+    middle, spread = facts.mean(axis=0), facts.std(axis=0)
+    spread[spread == 0.0] = 1.0
+    return chances(fitted((facts - middle) / spread, outcomes, answers), (new_facts - middle) / spread)
 
 
 def chances(weights: np.ndarray, facts: np.ndarray) -> np.ndarray:

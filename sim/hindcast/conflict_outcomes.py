@@ -7,15 +7,15 @@ import numpy as np
 
 from sim.engine.day import OF_NOBODY, TO_BE_DRAINED, simulate_until
 from sim.engine.run import drain
-from sim.hindcast import baselines
+from sim.hindcast.baselines import Sample, fit_baselines
 from sim.hindcast.questions import Question
-from sim.hindcast.scores import Scores, scored
+from sim.hindcast.scores import Baseline, ScoredQuestion, score_question
 from sim.vocab import kinds
 from sim.vocab.theatre import GOVERNMENT_FALLEN, OUTCOMES, RUNNING, TERRITORY_LOST
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
-FROM_THE_EVE, BASE_RATE = "simulation, as recorded until the eve", "base rate of the other crises"
+FROM_THE_EVE = "simulation, as recorded until the eve"
 YEAR = 365
 LONGEST = 20
 """Years after which a conflict counts as unending."""
@@ -30,7 +30,7 @@ class Fight(NamedTuple):
     shares: np.ndarray
     """The share of runs with each outcome; index 0 means that the conflict did not end."""
     usual: np.ndarray
-    """The base rate of each outcome among the other conflicts."""
+    """The base rate of each outcome among the training conflicts or, without any, among the other conflicts."""
 
     @property
     def right(self) -> float:
@@ -39,7 +39,7 @@ class Fight(NamedTuple):
 
     @property
     def guessed(self) -> float:
-        """The base rate of the recorded outcome among the other conflicts."""
+        """The base rate of the recorded outcome."""
         return float(self.usual[self.ended])
 
 
@@ -78,23 +78,31 @@ class OutcomeForecast(Protocol):
     def ends(self) -> np.ndarray: ...
 
 
-def fights_of(made: Sequence[OutcomeForecast]) -> tuple[Fight, ...]:
+def fights_of(made: Sequence[OutcomeForecast], training: Sequence[ForecastOrigin] = ()) -> tuple[Fight, ...]:
     """Return the forecasts of conflicts with a recorded outcome, or an empty tuple if there are fewer than two."""
     rows = [one for one in made if one.eve.question.occasion.ended is not None]
     if len(rows) < 2:
         return ()
-    came, ids = [OUTCOMES.index(str(one.eve.question.occasion.ended)) for one in rows], [one.eve.question.id for one in rows]
-    ends = baselines.base_rate(np.array(came) - 1, len(OUTCOMES) - 1, ids)  # the baseline may assume that they ended
-    usual = np.column_stack([np.zeros(len(rows)), ends])
-    return tuple(Fight(name, end, one.ends, rates) for name, end, one, rates in zip(ids, came, rows, usual, strict=True))
+    came, ids = _recorded_ends([one.eve for one in rows]), [one.eve.question.id for one in rows]
+    usual = _base_rate(came, ids, training).chances
+    return tuple(Fight(name, int(end), one.ends, rates) for name, end, one, rates in zip(ids, came, rows, usual, strict=True))
 
 
-def ends_scored(fights: Sequence[Fight]) -> tuple[Scores, ...]:
+def ends_scored(fights: Sequence[Fight], training: Sequence[ForecastOrigin] = ()) -> ScoredQuestion:
     """Score the outcome forecasts and the base rate. For the AUC, lost territory or a fallen government counts as positive."""
     if not fights:
-        return ()
+        return ScoredQuestion()
     came, ids, lost = np.array([one.ended for one in fights]), [one.id for one in fights], (TERRITORY_LOST, GOVERNMENT_FALLEN)
-    return (
-        scored(FROM_THE_EVE, np.array([one.shares for one in fights]), came, lost, ids),
-        scored(BASE_RATE, np.array([one.usual for one in fights]), came, lost, ids, ranks=False),
-    )
+    shares = {FROM_THE_EVE: np.array([one.shares for one in fights])}
+    return score_question("ends", shares, [_base_rate(came, ids, training)], came, lost, ids)
+
+
+def _recorded_ends(origins: Sequence[ForecastOrigin]) -> np.ndarray:
+    """Return the outcomes of the conflicts that have a recorded one."""
+    return np.array([OUTCOMES.index(end) for one in origins if (end := one.question.occasion.ended) is not None], int)
+
+
+def _base_rate(ends: np.ndarray, ids: Sequence[str], training: Sequence[ForecastOrigin]) -> Baseline:
+    """Return the base rate of the outcomes. It may assume that the conflicts ended."""
+    [rate] = fit_baselines(Sample(ends - 1), Sample(_recorded_ends(training) - 1), len(OUTCOMES) - 1, ids, "conflicts")
+    return rate._replace(chances=np.column_stack([np.zeros(len(ends)), rate.chances]))

@@ -8,9 +8,9 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.engine.motions import poll_council
-from sim.hindcast import baselines
+from sim.hindcast.baselines import Sample, fit_baselines
 from sim.hindcast.conditional_forecasts import ForecastOrigin, crisis_now, futures
-from sim.hindcast.scores import Scores, scored
+from sim.hindcast.scores import ScoredQuestion, score_question
 from sim.history.recorded_decisions import RECOGNITION, Occasion
 from sim.history.replay_record import HistoryReplay
 from sim.scenario.build import Start
@@ -71,7 +71,9 @@ def members_now(space: StateBuffer) -> np.ndarray:
     return np.isin(world.seats["status"][int(world.now["focus"][0])], kinds.IN).astype(float)
 
 
-def score_positions(found: Sequence[ForecastOrigin], start: Start, base: str, own: str) -> tuple[tuple[Scores, ...], int]:
+def score_positions(
+    found: Sequence[ForecastOrigin], start: Start, training: Sequence[ForecastOrigin], own: str
+) -> tuple[ScoredQuestion, int]:
     """Score forecasts of members' support for help, for positions that a source reports individually.
 
     At the forecast origin each member is polled on the measure that its position refers to (`Occasion.measures`), or else on
@@ -79,27 +81,29 @@ def score_positions(found: Sequence[ForecastOrigin], start: Start, base: str, ow
     the simulation's forecast.
 
     Returns:
-        The scores of the simulation (named `own`) and the base rate (named `base`), and the number of such replacements.
+        The scores of the simulation (named `own`) and the base rate (fitted on `training`), and the number of such replacements.
     """
-    names = start.names.states
-    rows = [
-        (eve.question.id, chance_of_a_yes(eve, start, state), int(stand in YES))
-        for eve in found
-        for state, stand in eve.question.occasion.stands.items()
-        if state in eve.question.occasion.reported
-        and stand in YES + NO
-        and state in names
-        and state not in eve.question.occasion.targets
-    ]
-    outcomes = np.array([row[2] for row in rows], int)
+    rows = [row for row in _reported_positions(found) if row[1] in start.names.states]
+    outcomes = np.array([supported for _, _, supported in rows], int)
     if len(set(outcomes.tolist())) < 2:
-        return (), 0
-    groups, shown = [row[0] for row in rows], np.array([row[1] for row in rows])
-    usual = baselines.base_rate(outcomes, 2, groups)
+        return ScoredQuestion(), 0
+    groups = [eve.question.id for eve, _, _ in rows]
+    shown = np.array([chance_of_a_yes(eve, start, state) for eve, state, _ in rows])
+    known = np.array([supported for _, _, supported in _reported_positions(training)], int)
+    [usual] = fit_baselines(Sample(outcomes), Sample(known), 2, groups, "positions")
     silent = np.isnan(shown)
-    chances = np.where(silent[:, None], usual, np.column_stack([1.0 - shown, shown]))
-    scores = (scored(own, chances, outcomes, (1,), groups), scored(base, usual, outcomes, (1,), groups, ranks=False))
-    return scores, int(silent.sum())
+    chances = np.where(silent[:, None], usual.chances, np.column_stack([1.0 - shown, shown]))
+    return score_question("stands", {own: chances}, [usual], outcomes, (1,), groups), int(silent.sum())
+
+
+def _reported_positions(origins: Sequence[ForecastOrigin]) -> list[tuple[ForecastOrigin, str, bool]]:
+    """Return each individually reported position of a state other than the target, and whether it was for help."""
+    return [
+        (eve, state, stand in YES)
+        for eve in origins
+        for state, stand in eve.question.occasion.stands.items()
+        if state in eve.question.occasion.reported and stand in YES + NO and state not in eve.question.occasion.targets
+    ]
 
 
 def chance_of_a_yes(eve: ForecastOrigin, start: Start, state: str) -> float:

@@ -55,11 +55,19 @@ def record_of(world: str) -> Path:
 
 def record_beside(world: str) -> Path | None:
     """Like `record_of`, but return None if there is no record."""
+    record_and_owner = record_with_owner(world)
+    return None if record_and_owner is None else record_and_owner[0]
+
+
+def record_with_owner(world: str) -> tuple[Path, str] | None:
+    """Return a scenario's record and the main file of the scenario that has it, which may be a parent; None without a record."""
     _, layers = read_with_parents(find(world))
-    folders = [
-        Path(document.place(()).file).parent for layer in reversed(layers) for document, _ in layer.written.origins.values()
-    ]
-    return next((folder / RECORD for folder in dict.fromkeys(folders) if (folder / RECORD).is_file()), None)
+    for layer in reversed(layers):
+        files = [Path(document.place(()).file) for document, _ in layer.written.origins.values()]
+        for folder in dict.fromkeys(file.parent for file in files):
+            if (folder / RECORD).is_file():
+                return folder / RECORD, str(Path(layer.written.origins[()][0].place(()).file).absolute())
+    return None
 
 
 def alliances_beside(world: str) -> Path | None:

@@ -6,23 +6,21 @@ from datetime import date
 
 import numpy as np
 
-from sim.hindcast import baselines
 from sim.hindcast.agent_forecasts import AgentHindcast
+from sim.hindcast.baselines import Sample, always, fit_baselines
 from sim.hindcast.conditional_forecasts import Forecast, ForecastOrigin, Progress, facts_of, forecast_origins, forecasts
-from sim.hindcast.conflict_outcomes import BASE_RATE, FROM_THE_EVE, Fight, ends_scored, fights_of
+from sim.hindcast.conflict_outcomes import FROM_THE_EVE, Fight, ends_scored, fights_of
 from sim.hindcast.hindsight import has_hindsight, without_hindsight
 from sim.hindcast.members import Membership, membership, score_positions
 from sim.hindcast.questions import Question
-from sim.hindcast.scores import ReliabilityBin, Scores, bands, scored
+from sim.hindcast.scores import Baseline, PairedScores, ReliabilityBin, ScoredQuestion, Scores, bands, score_question
 from sim.hindcast.unconditional_forecasts import FreeHistoryForecast, forecast_free_history
 from sim.history.recorded_decisions import ANSWERS, MISSION, WORDS, Occasion
 from sim.scenario.build import Start
 
 FROM_FREE_HISTORY = "simulation, from free history"
 WITH_HINDSIGHT = "simulation, with hindsight inputs"
-PLAIN_FACTS, ALWAYS_WORDS = "plain facts of the day", "always words"
-SAME_FOR_ALL = (BASE_RATE, ALWAYS_WORDS)
-"""Baseline models that give every crisis the same forecast."""
+ALWAYS_WORDS = "always words"
 MORE_THAN_WORDS = range(MISSION, len(ANSWERS))
 ASKED = 1
 """Column of "appealed" in an appeal forecast."""
@@ -53,6 +51,9 @@ class Hindcast:
     """Reliability bins of the response forecasts. Each pair of question and possible response is one observation."""
     agents: AgentHindcast | None = None
     """How the user's agents forecast the same crises."""
+    differences: tuple[PairedScores, ...] = ()
+    """The simulation from the forecast origin minus each baseline model, and what that was fitted on. `question` is `answers`,
+    `appeals`, `stands` or `ends`."""
 
 
 def hindcast(
@@ -63,6 +64,7 @@ def hindcast(
     jobs: int,
     origin: Start | None = None,
     progress: Progress = lambda _done, _of, _what: None,
+    training: Sequence[ForecastOrigin] = (),
 ) -> Hindcast:
     """Forecast every question from its forecast origin and from free history, and score the forecasts against baseline models.
 
@@ -74,43 +76,33 @@ def hindcast(
         jobs: Number of threads.
         origin: Where free history begins, such as a later day from `sim.history.replay_record.as_recorded`. Defaults to `start`.
         progress: Called as work completes.
+        training: The crises on which the baseline models are fitted (`sim.hindcast.training`). Without any, each question
+            is left out in turn.
     """
     found = forecast_origins(start, occasions, questions)
     made = forecasts(found, start.setting, seeds, jobs, progress)
     whole = forecast_free_history(origin or start, found, seeds, jobs, progress)
-    outcomes = np.array([question.occasion.answer for question in questions])
-    facts, groups = np.array([facts_of(eve) for eve in found]), [question.id for question in questions]
-    chances = np.array([one.answers for one in made])
-    has_alliance = bool(outcomes.any()) or any(eve.can_ask for eve in found)
-    answers = [
-        scored(name, given, outcomes, MORE_THAN_WORDS, groups, name not in SAME_FOR_ALL)
-        for name, given in (
-            (FROM_THE_EVE, chances),
-            (from_where(origin), whole.answers),
-            (BASE_RATE, baselines.base_rate(outcomes, len(ANSWERS), groups)),
-            (PLAIN_FACTS, baselines.from_facts(facts, outcomes, len(ANSWERS), groups)),
-            (ALWAYS_WORDS, baselines.always(WORDS, len(outcomes), len(ANSWERS))),
-        )
-        if has_alliance
-    ]
-    of_appeals, bands_of_appeals = appeals_scored(found, made, whole, facts, from_where(origin))
-    of_stands, unseen = score_positions(found, start, BASE_RATE, FROM_THE_EVE)
-    fights, as_written = fights_of(made), ()
+    answers, bands_of_answers = answers_scored(made, whole, from_where(origin), training)
+    appeals, bands_of_appeals = appeals_scored(made, whole, from_where(origin), training)
+    stands, unseen = score_positions(found, start, training, FROM_THE_EVE)
+    fights, as_written = fights_of(made, training), ()
     if fights and has_hindsight(start):
-        as_written = (ends_scored(fights)[0]._replace(name=WITH_HINDSIGHT),)
+        as_written = (ends_scored(fights).scores[0]._replace(name=WITH_HINDSIGHT),)
         blind, ended = without_hindsight(start), [question for question in questions if question.occasion.ended]
-        fights = fights_of(forecasts(forecast_origins(blind, occasions, ended), blind.setting, seeds, jobs, progress))
+        fights = fights_of(forecasts(forecast_origins(blind, occasions, ended), blind.setting, seeds, jobs, progress), training)
+    ends = ends_scored(fights, training)
     return Hindcast(
         forecasts=tuple(made),
-        answers=tuple(answers),
-        appeals=of_appeals,
-        stands=of_stands,
+        answers=answers.scores,
+        appeals=appeals.scores,
+        stands=stands.scores,
         stands_unseen=unseen,
-        ends=(*ends_scored(fights), *as_written),
+        ends=(*ends.scores, *as_written),
         fights=fights,
         membership=membership(start, occasions, whole.members, seeds),
-        bands=tuple(bands(chances.ravel(), np.eye(len(ANSWERS))[outcomes].ravel() > 0)) if has_alliance else (),
+        bands=bands_of_answers,
         bands_of_appeals=bands_of_appeals,
+        differences=(*answers.differences, *appeals.differences, *stands.differences, *ends.differences),
     )
 
 
@@ -122,26 +114,43 @@ def from_where(origin: Start | None) -> str:
     return f"simulation, as recorded until {date.fromordinal(int(now.day))}"
 
 
+def answers_scored(
+    made: Sequence[Forecast], whole: FreeHistoryForecast, whence: str, training: Sequence[ForecastOrigin]
+) -> tuple[ScoredQuestion, tuple[ReliabilityBin, ...]]:
+    """Return the scores and reliability bins for the organisation's response, if any target had an organisation."""
+    origins = [one.eve for one in made]
+    cases, groups = _responses(origins), [eve.question.id for eve in origins]
+    if not cases.outcomes.any() and not any(eve.can_ask for eve in origins):
+        return ScoredQuestion(), ()
+    chances = np.array([one.answers for one in made])
+    baselines = fit_baselines(cases, _responses(training), len(ANSWERS), groups, "crises")
+    baselines.append(Baseline(ALWAYS_WORDS, always(WORDS, len(made), len(ANSWERS)), "nothing", is_constant=True))
+    simulations = {FROM_THE_EVE: chances, whence: whole.answers}
+    scores = score_question("answers", simulations, baselines, cases.outcomes, MORE_THAN_WORDS, groups)
+    return scores, tuple(bands(chances.ravel(), np.eye(len(ANSWERS))[cases.outcomes].ravel() > 0))
+
+
 def appeals_scored(
-    found: Sequence[ForecastOrigin], made: Sequence[Forecast], whole: FreeHistoryForecast, facts: np.ndarray, whence: str
-) -> tuple[tuple[Scores, ...], tuple[ReliabilityBin, ...]]:
+    made: Sequence[Forecast], whole: FreeHistoryForecast, whence: str, training: Sequence[ForecastOrigin]
+) -> tuple[ScoredQuestion, tuple[ReliabilityBin, ...]]:
     """Return the scores and reliability bins for whether targets that could appeal did so."""
     rows = [place for place, one in enumerate(made) if one.appeal is not None]
-    asked = np.array([found[place].asked for place in rows], int)
-    if len(set(asked.tolist())) < 2:
-        return (), ()
-    groups = [found[place].question.id for place in rows]
+    cases, groups = _appeals([made[place].eve for place in rows]), [made[place].eve.question.id for place in rows]
+    if len(set(cases.outcomes.tolist())) < 2:
+        return ScoredQuestion(), ()
     from_eve = np.array([made[place].appeal for place in rows], float)
-    scores = [
-        scored(name, given, asked, (ASKED,), groups, name not in SAME_FOR_ALL)
-        for name, given in (
-            (FROM_THE_EVE, both(from_eve)),
-            (whence, both(whole.appeals[rows])),
-            (BASE_RATE, baselines.base_rate(asked, 2, groups)),
-            (PLAIN_FACTS, baselines.from_facts(facts[rows], asked, 2, groups)),
-        )
-    ]
-    return tuple(scores), tuple(bands(from_eve, asked == ASKED))
+    baselines = fit_baselines(cases, _appeals([eve for eve in training if eve.can_ask]), 2, groups, "crises")
+    simulations = {FROM_THE_EVE: both(from_eve), whence: both(whole.appeals[rows])}
+    scores = score_question("appeals", simulations, baselines, cases.outcomes, (ASKED,), groups)
+    return scores, tuple(bands(from_eve, cases.outcomes == ASKED))
+
+
+def _responses(origins: Sequence[ForecastOrigin]) -> Sample:
+    return Sample(np.array([eve.question.occasion.answer for eve in origins], int), np.array([*map(facts_of, origins)]))
+
+
+def _appeals(origins: Sequence[ForecastOrigin]) -> Sample:
+    return Sample(np.array([eve.asked for eve in origins], int), np.array([*map(facts_of, origins)]))
 
 
 def both(yes: np.ndarray) -> np.ndarray:

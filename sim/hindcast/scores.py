@@ -4,7 +4,7 @@ Intervals come from resampling the crises with replacement (the bootstrap of Efr
 crises, not the number of runs. A difference within them is noise.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -31,6 +31,33 @@ class Scores(NamedTuple):
     """Share of questions in which the most probable outcome occurred."""
     ranking: Estimate
     """Area under the ROC curve: the probability that a positive question is ranked above a negative one."""
+
+
+class Baseline(NamedTuple):
+    """The forecasts of a baseline model, with one row per question."""
+
+    name: str
+    chances: np.ndarray
+    fitted_on: str
+    is_constant: bool = False
+    """Whether it gives every question the same forecast, apart from leaving that question out. It then has no AUC."""
+
+
+class PairedScores(NamedTuple):
+    """The simulation's scores minus those of a baseline model, paired by crisis. Negative favours the simulation."""
+
+    question: str
+    baseline: str
+    fitted_on: str
+    log: Estimate
+    brier: Estimate
+
+
+class ScoredQuestion(NamedTuple):
+    """The scores of all forecasters for one question, and the simulation's difference from each baseline."""
+
+    scores: tuple[Scores, ...] = ()
+    differences: tuple[PairedScores, ...] = ()
 
 
 class ReliabilityBin(NamedTuple):
@@ -68,6 +95,40 @@ def scored(
     times = bootstrap_counts(groups)
     ranked = ranking(whole[:, list(yes)].sum(axis=1), np.isin(outcomes, list(yes)), times) if ranks else NOTHING
     return Scores(name, mean(log, times), mean(brier, times), mean(hit, times), ranked)
+
+
+def score_question(
+    question: str,
+    simulations: Mapping[str, np.ndarray],
+    baselines: Sequence[Baseline],
+    outcomes: np.ndarray,
+    yes: Sequence[int],
+    groups: Sequence[str],
+) -> ScoredQuestion:
+    """Score the forecasts of `simulations`, by name, and of the baselines; compare the first simulation with each baseline.
+
+    The last three arguments are those of `scored`.
+    """
+    own = next(iter(simulations.values()))
+    scores = [scored(name, chances, outcomes, yes, groups) for name, chances in simulations.items()]
+    scores += [scored(one.name, one.chances, outcomes, yes, groups, not one.is_constant) for one in baselines]
+    differences = (
+        PairedScores(question, one.name, one.fitted_on, *paired_losses(own, one.chances, outcomes, groups)) for one in baselines
+    )
+    return ScoredQuestion(tuple(scores), tuple(differences))
+
+
+def paired_losses(own: np.ndarray, other: np.ndarray, outcomes: np.ndarray, groups: Sequence[str]) -> tuple[Estimate, Estimate]:
+    """Return the log score and the Brier score of the forecasts `own` minus those of `other`, resampling the same crises."""
+    times = bootstrap_counts(groups)
+    log, brier = (ours - theirs for ours, theirs in zip(losses(own, outcomes), losses(other, outcomes), strict=True))
+    return mean(log, times), mean(brier, times)
+
+
+def verdict_on(change: Estimate) -> str:
+    """Return what the interval of a difference of scores supports. Lower scores are better."""
+    low, high = change.low or 0.0, change.high or 0.0
+    return "better" if high < 0.0 else "worse" if low > 0.0 else "the same" if low == high else "not clearly different"
 
 
 def losses(chances: np.ndarray, outcomes: np.ndarray) -> tuple[np.ndarray, np.ndarray]:

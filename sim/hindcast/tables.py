@@ -14,7 +14,7 @@ from sim.hindcast.conflict_outcomes import LONGEST, Fight
 from sim.hindcast.members import STEP, Membership
 from sim.hindcast.questions import FEWEST
 from sim.hindcast.runner import Hindcast
-from sim.hindcast.scores import Panel, ReliabilityBin, Scores, factors
+from sim.hindcast.scores import PairedScores, Panel, ReliabilityBin, Scores, factors, verdict_on
 from sim.history.recorded_decisions import ANSWERS
 from sim.presentation.numbers import fixed
 from sim.presentation.tables import Block
@@ -39,6 +39,8 @@ LABELS = {
     "base rate, left out": "base rate, held out",
 }
 """Table labels of forecasters. Their names stay as they are in JSON output, where programs select by them."""
+QUESTIONS = {"answers": "response", "usual": "response (armed, unrest)", "appeals": "appeal", "stands": "position", "ends": "end"}
+"""Table labels of `PairedScores.question`."""
 
 
 def blocks(found: Hindcast) -> list[Block]:
@@ -60,7 +62,9 @@ def blocks(found: Hindcast) -> list[Block]:
             "Outcomes: held, settled, front frozen, territory lost or government fallen. Ranking: the last two against "
             "the others. The forecasts ignore `cause`, `loyalty`, `fire` and `enough`, which only hindsight supplies."
         )
-        made += [scores_block("How the conflict ended", found.ends, note), fights_block(found.fights)]
+        made.append(scores_block("How the conflict ended", found.ends, note))
+    made += [differences_block(found.differences, "from the forecast origin")] if found.differences else []
+    made += [fights_block(found.fights)] if found.fights else []
     if found.membership.concerned().size:
         made.append(membership_block(found.membership))
     if found.bands:
@@ -85,6 +89,22 @@ def agents_block(found: AgentHindcast) -> Block:
     return Block("Do your agents forecast better?", note, head, rows, texts=(0, 1, 6))
 
 
+def differences_block(differences: Sequence[PairedScores], simulation: str) -> Block:
+    """Return the simulation's log score minus that of each baseline model. `simulation` says which of its rows is meant."""
+    rows = [
+        (QUESTIONS[one.question], LABELS.get(one.baseline, one.baseline), one.fitted_on, _change(one.log), verdict_on(one.log))
+        for one in differences
+    ]
+    note = (
+        f"The log score of the simulation, {simulation}, minus that of each baseline model: negative favours the simulation. "
+        "The 95 % interval is a bootstrap over the same crises. No baseline is fitted on the case that it forecasts."
+    )
+    if any("training" in one.fitted_on for one in differences):
+        note += " Training cases are those of the scenario's own records, on which its weights were set."
+    head = ("question", "baseline", "fitted on", "difference", "simulation is")
+    return Block("Does the simulation beat the baseline models?", note, head, rows, texts=(0, 1, 2, 4))
+
+
 def _change(change: Estimate) -> str:
     return f"{change.value:+z.3f} ({change.low:+z.3f} to {change.high:+z.3f})"
 
@@ -97,6 +117,7 @@ def alliance_blocks(found: AllianceHindcast) -> list[Block]:
         made.append(scores_block("The same, for armed conflicts and unrest only", found.usual, note))
     if found.appeals:
         made.append(scores_block("Whether the target asked them for help", found.appeals, "Scores as above."))
+    made.append(differences_block(found.differences, "unadjusted"))
     made.append(bands_block("Reliability of response forecasts", found.bands))
     rows = []
     for name in dict.fromkeys(case.organisation for case in found.cases):
@@ -173,7 +194,7 @@ def fights_block(fights: Sequence[Fight]) -> Block:
     ]
     right, guessed = (np.mean([getattr(one, name) for one in fights]) for name in ("right", "guessed"))
     note = (
-        f"On average {percent(right)} of the runs ended as history did; the base rate of the other conflicts is "
+        f"On average {percent(right)} of the runs ended as history did; the base rate is "
         f"right in {percent(guessed)}. The last column is the share still being fought after {LONGEST} years."
     )
     return Block(
@@ -256,6 +277,7 @@ def as_values(found: Hindcast) -> dict[str, Any]:
             for one in found.fights
         ],
         "stands": [scores_as_values(one) for one in found.stands],
+        "differences": [scores_as_values(one) for one in found.differences],
         "membership": {
             "states": list(found.membership.states),
             "years": list(found.membership.years),
@@ -275,14 +297,16 @@ def alliances_as_values(found: AllianceHindcast) -> dict[str, Any]:
         ],
         "answers": [scores_as_values(one) for one in found.every],
         "appeals": [scores_as_values(one) for one in found.appeals],
+        "differences": [scores_as_values(one) for one in found.differences],
     }
 
 
-def scores_as_values(scores: Scores) -> dict[str, Any]:
-    """Return a forecaster's scores as JSON-compatible values, with None for missing numbers."""
-    estimates = {name: getattr(scores, name) for name in Scores._fields if name != "name"}
-    numbers = {name: {part: finite(value) for part, value in one._asdict().items()} for name, one in estimates.items()}
-    return {"name": scores.name, **numbers}
+def scores_as_values(scores: Scores | PairedScores) -> dict[str, Any]:
+    """Return scores or their differences as JSON-compatible values, with None for missing numbers."""
+    return {
+        name: one if isinstance(one, str) else {part: finite(value) for part, value in one._asdict().items()}
+        for name, one in scores._asdict().items()
+    }
 
 
 def finite(value: float) -> float | None:

@@ -13,7 +13,7 @@ from sim.hindcast.conditional_forecasts import crisis_now, forecast_origins
 from sim.hindcast.conflict_outcomes import LONGEST, YEAR
 from sim.hindcast.hindsight import without_hindsight
 from sim.hindcast.questions import history_with, questions_of, read_occasions, record_of, world_with
-from sim.hindcast.scores import FLOOR, bootstrap_counts, mean, scored
+from sim.hindcast.scores import paired_losses, scored
 from sim.scenario.build import build
 from sim.theatre.outlook import COLUMNS, foresee
 from sim.vocab import history
@@ -91,17 +91,14 @@ def frequencies(scored_fights, known, by_kind):
 
 
 def score_row(label, before, after, known):
-    """Return a row of the table, and the change of the log score that the terms for regime and dispute make."""
+    """Return a row of the table: the simulation's log score, then each other forecaster's and the paired difference from it."""
     ended, ids = np.array([one.ended for one in after]), [str(index) for index in range(len(after))]
-    forecasts = [np.array([one.shares for one in sample]) for sample in (before, after)]
-    old, new = (np.log(np.maximum(chances[np.arange(len(ids)), ended], FLOOR)) for chances in forecasts)
-    forecasts += [frequencies(after, known, by_kind=True), frequencies(after, after, by_kind=False)]
-    without, own, by_kind, base_rate = (scored("", chances, ended, (), ids, ranks=False).log for chances in forecasts)
-    change = mean(old - new, bootstrap_counts(ids))
-    return (
-        f"{len(after)} {label}", interval(own.value, own.low, own.high), f"{by_kind.value:.2f}", f"{base_rate.value:.2f}",
-        f"{without.value:.2f}", interval(change.value, change.low, change.high, "+"),
-    )  # fmt: skip
+    own, without_terms = (np.array([one.shares for one in sample]) for sample in (after, before))
+    cells = [f"{len(after)} {label}", interval(*scored("", own, ended, (), ids, ranks=False).log[1:])]
+    for other in (frequencies(after, known, by_kind=True), frequencies(after, known, by_kind=False), without_terms):
+        difference, _ = paired_losses(own, other, ended, ids)
+        cells += [f"{scored('', other, ended, (), ids, ranks=False).log.value:.2f}", interval(*difference[1:], "+")]
+    return cells
 
 
 def measure_fights(scale: float) -> dict[str, Figure]:
@@ -115,5 +112,6 @@ def measure_fights(scale: float) -> dict[str, Figure]:
     for sample, label in HELD_OUT.items():
         rows.append(score_row(f"of them, {label}", *([one for one in arm if one.sample == sample] for arm in held_out), known))
     rows.append(score_row("development fights, **in sample**", *development, known))
-    head = ("Fights", "Simulation", "Frequencies by kind", "Base rate", "Without regime and dispute", "Change from them")
+    others = ("Frequencies by kind", "Base rate", "Without regime and dispute")
+    head = ("Fights", "Simulation", *(column for name in others for column in (name, "Difference")))
     return {"fights": Figure(table(head, rows), f"{runs:,} runs of each fight.")}

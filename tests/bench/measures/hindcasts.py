@@ -10,11 +10,13 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import yaml
 from bench.measures.figure import ROOT, Figure, interval, scaled, table
 
 from sim.hindcast.hindsight import without_hindsight
 from sim.hindcast.questions import questions_of, read_occasions, record_of, world_with
-from sim.hindcast.runner import hindcast
+from sim.hindcast.runner import WITH_HINDSIGHT, hindcast
+from sim.hindcast.tables import as_values
 from sim.scenario.build import build
 from sim.utils.atomic_files import rewrite_file
 
@@ -23,11 +25,14 @@ OWN_OUTPUT = re.compile(r"<!-- hindcast: what follows.*<!-- hindcast: end -->", 
 CHART = "hindcast.svg"
 OWN, OTHERS = "simulation, as recorded until the eve", "simulation, as it is"
 """The names of the simulation's own scores in the command's JSON, for the real timeline and for other organisations."""
-Scores = dict[str, dict[str, Any]]
+BASELINES = ("plain facts", "base rate")
+"""How the names of the regression and of the base rate begin."""
+QUESTIONS = {"answers": "Response", "appeals": "Appeal", "ends": "End of the fight"}
+Values = dict[str, Any]
 
 
-def run_hindcast(runs: int, page: Path, *options: object) -> tuple[dict[str, Scores], Callable[[Path], None]]:
-    """Return the log scores by question and forecaster, and a function that puts the command's full output into a page."""
+def run_hindcast(runs: int, page: Path, *options: object) -> tuple[Values, Callable[[Path], None]]:
+    """Return the command's JSON, and a function that puts the command's full output into a page."""
     with tempfile.TemporaryDirectory() as folder:
         copy = Path(shutil.copy(page, folder))
         arguments = ["hindcast", "real-timeline", "--runs", runs, "--json", "--quiet", "--page", copy, *options]
@@ -40,23 +45,38 @@ def run_hindcast(runs: int, page: Path, *options: object) -> tuple[dict[str, Sco
         rewrite_file(target, OWN_OUTPUT.sub(lambda _: output, target.read_text(encoding="utf-8")).encode())
         rewrite_file(target.with_name(CHART), chart)
 
-    values = json.loads(done.stdout)
-    questions = [key for key in ("answers", "appeals", "ends") if key in values]
-    return {key: {one["name"]: one["log"] for one in values[key]} for key in questions}, write_output
+    return json.loads(done.stdout), write_output
 
 
-def score(log: dict[str, Any]) -> str:
-    """Format a log score with its interval."""
-    return interval(log["value"], log["low"], log["high"])
+def uncorrected_hindcast(runs: int, has_fight_inputs: bool) -> Values:
+    """Score the real timeline without the events of `hindsight.yaml`, with or without the hindsight inputs of its fights."""
+    corrections = yaml.safe_load((RECORD.parents[1] / "hindsight.yaml").read_text(encoding="utf-8"))["events"]
+    start = build(world_with("real-timeline", None, tuple(f'events.{name}.requires="false"' for name in corrections)))
+    start, occasions = start if has_fight_inputs else without_hindsight(start), read_occasions(RECORD)
+    return as_values(hindcast(start, occasions, questions_of(start, occasions, RECORD), range(1, runs + 1), 1))
 
 
-def rivals(scores: Scores) -> tuple[str, str]:
-    """Return the scores of the regression, if there is one, and of the base rate."""
-    regression, base_rate = (
-        "".join(f"{log['value']:.2f}" for name, log in scores.items() if name.startswith(prefix))
-        for prefix in ("plain facts", "base rate")
-    )
-    return regression, base_rate
+def log_of(values: Values, question: str, name: str) -> Values:
+    """Return the log score of the forecaster whose name begins with `name`."""
+    return next(one["log"] for one in values[question] if one["name"].startswith(name))
+
+
+def score(log: Values, sign: str = "") -> str:
+    """Format a log score or a difference with its interval."""
+    return interval(log["value"], log["low"], log["high"], sign)
+
+
+def against(values: Values, question: str, baseline: str) -> tuple[str, str]:
+    """Return a baseline's score and the simulation's difference from it, or blanks if the question has no such baseline."""
+    for one in values["differences"]:
+        if one["question"] == question and one["baseline"].startswith(baseline):
+            return f"{log_of(values, question, baseline)['value']:.2f}", score(one["log"], "+")
+    return "", ""
+
+
+def against_both(values: Values, question: str) -> list[str]:
+    """Return the cells of the regression and of the base rate."""
+    return [cell for baseline in BASELINES for cell in against(values, question, baseline)]
 
 
 def measure_hindcasts(scale: float) -> dict[str, Figure]:
@@ -66,36 +86,35 @@ def measure_hindcasts(scale: float) -> dict[str, Figure]:
     own, write_own = run_hindcast(runs, own_page)
     smaller, _ = run_hindcast(runs, own_page, "--record", unseen / "record.yaml", "--events", unseen / "events.yaml")
     others, write_others = run_hindcast(runs, alliances / "forecasts.md", "--alliances", alliances / "alliances.yaml")
-    start, occasions = without_hindsight(build(world_with("real-timeline", None, ()))), read_occasions(RECORD)
-    blind = hindcast(start, occasions, questions_of(start, occasions, RECORD), range(1, runs + 1), 1)
+    uncorrected, blind = (uncorrected_hindcast(runs, has_fight_inputs) for has_fight_inputs in (True, False))
 
     samples = (
         ("post-Soviet crises, known when the weights were set", own, OWN),
         ("smaller crises of members, held out", smaller, OWN),
-        ("crises of other organisations", others, OTHERS),
+        ("crises of other organisations, partly fitted", others, OTHERS),
     )
     headline = [
-        (f"{scores['answers'][name]['n']} {cases}", f"{scores['answers'][name]['value']:.2f}", rivals(scores["answers"])[1])
-        for cases, scores, name in samples
+        (f"{log['n']} {cases}", f"{log['value']:.2f}", *against(values, "answers", "base rate"))
+        for cases, values, name in samples
+        for log in [log_of(values, "answers", name)]
     ]
     out_of_sample = [
-        (question, f"{scores[key][name]['n']} {cases}", score(scores[key][name]), *rivals(scores[key]))
-        for cases, scores, name in samples[1:]
-        for question, key in (("Response", "answers"), ("Appeal", "appeals"))
+        (QUESTIONS[key], f"{log['n']} {cases}", score(log), *against_both(values, key))
+        for cases, values, name in samples[1:]
+        for key in ("answers", "appeals")
+        for log in [log_of(values, key, name)]
     ]
-    in_sample = [
-        (question, written["n"], score(written), score(unaided), *rivals(scores))
-        for question, scores, written, unaided in (
-            ("Response", own["answers"], own["answers"][OWN], blind.answers[0].log._asdict()),
-            ("Appeal", own["appeals"], own["appeals"][OWN], blind.appeals[0].log._asdict()),
-            ("End of the fight", own["ends"], own["ends"]["simulation, with hindsight inputs"], own["ends"][OWN]),
-        )
-    ]
-    method, compared = f"{runs:,} runs of each crisis.", ("Regression", "Base rate")
+    in_sample = []
+    for key, question in QUESTIONS.items():
+        written, unaided = (log_of(values, key, WITH_HINDSIGHT if key == "ends" else OWN) for values in (own, uncorrected))
+        logs = (written, unaided, log_of(blind, key, OWN))
+        in_sample.append((question, written["n"], *map(score, logs), *against_both(blind, key)))
+    method, compared = f"{runs:,} runs of each crisis.", ("Regression", "Difference", "Base rate", "Difference")
+    inputs = ("As written", "Without corrected relations", "Without either kind of hindsight")
     return {
-        "headline-scores": Figure(table(("Crises", "Simulation", "Base rate"), headline), method),
+        "headline-scores": Figure(table(("Crises", "Simulation", "Base rate", "Difference"), headline), method),
         "out-of-sample": Figure(table(("Question", "Cases", "Simulation", *compared), out_of_sample), method),
-        "in-sample": Figure(table(("Question", "Cases", "As written", "Without hindsight inputs", *compared), in_sample), method),
+        "in-sample": Figure(table(("Question", "Cases", *inputs, *compared), in_sample), method),
         "own-hindcast": Figure("", "It runs `article4 hindcast real-timeline`, whose output follows.", write_own),
         "other-organisations": Figure("", "It runs the command above, whose output follows.", write_others),
     }
