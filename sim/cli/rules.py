@@ -42,7 +42,7 @@ def command(
 
 def show_law(world: str, organisation: str | None, on: str | None, as_json: bool) -> int:
     """Print the law of one organisation in a scenario."""
-    from sim.report.law import sentences
+    from sim.report.law import describe_habits, sentences
     from sim.scenario.load import load
     from sim.scenario.models.amendments import charter_on
 
@@ -57,11 +57,12 @@ def show_law(world: str, organisation: str | None, on: str | None, as_json: bool
         print_notice(f"error: --on takes a date such as 2011-01-01, not {on}")
         return FAULT
     told = list(sentences(charter_on(loaded.scenario, whose, day), loaded.names, whose, day.toordinal()))
+    habits = loaded.scenario.organisations[whose].habits
     if as_json:
-        write_json({"organisation": whose, "on": day.isoformat(), "law": told})
+        write_json({"organisation": whose, "on": day.isoformat(), "law": told, "habits": habits.model_dump()})
         return DONE
     show(f"{loaded.scenario.organisations[whose].name['en']}, {day.isoformat()}")
-    for sentence in told:
+    for sentence in (*told, *describe_habits(habits.appeal, habits.help)):
         show(f"  {sentence}")
     return DONE
 

@@ -10,7 +10,7 @@ from itertools import groupby
 import numpy as np
 
 from sim.engine.run import Ruling
-from sim.report.motions import AGAINST, describe_motion
+from sim.report.motions import AGAINST, describe_motion, finding_words
 from sim.report.phrases import ASKED, BECAUSE, CONCERNS, DECIDED, GOT, NAMED, SEVERAL, TOWARDS, listed, with_article
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
@@ -81,6 +81,19 @@ OTHER_MOTIONS = {
     "ru": ("{whose}: {motion}, принято", "{whose}: {motion}, не принято"),
 }
 """Templates (adopted, rejected) for votes that have none of their own."""
+CLAIMS = {
+    "en": {
+        "upheld": "the council rules that {finding} ({yes} to {no})",
+        "rejected": "the council refuses to rule that {finding} ({yes} to {no}{against})",
+        "withdrawn": "the claim that {finding} is withdrawn", "against": ", with {} against", "so": "{}, so {}",
+    },
+    "ru": {
+        "upheld": "совет признаёт, что {finding} (за {yes}, против {no})",
+        "rejected": "совет отказывается признать, что {finding} (за {yes}, против {no}{against})",
+        "withdrawn": "требование признать, что {finding}, отозвано", "against": ": {}", "so": "{}, поэтому {}",
+    },
+}  # fmt: skip
+"""Templates for a ruling within the sentence on an appeal."""
 
 
 def objectors(one: Ruling, names: Names, language: str = "en") -> list[str]:
@@ -173,6 +186,19 @@ class AppealSummary:
         """Return the rulings of the organisation itself, excluding those of the arbiter."""
         return [one for one in self.rungs.values() if one.ruling.organisation == self.organisation]
 
+    def upheld(self) -> list[Ruling]:
+        """Return the rulings that upheld a claim."""
+        return [one for one in self.own_rungs() if one.ruling.claim and one.ruling.verdict in ADOPTED]
+
+    def claim_words(self, one: Ruling) -> str:
+        """Describe a ruling on a claim, naming a few objectors if they stopped it."""
+        row, texts, against = one.ruling, CLAIMS[self.language], objectors(one, self.names, self.language)
+        result = "upheld" if row.verdict in ADOPTED else "withdrawn" if row.verdict == kinds.WITHDRAWN else "rejected"
+        return texts[result].format(
+            finding=finding_words(int(row.claim), int(row.target), self.names, self.language), yes=row.yes, no=row.no,
+            against=texts["against"].format(listed(against, self.language)) if 0 < len(against) <= MANY else "",
+        )  # fmt: skip
+
     def words(self, over: int | None = None) -> str:
         """Return the sentence. `over` is the last day of the crisis, or None while it continues."""
         self.came_late = over is not None and over <= self.granted_on and over > self.day
@@ -180,6 +206,7 @@ class AppealSummary:
         if not self.asked:
             return self.unasked_words(clauses)
         who, whose = self.state(self.who), self.called(self.organisation)
+        clauses[:0] = map(self.claim_words, self.upheld())
         if self.asked == kinds.CONSULTATION:
             if self.language == "ru":
                 return f"{who} созывает консультации ({whose})"
@@ -261,6 +288,8 @@ class AppealSummary:
     def failures(self) -> Iterator[str]:
         """Yield clauses that explain the failed instruments, grouping those that failed for the same reason."""
         fallen = [one for one in self.own_rungs() if one.ruling.reason > 0 or one.ruling.verdict > kinds.ADOPTED_LIMITED]
+        claims = [self.claim_words(one) for one in fallen if one.ruling.claim]
+        fallen = [one for one in fallen if not one.ruling.claim]
         fallen = [one for one in fallen if one.ruling.verdict != kinds.WITHDRAWN or one.ruling.instrument == self.asked]
         if any(one.ruling.reason > 0 and one.ruling.instrument in kinds.TROOPS for one in fallen[:2]):  # one reason is enough
             first = fallen[0].ruling.reason
@@ -269,10 +298,15 @@ class AppealSummary:
         for reason, those in groupby(fallen, key=self.ground_of):
             together = list(those)
             if isinstance(reason, int) and reason > 0:
-                yield self.ruled_out([int(one.ruling.instrument) for one in together], reason, reason in said)
+                rungs = [int(one.ruling.instrument) for one in together]
+                if claims and rungs[0] in kinds.TROOPS:
+                    yield CLAIMS[self.language]["so"].format(claims.pop(), self.ruled_out(rungs, kinds.NO_REASON, False))
+                else:
+                    yield self.ruled_out(rungs, reason, reason in said)
                 said.add(reason)
             else:
                 yield self.voted_down(together[0], [int(one.ruling.instrument) for one in together[1:]])
+        yield from claims
 
     def ground_of(self, one: Ruling) -> int | tuple[str, ...]:
         """Return a grouping key for a failure: the legal reason, the objectors, or a unique negative number."""
@@ -283,16 +317,18 @@ class AppealSummary:
         return tuple(against) if 0 < len(against) <= MANY else -int(one.ruling.serial)
 
     def ruled_out(self, rungs: list[int], reason: int, is_known: bool) -> str:
-        """Describe the instruments that the charter ruled out. The reason is omitted if it was already given (`is_known`)."""
-        because = f", because {BECAUSE['en'][reason]}" if not is_known else " too"
+        """Describe the instruments that the charter ruled out. The reason is omitted if it is 0 or `is_known`."""
+        because = " too" if is_known else f", because {BECAUSE['en'][reason]}" if reason else ""
         troops = [rung for rung in rungs if rung in kinds.TROOPS]
         others = [rung for rung in rungs if rung not in kinds.TROOPS]
         names = [NAMED[self.language][rung] for rung in (others if len(troops) > 1 else rungs)]
         if self.language == "ru":
             names = ["войска", *names] if len(troops) > 1 else names
+            if not reason:
+                return f"исключены такие меры: {listed(names, 'ru')}" if others or len(troops) == 1 else "войска исключены"
             return f"невозможно: {listed(names, 'ru')}" + ("" if is_known else f", так как {BECAUSE['ru'][reason]}")
         names = ["troops", *names] if len(troops) > 1 else names
-        if rungs == [self.asked or (kinds.PEACEKEEPERS if self.host_agrees else kinds.NO_INSTRUMENT)]:
+        if reason and rungs == [self.asked or (kinds.PEACEKEEPERS if self.host_agrees else kinds.NO_INSTRUMENT)]:
             names = ["they" if rungs[0] in SEVERAL else "it"]
         verb = "are" if len(names) > 1 or len(troops) > 1 or rungs[0] in SEVERAL else "is"
         return f"{listed(names)} {verb} ruled out{because}"

@@ -16,6 +16,7 @@ import numpy as np
 
 from sim.engine.run import Ruling
 from sim.report.appeals import AppealSummary, vote_words
+from sim.report.events import VOTE_RESULTS
 from sim.report.history_phrases import FALL_AFTER_DEFEAT
 from sim.report.names import date_text, sentence_case
 from sim.report.phrases import BETWEEN, FOLDED, NOBODY_WENT, OWN_TALKS, RATIFIED, TOPPLED, listed, with_article
@@ -46,6 +47,7 @@ TOGETHER = frozenset({
 OF_AN_APPEAL = frozenset({
     kinds.E_APPEAL, kinds.E_ANSWERED, kinds.E_INADMISSIBLE, kinds.E_PASSED, kinds.E_FAILED, kinds.E_HOST_CONSENTED,
     kinds.E_HOST_REFUSED, kinds.E_MANDATE_GRANTED, kinds.E_MANDATE_REFUSED, kinds.E_WITHDRAWN, kinds.E_INSISTED, kinds.E_TABLED,
+    kinds.E_UPHELD, kinds.E_REJECTED,
 })  # fmt: skip
 COMMA = re.compile(r"(?<=\d),(?=\d{3})")
 """The English thousands separator, which is replaced by a space in Russian."""
@@ -300,7 +302,7 @@ class Chronicler:
         kind, serial = int(row.kind), int(row.subject)
         if kind == kinds.E_INADMISSIBLE and row.detail == kinds.HEARD_ELSEWHERE:
             return False  # the appeal is before the other organisation
-        ruling = self.rulings.get(serial) if kind in (kinds.E_PASSED, kinds.E_FAILED, kinds.E_WITHDRAWN) else None
+        ruling = self.rulings.get(serial) if kind in (*VOTE_RESULTS, kinds.E_WITHDRAWN) else None
         crisis = int(ruling.ruling.crisis) if ruling is not None else serial
         if crisis <= 0 or crisis not in self.crises:
             return False

@@ -38,6 +38,13 @@ CASES = {
 NEEDS = (Phrase("a request", "просьба"), Phrase("the host's consent", "согласие страны"), Phrase("a mandate", "мандат"))
 """One for each of `sim.vocab.law.NEEDS`."""
 
+CONTESTABLE = {
+    "border": Phrase("a border incident is an armed attack", "пограничный инцидент — вооружённым нападением"),
+    "revolt": Phrase("a revolt is directed from abroad", "беспорядки — вмешательством извне"),
+    "terror": Phrase("terror is directed from abroad", "террор — вмешательством извне"),
+}
+"""What a council may rule, for each case in `sim.vocab.law.GRAVER`."""
+
 TITLES = {
     "other_alliances": Phrase("other alliances", "другие союзы"), "peace": Phrase("peace among members", "мир между членами"),
     "evidence": Phrase("evidence of foreign backing", "доказательства вмешательства"),
@@ -56,6 +63,7 @@ TITLES = {
     "secretary_years": Phrase("term of the secretary general", "срок генерального секретаря"),
     "session_month": Phrase("month of the yearly session", "месяц ежегодной сессии"),
     "leader_pays": Phrase("cost share of the leading power", "доля ведущей державы"),
+    "contestable": Phrase("cases open to a ruling", "случаи, которые совет может пересмотреть"),
     "no_exit": Phrase("ban on withdrawal", "запрет выхода"),
     "observers_may": Phrase("what observers may ask for", "права наблюдателей"),
     "partners_may": Phrase("what partners may ask for", "права партнёров"),
@@ -78,6 +86,7 @@ SENTENCES = {
     "arbiter": Phrase("mandates are issued by {n}", "мандаты выдаёт: {n}"),
     "ratification_needed": Phrase("the treaty needs {n} ratifications", "число ратификаций для вступления в силу: {n}"),
     "session_month": Phrase("the yearly session is held in month {n}", "ежегодная сессия проходит в {n}-м месяце"),
+    "contestable": Phrase("the council may rule that {n}", "совет может признать {n}"),
     "leader_pays": Phrase("the leading power pays {n} of a deployment", "ведущая держава оплачивает {n} операции"),
     "observers_may": Phrase("observers may ask for {n}", "наблюдатели могут просить: {n}"),
     "partners_may": Phrase("partners may ask for {n}", "партнёры могут просить: {n}"),
@@ -90,6 +99,7 @@ SENTENCES = {
 }
 """Sentences for clauses that hold a number, a name or a list."""
 UNSET = {
+    "contestable": Phrase("the facts alone decide what a crisis is", "характер кризиса определяют только факты"),
     "arbiter": Phrase("no organisation issues mandates", "мандаты никто не выдаёт"),
     "veto": Phrase("no state has a veto of its own {on}", "особого права вето в решениях {on} нет ни у кого"),
     "organ": Phrase("the usual organ decides {on}", "{on} решает обычный орган"),

@@ -11,6 +11,12 @@ from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
 
+VOTE_RESULTS = (kinds.E_PASSED, kinds.E_UPHELD, kinds.E_FAILED, kinds.E_REJECTED)
+"""The kinds of event that report the count on a motion, whose serial is their subject."""
+COUNTED = tuple(EVENTS[kind].name for kind in VOTE_RESULTS)
+CARRIED = COUNTED[:2]
+"""The names of those kinds, and of the ones that report a success."""
+
 
 class ChronicleEvent(NamedTuple):
     """An event of the chronicle. States and organisations are ids; `subject` and `detail` depend on the kind."""

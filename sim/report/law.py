@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from sim.report.clause_phrases import CONTESTABLE
 from sim.report.names import display_name
 from sim.scenario.models.charters import Charter, Vote
 from sim.scenario.models.name_index import Names
@@ -48,6 +49,12 @@ def how(vote: Vote, charter: Charter, organ: str | None = None) -> str:
     return words + (", binding only those who vote yes" if vote.binds == "willing" else "")
 
 
+def describe_habits(appeal: float, help: float) -> list[str]:
+    """Return a sentence on an alliance's habits, given in logits; none if it has the scenario's usual ones."""
+    text = f"by habit, not law: when an outside state attacks a member, appeals get {appeal:+g} and help {help:+g} logits"
+    return [text] if appeal or help else []
+
+
 def sentences(charter: Charter, names: Names, organisation: str, day: int) -> Iterator[str]:
     """Yield one sentence per clause of a charter, each citing the article in force on `day`."""
     place = names.organisation(organisation)
@@ -65,6 +72,11 @@ def sentences(charter: Charter, names: Names, organisation: str, day: int) -> It
         after = f", after {' and '.join(needs)}" if needs else ""
         decided = how(charter.vote_on(MATTER[top]), charter, power.by if power else None) if top in MATTER else "on request"
         yield f"{meaning}: {up_to}, {decided}{after}" + ("" if case == OTHERWISE else f" {cited(case)}")
+    for case in charter.contestable:
+        graver = law.GRAVER[case]
+        power, rule = charter.power_in(graver), charter.vote_on("use_of_force").model_copy(update={"binds": "all"})
+        decided = how(rule, charter, power.by if power else None)
+        yield f"to make troops lawful, the council may rule that {CONTESTABLE[case].en}, {decided} {cited(graver)}"
     for matter, vote in charter.votes.items():
         if vote.veto:  # also where no case above leads to such a vote
             yield f"{'any other matter' if matter == 'default' else display_name(matter)}: {how(vote, charter)}"

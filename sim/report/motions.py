@@ -7,7 +7,7 @@ import numpy as np
 from sim.engine.run import Ruling
 from sim.report.deals import BUSINESS
 from sim.report.names import base_words, describe_clause, display_name, state_or
-from sim.report.phrases import MEASURES
+from sim.report.phrases import MEASURES, with_article
 from sim.scenario.models.name_index import Names
 from sim.vocab import deals, kinds, law
 
@@ -57,17 +57,20 @@ RUSSIAN_MATTERS = {
 
 FINDINGS = {
     "en": {law.ATTACK: "{state} is under armed attack", law.MEDDLING: "the violence in {state} is directed from abroad"},
-    "ru": {law.ATTACK: "совершено вооружённое нападение ({state})", law.MEDDLING: "насилие направляется извне ({state})"},
-}
+    "ru": {
+        law.ATTACK: "{state} подвергается вооружённому нападению", law.MEDDLING: "насилие в стране ({state}) направляется извне",
+    },
+}  # fmt: skip
 """What a ruling establishes, by the case that is claimed."""
-RULING = {"en": "a ruling that {finding}", "ru": "решение о том, что {finding}"}
+RULING = {"en": "a ruling that {finding}", "ru": "признание того, что {finding}"}
 UNNAMED_RULING = {"en": "a ruling on the crisis in {state}", "ru": "решение о характере кризиса ({state})"}
 """The template for a ruling in an event, whose row does not hold the claim."""
 
 
-def finding_words(claim: int, target: int, names: Names) -> str:
+def finding_words(claim: int, target: int, names: Names, language: str) -> str:
     """Describe what a ruling on a claim (`law.ATTACK` or `law.MEDDLING`) establishes; "" for any other number."""
-    return FINDINGS[names.language].get(claim, "").format(state=state_or(names, target))
+    state = names.text("states", target, language)
+    return FINDINGS[language].get(claim, "").format(state=with_article(state) if language == "en" else state) if state else ""
 
 
 def in_russian(row: np.record, names: Names) -> str:
@@ -129,7 +132,7 @@ def asked_words(matter: int, instrument: int, target: int, names: Names) -> str:
 def describe_motion(row: np.record, names: Names) -> str:
     """Describe a row of `proposals` or `rulings`: "suspension of Russia", "material aid for Armenia"."""
     if row.claim:
-        return RULING[names.language].format(finding=finding_words(int(row.claim), int(row.target), names))
+        return RULING[names.language].format(finding=finding_words(int(row.claim), int(row.target), names, names.language))
     if int(row.business) in BUSINESS["en"]:
         named = names.text("states", int(row.subject)) if row.business == deals.STATEMENT else ""
         return BUSINESS[names.language][int(row.business)].format(state=names.text("states", int(row.target)), named=named)

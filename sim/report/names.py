@@ -3,7 +3,7 @@
 from datetime import date
 
 from sim.report import clause_phrases as wording
-from sim.report.phrases import CLAUSES, MEASURES, SETTLED
+from sim.report.phrases import CLAUSES, MEASURES, SETTLED, listed
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds, law
 from sim.vocab.number_format import percent
@@ -88,6 +88,8 @@ def describe_clause(clause: int, value: float, names: Names, language: str = "en
     if name in SETTLED[language]:
         return SETTLED[language][name][int(value)]
     field, scope, whole = name.rpartition(".")[2], clause_scope(name, language), int(value)
+    if field == "contestable":  # the other cases have no graver one, so their bits mean nothing
+        whole &= sum(1 << law.CASES.index(case) for case in law.GRAVER)
     is_of_case, held = name.startswith("in_case_of."), ""
     if field in wording.OPTIONS:
         phrase = wording.OPTIONS[field][whole]
@@ -112,6 +114,9 @@ def held_by(clause: int, value: float, names: Names, language: str) -> str:
         held = [measure_name(bit, language) for bit in range(1, len(kinds.INSTRUMENTS)) if whole >> bit & 1]
     elif field.name == "needs":
         held = [need.of(language) for bit, need in enumerate(wording.NEEDS) if whole >> bit & 1]
+    elif field.name == "contestable":
+        held = [text.of(language) for case, text in wording.CONTESTABLE.items() if whole >> law.CASES.index(case) & 1]
+        return listed(held, language)
     elif field.name in ("veto", "arbiter"):
         return names.text("states" if field.name == "veto" else "organisations", whole)
     else:

@@ -4,6 +4,7 @@ from datetime import date
 from typing import NamedTuple
 
 from sim.engine.run import Ruling
+from sim.report.claims import case_name
 from sim.report.motions import describe_motion
 from sim.report.rulings import VoteReason, article_of, headline, reasons
 from sim.scenario.models.name_index import Names
@@ -14,6 +15,7 @@ class RulingView(NamedTuple):
     """A ruling prepared for display.
 
     `verdict` is one of `kinds.VERDICTS`, `refused` is the reason for inadmissibility or None, and `motion` describes the request.
+    `claim` is the case (`attack` or `meddling`) if the vote was on what the crisis is; its `instrument` is then "none".
     """
 
     serial: int
@@ -37,6 +39,7 @@ class RulingView(NamedTuple):
     votes: tuple[VoteReason, ...]
     headline: str
     motion: str
+    claim: str | None = None
 
     @property
     def date(self) -> date:
@@ -76,4 +79,5 @@ def decided(ruling: Ruling, names: Names) -> RulingView:
         tuple(reasons(ruling, names)),
         headline(ruling, names, article),
         describe_motion(r, names),
+        case_name(r.claim),
     )

@@ -6,6 +6,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.engine.run import Ruling
+from sim.report.claims import Claim, case_name, motive_name
 from sim.report.motions import describe_motion
 from sim.report.names import date_text, display_name
 from sim.scenario.models.name_index import Names
@@ -35,9 +36,9 @@ class VoteReason(NamedTuple):
     flip: str
 
 
-def terms_of(vote: np.record, own: str = "") -> tuple[tuple[str, float], ...]:
+def terms_of(vote: np.record, own: str = "", is_ruling: bool = False) -> tuple[tuple[str, float], ...]:
     """Return the named utility terms of a vote, largest in magnitude first. `own` names the motive that an agent added."""
-    pairs = [(display_name(name), float(vote[f"term_{name}"])) for name in kinds.VOTE_TERMS]
+    pairs = [(motive_name(name, is_ruling), float(vote[f"term_{name}"])) for name in kinds.VOTE_TERMS]
     pairs += [(own or "own motive", float(vote["own_motive"]))] if vote["own_motive"] else []
     return tuple(sorted(pairs, key=lambda pair: -abs(pair[1])))
 
@@ -65,20 +66,21 @@ def leanings(ruling: Ruling, names: Names) -> list[VoteReason]:
 def _of_those(ruling: Ruling, names: Names, shown: np.ndarray) -> list[VoteReason]:
     """Return the reasons of the members in the mask `shown`, least likely supporters first."""
     states = [(index, names.states[index]) for index in np.flatnonzero(shown).tolist()]
+    is_ruling = bool(ruling.ruling.claim)
     found = [
-        reason_of(ruling.votes[index], state, names.words("motives", state), names.words("agents", state))
+        reason_of(ruling.votes[index], state, names.words("motives", state), names.words("agents", state), is_ruling)
         for index, state in states
     ]
     return sorted(found, key=lambda reason: reason.probability)
 
 
-def reason_of(vote: np.record, state: str, motive: str = "", agent: str = "") -> VoteReason:
+def reason_of(vote: np.record, state: str, motive: str = "", agent: str = "", is_ruling: bool = False) -> VoteReason:
     """Explain one vote. If the government's objectives decided it, they are listed as the first reason.
 
     `agent` and `motive` are the names of the state's own agent and of its motive, if it has them.
     """
     choice, by = int(vote["choice"]), int(vote["chosen_by"])
-    terms, utility, chance = terms_of(vote, motive), float(vote["utility"]), float(vote["probability"])
+    terms, utility, chance = terms_of(vote, motive, is_ruling), float(vote["utility"]), float(vote["probability"])
     if by == kinds.BY_POLICY and agent:
         return VoteReason(state, kinds.CHOICES[choice], "agent", chance, utility, terms, f"{agent} decided, not these motives")
     if by == kinds.BY_POLICY:
@@ -94,8 +96,34 @@ def article_of(ruling: Ruling, names: Names) -> str:
     return names.article(int(row.organisation), int(row.article), int(row.day))
 
 
-def headline(ruling: Ruling, names: Names, article_label: str) -> str:
-    """Summarise a ruling in one line: date, organisation, crisis if any, motion and verdict."""
+def verdict_words(row: np.record) -> str:
+    """Name the verdict in a row of `rulings`. A claim is upheld or rejected."""
+    verdict = display_name(kinds.VERDICTS[int(row.verdict)])
+    if not row.claim or row.verdict == kinds.WITHDRAWN:
+        return verdict
+    return {kinds.ADOPTED: "upheld", kinds.NO_VERDICT: "lapsed"}.get(int(row.verdict), f"rejected: {verdict}")
+
+
+def describe_claim(ruling: Ruling, claim: Claim) -> list[str]:
+    """Return the lines below the headline of a ruling on a claim: the case, the facts and what follows."""
+    troops, verdict = display_name(claim.opens), int(ruling.ruling.verdict)
+    if claim.case == "attack":
+        claimed, source = "an armed attack, not a border incident", "the parameter ruling_scale"
+    else:
+        claimed, source = "foreign meddling, not a domestic affair", "the charter's evidence"
+    follows = {
+        kinds.ADOPTED: f"the crisis now counts as {claim.case}, and the council votes on {troops}",
+        kinds.NO_VERDICT: "nothing, because the crisis was over before the vote",
+    }.get(verdict, "the case stays as it was, and the council turns to the measures that it allows")
+    return [
+        f"   claim:   {claimed}, which would make {troops} lawful",
+        f"   merits:  {claim.facts} ({source})",
+        f"   follows: {follows}",
+    ]
+
+
+def headline(ruling: Ruling, names: Names, article_label: str, motion: str = "") -> str:
+    """Summarise a decision in one line: date, organisation, crisis if any, motion (or the text `motion`) and verdict."""
     r = ruling.ruling
     event = ""  # membership changes, amendments and bases have no crisis
     if r.event >= 0 or r.crisis_kind > 0:
@@ -103,9 +131,9 @@ def headline(ruling: Ruling, names: Names, article_label: str) -> str:
     if r.reason > 0:
         end = f"inadmissible: {kinds.REASONS[int(r.reason)]}"
     else:
-        end = f"{display_name(kinds.VERDICTS[int(r.verdict)])} ({r.yes} yes, {r.no} no, {r.abstain} abstain, {r.absent} absent)"
+        end = f"{verdict_words(r)} ({r.yes} yes, {r.no} no, {r.abstain} abstain, {r.absent} absent)"
     where = names.organisations[int(r.organisation)]
-    return f"{date_text(r.day)}  {where}  {event}{describe_motion(r, names.on(r.day))} - {end} [{article_label}]"
+    return f"{date_text(r.day)}  {where}  {event}{motion or describe_motion(r, names.on(r.day))} - {end} [{article_label}]"
 
 
 def as_values(ruling: Ruling, names: Names, article_label: str) -> dict[str, object]:
@@ -121,6 +149,7 @@ def as_values(ruling: Ruling, names: Names, article_label: str) -> dict[str, obj
         "matter": kinds.MATTERS[int(r.matter)],
         "asked": kinds.INSTRUMENTS[int(r.sought)],
         "instrument": kinds.INSTRUMENTS[int(r.instrument)],
+        "claim": case_name(r.claim),
         "verdict": kinds.VERDICTS[int(r.verdict)],
         "reason": kinds.REASONS[int(r.reason)],
         "article": article_label,

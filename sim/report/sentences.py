@@ -151,7 +151,7 @@ WORDS: dict[str, Callable[[EventContext], str]] = {
     ),
     "concern": lambda told: CONCERNS[told.language][int(told.row.value)] if told.row.kind in UNASKED else "",
     "motion": motion_words_of,
-    "finding": lambda told: finding_words(int(told.row.detail), int(told.row.who), told.names),
+    "finding": lambda told: finding_words(int(told.row.detail), int(told.row.who), told.names, told.language),
     "payment": lambda told: payment_words(int(told.row.detail) // deals.TERM_BASE, float(told.row.value), told.language),
     "request": lambda told: term_words(int(told.row.detail) % deals.TERM_BASE, told.language),
     "promise": lambda told: term_words(int(told.row.detail), told.language),

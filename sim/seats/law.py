@@ -7,7 +7,7 @@ from sim.game.diplomacy.motion_view import rule_in_force
 from sim.game.session import Game
 from sim.game.turns.descriptions import state_name
 from sim.game.turns.questions import Description
-from sim.report.law import MEANING
+from sim.report.law import MEANING, describe_habits
 from sim.report.names import UNSET_VALUES, describe_clause, display_name, sentence_case
 from sim.vocab import kinds, law
 from sim.world.facts import power_in
@@ -91,7 +91,9 @@ def powers(game: Game, place: int) -> Iterator[str]:
 
 
 def general_clauses(game: Game, place: int) -> Iterator[str]:
-    """Yield the clauses that concern no single matter or case."""
+    """Yield the clauses that concern no single matter or case, and the organisation's habits."""
     for number, clause in enumerate(CLAUSE):
         if "." not in clause.name and clause.name not in LEFT_OUT:
             yield describe_clause(number, clause_value(game, place, number), game.names)
+    row = game.space.world.organisations[place]
+    yield from describe_habits(float(row["appeal_habit"]), float(row["help_habit"]))

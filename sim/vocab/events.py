@@ -778,20 +778,20 @@ E_REJECTED = event(
 )
 E_STANDOFF = event(
     "standoff", "crises",
-    "The fighting in {whom|the country} pauses: {who} holds its gains, and both sides wait for the allies",
-    "Бои стихают ({whom|страна}): {who} удерживает захваченное, стороны ждут решения союзников",
+    "The fighting pauses: {who} holds its gains and waits to see what the allies of {whom|its target} will do",
+    "Бои приостанавливаются: {who} удерживает захваченное, {whom|противник} ждёт союзников",
     Hook("standoff", "an attacker stops while its target's allies decide on troops or send them", ATTACKER, TARGET),
 )
 E_ATTACKER_WITHDREW = event(
     "attacker withdrew", "crises",
-    "{who} withdraws from {whom|the country} rather than face allied troops",
-    "{who} отводит войска, чтобы не столкнуться с союзниками ({whom|страна})",
-    Hook("attacker_withdrew", "an attacker withdraws after a council has granted troops", ATTACKER, TARGET),
+    "{who} withdraws from {whom|the country} after the allies' answer",
+    "{who} отводит войска, узнав, какой ответ союзников получает {whom|противник}",
+    Hook("attacker_withdrew", "an attacker withdraws after a council's answer", ATTACKER, TARGET),
 )
 E_ATTACKER_HELD = event(
     "attacker held", "crises",
-    "The allies' answer does not change the course of {who} against {whom|its target}",
-    "Ответ союзников не меняет планов нападающей стороны ({who}; {whom|противник})",
+    "{who} neither withdraws from {whom|the country} nor presses on after the allies' answer",
+    "{who} не меняет планов, узнав, какой ответ союзников получает {whom|противник}",
     Hook("attacker_held", "an attacker keeps to its plan after a council's answer", ATTACKER, TARGET),
 )
 # fmt: on

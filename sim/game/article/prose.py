@@ -207,10 +207,15 @@ class Writer:
             rest = rest[:-1]  # the council has not answered yet
         elif rest and rest[-1].startswith(("it gets ", "получает ")):
             rest[-1] = f"{who} {rest[-1].removeprefix('it ')}"
-        if len(rest) > 1 and self.language == "en" and appeal.asked:
+        if len(rest) > 1 and self.language == "en" and appeal.asked and not appeal.upheld():
             first = f"{first}, but {rest.pop(0)}"
         adopted = [one.ruling for one in appeal.own_rungs() if one.ruling.verdict in ADOPTED and one.ruling.yes > 0]
-        if adopted and appeal.granted in kinds.TROOPS and adopted[-1].day >= self.timeline.replayed_until:
+        if (
+            adopted
+            and not adopted[-1].claim
+            and appeal.granted in kinds.TROOPS
+            and adopted[-1].day >= self.timeline.replayed_until
+        ):
             vote = adopted[-1]
             rest.append(
                 say(self.language, "tally abstaining" if vote.abstain else "tally", yes=vote.yes, no=vote.no, n=vote.abstain)

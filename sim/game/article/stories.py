@@ -27,7 +27,7 @@ ROUTINE = frozenset({
 """Kinds that get no sentence of their own. Exercises are summed up for each period, and secretaries have a table."""
 OF_A_CRISIS = frozenset({
     kinds.E_CRISIS_ENDED, kinds.E_OUTCOME, kinds.E_NO_APPEAL, kinds.E_SPOKE, kinds.E_MEDIATED, kinds.E_ESCALATED,
-    kinds.E_CEASEFIRE, kinds.E_RUPTURE,
+    kinds.E_CEASEFIRE, kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_ATTACKER_WITHDREW, kinds.E_ATTACKER_HELD,
 })  # fmt: skip
 """Kinds whose subject is the serial of a crisis."""
 OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_GONE, kinds.E_BROUGHT_HOME)

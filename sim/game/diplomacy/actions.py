@@ -73,5 +73,6 @@ CHOICES = {"other_alliances": kinds.OTHER_ALLIANCES, "rule": kinds.DECISION_RULE
 PARTS = {
     "measures": kinds.INSTRUMENTS, "observers_may": kinds.INSTRUMENTS,
     "partners_may": kinds.INSTRUMENTS, "needs": law.NEEDS,
+    "contestable": tuple(case if case in law.GRAVER else "none" for case in law.CASES),
 }  # fmt: skip
 """The bit names of bit-set clauses."""
