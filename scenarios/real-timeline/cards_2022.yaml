@@ -889,7 +889,7 @@ cards:
     seats: [RUS]
     calls: threat
     comes: 2022-02-21
-    when: "fired(crimea_2014) and affinity(RUS, UKR) < 0.2 and not member(UKR, NATO) and not flag(no-order-of-february)"
+    when: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled" and affinity(RUS, UKR) < 0.2 and not member(UKR, NATO) and not flag(no-order-of-february)'
     place: Moscow
     speaker: {office: chief of staff, line: {en: "Three days. A week, if they are rude.", ru: "Три дня. Неделя, если будут грубить."}}
     title: {en: "The order to invade", ru: "Приказ о вторжении"}

@@ -92,7 +92,7 @@ cards:
     seats: [BLR, KAZ, KGZ, UZB, ARM, TJK]
     calls: trust
     comes: 2014-03-27
-    when: "fired(crimea_2014)"
+    when: "fired(sevastopol_2014)"
     place: capital
     speaker: {office: ambassador}
     title: {en: "A vote on Crimea", ru: "Голосование по Крыму"}

@@ -39,8 +39,11 @@ events:
     explains: {affinity: [[RUS, GEO]]}
   crimea_2014:
     occurs: conditioned
-    risk: {kind: war, by: RUS, target: UKR}
-    explains: {affinity: [[RUS, UKR], [RUS, USA]], active_military: [UKR], stability: [UKR], disputes: [crimea-donbas]}
+    explains:
+      affinity: [[RUS, UKR], [RUS, USA], [RUS, GBR], [RUS, FRA], [RUS, DEU], [UKR, GBR], [UKR, FRA], [UKR, DEU]]
+      active_military: [UKR]
+      stability: [UKR]
+      disputes: [crimea-donbas]
   donbas_2014: {occurs: conditioned}
   karabakh_2020: {occurs: conditioned, explains: {stability: [ARM], opinion: [ARM]}}
   kyrgyz_tajik_2021: {occurs: conditioned, explains: {affinity: [[KGZ, TJK]]}}

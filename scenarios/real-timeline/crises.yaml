@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Every crisis of record/decisions.yaml, under the record's id, as exogenous fact: who did what to whom, when, how hard and how clearly;
-# and one that Georgia remembered when the treaty ran out (gali_1998).
+# one that Georgia remembered when the treaty ran out (gali_1998); and the seizure of Crimea, so that a guarantee can be invoked against it.
 # Never here: what the target asked for, what the council decided, who went. Intensity, external hand and clarity are judgements made
 # from the record's text before any tuning; each intensity has its range. `requires` says what must hold for the event to make sense.
 #
@@ -385,10 +385,53 @@ events:
         gharm: {kind: town, name: {en: Gharm, ru: Гарм}, at: [70.3, 39.0], worth: 0.4, status: held, inhabitants: 10000}
     source: "decisions.yaml rasht_2010; ambush of 2010-09-19, about 28 soldiers dead (regimes.yaml)"
 
+  crimea_2014:
+    title: {en: "Russian troops seize Crimea", ru: "Российские войска захватывают Крым"}
+    at: 2014-02-27
+    requires: "affinity(RUS, UKR) < 0.8 and fired(maidan_2014) and not flag(no-walk-in-crimea)"
+    crisis:
+      kind: aggression
+      target: UKR
+      by: RUS
+      intensity: {value: 0.6, range: [0.5, 0.7]}
+      external: 0.9
+      clarity: 0.8
+      until: 2014-03-18
+      ends: frozen_line   # Ukraine has ceded nothing
+      unless: "granted(crimea_2014) >= \"peacekeepers\""
+      fire: 0.001   # some six dead
+      men: 25000
+      troops: regulars
+      cause: 0.8
+      holders: 19000
+      loyalty: 0.3   # most of the garrison stayed or changed sides
+      places:
+        simferopol: {kind: city, name: {en: Simferopol, ru: Симферополь}, at: [34.1, 44.95], worth: 0.4, status: lost, kept: true, inhabitants: 340000, piece: UA-CRIMEA}
+        perekop: {kind: corridor, name: {en: Perekop, ru: Перекоп}, at: [33.7, 46.15], worth: 0.2, status: lost, kept: true}
+        sevastopol: {kind: port, name: {en: Sevastopol, ru: Севастополь}, at: [33.5, 44.6], worth: 0.3, status: contested, inhabitants: 340000}
+        feodosia: {kind: town, name: {en: Feodosia, ru: Феодосия}, at: [35.4, 45.05], worth: 0.1, status: contested, inhabitants: 70000}
+    do:
+      - war_effort: {state: RUS, engaged: 0.15}
+      - war_effort: {state: UKR, engaged: 0.45}
+      - shift: {affinity: [RUS, UKR], by: -0.60}
+      - shift: {grievance: [UKR, RUS], by: 0.50}
+      - shift: {affinity: [RUS, USA], by: -0.20}
+      - shift: {boldness: RUS, by: 0.10}
+    source: "states.yaml RUS, UKR; forces, places and deaths by background; shifts are judgements"
+
+  sevastopol_2014:
+    title: {en: "Russia annexes Crimea with Sevastopol, the port of its Black Sea Fleet", ru: "Россия аннексирует Крым и Севастополь, порт своего Черноморского флота"}
+    at: 2014-03-18
+    requires: 'outcome(crimea_2014) == "frozen_line" or outcome(crimea_2014) == "territory_lost"'
+    do:
+      - base: {base: sevastopol, state: close}
+      - occupy: {piece: UA-CRIMEA, by: RUS}
+    source: "states.yaml UKR foreign presence"
+
   donbas_2014:
     title: {en: "Russian regulars enter the war in the Donbas", ru: "В войну в Донбассе вступают российские войска"}
     at: 2014-08-24
-    requires: "fired(crimea_2014)"
+    requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     crisis:
       kind: aggression
       target: UKR
@@ -603,7 +646,7 @@ events:
   ukraine_2022:
     title: {en: "Russia invades Ukraine", ru: "Россия вторгается на Украину"}
     at: 2022-02-24
-    requires: "fired(crimea_2014) and affinity(RUS, UKR) < 0.2 and not member(UKR, NATO) and not flag(no-order-of-february)"
+    requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled" and affinity(RUS, UKR) < 0.2 and not member(UKR, NATO) and not flag(no-order-of-february)'
     crisis:
       kind: aggression
       target: UKR

@@ -28,7 +28,7 @@ map:
   pieces:
     UA-CRIMEA:
       name: {en: Crimea, ru: Крым}
-      source: "changes hands in sevastopol_2014"
+      source: "changes hands in crimea_2014"
     UA-LUHANSK:
       name: {en: Luhansk Oblast, ru: Луганская область}
       source: "changes hands in luhansk_2022"

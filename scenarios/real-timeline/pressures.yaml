@@ -424,37 +424,15 @@ events:
   sloviansk_2014:
     title: {en: "Armed men from Russia take Sloviansk: war in the Donbas", ru: "Вооружённые люди из России занимают Славянск: война в Донбассе"}
     at: 2014-04-12
-    requires: "fired(crimea_2014)"
+    requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     do:
       - shift: {grievance: [UKR, RUS], by: 0.02}
     source: "background, confidence high; the amount is a judgement"
 
-  crimea_2014:
-    title: {en: "Russia takes Crimea from Ukraine", ru: "Россия отнимает у Украины Крым"}
-    at: 2014-02-27
-    requires: "affinity(RUS, UKR) < 0.8 and fired(maidan_2014) and not flag(no-walk-in-crimea)"
-    do:
-      - war_effort: {state: RUS, engaged: 0.15}
-      - war_effort: {state: UKR, engaged: 0.45}
-      - shift: {affinity: [RUS, UKR], by: -0.60}
-      - shift: {grievance: [UKR, RUS], by: 0.50}
-      - shift: {affinity: [RUS, USA], by: -0.20}
-      - shift: {boldness: RUS, by: 0.10}
-    source: "states.yaml RUS, UKR; amounts are judgements"
-
-  sevastopol_2014:
-    title: {en: "Russia annexes Crimea with Sevastopol, the port of its Black Sea Fleet", ru: "Россия аннексирует Крым и Севастополь, порт своего Черноморского флота"}
-    at: 2014-03-18
-    requires: "fired(crimea_2014)"
-    do:
-      - base: {base: sevastopol, state: close}
-      - occupy: {piece: UA-CRIMEA, by: RUS}
-    source: "states.yaml UKR foreign presence"
-
   un_vote_2014:
     title: {en: "The General Assembly of the United Nations votes for the integrity of Ukraine", ru: "Генеральная Ассамблея ООН голосует за целостность Украины"}
     at: 2014-03-27
-    requires: "fired(crimea_2014)"
+    requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     do:
       - shift: {affinity: [RUS, ARM], by: 0.03}
       - shift: {affinity: [RUS, BLR], by: 0.03}

@@ -16,6 +16,7 @@ include:
   - charter.yaml
   - memberships.yaml
   - observers.yaml
+  - nato.yaml
   - crises.yaml
   - pressures.yaml
   - hindsight.yaml

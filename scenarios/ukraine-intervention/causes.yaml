@@ -21,6 +21,9 @@ states:
   CHN: {government: {regime: party, born: 1953}}
   IRN: {government: {regime: party, born: 1939}}
   USA: {government: {regime: democracy, born: 1942}}
+  GBR: {government: {born: 1964}}
+  FRA: {government: {born: 1977}}
+  DEU: {government: {born: 1958}}
 
 events:
   # The invasion is the scenario's premise, so it keeps its date, as do the raids and risings that belong to that war.

@@ -60,7 +60,7 @@ def test_it_loads_without_a_word_of_complaint(loaded: LoadedScenario) -> None:
 
 def test_all_states_and_blocs_of_the_record_are_there(loaded: LoadedScenario) -> None:
     states = CodingSources(SCENARIO).file("states.yaml")
-    by_hand = {"SRB"}  # an observer that the record does not code (observers.yaml)
+    by_hand = {"SRB", "GBR", "FRA", "DEU"}  # states that the record does not code (observers.yaml, nato.yaml)
     assert set(loaded.scenario.states) == {state["iso3"] for state in states["states"]} | by_hand
     assert {bloc["id"] for bloc in states["blocs"]} <= set(loaded.scenario.organisations)
 

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
+from sim.scenario.merging.inherited_states import fit_to_own_states
 from sim.scenario.merging.released_keys import has_path, load_released_keys
 from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
 from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
@@ -331,6 +332,7 @@ def _cut(
     if faults:
         raise ScenarioError(faults)
     drop_endings_about(base, own, parties - _parties(base))
+    fit_to_own_states(base, own, parties - _parties(base))
     return tuple(cuts)
 
 

@@ -21,7 +21,7 @@ NEVER = {
 """A placeholder event that never happens, substituted for a dropped one."""
 OF_AN_EVENT = ("of", "crisis", "event", "after")
 """Keys that name an event."""
-_ASKED = re.compile(r"\b(?:fired|days_since|crisis_open|granted|chosen)\s*\(\s*([A-Za-z][A-Za-z0-9_-]*)\s*[,)]")
+_ASKED = re.compile(r"\b(?:fired|days_since|crisis_open|granted|outcome|chosen)\s*\(\s*([A-Za-z][A-Za-z0-9_-]*)\s*[,)]")
 _UNKNOWN = re.compile(r'there is no [a-z ]+ "([^"]+)"')
 
 

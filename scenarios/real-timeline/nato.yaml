@@ -1,0 +1,106 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# NATO's three largest European members, whose votes and troops decide what its guarantee is worth. Their seats are in organisations.yaml.
+# They are not in the record and not coded by the rule (CODING.md). Population to 2010 is from the World Bank (SP.POP.TOTL), and forces to
+# 2010 from the Correlates of War (National Material Capabilities 6.0). All other figures are model-labelled, from memory.
+# They have no `neighbours`: the only border among them is between France and Germany, and a listed border has a yearly risk of clashes.
+
+states:
+
+  GBR:
+    name: {en: "United Kingdom", ru: "Великобритания"}
+    capital: {name: "London", latitude: 51.51, longitude: -0.13}
+    great_power: true
+    population: {1992-05-15: 57580402, 2002-01-01: 59370479, 2010-01-01: 62766365, 2022-01-01: 67600000}
+    gdp: {1992-05-15: 1180000000000, 2002-01-01: 1790000000000, 2010-01-01: 2490000000000, 2022-01-01: 3100000000000}
+    active_military: {1992-05-15: 293000, 2002-01-01: 210000, 2010-01-01: 175000, 2022-01-01: 150000}
+    democracy: {value: 0.86, range: [0.81, 0.91], source: "background after V-Dem"}
+    stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
+    readiness: {value: 0.28, range: [0.18, 0.38], source: "the coding rule for a military burden of 2.5 % of GDP (background)"}
+    opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
+    government: {regime: democracy, born: 1943, orientation: 1}
+    towns:
+      birmingham: {name: {en: Birmingham, ru: Бирмингем}, at: [-1.9, 52.5]}
+      belfast: {name: {en: Belfast, ru: Белфаст}, at: [-5.9, 54.6], restive: true}
+    source: "see the head of the file"
+
+  FRA:
+    name: {en: "France", ru: "Франция"}
+    capital: {name: "Paris", latitude: 48.86, longitude: 2.35}
+    great_power: true
+    population: {1992-05-15: 58851216, 2002-01-01: 61805267, 2010-01-01: 65027512, 2022-01-01: 68000000}
+    gdp: {1992-05-15: 1400000000000, 2002-01-01: 1500000000000, 2010-01-01: 2650000000000, 2022-01-01: 2780000000000}
+    active_military: {1992-05-15: 542000, 2002-01-01: 260000, 2010-01-01: 353000, 2022-01-01: 203000}   # the source's 2010 is probably with the gendarmerie
+    democracy: {value: 0.88, range: [0.83, 0.93], source: "background after V-Dem"}
+    stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
+    readiness: {value: 0.25, range: [0.15, 0.35], source: "the coding rule for a military burden of 2 % of GDP (background)"}
+    opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
+    government: {regime: democracy, born: 1916, orientation: 0.7}
+    towns:
+      marseille: {name: {en: Marseille, ru: Марсель}, at: [5.4, 43.3]}
+      lyon: {name: {en: Lyon, ru: Лион}, at: [4.8, 45.8]}
+    source: "see the head of the file"
+
+  DEU:
+    name: {en: "Germany", ru: "Германия"}
+    capital: {name: "Berlin", latitude: 52.52, longitude: 13.4}
+    population: {1992-05-15: 80624598, 2002-01-01: 82488495, 2010-01-01: 81776930, 2022-01-01: 83800000}
+    gdp: {1992-05-15: 2130000000000, 2002-01-01: 2080000000000, 2010-01-01: 3400000000000, 2022-01-01: 4100000000000}
+    active_military: {1992-05-15: 442000, 2002-01-01: 296000, 2010-01-01: 251000, 2022-01-01: 183000}
+    democracy: {value: 0.89, range: [0.84, 0.94], source: "background after V-Dem"}
+    stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
+    readiness: {value: 0.22, range: [0.12, 0.32], source: "the coding rule for a military burden of 1.3 % of GDP (background)"}
+    opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
+    government: {regime: democracy, born: 1930, orientation: 0.8}
+    towns:
+      hamburg: {name: {en: Hamburg, ru: Гамбург}, at: [10.0, 53.6]}
+      munich: {name: {en: Munich, ru: Мюнхен}, at: [11.6, 48.1]}
+    source: "see the head of the file"
+
+# The weights of the coding rule, applied to votes and ties from memory. Pairs that are not listed stand at 0.
+pairs:
+  USA-GBR: {affinity: 0.60, source: "background: NATO, American bases, votes in the UN"}
+  USA-FRA: {affinity: 0.45, source: "background: NATO, votes in the UN"}
+  USA-DEU: {affinity: 0.50, source: "background: NATO, American bases, votes in the UN"}
+  GBR-FRA: {affinity: 0.70, source: "background: NATO, votes in the UN"}
+  GBR-DEU: {affinity: 0.70, source: "background: NATO, a British garrison, votes in the UN"}
+  FRA-DEU: {affinity: 0.80, source: "background: NATO, the treaty of 1963, votes in the UN"}
+  TUR-GBR: {affinity: 0.45, source: "background: NATO, votes in the UN"}
+  TUR-FRA: {affinity: 0.45, source: "background: NATO, votes in the UN"}
+  TUR-DEU: {affinity: 0.55, source: "background: NATO, votes in the UN"}
+  RUS-GBR: {affinity: {2012-06-01: 0.0, 2016-01-01: -0.30}, source: "background: votes in the UN, militarised disputes after 2014"}
+  RUS-FRA: {affinity: {2012-06-01: 0.0, 2016-01-01: -0.20}, source: "background: votes in the UN"}
+  RUS-DEU: {affinity: {2012-06-01: 0.10, 2016-01-01: -0.10}, dependence_back: 0.07, source: "background: votes in the UN; a third of its gas, 3 % of its trade"}
+  UKR-GBR: {affinity: {2012-06-01: 0.15, 2016-01-01: 0.35}, source: "background: votes in the UN"}
+  UKR-FRA: {affinity: {2012-06-01: 0.15, 2016-01-01: 0.30}, source: "background: votes in the UN"}
+  UKR-DEU: {affinity: {2012-06-01: 0.25, 2016-01-01: 0.40}, source: "background: votes in the UN"}
+  GEO-GBR: {affinity: 0.20, source: "background: votes in the UN"}
+  GEO-FRA: {affinity: 0.20, source: "background: votes in the UN"}
+  GEO-DEU: {affinity: 0.30, source: "background: votes in the UN"}
+
+# Only the leaders in office at the end of the record are named, so that the years after it begin with their ages.
+events:
+
+  macron_2017:
+    title: {en: "Emmanuel Macron becomes president of France", ru: "Эмманюэль Макрон становится президентом Франции"}
+    occurs: conditioned
+    at: 2017-05-14
+    do:
+      - leader: {state: FRA, stability: 0, born: 1977}
+    source: "background, confidence high"
+
+  starmer_2024:
+    title: {en: "Keir Starmer becomes prime minister of the United Kingdom", ru: "Кир Стармер становится премьер-министром Великобритании"}
+    occurs: conditioned
+    at: 2024-07-05
+    do:
+      - leader: {state: GBR, stability: 0, born: 1962}
+    source: "background, confidence high"
+
+  merz_2025:
+    title: {en: "Friedrich Merz becomes chancellor of Germany", ru: "Фридрих Мерц становится канцлером Германии"}
+    occurs: conditioned
+    at: 2025-05-06
+    beyond_span: true
+    do:
+      - leader: {state: DEU, stability: 0, born: 1955}
+    source: "background, confidence high"
