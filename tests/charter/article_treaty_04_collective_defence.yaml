@@ -192,3 +192,72 @@
     motion: {matter: amendment, subject: ladder.collective_defence.rung, value: 0}
     live: 0
   expect: {admissible: {collective_defence: no such instrument (Charter 7)}}
+# `contestable` is a bit mask: 2 for border, 16 for revolt.
+- id: 4.11-upheld-claim-opens-the-vote-on-troops
+  name: a border incident that the council rules an attack is met with a defence
+  given: {law: {contestable: 2}, crisis: {target: ARM, aggressor: AZE, delimited: false}, appeal: collective_defence, live: 8}
+  expect:
+    rulings: ["use_of_force: adopted", "collective_defence: adopted"]
+    casus_foederis: true
+    granted: collective_defence
+    told: {claim upheld: 1, proposal passed: 1}
+- id: 4.11-rejected-claim-descends-the-ladder
+  name: one objection leaves it a border incident, and the claim is not put again for lesser troops
+  given:
+    law: {contestable: 2}
+    crisis: {target: ARM, aggressor: AZE, delimited: false}
+    answers: {votes: {BLR: "no"}}
+    appeal: collective_defence
+    live: 4
+  expect:
+    casus_foederis: false
+    admissible: {collective_defence: border incident, material_aid: true}
+    told: {claim rejected: 1, claim upheld: 0, force mobilised: 0}
+- id: 4.11-ballot-outvotes-the-objector
+  name: a ruling follows the rule for the use of force
+  given:
+    law: {contestable: 2}
+    council: {use_of_force: {rule: simple_majority, majority: 0.5}}
+    crisis: {target: ARM, aggressor: AZE, delimited: false}
+    answers: {votes: {BLR: "no"}}
+    appeal: collective_defence
+    live: 8
+  expect: {rulings: ["use_of_force: adopted", "collective_defence: adopted"]}
+- id: 4.11-no-limited-format
+  name: a ruling holds for all, although the troops may then come from the willing alone
+  given:
+    law: {contestable: 2}
+    council: {use_of_force: {limited_format: 1}}
+    crisis: {target: ARM, aggressor: AZE, delimited: false}
+    answers: {votes: {BLR: abstain}}
+    appeal: collective_defence
+    live: 8
+  expect: {rulings: ["use_of_force: adopted", "collective_defence: adopted_limited"]}
+- id: 4.11-revolt-ruled-meddling
+  name: a rising that the council ascribes to a foreign hand counts as an attack
+  given: {law: {contestable: 16}, crisis: {kind: insurgency, target: TJK, external: 0.2}, appeal: collective_defence, live: 8}
+  expect: {granted: collective_defence, told: {claim upheld: 1}}
+- id: 4.11-only-the-listed-cases
+  name: a charter that leaves revolts open to a ruling does not leave borders open
+  given: {law: {contestable: 16}, crisis: {target: ARM, aggressor: AZE, delimited: false}, appeal: collective_defence, live: 8}
+  expect: {granted: material_aid, told: {claim upheld: 0, claim rejected: 0}}
+- id: 4.11-territory-is-not-contestable
+  name: no ruling brings land into the treaty
+  given:
+    law: {contestable: 2}
+    crisis: {target: ARM, aggressor: AZE, delimited: false, treaty_territory: false}
+    appeal: collective_defence
+    live: 8
+  expect: {told: {claim upheld: 0, claim rejected: 0, force mobilised: 0}}
+- id: 4.11-no-ruling-for-aid
+  name: a request that the case allows needs no ruling
+  given: {law: {contestable: 2}, crisis: {target: ARM, aggressor: AZE, delimited: false}, appeal: material_aid, live: 8}
+  expect: {rulings: ["material_aid: adopted"]}
+- id: 4.11-no-ruling-after-the-end
+  name: nobody rules on a crisis that is over
+  given:
+    law: {contestable: 2}
+    crisis: {target: ARM, aggressor: AZE, delimited: false, ended: true}
+    appeal: collective_defence
+    live: 8
+  expect: {told: {claim upheld: 0, claim rejected: 0, force mobilised: 0}}
