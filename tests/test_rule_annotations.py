@@ -31,7 +31,6 @@ NOT_YET_ANNOTATED = {
     "sim/charter/sanctions.py",
     "sim/charter/treaty_01_no_force_no_alliances.py",
     "sim/charter/treaty_02_consultation.py",
-    "sim/charter/treaty_04_collective_defence.py",
     "sim/charter/treaty_06_use_of_force.py",
     "sim/charter/treaty_11_term_and_renewal.py",
     "sim/charter/voting_power.py",

@@ -4,7 +4,7 @@
 parameters:
   session_month_day: {value: 23, range: [8, 28], source: "decisions.yaml: Minsk on 2006-06-23, Yerevan on 2022-11-23, Minsk on 2023-11-23"}
   sought_noise: {value: 0.1, range: [0.05, 0.2], source: "judgement: chosen on the record of other organisations, at a small cost in sample"}
-  sought_step: {value: 0.25, range: [0, 0.5], source: "judgement: chosen with sought_noise"}
+  sought_step: {value: 0.3, range: [0, 0.6], source: "judgement: chosen with sought_noise"}
 
 events:
 

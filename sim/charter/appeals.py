@@ -20,8 +20,8 @@ from sim.charter.treaty_02_consultation import needs_no_vote
 from sim.charter.treaty_06_use_of_force import deciding_arbiter
 from sim.compiler import rule
 from sim.vocab import kinds, law
-from sim.world.cases import case_of
 from sim.world.chronicle import log_event, new_serial
+from sim.world.crises.cases import case_of
 from sim.world.pools import close_decision, is_caused_by_government, open_proposal, refer_to, turn_to
 from sim.world.queries import hearing_organisation, is_member
 from sim.world.rng import derive_key

@@ -20,6 +20,7 @@ from sim.world.memberships import raise_grievance
 from sim.world.pools import free_proposal
 from sim.world.promises import settle_votes
 from sim.world.queries import in_force, is_ruling, is_sanction
+from sim.world.row_types import WorldRows
 
 NOTHING_MORE = -1
 
@@ -208,6 +209,21 @@ def announce(world, motion, adopted, yes):
 
 
 @rule
+def apply_ruling(world: WorldRows, motion: int, crisis: int, is_upheld: bool) -> None:
+    """Record a ruling, whether help is now owed, and who has committed itself. A withdrawn claim is rejected. Clause 4.11."""
+    proposal, record = world.proposals[motion], world.crises[crisis]
+    if proposal.verdict != kinds.NO_VERDICT or record.stage == kinds.CRISIS_OPEN:
+        record.ruling = law.UPHELD if is_upheld else law.REJECTED
+    if not is_upheld:
+        return
+    if owes_help(world, record.organisation, crisis):
+        record.owed = 1
+    for state in range(world.states.shape[0]):
+        if world.votes[motion, state].choice == kinds.YES:
+            world.seats[record.organisation, state].upheld = record.serial
+
+
+@rule
 def answer_crisis(world, setting, motion, crisis, adopted):
     """Apply the outcome of a crisis motion. Return the rung to offer next, or -1. Clauses 4.3, 4.11, 6.2, 6.3, PK.1."""
     proposal, record = world.proposals[motion], world.crises[crisis]
@@ -215,10 +231,7 @@ def answer_crisis(world, setting, motion, crisis, adopted):
     if is_ruling(proposal):  # the same rung is offered again, under the case as ruled
         if proposal.organisation != record.organisation:
             return NOTHING_MORE
-        if proposal.verdict != kinds.NO_VERDICT or record.stage == kinds.CRISIS_OPEN:
-            record.ruling = law.UPHELD if adopted else law.REJECTED
-        if owes_help(world, record.organisation, crisis):
-            record.owed = 1
+        apply_ruling(world, motion, crisis, adopted)
         return rung
     if is_for_mandate(world, motion, crisis):
         event = kinds.E_MANDATE_GRANTED if adopted else kinds.E_MANDATE_REFUSED

@@ -11,7 +11,7 @@ from sim.charter.treaty_04_collective_defence import open_claim
 from sim.charter.treaty_06_use_of_force import is_off_member_land
 from sim.compiler import rule
 from sim.vocab import kinds, law
-from sim.world.cases import case_of
+from sim.world.crises.cases import case_of
 from sim.world.facts import power_in
 from sim.world.pools import declines_troops, is_caused_by_government
 from sim.world.queries import has_measure, in_force, is_member

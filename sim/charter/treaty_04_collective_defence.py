@@ -24,7 +24,7 @@ Source: Treaty of 1992, Article 4; protocol of 10 December 2010; statements of t
 
 from sim.compiler import rule
 from sim.vocab import kinds, law
-from sim.world.cases import graver_case
+from sim.world.crises.cases import graver_case
 from sim.world.row_types import WorldRows
 
 

@@ -12,7 +12,7 @@ from sim.dynamics.rupture import split_alliances
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, ratio, share
 from sim.vocab.theatre import GOVERNMENT_FALLEN
-from sim.world.appeals import is_before_council, next_alliance
+from sim.world.crises.appeals import is_before_council, next_alliance
 from sim.world.memberships import move_affinity, move_credibility, move_opinion, raise_grievance
 from sim.world.pools import end_crisis, free_ended_crises, is_referred_to, open_appeal
 from sim.world.queries import is_member

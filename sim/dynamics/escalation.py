@@ -5,9 +5,9 @@ from sim.vocab import kinds
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import WEEK, next_week_start
 from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.crises.standoff import widen
 from sim.world.pools import close_decision, crisis_slot, open_decision
 from sim.world.queries import can_attack
-from sim.world.standoff import widen
 
 OPTIONS = (1 << kinds.STAND_DOWN) | (1 << kinds.HOLD) | (1 << kinds.DO_ESCALATE)
 

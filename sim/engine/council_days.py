@@ -10,7 +10,7 @@ from sim.judgement.arrangements import arrange_new_forces
 from sim.living.reaction import await_answer, is_fought_by_attacker, weigh_reaction
 from sim.theatre.briefing import brief
 from sim.vocab.calendar import NEVER
-from sim.world.appeals import is_pending
+from sim.world.crises.appeals import is_pending
 from sim.world.row_types import SettingRows, WorldRows
 
 LONGEST = 120

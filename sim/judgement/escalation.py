@@ -4,10 +4,10 @@ from sim.compiler import rule
 from sim.vocab import kinds, questions
 from sim.vocab.arithmetic import clamp, log, logistic, ratio, share
 from sim.world.consultation import note_chance, noted
+from sim.world.crises.standoff import reaction_at
 from sim.world.queries import appeal_organisation, strength
 from sim.world.rng import L_ESCALATION, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
-from sim.world.standoff import reaction_at
 
 REACTION = 2
 """RNG step of the reaction to a council's answer."""

@@ -5,7 +5,7 @@ from sim.judgement.terms import is_troops, is_war
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, log
 from sim.vocab.theatre import LAND
-from sim.world.cases import measures_in_crisis
+from sim.world.crises.cases import measures_in_crisis
 from sim.world.queries import has_measure
 from sim.world.rng import L_APPEAL, random_uniform
 from sim.world.row_types import CrisisRow, SettingRows, TheatreRow, WorldRows
@@ -56,7 +56,9 @@ def sought_at(world: WorldRows, setting: SettingRows, crisis: int, quantile: flo
     elif is_troops(wanted):
         wanted = troops_on_ladder(world, crisis, wanted)
     for _ in range(int(abs(p.sought_step * alarm) + 0.5)):
-        wanted = neighbour_on_ladder(world, record, wanted, 1 if alarm > 0.0 else -1)
+        neighbour = neighbour_on_ladder(world, record, wanted, 1 if alarm > 0.0 else -1)
+        if is_troops(neighbour) or not is_troops(wanted):  # one that still sees a need for troops asks for some kind of them
+            wanted = neighbour
     return wanted
 
 

@@ -9,7 +9,7 @@ from sim.compiler import rule
 from sim.vocab import history, kinds, law
 from sim.vocab.arithmetic import clamp, ratio
 from sim.vocab.theatre import RAID
-from sim.world.pools import is_caused_by_government
+from sim.world.pools import IMAGINED, is_caused_by_government
 from sim.world.queries import is_member, strength
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
@@ -355,6 +355,18 @@ def merits(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> float:
         margin = crisis.external - world.charters[crisis.organisation].evidence
     quality = 2.0 * margin - (p.legality_self_inflicted if crisis.self_inflicted == 1 else 0.0)
     return p.vote_legality * clamp(quality, -1.0, 1.0) * (p.vote_legality_unweighed + 1.0)
+
+
+@rule
+def commitment(world: WorldRows, setting: SettingRows, organisation: int, voter: int, crisis: CrisisRow) -> float:
+    """The cost of refusing help after voting in public that it is owed. This is why members weigh a ruling like the troops.
+
+    Members that abstained or were outvoted are free. An attacker, which cannot know them in advance, counts all as committed.
+    """
+    if crisis.ruling != law.UPHELD or crisis.organisation != organisation:
+        return 0.0
+    is_committed = crisis.serial == IMAGINED or world.seats[organisation, voter].upheld == crisis.serial
+    return setting.parameters[0].ruling_commitment if is_committed else 0.0
 
 
 @rule

@@ -73,6 +73,7 @@ def weigh(world: WorldRows, setting: SettingRows, motion: int, voter: int, leani
         if world.organisations[organisation].help_habit != 0.0 and terms.is_attack_on_member(world, organisation, record):
             vote.term_habit += world.organisations[organisation].help_habit
         vote.term_credibility = terms.credibility(world, setting, organisation, voter, record)
+        vote.term_credibility += terms.commitment(world, setting, organisation, voter, record)
         vote.term_prospects = terms.idle(setting, record, leading, proposal.instrument, weight)
         if proposal.instrument >= kinds.MATERIAL_AID:
             vote.term_prospects += terms.prospects(

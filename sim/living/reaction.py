@@ -16,12 +16,12 @@ from sim.vocab import history, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER
-from sim.world.appeals import is_before_council, next_alliance
 from sim.world.chronicle import log_event
+from sim.world.crises.appeals import is_before_council, next_alliance
+from sim.world.crises.standoff import withdraw
 from sim.world.pools import close_decision, crisis_slot, end_crisis, open_decision
 from sim.world.queries import can_attack
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
-from sim.world.standoff import withdraw
 
 
 @rule

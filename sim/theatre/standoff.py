@@ -8,9 +8,9 @@ from sim.compiler import rule
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
+from sim.world.crises.standoff import holds_gains, reaction_at, widen, withdraw
 from sim.world.rng import uniform_for_key
 from sim.world.row_types import SettingRows, TheatreRow, WorldRows
-from sim.world.standoff import holds_gains, reaction_at, widen, withdraw
 
 DRAW_REACTION = 56
 """RNG index, within a turn, for the attacker's reaction in a forecast."""

@@ -130,6 +130,7 @@ class SeatRow:
     vetoes: int
     sits_in: int
     closed: int
+    upheld: int
 
 
 class OrganisationRow:
@@ -1525,6 +1526,7 @@ class ParameterRow:
     sought_mission_intensity: float
     sought_noise: float
     sought_step: float
+    ruling_commitment: float
     ruling_scale: float
     voice_habit: float
     voice_council: float

@@ -111,7 +111,7 @@ def test_a_promised_later_vote_binds_the_next_motion_only():
     council.live(15)
     assert council.world.promises["status"][0].tolist() == [deals.OWED, deals.KEPT]
     serial = council.table("KAZ", "exercise")
-    assert vote_of(council, "TJK").term_promises > 2.0
+    assert vote_of(council, "TJK").term_promises == council.world.promises["worth"][0, deals.GIVE] > 1.0
     assert council.order("TJK", "vote", "no", serial) is None
     council.live(15)
     assert council.world.promises["status"][0].tolist() == [deals.BROKEN, deals.KEPT]
@@ -252,3 +252,19 @@ def test_members_defend_their_veto_unless_it_is_their_goal_to_end_it():
     assert council.order("ARM", "amend", "table_amendment", clause, kinds.SIMPLE_MAJORITY) is None
     interest = {state: vote_of(council, state).term_interest for state in ("RUS", "KAZ", "KGZ")}
     assert interest["RUS"] > 0.0 > interest["KAZ"] == pytest.approx(interest["KGZ"] - 2.0)
+
+
+def pull_of_payment(money, is_crisis):
+    """The term that a played seller's promise of a yes has after a payment, with the payment's worth."""
+    council = Council(played=("ARM", "KAZ"))
+    serial = council.appeal() if is_crisis else council.table("ARM")
+    assert council.order("ARM", "offer", "money_for_yes", serial, money, "KAZ") is None
+    assert council.order("KAZ", "deal", "yes", 1) is None
+    return vote_of(council, "KAZ").term_promises, council.world.promises["worth"][0, deals.GET]
+
+
+def test_a_deal_moves_a_vote_by_at_most_twice_what_was_given_and_less_in_a_war():
+    (token, _), (routine, worth), (war, _) = (pull_of_payment(*case) for case in ((0.01, False), (PLENTY, False), (PLENTY, True)))
+    assert 0.0 < token < 0.1
+    assert 3.0 < routine <= 2.0 * worth
+    assert 0.0 < war < 0.7 * routine

@@ -5,7 +5,7 @@ from dynamics.dynamics_world import FOE, FRIEND, LEADER, PATRON, SMALL, VICTIM, 
 from judgement.test_terms import council
 
 from sim.compiler import call
-from sim.judgement import appeal, consent, contribution, escalation, membership
+from sim.judgement import appeal, consent, contribution, escalation, membership, request
 from sim.vocab import kinds
 from sim.world.pools import open_deployment
 
@@ -57,13 +57,13 @@ def test_a_leading_power_is_too_proud_to_ask_for_help():
 )
 def test_what_is_asked_for_fits_the_crisis(kind, intensity, rung):
     small = council(kind=kind, intensity=intensity)
-    assert call(appeal.wanted_instrument, small.setting, small.world.crises[0]) == rung
+    assert call(request.wanted_instrument, small.setting, small.world.crises[0], intensity) == rung
 
 
 def test_what_is_not_there_is_asked_for_one_rung_lower():
     legal = 1 | (1 << kinds.CONSULTATION) | (1 << kinds.MATERIAL_AID)
-    assert call(appeal.available_instrument, kinds.PEACEKEEPERS, legal) == kinds.MATERIAL_AID
-    assert call(appeal.available_instrument, kinds.PEACEKEEPERS, 1) == kinds.NO_INSTRUMENT
+    assert call(request.available_instrument, kinds.PEACEKEEPERS, legal) == kinds.MATERIAL_AID
+    assert call(request.available_instrument, kinds.PEACEKEEPERS, 1) == kinds.NO_INSTRUMENT
 
 
 @pytest.mark.parametrize("kind", [kinds.DISASTER, kinds.TRAFFICKING])
@@ -153,9 +153,9 @@ def test_a_host_that_needs_help_consents_and_one_that_fears_the_guest_does_not()
 def test_sign_of_a_motive_to_escalate(table, field, where, sign):
     small = council()
     getattr(small.world, table)[field][where] = 0.1 if field != "active_military" else 1000.0
-    low = call(escalation.escalation_utility, small.world, small.setting, 0)
+    low = call(escalation.judge_escalation, small.world, small.setting, 0, 0)[1]
     getattr(small.world, table)[field][where] = 0.9 if field != "active_military" else 900000.0
-    assert (call(escalation.escalation_utility, small.world, small.setting, 0) - low) * sign > 0
+    assert (call(escalation.judge_escalation, small.world, small.setting, 0, 0)[1] - low) * sign > 0
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from judgement.test_terms import council, weighed
 
 from sim.charter import appeals, enact
 from sim.compiler import call
-from sim.judgement import appeal, consent, contribution, membership, secretariat
+from sim.judgement import appeal, consent, contribution, membership, request, secretariat
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.pools import open_crisis, open_deployment
@@ -159,7 +159,7 @@ def test_who_has_a_patrons_garrison_asks_the_patron():
 
 
 def test_a_leading_power_at_war_asks_for_words_and_not_for_help():
-    sought = lambda small: call(appeal.sought_by_target, small.world, small.setting, 0)  # noqa: E731
+    sought = lambda small: call(request.sought_by_target, small.world, small.setting, 0)  # noqa: E731
     assert sought(crisis_of(kinds.AGGRESSION, LEADER, FOE, intensity=0.9)) == kinds.STATEMENT
     assert sought(crisis_of(kinds.AGGRESSION, VICTIM, FOE, intensity=0.9)) == kinds.COLLECTIVE_DEFENCE
     assert sought(crisis_of(kinds.UNREST, LEADER, -1, intensity=0.9)) == kinds.PEACEKEEPERS

@@ -252,3 +252,16 @@ def test_a_targets_own_motion_is_its_appeal_and_is_put_once():
     called = history(start, 1, vote=kinds.YES)
     assert len(called.of(kinds.E_APPEAL)) == 1
     assert [(bool(one.claim), one.instrument) for one in called.decisions] == [(True, 0), (False, kinds.COLLECTIVE_DEFENCE)]
+
+
+def test_only_members_that_voted_for_a_claim_are_committed_to_it():
+    start = start_of("organisations: {PACT: {charter: {votes: {use_of_force: majority}}}}")
+    run, (big, pal) = Run(start, 1), map(start.names.state, ("BIG", "PAL"))
+    list(run.live(date(2000, 3, 3).toordinal()))
+    decisions = run.space.world.decisions
+    is_vote = decisions["kind"] == kinds.VOTE
+    decisions["option"][is_vote] = np.where(decisions["state"][is_vote] == pal, kinds.NO, kinds.YES)
+    ruling, troops = run.finish()[1][:2]
+    assert ruling.ruling.claim and troops.ruling.instrument == kinds.COLLECTIVE_DEFENCE
+    gained = troops.votes["term_credibility"] - ruling.votes["term_credibility"]
+    assert gained[big] > 2.5 and abs(gained[pal]) < 0.5

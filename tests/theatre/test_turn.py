@@ -4,13 +4,13 @@ import numpy as np
 from theatre.cases import laid_out, lives
 
 from sim.compiler import call
-from sim.dynamics import escalation
 from sim.theatre import allied_forces, battle, marches, plans
 from sim.theatre import outcome as verdict
 from sim.theatre.outlook import COLUMNS, foresee
 from sim.theatre.turn import days_of, simulate_turn
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.world.crises.standoff import widen
 
 KAZAKHSTAN, KARABAKH = "Kazakhstan 2022", "Karabakh 2020"
 
@@ -170,7 +170,7 @@ def test_an_attacker_that_widens_a_fight_brings_up_reserves_and_wants_all_of_it(
     crisis, theatre = small.world.crises[0], small.world.theatres[0]
     crisis.theatre, crisis.kind, theatre.enough = 0, kinds.AGGRESSION, 0.1
     reserve = float(small.world.theatre_sides["reserve"][0, 1])
-    call(escalation.widen, small.world, crisis, 0.25)
+    call(widen, small.world, 0, True, 0.25)
     assert theatre.enough == 1.0 and theatre.aim == words.LAND and theatre.level == 0.75
     assert small.world.theatre_sides["reserve"][0, 1] > reserve
 

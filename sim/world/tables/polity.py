@@ -135,6 +135,7 @@ SEATS = Table(
         integer("vetoes", "0..1023", "matters on which it has a veto (bit of `kinds.MATTERS`)"),
         integer("sits_in", "0..255", "organs of the organisation in which it has a seat today (bit of the organ's index)"),
         flag("closed", "whether the organisation is closed to it, though open to others"),
+        integer("upheld", "0..", "serial of the last crisis in which it voted for a claim that was upheld; 0 for none"),
     ),
 )
 

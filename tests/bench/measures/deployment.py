@@ -93,7 +93,7 @@ def answer(case: Case, space: StateBuffer, setting: Setting, force: int, is_gran
     world, focus = space.world, int(space.world.now["focus"][0])
     crisis = world.crises[case.crisis]
     crisis.organisation, crisis.appeal, crisis.sought, crisis.appeals = focus, kinds.APPEAL_ASKED, force, NEVER_AGAIN
-    call(table, world, case.crisis, focus, force, int(world.now["day"][0]))
+    call(table, world, case.crisis, focus, force, int(world.now["day"][0]), 0)
     motions = np.flatnonzero((world.proposals["serial"] > 0) & (world.proposals["crisis"] == crisis.serial))
     subjects = [crisis.serial, *world.proposals["serial"][motions]]
     for question in np.flatnonzero((world.decisions["serial"] > 0) & np.isin(world.decisions["subject"], subjects)):

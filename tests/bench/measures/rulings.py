@@ -98,7 +98,7 @@ def aftermath(run: Run, serial: int, choice: int, is_disarmed: bool) -> Aftermat
 
 
 def forced_pairs(start: Start, runs: int, event: int | None) -> Iterator[tuple[int, dict[bool, tuple[Aftermath, Aftermath]]]]:
-    """Yield the kind of crisis for each ruling, with its (upheld, rejected) aftermaths by whether the allies keep their troops."""
+    """Yield the kind of crisis for each ruling, with its (upheld, rejected) aftermaths by whether the allies are disarmed."""
     at_home = start.setting.traits["at_home_since"].copy()
     for seed in range(1, runs + 1):
         for ruling, _ in Run(start, seed).finish()[1]:
