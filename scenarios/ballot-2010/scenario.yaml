@@ -33,7 +33,7 @@ events:
       - shift: {grievance_with: [UZB, CSTO], by: 0.10}
     source: "GlobalSecurity.org reports a ballot among members in place of consensus for December 2010; the Secretariat (2024) says consensus. Date: the informal meeting in Moscow of 8 May 2010 (background); two thirds is a judgement"
 measures:
-  osh_troops: {title: {en: "Troops of the alliance for Osh", ru: "Войска союза для Оша"}, unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\""}
+  osh_troops: {title: {en: "Troops of the alliance for Osh", ru: "Войска союза для Оша"}, unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\"", given: "fired(kyrgyz_june_2010)"}
   uzbekistan_2013: {title: {en: "Uzbekistan a member at the end of 2013", ru: "Узбекистан в союзе в конце 2013 года"}, unit: share, expression: "member(UZB, CSTO)", when: 2013-12-31}
   kyrgyz_bitterness_2011: {title: {en: "Kyrgyzstan's disappointment at the end of 2011", ru: "Обида Кыргызстана в конце 2011 года"}, unit: index, expression: "grievance_with(KGZ, CSTO)", when: 2011-12-31}
   credibility_2011: {title: {en: "Credibility at the end of 2011", ru: "Доверие к союзу в конце 2011 года"}, unit: index, expression: "credibility(CSTO)", when: 2011-12-31}

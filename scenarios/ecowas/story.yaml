@@ -40,10 +40,10 @@ states:
       home: {title: {en: "A firm country", ru: "Крепкая страна"}, score: "stability(MLI)", at: end, weight: 2}
 
 measures:
-  monrovia: {title: "Troops for Liberia in 1990", unit: share, expression: "granted(liberia-1990) >= 'peacekeepers'", when: 1991-06-30}
-  freetown: {title: "Troops to bring the president of Sierra Leone back", unit: share, expression: "granted(freetown-1997) >= 'peacekeepers'"}
-  banjul: {title: "Troops for The Gambia in 2017", unit: share, expression: "granted(banjul-siege) >= 'peacekeepers'"}
-  niamey: {title: "Troops for Niger in 2023", unit: share, expression: "granted(niger-2023) >= 'peacekeepers'"}
+  monrovia: {title: "Troops for Liberia in 1990", unit: share, expression: "granted(liberia-1990) >= 'peacekeepers'", given: "fired(liberia-1990)", when: 1991-06-30}
+  freetown: {title: "Troops to bring the president of Sierra Leone back", unit: share, expression: "granted(freetown-1997) >= 'peacekeepers'", given: "fired(freetown-1997)"}
+  banjul: {title: "Troops for The Gambia in 2017", unit: share, expression: "granted(banjul-siege) >= 'peacekeepers'", given: "fired(banjul-siege)"}
+  niamey: {title: "Troops for Niger in 2023", unit: share, expression: "granted(niger-2023) >= 'peacekeepers'", given: "fired(niger-2023)"}
   empty-chairs: {title: "Governments suspended after 1999", unit: times, expression: "variable(late-suspensions)"}
   early-chairs: {title: "Governments suspended before 1999", unit: times, expression: "variable(early-suspensions)"}
   members: {title: "Members at the end of 2024", unit: members, expression: "members(ECOWAS)"}

@@ -18,9 +18,9 @@ events:
     crisis: {treaty_territory: true, delimited: true, clarity: 0.75}
     source: "decisions.yaml karabakh_2020 with the territory changed: strikes near Vardenis in September and October 2020 are background, confidence high; that they are a war on the land of Armenia, and on a line nobody disputes, is this world's"
 measures:
-  asked_for_defence: {title: {en: "Something was granted in 2020", ru: "В 2020 году что-то предоставлено"}, unit: share, expression: "granted(karabakh_2020) >= \"consultation\""}
-  aid_in_2020: {title: {en: "Material aid or more in 2020", ru: "Материальная помощь или больше в 2020 году"}, unit: share, expression: "granted(karabakh_2020) >= \"material_aid\""}
-  troops_in_2020: {title: {en: "Troops in 2020", ru: "Войска в 2020 году"}, unit: share, expression: "granted(karabakh_2020) >= \"peacekeepers\""}
+  asked_for_defence: {title: {en: "Something was granted in 2020", ru: "В 2020 году что-то предоставлено"}, unit: share, expression: "granted(karabakh_2020) >= \"consultation\"", given: "fired(karabakh_2020)"}
+  aid_in_2020: {title: {en: "Material aid or more in 2020", ru: "Материальная помощь или больше в 2020 году"}, unit: share, expression: "granted(karabakh_2020) >= \"material_aid\"", given: "fired(karabakh_2020)"}
+  troops_in_2020: {title: {en: "Troops in 2020", ru: "Войска в 2020 году"}, unit: share, expression: "granted(karabakh_2020) >= \"peacekeepers\"", given: "fired(karabakh_2020)"}
   armenia_2021: {title: {en: "Armenia a member, not frozen, at the end of 2021", ru: "Армения в союзе и не заморожена в конце 2021 года"}, unit: share, expression: "status(ARM, CSTO) == \"member\"", when: 2021-12-31}
   armenian_bitterness_2021: {title: {en: "Armenia's disappointment at the end of 2021", ru: "Обида Армении в конце 2021 года"}, unit: index, expression: "grievance_with(ARM, CSTO)", when: 2021-12-31}
   credibility_2021: {title: {en: "Credibility at the end of 2021", ru: "Доверие к союзу в конце 2021 года"}, unit: index, expression: "credibility(CSTO)", when: 2021-12-31}

@@ -32,7 +32,7 @@ states:
       liked: {title: {en: "Liked at the table", ru: "За столом вас любят"}, score: "0.4 + mean(members(NATO), affinity(it, USA))", at: end}
 
 measures:
-  five: {title: "Article 5 after 11 September 2001", unit: share, expression: "granted(september-2001) >= 'collective_defence'"}
+  five: {title: "Article 5 after 11 September 2001", unit: share, expression: "granted(september-2001) >= 'collective_defence'", given: "fired(september-2001)"}
   members-1999: {title: "Members at the end of 1999", unit: members, expression: "members(NATO)", when: 1999-12-31}
   members-2004: {title: "Members at the end of 2004", unit: members, expression: "members(NATO)", when: 2004-12-31}
   members-2010: {title: "Members at the end of 2010", unit: members, expression: "members(NATO)", when: 2010-12-31}
@@ -40,7 +40,7 @@ measures:
   macedonia-2010: {title: "Macedonia in by the end of 2010", unit: share, expression: "member(MKD, NATO)", when: 2010-12-31}
   finland-2023: {title: "Finland in by the end of 2023", unit: share, expression: "member(FIN, NATO)", when: 2023-12-31}
   sweden-2023: {title: "Sweden in by the end of 2023", unit: share, expression: "member(SWE, NATO)", when: 2023-12-31}
-  kosovo: {title: "Force for Kosovo without a mandate", unit: share, expression: "granted(kosovo) >= 'rapid_reaction_force'"}
+  kosovo: {title: "Force for Kosovo without a mandate", unit: share, expression: "granted(kosovo) >= 'rapid_reaction_force'", given: "fired(kosovo)"}
   belief: {title: "Credibility of NATO, mean of the years", unit: index, expression: "credibility(NATO)", when: mean}
 
 expect:

@@ -35,10 +35,10 @@ states:
       both: {title: {en: "On terms with Brenna and with Foyle", ru: "В ладу и с Бренной, и с Фойлом"}, condition: "affinity(COS, BRE) > 0.3 and affinity(COS, FOY) > 0.15", at: end}
 
 measures:
-  troops-for-valden: {title: "Troops against the bands", unit: share, expression: 'granted(valley-bands) >= "peacekeepers"'}
-  troops-for-costerra: {title: "Troops against the rising", unit: share, expression: 'granted(costerra-rising) >= "peacekeepers"'}
+  troops-for-valden: {title: "Troops against the bands", unit: share, expression: 'granted(valley-bands) >= "peacekeepers"', given: "fired(valley-bands)"}
+  troops-for-costerra: {title: "Troops against the rising", unit: share, expression: 'granted(costerra-rising) >= "peacekeepers"', given: "fired(costerra-rising)"}
   attacked: {title: "Foyle attacks", unit: share, expression: "fired(examination)"}
-  defended: {title: "Troops of the allies after the attack", unit: share, expression: 'granted(examination) >= "peacekeepers"'}
+  defended: {title: "Troops of the allies after the attack", unit: share, expression: 'granted(examination) >= "peacekeepers"', given: "fired(examination)"}
   eskaria-in: {title: "Eskaria is a member at the end", unit: share, expression: "member(ESK, COMPACT)"}
   belief: {title: "Credibility at the end", unit: index, expression: "credibility(COMPACT)"}
   disappointment: {title: "Disappointment of Valden with the Compact at the end of 2000", unit: index, expression: "grievance_with(VAL, COMPACT)", when: 2000-12-31}

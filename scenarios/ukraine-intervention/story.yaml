@@ -61,15 +61,15 @@ states:
       steppe: {title: {en: "Kazakhstan respects you", ru: "Казахстан вас уважает"}, condition: "affinity(UKR, KAZ) > 0", at: end}
 
 measures:
-  peacekeepers_before: {title: {en: "Peacekeepers for the Donbas granted in February 2022", ru: "Миротворцы для Донбасса, февраль 2022"}, unit: share, expression: "granted(donbas_line_2022) >= \"peacekeepers\""}
-  peacekeepers_istanbul: {title: {en: "Peacekeepers granted under the Istanbul draft", ru: "Миротворцы по стамбульскому проекту"}, unit: share, expression: "granted(invasion_2022) >= \"peacekeepers\""}
-  troops_for_kursk: {title: {en: "Troops for Russia after Kursk", ru: "Войска для России после Курска"}, unit: share, expression: "granted(kursk_2024) >= \"peacekeepers\""}
-  troops_for_the_rear: {title: {en: "Collective troops against partisans in held areas", ru: "Коллективные войска против партизан на занятой земле"}, unit: share, expression: "granted(partisans_2022) >= \"peacekeepers\""}
+  peacekeepers_before: {title: {en: "Peacekeepers for the Donbas granted in February 2022", ru: "Миротворцы для Донбасса, февраль 2022"}, unit: share, expression: "granted(donbas_line_2022) >= \"peacekeepers\"", given: "fired(donbas_line_2022)"}
+  peacekeepers_istanbul: {title: {en: "Peacekeepers granted under the Istanbul draft", ru: "Миротворцы по стамбульскому проекту"}, unit: share, expression: "granted(invasion_2022) >= \"peacekeepers\"", given: "fired(invasion_2022)"}
+  troops_for_kursk: {title: {en: "Troops for Russia after Kursk", ru: "Войска для России после Курска"}, unit: share, expression: "granted(kursk_2024) >= \"peacekeepers\"", given: "fired(kursk_2024)"}
+  troops_for_the_rear: {title: {en: "Collective troops against partisans in held areas", ru: "Коллективные войска против партизан на занятой земле"}, unit: share, expression: "granted(partisans_2022) >= \"peacekeepers\"", given: "fired(partisans_2022)"}
   most_guards: {title: {en: "Most members with guards in held areas at once", ru: "Больше всего участников с охраной на занятой земле сразу"}, unit: count, expression: "variable(guards_abroad)", when: highest}
   kazakh_guards: {title: {en: "Kazakh guards in held areas at any time", ru: "Казахстанская охрана на занятой земле, когда-либо"}, unit: share, expression: "fired(sanctions_KAZ)"}
   belarus_enters: {title: {en: "Belarus enters the war", ru: "Беларусь вступает в войну"}, unit: share, expression: "flag(belarus_at_war)"}
   armistice: {title: {en: "An armistice by the end of 2025", ru: "Перемирие к концу 2025 года"}, unit: share, expression: "flag(truce)"}
-  monitors: {title: {en: "Monitors of the alliance on the armistice line", ru: "Наблюдатели союза на линии перемирия"}, unit: share, expression: "granted(line_of_contact, CSTO) >= \"peacekeepers\""}
+  monitors: {title: {en: "Monitors of the alliance on the armistice line", ru: "Наблюдатели союза на линии перемирия"}, unit: share, expression: "granted(line_of_contact, CSTO) >= \"peacekeepers\"", given: "fired(line_of_contact)"}
   armenia_out: {title: {en: "Armenia frozen, leaving or gone at the end", ru: "Армения заморозила участие, уходит или ушла"}, unit: share, expression: "status(ARM, CSTO) != \"member\""}
   sanctions: {title: {en: "Members under sanctions", ru: "Участников под санкциями"}, unit: count, expression: "variable(sanctions_on_members)"}
   belief: {title: {en: "Credibility at the end", ru: "Доверие к союзу в конце"}, unit: index, expression: "credibility(CSTO)"}

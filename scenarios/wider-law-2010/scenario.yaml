@@ -30,7 +30,7 @@ events:
       - shift: {grievance_with: [UZB, CSTO], by: 0.10}
     source: "half of the change in ballot-2010, which names its sources; which half does the work is the question of this world"
 measures:
-  osh_troops: {title: {en: "Troops of the alliance for Osh", ru: "Войска союза для Оша"}, unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\""}
+  osh_troops: {title: {en: "Troops of the alliance for Osh", ru: "Войска союза для Оша"}, unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\"", given: "fired(kyrgyz_june_2010)"}
   kyrgyz_bitterness_2011: {title: {en: "Kyrgyzstan's disappointment at the end of 2011", ru: "Обида Кыргызстана в конце 2011 года"}, unit: index, expression: "grievance_with(KGZ, CSTO)", when: 2011-12-31}
 
 expect:

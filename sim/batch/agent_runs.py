@@ -2,7 +2,8 @@
 
 import numpy as np
 
-from sim.engine.batch_loop import DEALS_READ_DAYS, Harvest, collect, collect_final, with_room
+from sim.engine.batch_loop import DEALS_READ_DAYS, clear_run, collect, collect_final, collect_first
+from sim.engine.harvest import PER_CRISIS, PER_RULING, Harvest, crises_through, with_room
 from sim.engine.run import InitialState, Ruling, Run, undrained
 from sim.utils.user_code import AgentError
 
@@ -12,17 +13,20 @@ class CollectedRun(Run):
 
     def __init__(self, start: InitialState, seed: int, into: Harvest, number: int, filled: int) -> None:
         """Begin the run with the index `number` in `into`, of which `filled` ruling rows are in use."""
-        self.into, self._number, self.filled = into, number, filled
-        """`into` is replaced by larger arrays when the rulings need them."""
-        into.runs[number] = (seed, 0, 0, 0, 0, 0, 0, 0, 0, 0)
+        first_day = start.world(seed)
+        self.into = with_room(into, PER_CRISIS, crises_through(into, number) + len(first_day.world.crises))
+        """The result arrays, which are replaced by larger ones when the rulings or crises need them."""
+        self._number, self.filled = number, filled
+        clear_run(self.into, number, seed)
+        collect_first(first_day.world, self.into, number)
         super().__init__(start, seed)
 
     def drain(self) -> tuple[np.ndarray, list[Ruling]]:
         """Store the new events and rulings, and return them for the agents."""
         found = undrained(self.space)
-        if self.filled + len(found[1]) > len(self.into.rulings):
-            self.into = with_room(self.into, 2 * (self.filled + len(found[1])))
-        self.filled = collect(self.space.world, self.into, self._number, self.filled)
+        self.into = with_room(self.into, PER_RULING, self.filled + len(found[1]))
+        self.into = with_room(self.into, PER_CRISIS, crises_through(self.into, self._number + 1) + len(found[0]))
+        self.filled = collect(self.space.world, self.setting, self.into, self._number, self.filled)
         return found
 
     def complete(self, readings: np.ndarray) -> None:

@@ -25,15 +25,12 @@ def dates(days: np.ndarray) -> pl.Series:
 
 def words(numbers: np.ndarray, vocabulary: Sequence[str], none: int = -1) -> pl.Series:
     """Convert enumeration values to names. `none` and values outside the vocabulary become null."""
-    # At the few thousand rows of a chunk, a Python list is faster than a Polars lookup.
-    texts = np.array(_texts(vocabulary, none), dtype=object)
-    return pl.Series(texts[_places(numbers, vocabulary)].tolist(), dtype=pl.String)
+    return pl.Series(_texts(vocabulary, none), dtype=pl.String).gather(pl.Series(_places(numbers, vocabulary)))
 
 
 def words_by_column(numbers: np.ndarray, vocabulary: Sequence[str], none: int = -1) -> list[pl.Series]:
     """Apply `words` to each column of a 2-D array. One combined lookup takes a third of the time of separate ones."""
-    texts = pl.Series(_texts(vocabulary, none), dtype=pl.String)
-    return _apart(texts.gather(pl.Series(_places(numbers, vocabulary).ravel(order="F"))), numbers.shape)
+    return _apart(words(numbers.ravel(order="F"), vocabulary, none), numbers.shape)
 
 
 def _texts(vocabulary: Sequence[str], none: int) -> list[str | None]:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from sim.batch.measures import COLUMN, ENDING
 from sim.batch.statistics import STATISTICS
+from sim.vocab.history import ATTACK_MOTIVES
 from sim.world.tables.log import YEARS
 from sim.world.uncertainty import drawn_parameters
 
@@ -31,9 +32,46 @@ RUNS = RUN | {
     "lost_deployments": Column("count", "deployments omitted because the run's list was full"),
     "lost_deals": Column("count", "offers and deals omitted because the run's list was full"),
 }
+CRISES = RUN | {
+    "crisis": Column("", "number of the crisis within its run, as in `decisions` and `deployments`"),
+    "date": Column("date", "its first day"),
+    "event": Column("", "the scripted event behind it; null for a randomly generated crisis"),
+    "kind": Column("", "its kind when it began; a border clash may grow into aggression"),
+    "target": Column("", "the state in crisis, whether or not it belongs to an alliance"),
+    "aggressor": Column("", "the state named as the aggressor"),
+    "intensity": Column("index", "intensity on the first day, from 0 to 1"),
+    "peak": Column("index", "highest intensity"),
+    "risk": Column("", "the risk that living history weighed: force, clash, war, fall, rising or coup; null if it weighed none"),
+    "chance": Column("share", "the yearly chance of that risk on the first day, before the record is taken into account"),
+    "expected_troops": Column(
+        "share", "the attacker's chance that allies would send troops; null unless it weighed a war on an ally"
+    ),
+    "appealed": Column("", "the target asked an organisation for help; offers and officials' remarks are no appeals"),
+    "organisation": Column(
+        "", "the one in focus if the target appealed to it; else the first that it appealed to; else the first that acted unasked"
+    ),
+    "also_asked": Column("", "other organisations that the target appealed to, separated by spaces"),
+    "sought": Column("", "the highest measure asked of `organisation`; null without an appeal"),
+    "ruling": Column(
+        "", "`upheld` if its council ever ruled the crisis an attack or meddling, else `rejected`; null without a vote"
+    ),
+    "response": Column("", "the strongest measure that `organisation` took; null without an organisation"),
+    "best_response": Column("", "the strongest measure that any organisation took"),
+    "troops_arrived": Column("", "a force in `deployments` arrived for this crisis, from any organisation"),
+    "reaction": Column(
+        "", "the attacker's last reaction to an answer on troops: withdrew, held or pressed_on; null if it had none"
+    ),
+    "ended": Column("date", "its last day; null if it outlasted the run"),
+    "outcome": Column("", "how the fighting ended, or `running`; null for a crisis without fighting"),
+    "dead": Column("persons", "fighters and civilians killed; null for a crisis without fighting"),
+    **{
+        f"motive_{name}": Column("logit", f"the attacker's motive `{name}`; null unless `risk` is force, clash or war")
+        for name in ATTACK_MOTIVES
+    },
+}
 DECISIONS = RUN | {
-    "date": Column("date", "date of the ruling"),
-    "organisation": Column("", "the organisation whose council ruled"),
+    "date": Column("date", "date of the decision"),
+    "organisation": Column("", "the organisation whose council decided"),
     "event": Column("", "the scripted event behind the motion; null for a randomly generated crisis"),
     "crisis": Column("", "number of the crisis within its run; 0 for a motion unrelated to a crisis"),
     "crisis_kind": Column("", "kind of the crisis"),
@@ -45,8 +83,9 @@ DECISIONS = RUN | {
     "seat": Column("", "the status that a membership motion would grant"),
     "asked_on": Column("date", "date on which the matter first came before the council"),
     "asked": Column("", "the measure originally requested"),
-    "instrument": Column("", "the measure put to this vote"),
-    "granted": Column("", "the measure granted; `none` if the motion failed"),
+    "claim": Column("", "in a ruling, what the crisis is claimed to be: `attack` or `meddling`; null for any other motion"),
+    "instrument": Column("", "the measure put to this vote; null in a ruling"),
+    "granted": Column("", "the measure granted; `none` if the motion failed; null in a ruling, which grants nothing"),
     "verdict": Column("", "result of the vote; null if the motion was inadmissible"),
     "reason": Column("", "why the motion was inadmissible"),
     "article": Column("", "the deciding article, as the organisation cites it on that date"),
@@ -64,6 +103,7 @@ DEPLOYMENTS = RUN | {
     "instrument": Column("", "kind of force"),
     "host": Column("", "the host state"),
     "event": Column("", "the scripted event behind the deployment; null for a randomly generated crisis"),
+    "crisis": Column("", "number of the crisis within its run, as in `crises`"),
     "decided": Column("date", "date of the decision"),
     "arrived": Column("date", "date on which the first troops arrived; null if none did"),
     "left": Column("date", "date of the withdrawal order; null if the force is still deployed"),
@@ -106,6 +146,7 @@ SUMMED_YEARS = {
 A_YEAR = RUN | {field.name: Column(field.unit, field.meaning) for field in YEARS.fields}
 TABLES: Mapping[str, Mapping[str, Column]] = {
     "runs": RUNS | {statistic.name: Column(statistic.unit, statistic.meaning) for statistic in STATISTICS},
+    "crises": CRISES,
     "decisions": DECISIONS,
     "deployments": DEPLOYMENTS,
     "deals": DEALS,

@@ -116,8 +116,8 @@ def set_aside(folder: Path, before: Data) -> Path | None:
 
 
 def stored_tables(request: Data, shard: Shard) -> list[str]:
-    """Return the tables in a shard of a stored request. Format 1 has no deals, nor has format 2 before release 0.2.0."""
-    return [name for name in names_of(request["series"]) if name != "deals" or not shard.lacks_table(name)]
+    """Return the tables in a shard of a stored request. Crises came with format 3, and deals with release 0.2.0."""
+    return [name for name in names_of(request["series"]) if name not in ("crises", "deals") or not shard.lacks_table(name)]
 
 
 def no_deals() -> pl.DataFrame:
@@ -160,7 +160,7 @@ def assemble_stored(finished: Sequence[Shard], request: Data, source: Path, targ
     asked = {**request, "format": FORMAT, "uncertain": sampled_inputs(request), "seeds": seeds}
     labels = read_json(source / SHARDS / LABELS) or {}
     measures = [MeasureSpec(**entry) for entry in labels.get("measures", ())] or _unlabelled_measures(finished[0])
-    meanings = {measure.column: Column(measure.unit, measure.meaning) for measure in measures}
+    meanings = {measure.column: Column(measure.unit, measure.column_meaning) for measure in measures}
     findings, go_on = SummaryAccumulator(), threading.Event()
     go_on.set()
     for name in stored_tables(request, finished[0]):

@@ -2,7 +2,7 @@
 
 CARD, TIMING, SUMMARY, FINDINGS, YEARS = "card.json", "timing.json", "summary.md", "summary.json", "years.parquet"
 DRAWS = "draws.parquet"
-RUN_TABLES = ("runs", "decisions", "deployments", "deals", "series")
+RUN_TABLES = ("runs", "crises", "decisions", "deployments", "deals", "series")
 """Tables whose rows each belong to one run."""
 FILES = (*(f"{name}.parquet" for name in RUN_TABLES), YEARS, DRAWS, FINDINGS, SUMMARY, CARD, TIMING)
 """Every file that a batch writes directly into its folder."""

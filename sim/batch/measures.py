@@ -38,16 +38,26 @@ class MeasureSpec(NamedTuple):
     """True for `first` measures: a run in which the condition never held has no value and is excluded from the mean."""
     is_ending: bool = False
     """True for a named ending, whose reading says only whether its own condition holds."""
+    given: str | None = None
+    """The condition under which it has a value, as the scenario writes it."""
+    given_place: int | None = None
+    """The index of that condition among the readings."""
 
     @property
     def column(self) -> str:
         """Its column in `runs.parquet`."""
         return f"{ENDING}_{self.name}" if self.is_ending else COLUMN + self.name
 
+    @property
+    def column_meaning(self) -> str:
+        """The description of that column."""
+        return self.meaning if self.given is None else f"{self.meaning}; null unless {self.given}"
+
 
 def scenario_measures(scenario: Scenario, names: Names) -> list[MeasureSpec]:
     """Return the measures of a scenario in definition order."""
     found = []
+    givens = {reading.path[1]: place for place, reading in enumerate(readings_of(scenario)) if reading.is_given}
     for place, reading in enumerate(readings_of(scenario)):
         if not reading.is_measure:
             continue
@@ -55,7 +65,8 @@ def scenario_measures(scenario: Scenario, names: Names) -> list[MeasureSpec]:
         entry = scenario.measures[name]
         is_share = reading.way in (AT_END, AT_DAY) and is_condition(reading.text, Lookup(scenario, names))
         title = entry.title.get("en") or next(iter(entry.title.values()))
-        found.append(MeasureSpec(name, place, entry.unit, "share" if is_share else "mean", title, reading.way == FIRST))
+        spec = MeasureSpec(name, place, entry.unit, "share" if is_share else "mean", title, reading.way == FIRST)
+        found.append(spec._replace(given=entry.given, given_place=givens.get(name)))
     return found
 
 
@@ -69,12 +80,14 @@ def scenario_endings(scenario: Scenario, names: Names) -> list[MeasureSpec]:
 
 
 def columns(lived: RunResults, measures: Sequence[MeasureSpec]) -> list[pl.Series]:
-    """Return one column per measure and ending, null for failed runs and for `first` conditions that never held."""
+    """Return one column per measure and ending, null for failed runs, an unmet `given` and a `first` that never held."""
     sound = lived.runs["fault"] == kinds.NO_FAULT
     found = _ending_columns(lived, [measure for measure in measures if measure.is_ending], sound)
     for measure in (measure for measure in measures if not measure.is_ending):
         values = lived.readings[:, measure.place]
         known = sound & np.isfinite(values) & ~(measure.may_lack & (values == NOT_YET))
+        if measure.given_place is not None:
+            known &= lived.readings[:, measure.given_place] != 0.0
         found.append(where(values, known).alias(measure.column))
     return found
 

@@ -195,13 +195,27 @@ def measures_of(summary: Data) -> Block:
             _valued(entry),
             entry["unit"],
             f"{entry['n']:,} of {sound:,}",
-            entry["meaning"],
+            f"{entry['meaning']}, given {entry['given']}" if entry.get("given") else entry["meaning"],
         )
         for entry in summary["measures"]
     ]
-    note = "The scenario's `measures`: the share of runs in which a condition holds, or the mean over the runs that have a value."
+    note = "The scenario's `measures`: a share or a mean, over the runs that have a value."
     note += _about_ignorance(summary)
     return Block("The scenario's measures", note, ("measure", "value", "unit", "of runs", "meaning"), rows, texts=(0, 2, 3, 4))
+
+
+def unmet_conditions(summary: Data) -> str:
+    """Return one message about the measures whose `given` held in no run, or ""."""
+    sound = summary["counts"]["runs"] - summary["counts"]["faulted"]
+    unmet = [
+        f"{entry['name']} (given: {entry['given']})" for entry in summary["measures"] if entry.get("given") and not entry["n"]
+    ]
+    if not unmet or not sound:
+        return ""
+    remedy = "change the condition, or raise --runs if it is rare"
+    if summary["crises"] == "drawn":
+        remedy = f"recorded crises need --crises scripted or both; otherwise {remedy}"
+    return single_line(f"{summary['scenario']['id']}: none of {sound:,} runs has a value for {', '.join(unmet)}: {remedy}")
 
 
 def endings_of(summary: Data) -> Block:
@@ -234,7 +248,7 @@ def comparison_blocks(comparison: Data) -> list[Block]:
         if warning := rules_warning(comparison, other["scenario"]):
             note += f" {warning}"
         rows = [(entry["name"], *_compared(entry), entry["unit"]) for entry in other["statistics"]]
-        rows += [(entry["name"], *_compared(entry), entry["unit"]) for entry in other["measures"]]
+        rows += [(_paired_name(entry, other["runs"]), *_compared(entry), entry["unit"]) for entry in other["measures"]]
         rows += [(f"{entry['state']} a member at the end", *_compared(entry), "") for entry in other["members"]]
         rows += [(f"ending: {entry['meaning']}", *_compared(entry), "") for entry in other.get("endings", ())]
         head = ("statistic", comparison["first"], other["scenario"], "difference", "variance", "unit")
@@ -251,6 +265,11 @@ def rules_warning(comparison: Data, name: str) -> str:
         f"{comparison['first']} ({first}) and {name} ({other}) were simulated by different versions: "
         "the differences include every change of rules between them."
     )
+
+
+def _paired_name(entry: Data, runs: int) -> str:
+    """Return the name of a compared measure, with the number of pairs if some runs lack it."""
+    return entry["name"] if entry["n"] == runs else f"{entry['name']} ({entry['n']:,} of {runs:,} pairs have it)"
 
 
 def _compared(entry: Data) -> tuple[str, str, str, str]:

@@ -81,7 +81,7 @@ class Batch:
         self._workers = workers
         self._measures = scenario_measures(start.scenario, start.names) + scenario_endings(start.scenario, start.names)
         self._packing = Packing(tuple(folder.tables), tuple(self._measures), folder.mark)
-        folder.measures = {measure.column: Column(measure.unit, measure.meaning) for measure in self._measures}
+        folder.measures = {measure.column: Column(measure.unit, measure.column_meaning) for measure in self._measures}
         self.timing = Timing()
 
     def perform(self, jobs: int, chunk: int | None = None) -> dict[str, Any]:

@@ -9,6 +9,9 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.batch import council_counts as counts
+from sim.batch.council_counts import arrivals_of, invocations, on_force, requests_for, rulings_that
+from sim.batch.crisis_answers import was_adopted
 from sim.batch.worker import RunResults
 from sim.vocab import kinds
 
@@ -82,19 +85,9 @@ def among_all_members(field: str) -> Callable[[RunResults], np.ndarray]:
     return of
 
 
-def rulings_that(chosen: Callable[[np.ndarray], np.ndarray]) -> Callable[[RunResults], np.ndarray]:
-    """Return a function that counts the rulings of the organisation in focus that satisfy `chosen`."""
-
-    def of(lived: RunResults) -> np.ndarray:
-        own = lived.rulings["organisation"] == lived.focus
-        return np.bincount(lived.ruling_runs[own & chosen(lived.rulings)], minlength=len(lived.runs))
-
-    return of
-
-
-def was_adopted(rulings: np.ndarray) -> np.ndarray:
-    """Return whether each ruling adopted its motion."""
-    return (rulings["verdict"] == kinds.ADOPTED) | (rulings["verdict"] == kinds.ADOPTED_LIMITED)
+def _count(name: str, meaning: str, of: counts.Count) -> Statistic:
+    """Return a statistic that is a count, summarised by its mean."""
+    return Statistic(name, "count", "mean", meaning, of)
 
 
 STATISTICS: tuple[Statistic, ...] = (
@@ -108,7 +101,7 @@ STATISTICS: tuple[Statistic, ...] = (
     Statistic("granted_aid", "count", "mean", "appeals answered by material aid", in_all("granted_aid")),
     Statistic("granted_force", "count", "mean", "appeals answered by troops", in_all("granted_force")),
     Statistic("refused", "count", "mean", "appeals that brought no more than consultation", in_all("refused")),
-    Statistic("rulings", "count", "mean", "rulings of the council", rulings_that(lambda r: r["serial"] >= 0)),
+    Statistic("rulings", "count", "mean", "decisions of the council", rulings_that(lambda r: r["serial"] >= 0)),
     Statistic("adopted", "count", "mean", "motions that were carried", rulings_that(was_adopted)),
     Statistic("inadmissible", "count", "mean", "motions ruled inadmissible", rulings_that(lambda r: r["reason"] > 0)),
     Statistic("deals", "count", "mean", "deals between states, in any organisation", lambda d: d.runs["deals"]),
@@ -150,4 +143,22 @@ STATISTICS: tuple[Statistic, ...] = (
         among_all_members("grievance"),
     ),
     Statistic("drugs_seized", "tonnes", "mean", "seizures by the standing operation", in_all("drugs_seized")),
+    _count("defence_invoked", "crises in which collective defence was invoked", invocations()),
+    _count("defence_ruled", "invocations of collective defence with a vote on a ruling", invocations(counts.is_ruled)),
+    _count("defence_upheld", "invocations of collective defence whose claim was upheld", invocations(counts.is_upheld)),
+    _count("defence_adopted", "crises in which collective defence was adopted", invocations(counts.is_defence_adopted)),
+    _count("blocked", "motions with a majority that an objection stopped", rulings_that(counts.is_blocked_majority)),
+    _count(
+        "blocked_force",
+        "motions on force with a majority that an objection stopped",
+        rulings_that(on_force(counts.is_blocked_majority)),
+    ),
+    _count("outvoted", "motions carried over an objection", rulings_that(counts.is_outvoting)),
+    _count("outvoted_force", "motions on force carried over an objection", rulings_that(on_force(counts.is_outvoting))),
+    _count("withdrawn", "motions withdrawn before a vote", rulings_that(counts.is_withdrawn)),
+    _count("withdrawn_force", "motions on force withdrawn before a vote", rulings_that(on_force(counts.is_withdrawn))),
+    _count("rapid_force_asked", "requests for the rapid reaction force", requests_for(kinds.RAPID_REACTION_FORCE)),
+    _count("rapid_force_deployed", "arrivals of the rapid reaction force", arrivals_of(kinds.RAPID_REACTION_FORCE)),
+    _count("peacekeepers_asked", "requests for peacekeepers", requests_for(kinds.PEACEKEEPERS)),
+    _count("peacekeepers_deployed", "arrivals of peacekeepers", arrivals_of(kinds.PEACEKEEPERS)),
 )

@@ -16,6 +16,7 @@ import polars as pl
 
 from sim.batch import reliability, yearly_totals
 from sim.batch.agent_records import as_field, stored_agents
+from sim.batch.crisis_answers import BY_STRENGTH
 from sim.batch.intervals import Estimate, mean, share
 from sim.batch.measures import MeasureSpec
 from sim.batch.parameter_uncertainty import uncertainty_range
@@ -108,12 +109,12 @@ class SummaryAccumulator:
 
     def _take_answers(self, frame: pl.DataFrame) -> None:
         """Count, for each crisis, the runs in which it was answered, by the strongest measure granted."""
-        order = {word: rank for rank, word in enumerate(kinds.INSTRUMENTS)}
+        order = {kinds.INSTRUMENTS[measure]: rank for rank, measure in enumerate(BY_STRENGTH)}
         last = frame.filter(~pl.col("faulted") & pl.col("last") & (pl.col("crisis") > 0))
         ranked = last.with_columns(rank=pl.col("granted").replace_strict(order, default=0, return_dtype=pl.Int64))
         per_run = ranked.group_by("seed", *AppealKey._fields).agg(pl.col("rank").max())
         for *parts, rank, runs in per_run.group_by(*AppealKey._fields, "rank").len().iter_rows():
-            self._answers.setdefault(AppealKey(*parts), Counter())[kinds.INSTRUMENTS[rank]] += runs
+            self._answers.setdefault(AppealKey(*parts), Counter())[kinds.INSTRUMENTS[BY_STRENGTH[rank]]] += runs
         for *parts, date in ranked.group_by(*AppealKey._fields).agg(pl.col("asked_on").min()).iter_rows():
             affair = AppealKey(*parts)
             self._first_seen[affair] = min(self._first_seen.get(affair, "9999-12-31"), str(date))
@@ -242,6 +243,7 @@ def _row(told_of: Statistic | MeasureSpec, column: tuple[np.ndarray, np.ndarray]
         "unit": told_of.unit,
         "sort": told_of.sort,
         "meaning": told_of.meaning,
+        **({"given": told_of.given} if isinstance(told_of, MeasureSpec) and told_of.given else {}),
         **estimate_to_dict(estimate),
         **({"ignorance": uncertainty_range(seeds, values)} if weights_drawn else {}),
     }

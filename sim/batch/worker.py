@@ -10,7 +10,8 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.batch.agent_runs import CollectedRun, check_reproducible
-from sim.engine.batch_loop import Harvest, harvest, simulate_runs, with_room
+from sim.engine.batch_loop import simulate_runs
+from sim.engine.harvest import PER_CRISIS, PER_RULING, Harvest, crises_through, harvest, with_room
 from sim.scenario.build import Start
 from sim.scenario.portable_start import Opening
 from sim.utils.user_code import AgentError
@@ -19,13 +20,13 @@ from sim.world.uncertainty import PARAMETERS, draw_of, with_sampled_parameters
 MEMORY = 20_000_000
 """The limit in bytes of a worker's result buffers: about 400 runs of the real timeline, or under a second of work."""
 FIRST_GUESS = 32
-"""The initial capacity for rulings, per run."""
+"""The initial capacity for rulings, and for crises, per run."""
 SPARE = 64
-"""Extra capacity for rulings beyond the expected number."""
+"""Extra capacity for rulings, and for crises, beyond the expected number."""
 
 
 class RunResults(NamedTuple):
-    """The raw results of some runs: a trimmed `sim.engine.batch_loop.Harvest`. `kept` marks the filled deployment rows."""
+    """The raw results of some runs: a trimmed `sim.engine.harvest.Harvest`. `kept` marks the filled deployment rows."""
 
     runs: np.ndarray
     years: np.ndarray
@@ -42,6 +43,10 @@ class RunResults(NamedTuple):
     deals: np.ndarray
     """One row per run and deal; a row that is not used has the number 0."""
     promises: np.ndarray
+    crises: np.ndarray
+    """One row per crisis, in the order of the runs, whose field `crises` counts them."""
+    motives: np.ndarray
+    requests: np.ndarray
 
 
 class LocalWorker:
@@ -55,13 +60,11 @@ class LocalWorker:
         self._given = start.setting
         self._is_drawn = bool(int(start.space.world.now["uncertain"][0]) & PARAMETERS)
         self._setting = with_sampled_parameters(start.setting, 0) if self._is_drawn else start.setting
-        self._years = self._space.world.years.shape[0]
-        self._states = self._space.world.states.shape[0]
-        self._rulings_a_run = float(FIRST_GUESS)
+        self._rulings_a_run = self._crises_a_run = float(FIRST_GUESS)
 
     def most_runs(self) -> int:
         """Return the maximum number of runs whose results fit in `MEMORY`."""
-        one = harvest(1, self._years, self._states, max(1, int(self._rulings_a_run)))
+        one = harvest(self._space.world, 1, int(self._rulings_a_run), int(self._crises_a_run))
         return max(1, MEMORY // sum(array.nbytes for array in (*one, self._room_for_readings(1))))
 
     def live(self, seeds: np.ndarray, go_on: Callable[[int], bool] = lambda _finished: True) -> RunResults:
@@ -73,8 +76,8 @@ class LocalWorker:
         Raises:
             AgentError: An agent failed. Its `finished` holds the results of the earlier seeds, if there are any.
         """
-        room = int(len(seeds) * self._rulings_a_run * 1.25) + SPARE
-        found = harvest(max(1, len(seeds)), self._years, self._states, room)
+        room = (int(len(seeds) * usual * 1.25) + SPARE for usual in (self._rulings_a_run, self._crises_a_run))
+        found = harvest(self._space.world, max(1, len(seeds)), *room)
         readings = self._room_for_readings(len(seeds))
         if self._initial.agents is not None:
             return self._live_with_agents(seeds, go_on, found, readings)
@@ -92,9 +95,10 @@ class LocalWorker:
                 self._space, self._start, self._setting, seeds[:end], done, filled, found, readings, asked
             )
             if done < end and wanted:
-                found = with_room(found, 2 * found.rulings.shape[0])
+                found = _enlarged(found, done)
         if done > 0:
             self._rulings_a_run = max(1.0, filled / done)
+            self._crises_a_run = max(1.0, crises_through(found, done) / done)
         return _lived(found, done, filled, readings, int(self._space.world.now["focus"][0]))
 
     def _live_with_agents(
@@ -130,6 +134,14 @@ class LocalWorker:
         return np.zeros((max(1, runs), self._setting.asked.shape[0]))
 
 
+def _enlarged(found: Harvest, number: int) -> Harvest:
+    """Return the result buffers with more of the rows that the run `number` lacked."""
+    needed = crises_through(found, number + 1)
+    if needed > len(found.crises):
+        return with_room(found, PER_CRISIS, needed)
+    return with_room(found, PER_RULING, len(found.rulings) + 1)
+
+
 def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: int) -> RunResults:
     """Trim the result buffers to their filled rows."""
     numbers = np.arange(found.deployments.shape[1])
@@ -147,6 +159,7 @@ def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: 
         focus,
         found.deals[:runs],
         found.promises[:runs],
+        *(getattr(found, name)[: crises_through(found, runs)] for name in PER_CRISIS),
     )
 
 
@@ -154,6 +167,6 @@ def load_rules(start: Start) -> None:
     """Load all compiled functions before threads need them, by simulating a run of zero days."""
     space = start.space.fork()
     space.world.now["last_day"] = space.world.now["day"] - 1
-    room = harvest(1, space.world.years.shape[0], space.world.states.shape[0], 1)
+    room = harvest(space.world, 1, 1, 1)
     readings = np.zeros((1, start.setting.asked.shape[0]))
     simulate_runs(space, space.buffer.copy(), start.setting, np.zeros(1, np.uint64), 0, 0, room, readings)

@@ -58,8 +58,8 @@ def command(
     """Run many simulations, store the results in a folder and summarise them.
 
     A batch can be interrupted at any time; the same command resumes it and produces identical files. The folder receives
-    runs.parquet, decisions.parquet, deployments.parquet, deals.parquet, years.parquet, summary.md, summary.json,
-    card.json (the exact settings) and timing.json (the time taken).
+    runs.parquet, crises.parquet, decisions.parquet, deployments.parquet, deals.parquet, years.parquet, summary.md,
+    summary.json, card.json (the exact settings) and timing.json (the time taken).
     """
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
     from sim.cli.batch_screen import Screen

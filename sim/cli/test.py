@@ -55,6 +55,8 @@ def show_outcomes(name: str, outcomes: "list[ExpectationResult]") -> None:
         (title_of(outcome), *figures(outcome), wanted(outcome), str(outcome.result.n), outcome.verdict()) for outcome in outcomes
     ]
     TableOutput().table(head, rows, right=(1, 4), title=name)
+    if empty := [outcome.name for outcome in outcomes if outcome.result.n == 0 and not outcome.faults]:
+        show(f"{', '.join(empty)}: no run qualifies: change the `given` of the expectation or its measure, or raise `runs`")
     held = sum(outcome.holds for outcome in outcomes)
     show(f"{held} of {len(outcomes)} hold")
 

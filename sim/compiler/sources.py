@@ -14,7 +14,7 @@ RULE_FLOORS = ("compiler", "vocab", "world", "charter", "dynamics", "judgement",
 """The packages that determine the behaviour of compiled code: the functions, their tables and the compiler."""
 RULE_FILES = (
     "engine/day.py", "engine/batch_loop.py", "engine/branches.py", "engine/crisis_rollouts.py", "engine/motions.py",
-    "engine/look_ahead.py", "orders/edits.py",
+    "engine/harvest.py", "engine/crisis_rows.py", "engine/look_ahead.py", "orders/edits.py",
     "engine/quotes.py", "orders/deal_orders.py",
     "orders/prices.py", "orders/initiatives.py", "engine/risks.py", "engine/council_days.py",
 )  # fmt: skip

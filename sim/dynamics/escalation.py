@@ -47,11 +47,11 @@ def ask_attacker(world, setting, crisis):
 
 
 @rule
-def change_course(world, setting, crisis, option):
+def change_course(world, setting, crisis, option, organisation=-1):
     """Apply an attacker's decision to stand down or escalate.
 
     Standing down lowers the intensity and ends the crisis soon. Escalating raises intensity and evidence, and can turn a clash
-    into a war, unless the attacker is unable to wage one.
+    into a war, unless the attacker is unable to wage one. `organisation` is the one whose answer it reacts to, if any.
     """
     p = setting.parameters[0]
     record = world.crises[crisis]
@@ -73,8 +73,9 @@ def change_course(world, setting, crisis, option):
     else:
         return
     log_event(
-        world, event, who=record.aggressor, whom=record.target, subject=record.serial, detail=record.kind, value=record.intensity
-    )
+        world, event, who=record.aggressor, whom=record.target, organisation=organisation, subject=record.serial,
+        detail=record.kind, value=record.intensity,
+    )  # fmt: skip
 
 
 @rule

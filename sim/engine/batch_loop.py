@@ -1,7 +1,7 @@
 """The inner loop of a batch: simulate many runs in one call.
 
-Each run starts from the same state with its own seed and continues to the last day. Its yearly statistics, rulings, votes and
-deployments are written to plain arrays. The ring buffers are drained here, as every caller must drain them.
+Each run starts from the same state with its own seed and continues to the last day. Its yearly statistics, crises, rulings, votes
+and deployments are written to plain arrays. The ring buffers are drained here, as every caller must drain them.
 """
 
 from collections.abc import Callable
@@ -10,114 +10,17 @@ import numpy as np
 
 from sim.compiler import entry, rule
 from sim.compiler.ffi import Reals
-from sim.compiler.tables import Tables
+from sim.engine.crisis_rows import has_room, is_about_crisis, note_crisis_event, note_open_crises, note_unfinished_crises
 from sim.engine.day import AT_THE_DAY, OF_NOBODY, TO_BE_DRAINED, begin, simulate_until
+from sim.engine.harvest import Harvest
 from sim.script.readings import readings_now
 from sim.vocab import deals, kinds
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting, World
-from sim.world.records import record
 from sim.world.row_types import WorldRows
-from sim.world.tables.deals import DEALS, PROMISES
-from sim.world.tables.log import RULINGS, YEAR_SEATS, YEARS
 
-DEPLOYMENT_ROW = np.dtype(
-    (
-        np.record,
-        [
-            ("serial", "i8"),
-            ("organisation", "i8"),
-            ("instrument", "i8"),
-            ("host", "i8"),
-            ("decided", "i8"),
-            ("arrived", "i8"),
-            ("left", "i8"),
-            ("gone", "i8"),
-            ("planned", "f8"),
-            ("troops", "f8"),
-        ],
-    )
-)
-RUN_ROW = np.dtype(
-    (
-        np.record,
-        [
-            ("seed", "u8"),
-            ("fault", "i8"),
-            ("fault_day", "i8"),
-            ("last_day", "i8"),
-            ("rulings", "i8"),
-            ("deployments", "i8"),
-            ("lost_deployments", "i8"),
-            ("offers", "i8"),
-            ("deals", "i8"),
-            ("promises_broken", "i8"),
-        ],
-    )
-)
-VOTE_ROW = np.dtype((np.record, [("choice", "i8"), ("probability", "f8"), ("own_motive", "f8"), ("chosen_by", "i8")]))
-DEPLOYMENTS_KEPT = 24
-"""Maximum deployments stored per run. Further ones are counted in `lost_deployments`."""
-DEALS_KEPT = 96
-"""Maximum offers and deals stored per run. Further ones are counted in `lost_deals`."""
 DEALS_READ_DAYS = 365
 """Days between two readings of the table of deals, which reuses the rows of finished ones."""
-
-
-class Harvest(Tables):
-    """Result arrays for a chunk of runs: one row per run, per run and year, per ruling, and so on."""
-
-    _fields = ("runs", "years", "seats", "deployments", "rulings", "ruling_runs", "votes", "deals", "promises")
-    runs: np.ndarray
-    years: np.ndarray
-    seats: np.ndarray
-    deployments: np.ndarray
-    rulings: np.ndarray
-    ruling_runs: np.ndarray
-    votes: np.ndarray
-    deals: np.ndarray
-    promises: np.ndarray
-
-
-Harvest.register(
-    {
-        "runs": (RUN_ROW, 1),
-        "years": (record(YEARS), 2),
-        "seats": (record(YEAR_SEATS), 3),
-        "deployments": (DEPLOYMENT_ROW, 2),
-        "rulings": (record(RULINGS), 1),
-        "ruling_runs": (np.dtype("i8"), 1),
-        "votes": (VOTE_ROW, 2),
-        "deals": (record(DEALS), 2),
-        "promises": (record(PROMISES), 3),
-    }
-)
-
-
-def harvest(runs: int, years: int, states: int, rulings: int) -> Harvest:
-    """Allocate zeroed result arrays for the given numbers of runs, years, states and rulings."""
-    return Harvest(
-        np.zeros(runs, RUN_ROW),
-        np.zeros((runs, years), record(YEARS)),
-        np.zeros((runs, years, states), record(YEAR_SEATS)),
-        np.zeros((runs, DEPLOYMENTS_KEPT), DEPLOYMENT_ROW),
-        np.zeros(rulings, record(RULINGS)),
-        np.zeros(rulings, np.int64),
-        np.zeros((rulings, states), VOTE_ROW),
-        np.zeros((runs, DEALS_KEPT), record(DEALS)),
-        np.zeros((runs, DEALS_KEPT, 2), record(PROMISES)),
-    )
-
-
-def with_room(found: Harvest, rulings: int) -> Harvest:
-    """Return the result buffers with capacity for `rulings` rulings."""
-    more = harvest(1, found.years.shape[1], found.seats.shape[2], rulings)
-    filled = found.rulings.shape[0]
-    more.rulings[:filled] = found.rulings
-    more.ruling_runs[:filled] = found.ruling_runs
-    more.votes[:filled] = found.votes
-    kept = (found.runs, found.years, found.seats, found.deployments)
-    return Harvest(*kept, more.rulings, more.ruling_runs, more.votes, found.deals, found.promises)
 
 
 @rule
@@ -155,9 +58,9 @@ def note_deployment(kept, run, event):
 
 
 @rule
-def drain_chronicle(world, kept, run):
-    """Drain the event buffer, storing deployment events and counting deals."""
-    now = world.now[0]
+def drain_chronicle(world, setting, harvested, number):
+    """Drain the event buffer, storing the events of deployments and crises, and counting deals."""
+    now, run, kept = world.now[0], harvested.runs[number], harvested.deployments[number]
     size = world.chronicle.shape[0]
     while now.chronicle_drained < now.chronicle_written:
         event = world.chronicle[now.chronicle_drained % size]
@@ -167,6 +70,8 @@ def drain_chronicle(world, kept, run):
             run.deals += 1
         elif event.kind == kinds.E_PROMISE_BROKEN:
             run.promises_broken += 1
+        elif is_about_crisis(event):
+            note_crisis_event(world, setting, harvested, number, event)
         now.chronicle_drained += 1
 
 
@@ -223,6 +128,7 @@ def record_statistics(world, harvested, number):
     run.fault_day = now.fault_day
     run.last_day = now.day - 1
     record_troops_in_transit(world, harvested.deployments[number], run)
+    note_unfinished_crises(world, harvested, number)
     for year in range(world.years.shape[0]):
         harvested.years[number, year] = world.years[year]
         for state in range(world.states.shape[0]):
@@ -230,11 +136,23 @@ def record_statistics(world, harvested, number):
 
 
 @entry
-def collect(world: World, harvested: Harvest, number: int, filled: int) -> int:
-    """Drain a run's deals, events and rulings into the results. Return the filled ruling rows, or -1 if they ran out."""
+def collect_first(world: World, harvested: Harvest, number: int) -> None:
+    """Begin the results of a run that has yet to advance. Its row must be cleared, and the runs before it finished."""
+    run = harvested.runs[number]
+    if number > 0:
+        run.first_crisis = harvested.runs[number - 1].first_crisis + harvested.runs[number - 1].crises
+    note_open_crises(world, harvested, number)
+
+
+@entry
+def collect(world: World, setting: Setting, harvested: Harvest, number: int, filled: int) -> int:
+    """Drain a run's deals, events and rulings into the results.
+
+    Return the filled ruling rows, or -1 if they or the rows of crises ran out.
+    """
     record_deals(world, harvested, number)
-    drain_chronicle(world, harvested.deployments[number], harvested.runs[number])
-    return drain_rulings(world, harvested, number, filled)
+    drain_chronicle(world, setting, harvested, number)
+    return drain_rulings(world, harvested, number, filled) if has_room(harvested, number) else -1
 
 
 @entry
@@ -256,18 +174,24 @@ def simulate_run(world: World, setting: Setting, harvested: Harvest, readings: R
         filled: The number of ruling rows already in use.
 
     Returns:
-        The new number of filled ruling rows, or -1 if they ran out.
+        The new number of filled ruling rows, or -1 if they or the rows of crises ran out.
     """
     now, why = world.now[0], TO_BE_DRAINED
+    collect_first(world, harvested, number)
     if now.day == now.first_day:
         begin(world, setting)
     while why == TO_BE_DRAINED or (why == AT_THE_DAY and now.day <= now.last_day):
         why = simulate_until(world, setting, min(now.day + DEALS_READ_DAYS, now.last_day + 1), OF_NOBODY)
-        filled = collect(world, harvested, number, filled)
+        filled = collect(world, setting, harvested, number, filled)
         if filled < 0:
             return -1
     collect_final(world, setting, harvested, readings, number)
     return filled
+
+
+def clear_run(into: Harvest, number: int, seed: int) -> None:
+    """Reset the counts of a run, which an earlier attempt at it may have left."""
+    into.runs[number] = (seed, *(0,) * (len(into.runs.dtype) - 1))  # type: ignore[arg-type]
 
 
 def simulate_runs(
@@ -283,9 +207,9 @@ def simulate_runs(
 ) -> tuple[int, int]:
     """Simulate the runs for `seeds[first:]` sequentially, reusing one state buffer.
 
-    If the ruling rows run out, this returns early without counting the unfinished run. The caller then enlarges the arrays and
-    calls again with the returned `first` and `filled`. Nearly all the time is spent in compiled code without the GIL, so threads
-    with separate buffers run in parallel.
+    If the rows of rulings or crises run out, this returns early without counting the unfinished run. The caller then enlarges
+    the arrays and calls again with the returned `first` and `filled`. Nearly all the time is spent in compiled code without the
+    GIL, so threads with separate buffers run in parallel.
 
     Args:
         space: The state buffer to run in.
@@ -302,7 +226,7 @@ def simulate_runs(
     for place in range(first, seeds.shape[0]):
         np.copyto(space.buffer, start)
         world.now["seed"] = seeds[place]
-        into.runs[place] = (seeds[place], 0, 0, 0, 0, 0, 0, 0, 0, 0)
+        clear_run(into, place, seeds[place])
         rows = simulate_run(world, setting, into, readings[place], place, filled)
         if rows < 0:
             return place, filled

@@ -12,6 +12,7 @@ from sim.batch.agent_records import stored_agents
 from sim.batch.cluster import cluster_at
 from sim.batch.folder import Folder
 from sim.batch.planning import plan_batch
+from sim.batch.render import unmet_conditions
 from sim.batch.request import Request, sampled_inputs, seed_span
 from sim.batch.runner import Batch
 from sim.engine.compiling import compile_pieces, has_pieces
@@ -119,7 +120,10 @@ def run_batch(start: Start, request: Request, path: Path, screen: Display, way: 
         return finished
     workers = connected(way, start.agents is not None)
     with workers as ready, _opened(folder, request.runs, screen, way), screen.batch_listener() as listener:
-        return Batch(start, request, folder, listener, ready.workers).perform(way.jobs, way.chunk)
+        summary = Batch(start, request, folder, listener, ready.workers).perform(way.jobs, way.chunk)
+    if message := unmet_conditions(summary):
+        (screen.note if request.crises == "drawn" else screen.warn)(message)  # drawn crises replace the recorded ones on purpose
+    return summary
 
 
 def run_partition(batch: PlannedBatch, path: Path, out: Path, display: Display, way: ExecutionOptions) -> Path:

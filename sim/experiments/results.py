@@ -10,9 +10,10 @@ from typing import Any
 import polars as pl
 
 from sim.batch.earlier_results import no_deals
+from sim.batch.errors import BatchError
 from sim.batch.measures import ENDING
 from sim.batch.metadata_reader import read_run_metadata, read_summary
-from sim.batch.parquet import read_table
+from sim.batch.parquet import column_names, read_table
 from sim.experiments.comparisons import ComparisonResult
 from sim.study.headline import sentences
 from sim.study.html_report import notebook_html
@@ -53,6 +54,17 @@ class Results:
     def runs(self) -> pl.DataFrame:
         """One row per run: its statistics, the scenario's measures and each state's final membership status."""
         return self._table("runs")
+
+    @cached_property
+    def crises(self) -> pl.DataFrame:
+        """One row per crisis of every run: its causes, the appeal and its answer, and how it ended.
+
+        Raises:
+            BatchError: The batch was simulated before crises were recorded.
+        """
+        if "claim" not in column_names(self.folder / "decisions.parquet"):
+            raise BatchError(f"{self.folder} was simulated by a version that kept no table of crises: run the batch again")
+        return self._table("crises")
 
     @cached_property
     def decisions(self) -> pl.DataFrame:

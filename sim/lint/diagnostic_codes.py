@@ -331,6 +331,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("event-cannot-fire", "meaning", "the event can never be triggered", "the message names the clause that cannot hold"),
     CodeInfo("goal-never-holds", "meaning", "a goal can never be won", "change its condition or its date"),
     CodeInfo("ending-never-holds", "meaning", "no run can have this ending", "change its condition, or move it up"),
+    CodeInfo("measure-never-taken", "meaning", "a measure's `given` can never hold", "change that condition, or the date"),
     CodeInfo("condition-always-true", "meaning", "a condition is always true", "remove or fix it"),
     CodeInfo(
         "effect-ruled-out",

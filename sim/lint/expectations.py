@@ -99,8 +99,9 @@ class _Question:
         self.start = start
         self.runs = runs
         self.measure = expectation.measure
-        # A `first` measure is NaN if its condition never held; any other measure always has a value.
-        self.may_lack = self.measure is not None and start.scenario.measures[self.measure].when == "first"
+        entry = None if self.measure is None else start.scenario.measures[self.measure]
+        # In any other measure, NaN is the result of bad arithmetic.
+        self.may_lack = entry is not None and (entry.when == "first" or entry.given is not None)
         text = expectation.share or expectation.mean
         self.expression = Expression(start.scenario, start.names, text).using(start.setting) if text else None
         given = expectation.given

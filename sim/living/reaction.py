@@ -113,7 +113,7 @@ def react(world: WorldRows, setting: SettingRows, crisis: int, option: int) -> N
     contest = world.theatres[record.theatre]
     contest.reacts_on, record.reviewed = 0, world.now[0].day
     if option == kinds.DO_ESCALATE:
-        change_course(world, setting, crisis, option)
+        change_course(world, setting, crisis, option, organisation=record.organisation)
         return
     event = kinds.E_ATTACKER_WITHDREW if option == kinds.STAND_DOWN else kinds.E_ATTACKER_HELD
     log_event(

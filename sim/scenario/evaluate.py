@@ -71,12 +71,18 @@ class Readings(NamedTuple):
 
 
 def read_out(start: Start, world: World) -> Readings:
-    """Return the measures, objectives and ending as if the run ended now. A `first` measure that never held is NaN."""
+    """Return the measures, objectives and ending as if the run ended now.
+
+    A measure is NaN if its `given` does not hold, or if it is a `first` that never held.
+    """
     found = read_array(start.setting, world)
     taken = Readings({}, {})
     for reading, number in zip(readings_of(start.scenario), found.tolist(), strict=False):
         if reading.is_measure:
             taken.measures[str(reading.path[1])] = math.nan if reading.way == FIRST and number == NOT_YET else number
+        elif reading.is_given:
+            if not number:
+                taken.measures[str(reading.path[1])] = math.nan
         elif reading.is_ending:
             taken = taken._replace(ending=str(reading.path[1])) if number and taken.ending is None else taken
         else:

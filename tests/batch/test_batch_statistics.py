@@ -9,6 +9,7 @@ import polars as pl
 import pytest
 from batch_world import SIX, perform, start_of, table
 
+from sim.batch.crisis_answers import BY_STRENGTH
 from sim.batch.render import CLASSES, blocks, headline
 from sim.batch.summary import STATISTICS
 from sim.batch.tables import YEARLY
@@ -95,6 +96,7 @@ class Tables:
             table(path, name).filter(pl.col("seed") == seed).to_dicts() for name in ("series", "decisions", "deployments")
         )
         self.deals = table(path, "deals").filter(pl.col("seed") == seed).to_dicts()
+        self.crises = table(path, "crises").filter(seed=seed, organisation=focus).to_dicts()
         self.decisions = [row for row in self.decisions if row["organisation"] == focus]
         self.forces = [row for row in self.forces if row["organisation"] == focus and row["troops"] > 0]
 
@@ -102,6 +104,15 @@ class Tables:
         """Crises before the council that had an answer, by what was granted."""
         last = [row for row in self.decisions if row["last"] and row["crisis"] > 0]
         return sum(1 for row in last if not instruments or (row["granted"] or "none") in instruments)
+
+    def invoked(self, chosen=None):
+        """Crises in which collective defence was asked for or moved, and in which a decision satisfies `chosen`."""
+        crises = {row["crisis"] for row in self.crises if row["sought"] == "collective_defence"}
+        crises |= {row["crisis"] for row in self.decisions if row["instrument"] == "collective_defence"}
+        return len(crises if chosen is None else crises & {row["crisis"] for row in self.decisions if chosen(row)})
+
+    def motions(self, verdicts, votes=lambda row: True, matter=None):
+        return sum(row["verdict"] in verdicts and votes(row) and matter in (None, row["matter"]) for row in self.decisions)
 
     def members(self, row):
         return {state for state in self.start.names.states if row[f"status_{state}"] in INSIDE}
@@ -163,7 +174,39 @@ ANEW = {
 """Each statistic worked out another way, by the definition that is printed beside it."""
 
 
-@pytest.mark.parametrize("name", [statistic.name for statistic in STATISTICS])
+BLOCKED = (("objection", "vetoed"), lambda row: row["yes"] > row["no"])
+OUTVOTED = (WON, lambda row: row["no"] > 0)
+OF_THE_COUNCIL = {
+    "defence_invoked": lambda t: t.invoked(),
+    "defence_ruled": lambda t: t.invoked(lambda row: row["claim"] and row["verdict"]),
+    "defence_upheld": lambda t: t.invoked(lambda row: row["claim"] and row["verdict"] in WON),
+    "defence_adopted": lambda t: t.invoked(lambda row: row["granted"] == "collective_defence"),
+    "blocked": lambda t: t.motions(*BLOCKED),
+    "blocked_force": lambda t: t.motions(*BLOCKED, "use_of_force"),
+    "outvoted": lambda t: t.motions(*OUTVOTED),
+    "outvoted_force": lambda t: t.motions(*OUTVOTED, "use_of_force"),
+    "withdrawn": lambda t: t.motions(["withdrawn"]),
+    "withdrawn_force": lambda t: t.motions(["withdrawn"], matter="use_of_force"),
+    "rapid_force_asked": lambda t: sum(row["sought"] == "rapid_reaction_force" for row in t.crises),
+    "rapid_force_deployed": lambda t: sum(
+        row["instrument"] == "rapid_reaction_force" and bool(row["arrived"]) for row in t.forces
+    ),
+    "peacekeepers_asked": lambda t: sum(row["sought"] == "peacekeepers" for row in t.crises),
+    "peacekeepers_deployed": lambda t: sum(row["instrument"] == "peacekeepers" and bool(row["arrived"]) for row in t.forces),
+}
+"""Likewise, for those that need a charter with rulings, and both consensus and a ballot."""
+
+
+def test_the_counts_of_the_council_are_what_their_definitions_say(tmp_path):
+    start, runs = start_of("ballot-2010", crises="both"), 25
+    perform(start, tmp_path, runs, series=True)
+    lives = [Tables(tmp_path, start, seed) for seed in range(1, runs + 1)]
+    found = {name: [count(one) for one in lives] for name, count in OF_THE_COUNCIL.items()}
+    assert found == table(tmp_path, "runs").select(*OF_THE_COUNCIL).to_dict(as_series=False)
+    assert [name for name, counts in found.items() if not any(counts)] == []
+
+
+@pytest.mark.parametrize("name", [statistic.name for statistic in STATISTICS if statistic.name not in OF_THE_COUNCIL])
 def test_a_statistic_is_what_its_definition_says(results, lives, name):
     path, _ = results
     runs = table(path, "runs")
@@ -185,7 +228,7 @@ def test_a_motion_on_a_seat_says_which_status_it_would_give(results):
 def test_appeals_of_the_summary_agree_with_the_decisions(results):
     path, summary = results
     answers = table(path, "decisions").filter(pl.col("last") & (pl.col("crisis") > 0))
-    rank = {word: place for place, word in enumerate(kinds.INSTRUMENTS)}
+    rank = {kinds.INSTRUMENTS[measure]: place for place, measure in enumerate(BY_STRENGTH)}
     assert summary["appeals"]
     for entry in summary["appeals"]:
         rows = answers.filter(

@@ -9,7 +9,7 @@ from batch_world import SIX, perform, start_of
 from sim.batch.data_dictionary import KEY, TABLES
 from sim.world.uncertainty import PARAMETERS
 
-WRITTEN = ("runs", "decisions", "deployments", "deals", "series", "years", "draws")
+WRITTEN = ("runs", "crises", "decisions", "deployments", "deals", "series", "years", "draws")
 
 
 @pytest.fixture(scope="module")

@@ -39,7 +39,7 @@ def test_no_number_counts_them(results):
     assert {row["n"] for row in summary["statistics"]} == {sound}
     assert {year["n"] for entry in summary["membership"] for year in entry["years"]} == {sound}
     assert all(entry["asked"]["n"] == sound for entry in summary["appeals"])
-    for name in ("decisions", "deployments", "series"):
+    for name in ("crises", "decisions", "deployments", "series"):
         rows = table(path, name).join(runs.select("seed", marked="faulted"), on="seed", how="left")
         assert (rows["faulted"] == rows["marked"]).all(), name
 

@@ -32,6 +32,7 @@ def test_threads_and_pieces_change_no_byte(reference, tmp_path, jobs, chunk):
 def test_the_folder_holds_what_is_promised(reference):
     assert set(digests(reference)) == {
         "runs.parquet",
+        "crises.parquet",
         "deals.parquet",
         "decisions.parquet",
         "deployments.parquet",
@@ -60,7 +61,7 @@ def test_without_series_there_is_none_and_the_rest_is_the_same(reference, tmp_pa
 
 def test_a_seed_is_a_run_wherever_it_stands(reference, tmp_path):
     perform(start_of(MINIMAL), tmp_path, 3, seed=5, series=True)
-    for name in ("runs", "decisions", "deployments", "deals", "series"):
+    for name in ("runs", "crises", "decisions", "deployments", "deals", "series"):
         whole = table(reference, name).filter(pl.col("seed").is_between(5, 7))
         assert table(tmp_path, name).equals(whole), name
 

@@ -64,6 +64,7 @@ CASES = (
         "    objectives: {calm: {title: Calm, condition: stability(BET) > 1}}")),
     ("ending-never-holds", changed("pairs:", "endings:\n  calm: {title: Calm, condition: stability(BET) > 1}\n"
         "  other: {title: Other}\npairs:")),
+    ("measure-never-taken", MINIMAL + "measures: {m: {title: M, unit: '1', expression: year, given: stability(BET) > 1}}\n"),
     ("effect-ruled-out", changed(
         "crisis: {kind: unrest,", "do: [{join: {organisation: PACT, state: BET}}]\n    crisis: {kind: unrest,")),
     ("crisis-cannot-begin", changed("active_military: 150000", "active_military: 150000\n    troops_at_home: 2001-01-01")),

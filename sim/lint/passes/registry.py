@@ -24,6 +24,7 @@ from sim.lint.passes.lands import (
     states_without_land,
     swapped_capitals,
 )
+from sim.lint.passes.measures import measures_never_taken
 from sim.lint.passes.membership import neutral_states_asked, seats_by_date
 from sim.lint.passes.names import (
     events_for_what_they_are_not,
@@ -52,6 +53,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     neutral_states_asked,
     goals_that_never_hold,
     endings_that_never_hold,
+    measures_never_taken,
     cards_never_dealt,
     cards_waiting_in_vain,
     cards_with_empty_claims,

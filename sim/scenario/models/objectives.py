@@ -105,6 +105,9 @@ class MeasureEntry(Strict):
         END,
         description="a date, `end`, `mean`, `lowest` or `highest` over all weeks, or `first`: days until it first holds",
     )
+    given: Expression | None = Field(
+        None, description="the measure has a value only in runs in which this holds on its date, or else on the last day"
+    )
 
 
 class ExpectEntry(Strict):

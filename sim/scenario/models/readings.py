@@ -45,7 +45,12 @@ class Reading(NamedTuple):
     @property
     def is_measure(self) -> bool:
         """True for a measure."""
-        return self.path[0] == "measures"
+        return self.path[0] == "measures" and not self.is_given
+
+    @property
+    def is_given(self) -> bool:
+        """True for the condition under which a measure has a value."""
+        return self.path[0] == "measures" and self.path[-1] == "given"
 
     @property
     def is_ending(self) -> bool:
@@ -54,7 +59,7 @@ class Reading(NamedTuple):
 
 
 def readings_of(scenario: Scenario) -> Iterator[Reading]:
-    """Yield the measures, then the objectives of each state, then the condition of each ending."""
+    """Yield the measures, the objectives of each state, the condition of each ending, and then each measure's `given`."""
     for name, measure in scenario.measures.items():
         yield _measure(("measures", name), measure)
     for state, entry in scenario.states.items():
@@ -62,6 +67,10 @@ def readings_of(scenario: Scenario) -> Iterator[Reading]:
             yield _objective(("states", state, "objectives", name), objective)
     for name, ending in scenario.endings.items():
         yield Reading(("endings", name, "condition"), ending.condition or "true", (A_TRUTH,), readings.AT_END, NEVER)
+    for name, measure in scenario.measures.items():
+        if measure.given is not None:
+            when = (readings.AT_DAY, measure.when.toordinal()) if isinstance(measure.when, date) else (readings.AT_END, NEVER)
+            yield Reading(("measures", name, "given"), measure.given, (A_TRUTH,), *when)
 
 
 def _measure(path: KeyPath, measure: MeasureEntry) -> Reading:

@@ -10,6 +10,7 @@ from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.states import Split
 from sim.scenario.models.encoder import named_places
 from sim.scenario.models.goals import goal_slots
+from sim.scenario.models.readings import readings_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import explained
 from sim.script.opcodes import OPCODES
@@ -85,7 +86,7 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "voyage_forces": capacity.deployments * bool(scenario.routes),
         "voyage_states": len(scenario.states) * bool(scenario.routes),
         "F": len(scenario.states) ** 2,
-        "W": len(scenario.measures) + len(scenario.endings) + sum(len(state.objectives) for state in scenario.states.values()),
+        "W": sum(1 for _ in readings_of(scenario)),
     }
     return {letter: max(1, length) for letter, length in lengths.items()}
 

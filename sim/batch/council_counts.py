@@ -1,0 +1,97 @@
+"""Count, for each run, what the council in focus did about collective defence, its forces and its objectors."""
+
+from collections.abc import Callable
+
+import numpy as np
+
+from sim.batch.crisis_answers import crisis_keys, decision_keys, is_grant, run_of, was_adopted, was_voted_on
+from sim.batch.worker import RunResults
+from sim.vocab import kinds
+
+Test = Callable[[np.ndarray], np.ndarray]
+"""Selects rows of council decisions."""
+Count = Callable[[RunResults], np.ndarray]
+"""Returns one number per run."""
+
+
+def _own(lived: RunResults, chosen: Test) -> np.ndarray:
+    """Return whether each decision is one of the organisation in focus and satisfies `chosen`."""
+    return (lived.rulings["organisation"] == lived.focus) & chosen(lived.rulings)
+
+
+def rulings_that(chosen: Test) -> Count:
+    """Return a function that counts the decisions of the organisation in focus that satisfy `chosen`."""
+    return lambda lived: np.bincount(lived.ruling_runs[_own(lived, chosen)], minlength=len(lived.runs))
+
+
+def on_force(chosen: Test) -> Test:
+    """Narrow a test to motions on the use of force: those for troops, and rulings."""
+    return lambda rows: chosen(rows) & (rows["matter"] == kinds.USE_OF_FORCE)
+
+
+def is_blocked_majority(rows: np.ndarray) -> np.ndarray:
+    """Return whether an objection or a veto stopped a motion that had more votes for than against."""
+    return ((rows["verdict"] == kinds.OBJECTION) | (rows["verdict"] == kinds.VETOED)) & (rows["yes"] > rows["no"])
+
+
+def is_outvoting(rows: np.ndarray) -> np.ndarray:
+    """Return whether a motion was adopted although a member voted against it."""
+    return was_adopted(rows) & (rows["no"] > 0)
+
+
+def is_withdrawn(rows: np.ndarray) -> np.ndarray:
+    """Return whether a motion was withdrawn before its vote."""
+    return rows["verdict"] == kinds.WITHDRAWN
+
+
+def is_ruled(rows: np.ndarray) -> np.ndarray:
+    """Return whether a decision is a vote on a ruling."""
+    return (rows["claim"] > 0) & was_voted_on(rows)
+
+
+def is_upheld(rows: np.ndarray) -> np.ndarray:
+    """Return whether a decision is a ruling that upheld its claim."""
+    return (rows["claim"] > 0) & was_adopted(rows)
+
+
+def is_defence(rows: np.ndarray) -> np.ndarray:
+    """Return whether a decision is about collective defence in a crisis."""
+    return (rows["instrument"] == kinds.COLLECTIVE_DEFENCE) & (rows["crisis"] > 0)
+
+
+def is_defence_adopted(rows: np.ndarray) -> np.ndarray:
+    """Return whether a decision granted collective defence."""
+    return is_defence(rows) & is_grant(rows)
+
+
+def invocations(chosen: Test | None = None) -> Count:
+    """Return a function that counts the crises in which collective defence was asked for or moved.
+
+    With `chosen`, only those with a decision that satisfies it are counted.
+    """
+
+    def of(lived: RunResults) -> np.ndarray:
+        keys, asked = decision_keys(lived), lived.requests[:, lived.focus] == kinds.COLLECTIVE_DEFENCE
+        invoked = np.union1d(crisis_keys(lived)[asked], keys[_own(lived, is_defence)])
+        counted = invoked if chosen is None else np.intersect1d(invoked, keys[_own(lived, chosen)])
+        return np.bincount(run_of(counted), minlength=len(lived.runs))
+
+    return of
+
+
+def requests_for(measure: int) -> Count:
+    """Return a function that counts the crises in which this measure was the most that the target asked for."""
+    return lambda lived: np.bincount(
+        run_of(crisis_keys(lived)[lived.requests[:, lived.focus] == measure]), minlength=len(lived.runs)
+    )
+
+
+def arrivals_of(measure: int) -> Count:
+    """Return a function that counts the forces of one kind that reached their host."""
+
+    def of(lived: RunResults) -> np.ndarray:
+        forces = lived.deployments
+        is_own = (forces["organisation"] == lived.focus) & (forces["instrument"] == measure)
+        return (lived.kept & is_own & (forces["arrived"] > 0)).sum(axis=1)
+
+    return of
