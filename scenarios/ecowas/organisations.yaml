@@ -47,6 +47,7 @@ organisations:
         exit: Treaty of 1993 91
       ladder: [consultation, statement, mediation, travel_ban, trade_ban, suspension, mission, peacekeepers, force]
       in_case_of: {attack: force, meddling: force, revolt: peacekeepers, quarrel: mission, otherwise: statement}
+      contestable: [revolt]   # background: the protocol of 1981 covers a revolt supported from outside, and in 1990 the members disputed that
       needs: request
       arbiter: UN
       votes: {default: majority, accession: consensus}   # judgement: in 1990 a committee of five acted for all, and most let it
@@ -75,6 +76,7 @@ organisations:
     charter:   # an attack on one, from without or within, binds all
       ladder: [consultation, statement, aid, defence]
       in_case_of: {attack: defence, revolt: aid, otherwise: aid}
+      contestable: [revolt]   # judgement: the three say when a rising is an attack
       ratification: {months: 1, needed: 2}
       exit_months: 12
 

@@ -45,12 +45,14 @@ organisations:
       ladder: [consultation, statement, mission, aid, peacekeepers, force, defence]
       in_case_of:
         attack: defence
+        border: force   # as Turkey was given air defence in 2012, without Article 5
         meddling: defence
         pressure: force   # who is threatened may be given aeroplanes before anything happens
         quarrel: mission
         disaster: aid
         abroad: [peacekeepers, force]
         otherwise: statement
+      contestable: [border, terror]   # practice: the council says what an armed attack is, as in 2001
       votes: {default: silence, accession: silence}
       organs: {secretary: {months: 48, may: [statement, mediation]}}
       open_to: nobody

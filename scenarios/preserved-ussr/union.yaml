@@ -80,6 +80,7 @@ organisations:
       peace: true
       ladder: [consultation, statement, mission, aid, peacekeepers]
       in_case_of: {attack: peacekeepers, border: aid, quarrel: mission, revolt: [consultation, statement, aid, peacekeepers], otherwise: aid}
+      contestable: [border]   # judgement: as in the CIS, whose place it takes
       needs: request
       arbiter: UN
       evidence: 0.3

@@ -41,6 +41,7 @@ organisations:
         abroad: {may: [peacekeepers], needs: [consent, mandate]}
         breach: [suspension, expulsion]
         otherwise: force
+      contestable: [border, revolt, terror]   # as in the real timeline
       needs: request
       arbiter: UN
       evidence: 0.5
@@ -105,7 +106,7 @@ organisations:
     credibility: 0.50
     cohesion: 0.60
     members: {RUS: {}, BLR: {}}
-    charter: {peace: true, ladder: [consultation, statement, mission, aid, defence, suspension, expulsion], in_case_of: {attack: defence, border: aid, quarrel: mission, revolt: [consultation, statement, aid], breach: [suspension, expulsion], otherwise: aid}, needs: request, evidence: 0.3, votes: {default: consensus}, open_to: everyone, friends: {observer: mission}, exit_months: 6, arrears_years: 2}
+    charter: {peace: true, ladder: [consultation, statement, mission, aid, defence, suspension, expulsion], in_case_of: {attack: defence, border: aid, quarrel: mission, revolt: [consultation, statement, aid], breach: [suspension, expulsion], otherwise: aid}, contestable: [border, revolt], needs: request, evidence: 0.3, votes: {default: consensus}, open_to: everyone, friends: {observer: mission}, exit_months: 6, arrears_years: 2}
     source: "states.yaml"
 
 # The UN condemned nothing yet; Russia presides the Security Council in February 2022 and holds its veto (great_power in states.yaml).

@@ -35,6 +35,10 @@ GUARANTEES = (
         "August 2008, Georgia in NATO from 2004", "nato-georgia-armenia", join_nato("GEO", "2004-06-27"),
         "georgia_attacked_2008", "NATO",
     ),
+    Guarantee(
+        "Manchuria, Siberia calls on its allies", "siberia", "choices: {guarantee: everywhere, manchuria: invoke}",
+        "manchurian-war", "CSTO",
+    ),
 )  # fmt: skip
 
 
