@@ -1,6 +1,7 @@
 """`article4 why-not`: show when each condition of an event was true or false."""
 
 import math
+from datetime import date
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -145,7 +146,12 @@ def conclusion(story: "EventTrace") -> list[str]:
     if story.fired:
         return []
     if entry.on is not None and story.heard is not None and not story.heard.meant:
-        return [f"  so {entry.on.what} never occurred in the required form"]
+        never = [f"  so {entry.on.what} never occurred in the required form"]
+        if story.heard.rulings:
+            hook = "claim_upheld" if entry.on.what == "vote_passed" else "claim_rejected"
+            day = date.fromordinal(story.heard.rulings[0])
+            never.append(f"  a council ruled on what a crisis is on {day}, but a ruling has its own hook: {hook}")
+        return never
     if story.heard is not None and (barred := on_due_days(story)):
         return barred
     if entry.after is not None and not story.predecessor:

@@ -353,6 +353,12 @@ ENTRIES: tuple[CodeInfo, ...] = (
         'make it depend on the outcome: `requires: outcome(war) == "territory_lost"`',
     ),
     CodeInfo(
+        "seizure-without-crisis",
+        "meaning",
+        "a state takes another's land by `occupy` or a date of `control`, with no crisis in which the victim could appeal",
+        "open a crisis whose place names the `piece`; for a treaty, use `cede` or add `settle`",
+    ),
+    CodeInfo(
         "wrong-unit",
         "meaning",
         "a GDP in billions or a population in millions, where plain USD and persons are needed; or a budget in plain USD",

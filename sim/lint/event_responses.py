@@ -22,8 +22,9 @@ from sim.scenario.models.effects.choices import Choice
 from sim.scenario.models.effects.organisations import Found, Propose
 from sim.script.effects_organisations import why_not_taken_up
 from sim.script.interpreter import open_crisis_of
-from sim.vocab import kinds
+from sim.vocab import kinds, law
 from sim.vocab.number_format import percent
+from sim.world.cases import case_of, measures_in_crisis
 from sim.world.queries import help_on_ladder
 
 SHOWN = 12
@@ -98,6 +99,7 @@ def _of_crises(start: Start, run: Run, place: int, day: int, told: np.ndarray) -
             asked = names.organisations[organisation]
             yield f"{names.states[victim]} may appeal to {asked}: the probability is {percent(chance)}, based on"
             yield f"  {_weighed_in_need(world, crisis, victim, organisation)}"
+            yield from _of_a_ruling(run, slot, organisation)
         of_it = [one for one in told if int(one["subject"]) == int(crisis["serial"]) and int(one["kind"]) in OF_A_CRISIS]
         yield from (chronicle_line(one, names) for one in of_it[:SHOWN])
         if len(of_it) > SHOWN:
@@ -106,9 +108,20 @@ def _of_crises(start: Start, run: Run, place: int, day: int, told: np.ndarray) -
 
 OF_A_CRISIS = (
     kinds.E_CRISIS_OPENED, kinds.E_CRISIS_ENDED, kinds.E_APPEAL, kinds.E_NO_APPEAL, kinds.E_INADMISSIBLE, kinds.E_ESCALATED,
-    kinds.E_CEASEFIRE,
+    kinds.E_CEASEFIRE, kinds.E_STANDOFF, kinds.E_ATTACKER_WITHDREW, kinds.E_ATTACKER_HELD,
 )  # fmt: skip
 """The event kinds whose subject is a crisis's serial number."""
+
+
+def _of_a_ruling(run: Run, crisis: int, organisation: int) -> Iterator[str]:
+    """Name the troops that only a ruling of the council would make lawful in a crisis."""
+    world = run.space.world
+    lawful, claimable = call(measures_in_crisis, world, organisation, crisis)
+    troops = range(kinds.PEACEKEEPERS, kinds.COLLECTIVE_DEFENCE + 1)
+    barred = [kinds.INSTRUMENTS[measure].replace("_", " ") for measure in troops if (claimable & ~lawful) >> measure & 1]
+    if barred:
+        case = law.CASES[int(call(case_of, world, organisation, crisis)) - 1]
+        yield f"its case is `{case}`: {' or '.join(barred)} would first need a ruling that it is `{law.GRAVER[case]}`"
 
 
 def _seats(run: Run, start: Start, state: int) -> str:

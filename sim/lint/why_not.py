@@ -20,9 +20,12 @@ from sim.scenario.evaluate import Expression
 from sim.scenario.models.schema import EventEntry
 from sim.script.effects_crises import has_its_crisis
 from sim.script.hooks import matches_hook
+from sim.vocab import kinds
 from sim.vocab.calendar import WEEK
 
 _COMPARISON = re.compile(r"<=|>=|==|!=|<|>")
+RULING_OF_VOTE = {kinds.E_PASSED: kinds.E_UPHELD, kinds.E_FAILED: kinds.E_REJECTED}
+"""The event that a ruling logs in place of each result of an ordinary vote."""
 
 
 @dataclass
@@ -69,11 +72,17 @@ class ClauseTrace:
 
 @dataclass
 class HookMatches:
-    """The days on which a hook's event kind occurred: matching its filters (`meant`), or not (`others`)."""
+    """The days on which a hook's event kind occurred: matching its filters (`meant`), or not (`others`).
+
+    `rulings` has the days of the rulings that a hook on a vote passes over, for the hook's `council` and `state` (-1 for any).
+    """
 
     place: int
     meant: list[int] = field(default_factory=list)
     others: list[int] = field(default_factory=list)
+    council: int = -1
+    state: int = -1
+    rulings: list[int] = field(default_factory=list)
 
     def listen(self, run: Run, first: int) -> None:
         """Scan the chronicle rows from number `first`, which must still be in the ring buffer."""
@@ -83,6 +92,9 @@ class HookMatches:
             if entry["kind"] == kind:
                 found = self.meant if matches_hook(world, run.setting, self.place, told) else self.others
                 found.append(int(entry["day"]))
+            elif entry["kind"] == RULING_OF_VOTE.get(kind):
+                if self.council in (-1, entry["organisation"]) and self.state in (-1, entry["who"]):
+                    self.rulings.append(int(entry["day"]))
 
 
 class EventTrace(NamedTuple):
@@ -113,7 +125,9 @@ def trace_event(start: Start, name: str, seed: int) -> EventTrace:
     place, before = start.names.event(name), start.names.event(entry.after)
     clauses = tuple(_clauses(start, entry))
     run = Run(start, seed)
-    heard = None if entry.on is None else HookMatches(place)
+    heard = None
+    if entry.on is not None:
+        heard = HookMatches(place, council=start.names.organisation(entry.on.organisation), state=start.names.state(entry.on.state))
     fired: list[int] = []
     earlier: list[int] = []
     looks, held, is_barred = 0, 0, False

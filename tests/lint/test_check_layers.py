@@ -70,6 +70,7 @@ CASES = (
     ("crisis-cannot-begin", changed("active_military: 150000", "active_military: 150000\n    troops_at_home: 2001-01-01")),
     ("presumed-outcome", changed("events:\n", "events:\n  riot: {at: 2000-02-01, crisis: {kind: unrest, target: BET}}\n"
         "  fall: {after: riot, delay: 9, do: [{leader: {state: BET}}]}\n")),
+    ("seizure-without-crisis", MINIMAL + "map: {shown_as: {BET: [RU-ROS]}, pieces: {RU-ROS: {control: {2000-02-01: GAM}}}}\n"),
     ("wrong-unit", re.sub(r"(?m)^    gdp: .*", "    gdp: 20", MINIMAL, count=1)),
     ("swapped-coordinates", changed("latitude: 55.0, longitude: 37.0", "latitude: 42, longitude: 47")
         + "map: {shown_as: {ALF: [RU-ROS]}}\n"),

@@ -25,7 +25,7 @@ def crises_that_cannot_begin(view: LintContext) -> None:
     for name, event in scenario.events.items():
         if name in reach.dead:
             continue
-        for path, crisis in _crises_of(event):
+        for path, crisis in crises_of(event):
             first = reach.earliest(name)
             days = (first, event.at or scenario.span.last)
             reason = _of_a_group(view, crisis, *days) if crisis.by in scenario.actors else _of_a_state(scenario, crisis, *days)
@@ -35,7 +35,7 @@ def crises_that_cannot_begin(view: LintContext) -> None:
                 view.tell("crisis-cannot-begin", ("events", name, *path), message, hint, confidence=LIKELY, at_key=True)
 
 
-def _crises_of(event: EventEntry) -> Iterator[tuple[KeyPath, CrisisEffect]]:
+def crises_of(event: EventEntry) -> Iterator[tuple[KeyPath, CrisisEffect]]:
     """Yield the crises that an event opens directly, each with its path inside the event."""
     if event.crisis is not None:
         yield ("crisis",), event.crisis
@@ -74,7 +74,7 @@ def _of_a_group(view: LintContext, crisis: CrisisEffect, first: date, last: date
     if group.until is not None and group.until <= first:
         return f"{crisis.by} no longer exists from {group.until}"
     for name, event in view.scenario.events.items():
-        for _, other in _crises_of(event) if event.at is not None and name not in dead else ():
+        for _, other in crises_of(event) if event.at is not None and name not in dead else ():
             if other.by == crisis.by and other.ends in LAST_FIGHTS and other.until is not None and other.until < first:
                 return f"{crisis.by} no longer exists once {name} has ended as scripted, on {other.until}"
     return None

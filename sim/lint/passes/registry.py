@@ -35,6 +35,8 @@ from sim.lint.passes.names import (
 )
 from sim.lint.passes.outcomes import presumed_outcomes
 from sim.lint.passes.place_names import unknown_dated_places
+from sim.lint.passes.rulings import rulings_without_effect
+from sim.lint.passes.seizures import seizures_without_crisis
 from sim.lint.passes.texts import answers_that_read_the_same, missing_translations, texts_without_words, unknown_placeholders
 from sim.lint.passes.units import figures_in_another_unit
 from sim.scenario.errors import Diagnostic
@@ -48,7 +50,9 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     effects_ruled_out,
     crises_that_cannot_begin,
     presumed_outcomes,
+    seizures_without_crisis,
     clauses_without_use,
+    rulings_without_effect,
     seats_by_date,
     neutral_states_asked,
     goals_that_never_hold,

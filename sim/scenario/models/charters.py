@@ -42,14 +42,26 @@ def _known(sort: str, words: tuple[str, ...]) -> Callable[[Any], Any]:
     return checked
 
 
+def _contestable(word: Any) -> Any:
+    """Reject a case that no ruling can make graver, and name those that one can."""
+    cases = tuple(law.GRAVER)
+    if word not in cases:
+        milder = [case for case, graver in law.GRAVER.items() if graver == word]
+        hint = f"name the case that the council may rule to be {word}: {' or '.join(milder)}" if milder else None
+        raise unknown_word("contestable case", word, cases, hint or did_you_mean(word, cases) or f"one of {', '.join(cases)}")
+    return word
+
+
 if TYPE_CHECKING:  # a type checker cannot evaluate these Literal values
     Case = str
+    ContestableCase = str
     Measure = str
     Ballot = str
     Need = str
     Function = str
 else:
     Case = Annotated[Literal[law.POWERS], BeforeValidator(_known("case", law.POWERS))]
+    ContestableCase = Annotated[Literal[tuple(law.GRAVER)], BeforeValidator(_contestable)]
     Measure = Literal[MEASURES[1:]]
     Ballot = Annotated[Literal[(*MATTERS, "default")], BeforeValidator(_known("matter", (*MATTERS, "default")))]
     Need = Literal[law.NEEDS]
@@ -188,7 +200,7 @@ class Charter(Strict):
         default_factory=dict, description="for each case, the highest rung or a list of allowed measures"
     )
     needs: Needs = Field(default_factory=list, description="prerequisites for help beyond statements")
-    contestable: list[Literal["border", "revolt", "terror"]] = Field(
+    contestable: list[ContestableCase] = Field(
         default_factory=list,
         description="cases on which the council rules if only they bar troops: `border` may be ruled an `attack`, and `revolt` "
         "or `terror` foreign `meddling`",
