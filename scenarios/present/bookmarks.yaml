@@ -48,7 +48,7 @@ bookmarks:
         aims:
           river:
             title: {en: "Allies may guard the river", ru: "Союзники могут охранять реку"}
-            text: {en: "You are a member, and the charter allows troops on a border that was never agreed.", ru: "Вы в союзе, и устав разрешает войска на несогласованной границе."}
+            text: {en: "You are a member, and the charter allows troops on an unagreed border without a ruling.", ru: "Вы в союзе, и устав разрешает войска на несогласованной границе без признания нападения."}
             condition: 'member(TJK, CSTO) and troops_allowed(CSTO, border)'
             day: 2028-02-29
             won: {en: "Shots across the river are now the alliance's business.", ru: "Выстрелы из-за реки теперь дело всего союза."}
@@ -85,7 +85,7 @@ bookmarks:
             missed: {en: "A chair is carried out", ru: "Кресло вынесли"}
           veto:
             title: {en: "No new duties", ru: "Никаких новых обязанностей"}
-            text: {en: "You are a member, no majority can decide on troops, and none may go to an unagreed border.", ru: "Вы в союзе, большинство не решает вопрос о войсках, и на несогласованную границу их не шлют."}
+            text: {en: "You are a member, no majority can decide on troops, and an unagreed border still needs a ruling.", ru: "Вы в союзе, большинство не решает вопрос о войсках, а на несогласованной границе совет сначала должен признать нападение."}
             condition: 'member(KAZ, CSTO) and not by_ballot(CSTO, use_of_force) and not troops_allowed(CSTO, border)'
             day: 2028-02-29
             won: {en: "The alliance asks no more soldiers of you than it did.", ru: "Солдат союз просит у вас не больше прежнего."}

@@ -143,7 +143,7 @@ bookmarks:
             lost: {en: "The year ended without a crate from the council.", ru: "Год кончился, а от совета не пришло ни ящика."}
           law:
             title: {en: "Troops may come against rebels", ru: "Против мятежников можно звать войска"}
-            text: {en: "You are a member, and the treaty allows troops in case of a revolt.", ru: "Вы в договоре, и он разрешает вводить войска при мятеже."}
+            text: {en: "You are a member, and the treaty allows troops in a revolt without a ruling.", ru: "Вы в договоре, и он разрешает войска при любом мятеже."}
             condition: 'member(KGZ, CSTO) and troops_allowed(CSTO, revolt)'
             day: 2001-03-31
             won: {en: "Next time nobody need ask which side of the border the raiders were born on.", ru: "В следующий раз не придётся выяснять, по какую сторону границы родились боевики."}
@@ -172,7 +172,7 @@ bookmarks:
             missed: {en: "The door was narrow", ru: "Дверь оказалась узкой"}
           valley:
             title: {en: "No allied army in the valley", ru: "Никакой союзной армии в долине"}
-            text: {en: "No collective force enters Kyrgyzstan, and the treaty allows no troops against revolts.", ru: "В Кыргызстан не входят коллективные силы, а договор не разрешает войск при мятеже."}
+            text: {en: "No collective force enters Kyrgyzstan, and troops against a revolt still need a ruling.", ru: "В Кыргызстан не входят коллективные силы, а войска при мятеже требуют признать вмешательство извне."}
             condition: 'troops_hosted(KGZ) < 1 and not troops_allowed(CSTO, revolt)'
             day: 2001-03-31
             always: true
@@ -283,7 +283,7 @@ bookmarks:
             lost: {en: "They can send the troops without asking you.", ru: "Войска могут послать, не спросив вас."}
           square:
             title: {en: "The treaty guards palaces too", ru: "Договор охраняет и дворцы"}
-            text: {en: "You are a member, and the charter allows troops in case of a revolt.", ru: "Вы в союзе, и устав разрешает вводить войска при мятеже."}
+            text: {en: "You are a member, and the charter allows troops in a revolt without a ruling.", ru: "Вы в союзе, и устав разрешает войска при любом мятеже."}
             condition: 'member(BLR, CSTO) and troops_allowed(CSTO, revolt)'
             day: 2010-07-31
             won: {en: "The alliance may now defend a president against his own square.", ru: "Теперь союз может защитить президента от его собственной площади."}
@@ -388,7 +388,7 @@ bookmarks:
             lost: {en: "The alliance can now act without your consent.", ru: "Теперь союз может действовать без вашего согласия."}
           valley:
             title: {en: "Home affairs stay at home", ru: "Внутренние дела остаются внутренними"}
-            text: {en: "The charter allows no troops in case of a revolt. Expect an amendment in December 2010.", ru: "Устав не разрешает войск при мятеже. В декабре 2010 года ждите поправки."}
+            text: {en: "Troops against a revolt still need a ruling. Expect an amendment in December 2010.", ru: "Войска при мятеже требуют признать вмешательство извне. В декабре 2010 года ждите поправки."}
             condition: 'not troops_allowed(CSTO, revolt)'
             day: 2012-05-31
             won: {en: "What happens in Andijan is nobody's business, and the charter agrees.", ru: "Что бывает в Андижане, никого не касается, и устав с этим согласен."}
@@ -463,7 +463,7 @@ bookmarks:
             lost: {en: "The allies studied the map until the snow came.", ru: "Союзники изучали карту до самого снега."}
           treaty:
             title: {en: "The oath covers Syunik", ru: "Клятва распространяется на Сюник"}
-            text: {en: "You are a member, and the charter allows troops on a border that was never agreed.", ru: "Вы в союзе, и устав разрешает войска на несогласованной границе."}
+            text: {en: "You are a member, and the charter allows troops on an unagreed border without a ruling.", ru: "Вы в союзе, и устав разрешает войска на несогласованной границе без признания нападения."}
             condition: 'member(ARM, CSTO) and troops_allowed(CSTO, border)'
             day: 2022-08-31
             won: {en: "An unmarked border is now a border too.", ru: "Неразмеченная граница теперь тоже граница."}
@@ -518,7 +518,7 @@ bookmarks:
             lost: {en: "Sundays are not what they were.", ru: "Воскресенья уже не те."}
           border:
             title: {en: "No war for other people's borders", ru: "Не воевать за чужие границы"}
-            text: {en: "You are a member, no majority can decide on troops, and none may go to an unagreed border.", ru: "Вы в союзе, большинство не решает вопрос о войсках, и на несогласованную границу их не шлют."}
+            text: {en: "You are a member, no majority can decide on troops, and an unagreed border still needs a ruling.", ru: "Вы в союзе, большинство не решает вопрос о войсках, а на несогласованной границе совет сначала должен признать нападение."}
             condition: 'member(BLR, CSTO) and not by_ballot(CSTO, use_of_force) and not troops_allowed(CSTO, border)'
             day: 2022-08-31
             won: {en: "No Belarusian can be voted to a mountain that nobody has surveyed.", ru: "Ни одного белоруса нельзя отправить голосованием на гору, которую никто не размечал."}

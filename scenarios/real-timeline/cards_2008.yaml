@@ -634,7 +634,7 @@ cards:
     place: Bishkek
     speaker: {office: foreign minister}
     title: {en: "The treaty and revolts", ru: "Договор и восстания"}
-    text: {en: "Crowds have risen against the government of Kyrgyzstan, and the treaty allows no troops for trouble inside a member state. You can propose that it should. Troops that could save your government could also be sent to your capital.", ru: "В Кыргызстане толпа поднялась против правительства, а договор не позволяет вводить войска при внутренних беспорядках. Можно предложить это разрешить. Войска, способные спасти вашу власть, могут прийти и в вашу столицу."}
+    text: {en: "Crowds have risen against the government of Kyrgyzstan. The treaty allows troops only if the council finds a foreign hand. You can propose to drop that condition. Troops that could save your government could also be sent to your capital.", ru: "В Кыргызстане толпа поднялась против правительства. Договор позволяет ввести войска, только если совет увидит чужую руку. Можно предложить снять это условие. Войска, способные спасти вашу власть, могут прийти и в вашу столицу."}
     stake: {en: "Whether allies may intervene in a revolt", ru: "Могут ли союзники вмешаться в восстание"}
     answers:
       amend:

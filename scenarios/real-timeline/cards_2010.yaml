@@ -286,7 +286,7 @@ cards:
     place: Yerevan
     speaker: {office: secretary general, called: {en: "Secretary General of the alliance", ru: "Генеральный секретарь союза"}, line: {en: "We were not idle in June. We were reading.", ru: "В июне мы не бездельничали. Мы читали."}}
     title: {en: "The gap in the treaty", ru: "Пробел в договоре"}
-    text: {en: "When Osh burned, the treaty allowed no troops for a crisis inside a member state. A draft for the December summit would change that. You can put it to the vote now, or go further and propose to end the veto. Uzbekistan opposes both.", ru: "Когда горел Ош, договор не позволял ввести войска при кризисе внутри страны. Проект к декабрьскому саммиту это меняет. Можно поставить его на голосование сейчас или пойти дальше и предложить отменить вето. Узбекистан против и того и другого."}
+    text: {en: "When Osh burned, the treaty allowed no troops without proof of a foreign hand. A draft for the December summit would change that. You can put it to the vote now, or go further and propose to end the veto. Uzbekistan opposes both.", ru: "Когда горел Ош, договор не позволял ввести войска, не доказав вмешательства извне. Проект к декабрьскому саммиту это меняет. Можно поставить его на голосование сейчас или пойти дальше и предложить отменить вето. Узбекистан против и того и другого."}
     stake: {en: "Who comes next time, and who can stop them", ru: "Кто придёт в следующий раз и кто сможет помешать"}
     answers:
       now:
@@ -1382,7 +1382,7 @@ cards:
     place: Osh
     speaker: {office: ambassador, of: KGZ, line: {en: "We ask for soldiers. It is a new sentence for us.", ru: "Мы просим солдат. Для нас это новая фраза."}}
     title: {en: "Bishkek asks for paratroopers", ru: "Бишкек просит десант"}
-    text: {en: "Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The treaty does not cover riots. You can take it to the council or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in Osh.", ru: "Кыргызстан не может остановить резню в Оше и просит российские войска. На беспорядки договор не распространяется. Можно пойти в совет или действовать в одиночку. Узбекистан не хочет российских солдат у своей границы, а ваши граждане не хотят их в Оше."}
+    text: {en: "Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The treaty covers riots only if the council finds a foreign hand. You can ask it, or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in Osh.", ru: "Кыргызстан не может остановить резню в Оше и просит российские войска. Беспорядки подпадают под договор, только если совет увидит чужую руку. Можно пойти в совет или действовать в одиночку. Узбекистан не хочет российских солдат у своей границы, а ваши граждане не хотят их в Оше."}
     stake: {en: "Whether the alliance is worth calling", ru: "Стоит ли вообще звать союз"}
     answers:
       ring:

@@ -473,8 +473,8 @@ cards:
     speaker: {office: commander, line: {en: "They have put up tents. On our side of the lake.", ru: "Они поставили палатки. На нашем берегу."}}
     title: {en: "Soldiers at the Black Lake", ru: "Солдаты у Чёрного озера"}
     text:
-      en: "Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. Your allies point out that the border was never marked, and the charter promises no troops for a border incident."
-      ru: "Азербайджанские войска зашли на три километра в Армению и поставили палатки. На этот раз земля ваша собственная. Союзники замечают, что граница не размечена, а при пограничном инциденте устав войск не обещает."
+      en: "Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. But the border was never marked, so troops can come only if the council first rules that this is an attack."
+      ru: "Азербайджанские войска зашли на три километра в Армению и поставили палатки. На этот раз земля ваша собственная. Но граница не размечена, и войска придут, только если совет сначала признает это нападением."
     stake: {en: "A test of the treaty", ru: "Проверка договора"}
     answers:
       soldiers:
@@ -525,8 +525,8 @@ cards:
     speaker: {office: foreign minister}
     title: {en: "What Armenia wants changed", ru: "Что Армения хочет изменить"}
     text:
-      en: "This autumn is your best chance to set the alliance's agenda. The charter promises only supplies when a border is attacked, and you could propose troops. Or you could stop hoping, and spend the year on Paris, Delhi and Washington."
-      ru: "Эта осень даёт вам лучший шанс задать повестку союза. При нападении на границе устав обещает только снабжение, и вы могли бы предложить войска. А можно перестать надеяться и посвятить год Парижу, Дели и Вашингтону."
+      en: "This autumn is your best chance to set the alliance's agenda. Troops for an unmarked border need a ruling of the council, and you could propose to drop it. Or you could stop hoping, and spend the year on Paris, Delhi and Washington."
+      ru: "Эта осень даёт вам лучший шанс задать повестку союза. Для войск на неразмеченной границе совет должен признать нападение, и это условие можно предложить снять. А можно перестать надеяться и посвятить год Парижу, Дели и Вашингтону."
     stake: {en: "Mend the alliance, or replace it", ru: "Чинить союз или искать замену"}
     answers:
       clause:

@@ -1199,8 +1199,8 @@ cards:
     speaker: {office: commander}
     title: {en: "Article 4, by name", ru: "Статья 4, дословно"}
     text:
-      en: "Azerbaijan is shelling Jermuk, Goris and Sotk: not disputed Karabakh, but Armenia itself. By Article 4 that is an attack on you. You have a regiment at Gyumri, and you need Baku and Ankara for your trade. Four other allies are watching."
-      ru: "Азербайджан обстреливает Джермук, Горис и Сотк: не спорный Карабах, а саму Армению. По статье 4 это нападение и на вас. У вас полк в Гюмри, а Баку и Анкара нужны вам для торговли. За вами следят ещё четыре союзника."
+      en: "Azerbaijan is shelling Jermuk, Goris and Sotk: not disputed Karabakh, but Armenia itself. If the council calls it an attack, Article 4 binds you. You have a regiment at Gyumri, and you need Baku and Ankara for your trade. Four other allies are watching."
+      ru: "Азербайджан обстреливает Джермук, Горис и Сотк: не спорный Карабах, а саму Армению. Если совет признает это нападением, вас обязывает статья 4. У вас полк в Гюмри, а Баку и Анкара нужны вам для торговли. За вами следят ещё четыре союзника."
     stake: {en: "Armenia's faith in the treaty", ru: "Вера Армении в договор"}
     answers:
       regiment:
@@ -1405,8 +1405,8 @@ cards:
     speaker: {office: ambassador}
     title: {en: "Armenia is slipping away", ru: "Армения ускользает"}
     text:
-      en: "Your ambassador reports that Armenia may freeze its membership. It wants the treaty to cover attacks on its border, and the weapons that it has paid for. You could also remind it who sells it gas."
-      ru: "Посол докладывает, что Армения может заморозить членство. Она хочет, чтобы договор покрывал нападения на её границу, и ждёт оплаченного оружия. А можно напомнить ей, кто продаёт ей газ."
+      en: "Your ambassador reports that Armenia may freeze its membership. It wants the treaty to cover its border without a ruling, and the weapons that it has paid for. You could also remind it who sells it gas."
+      ru: "Посол докладывает, что Армения может заморозить членство. Она хочет, чтобы договор покрывал её границу без оговорок, и ждёт оплаченного оружия. А можно напомнить ей, кто продаёт ей газ."
     stake: {en: "Six members, or five", ru: "Шесть участников или пять"}
     answers:
       border:

@@ -18,7 +18,7 @@ help-against-risings:
   title: {en: "The charter allows troops against a rising", ru: "Устав разрешает войска против мятежа"}
   text: {en: "You are a member, and the charter allows troops in case of a revolt.", ru: "Вы в союзе, и устав разрешает вводить войска при мятеже."}
   won: {en: "The treaty now looks inward as well. Every president has read that page.", ru: "Договор теперь смотрит и внутрь. Эту страницу прочёл каждый президент."}
-  lost: {en: "If your own square fills, no treaty will bring you soldiers.", ru: "Если заполнится ваша площадь, никакой договор не приведёт вам солдат."}
+  lost: {en: "If your own square fills, no treaty promises you soldiers.", ru: "Если заполнится ваша площадь, никакой договор не обещает вам солдат."}
 troops-by-majority:
   theme: alliance
   when: "leads(me, alliance) and member(me, alliance) and not by_ballot(alliance, use_of_force)"
