@@ -127,7 +127,9 @@ def trace_event(start: Start, name: str, seed: int) -> EventTrace:
     run = Run(start, seed)
     heard = None
     if entry.on is not None:
-        heard = HookMatches(place, council=start.names.organisation(entry.on.organisation), state=start.names.state(entry.on.state))
+        heard = HookMatches(
+            place, council=start.names.organisation(entry.on.organisation), state=start.names.state(entry.on.state)
+        )
     fired: list[int] = []
     earlier: list[int] = []
     looks, held, is_barred = 0, 0, False
