@@ -116,7 +116,7 @@ def test_why_not_says_that_a_ruling_is_no_vote_on_troops(tmp_path, capsys):
     )
     path = tmp_path / "world.yaml"
     path.write_text(
-        with_events(events, contestable("border")) + "parameters: {vote_habit: -2, ruling_scale: 0.9}\n", encoding="utf-8"
+        with_events(events, contestable("border")) + "parameters: {vote_habit: -1, ruling_scale: 0.9}\n", encoding="utf-8"
     )
     main(["why-not", str(path), "sulk", "--seed", "1"])
     assert "a ruling has its own hook: claim_rejected" in capsys.readouterr().out
