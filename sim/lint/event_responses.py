@@ -24,7 +24,7 @@ from sim.script.effects_organisations import why_not_taken_up
 from sim.script.interpreter import open_crisis_of
 from sim.vocab import kinds, law
 from sim.vocab.number_format import percent
-from sim.world.cases import case_of, measures_in_crisis
+from sim.world.crises.cases import case_of, measures_in_crisis
 from sim.world.queries import help_on_ladder
 
 SHOWN = 12
