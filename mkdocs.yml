@@ -25,6 +25,7 @@ nav:
       - tutorials/first-batch.md
       - tutorials/first-game.md
       - tutorials/first-scenario.md
+      - studies/majority-voting.md
   - How-to guides:
       - how-to/install.md
       - how-to/compare.md
@@ -64,6 +65,7 @@ nav:
       - explanation/model.md
       - explanation/living-history.md
       - explanation/charter.md
+      - explanation/rulings.md
       - explanation/bargaining.md
       - explanation/validation.md
       - explanation/game-balance.md

@@ -33,6 +33,7 @@ BLOCK = re.compile(r"^<!-- figures: ([\w-]+) -->\n(.*?)^<!-- end of figures -->$
 VERSION = re.compile(r"^Version (\d[\w.]*), ", re.MULTILINE)
 
 VALIDATION, PERFORMANCE, BALANCE = (f"docs/explanation/{name}.md" for name in ("validation", "performance", "game-balance"))
+RULINGS = "docs/explanation/rulings.md"
 STORIES = (
     "ballot-2010", "karabakh-2020-article-4", "karabakh-settled-1997", "nato-georgia-armenia", "no-maidan-2014",
     "no-renewal-1999", "preserved-ussr", "preserved-ussr-federation", "ecowas", "fourteen-votes", "nato",
@@ -73,6 +74,7 @@ GROUPS = {
     ),
     "fights": Group("fights:measure_fights", {"fights": VALIDATION}),
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
+    "rulings": Group("rulings:measure_rulings", dict.fromkeys(("september-2022", "forced-rulings"), RULINGS)),
     "bargaining": Group("history:measure_bargaining", {"deals": "docs/explanation/bargaining.md"}),
     "scenarios": Group("scenario_results:measure_results", scenario_pages("results", STORIES)),
     "present": Group("scenario_results:measure_present", scenario_pages("forecast", ["present"])),
