@@ -215,7 +215,7 @@ def told_rows(table: TableControls, ui: Ui, one: CardResult, box: Box, is_titled
     for line in lines_in(ui, words, box.w - 24):
         ui.text(box.x + 24, y, line, ui.fitting(line, 14, box.w - 24, "regular", 12), c.text, most=box.w - 24)
         y += 20
-    id = f"table.told.{one.card}.{one.day}"
+    id = f"table.told.{box.y:.0f}"  # a card can have several results on one day, such as two offers
     ui.hit(id, box, focusable=False)
     explain(ui, id, box, partial(told_tip, table.cabinet, one, result_words(table.view, one, one.title), words))
 
