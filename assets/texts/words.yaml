@@ -9,16 +9,16 @@
   ru: {word: Угроза, means: "Риск вторжения или восстания в течение года, с учётом идущих боёв. Значение 50 — это риск {middle_risk}."}
 - en: {word: Home, means: "Your hold on power. It falls as the risk of being overthrown or voted out within a year grows. At 50 that risk is {middle_risk}."}
   ru: {word: Дом, means: "Прочность вашей власти. Чем выше риск свержения или поражения на выборах в течение года, тем она ниже. При 50 этот риск {middle_risk}."}
-- en: {word: Trust, means: "The chance, in per cent, that your allies grant and send troops if you are attacked. It is 0 without an alliance."}
-  ru: {word: Доверие, means: "Вероятность в процентах, что союзники одобрят и пришлют войска, если на вас нападут. Без союза она равна 0."}
+- en: {word: Trust, means: "The chance, in per cent, that any of your alliances sends troops if you are attacked, after any ruling that this needs."}
+  ru: {word: Доверие, means: "Вероятность в процентах, что хоть один ваш союз пришлёт войска при нападении, если нужно — после признания."}
 - en: {word: Influence, means: "Pays for answers, lobbying and deals. It grows by about {influence_income} a month up to a limit, and carries over, fading slowly."}
   ru: {word: Влияние, means: "Тратится на ответы, уговоры и сделки. Растёт примерно на {influence_income} в месяц до предела; остаток сохраняется и медленно убывает."}
 - en: {word: Money, means: "Your treasury for foreign policy. Cards count it in months of income. Each month, {treasury_loss} of what is unspent returns to the budget."}
   ru: {word: Деньги, means: "Ваша казна на внешнюю политику. На карточках её считают в месячных доходах. Каждый месяц {treasury_loss} остатка уходит в общий бюджет."}
 - en: {word: Deal, means: "An exchange between two states: money, aid or a promise for a vote, troops, a base or membership. A refused offer costs influence."}
   ru: {word: Сделка, means: "Обмен между двумя странами: деньги, помощь или обещание за голос, войска, базу или членство. Отказ стоит вам влияния."}
-- en: {word: Promise, means: "A state's word to another. Nothing enforces it, but every member resents a breach. In a deal it usually binds for {promise_months} months."}
-  ru: {word: Обещание, means: "Слово, данное другой стране. Его можно нарушить, но это запомнят все участники. Обычный срок в сделке: {promise_months} мес."}
+- en: {word: Promise, means: "A state's word, usually for {promise_months} months. It weighs more if more was paid, and less in a grave crisis. Every member resents a breach."}
+  ru: {word: Обещание, means: "Слово страны, обычно на {promise_months} мес. Чем больше плата и легче кризис, тем оно крепче. Нарушение запомнят все участники."}
 - en: {word: Ledger, means: "Tables of all states and organisations as they are today. Click a column to sort by it."}
   ru: {word: Сводка, means: "Таблицы всех стран и организаций на сегодняшний день. Нажмите на столбец, чтобы отсортировать по нему."}
 - en: {word: Odds, means: "How often an outcome occurs in many simulations from the same day. Never a guarantee."}
@@ -29,8 +29,16 @@
   ru: {word: Председатель, means: "Кто ведёт совет. Председательство переходит от участника к участнику, как велит устав."}
 - en: {word: Secretary general, means: "Speaks for the alliance when no member does, and offers to mediate if the charter allows it."}
   ru: {word: Генеральный секретарь, means: "Говорит за союз, когда молчат участники, и предлагает посредничество, если это позволяет устав."}
-- en: {word: Call for help, means: "A member's appeal to the council. It costs nothing. The council may grant it, grant less, refuse, or rule it outside the treaty."}
-  ru: {word: Просьба о помощи, means: "Обращение участника к совету. Оно ничего не стоит. Совет может помочь, дать меньше, отказать или счесть случай не подпадающим под договор."}
+- en: {word: Call for help, means: "A member's appeal, made to each of its alliances in turn. It costs nothing. A council may grant it, grant less or refuse."}
+  ru: {word: Просьба о помощи, means: "Обращение участника к каждому из его союзов по очереди. Оно ничего не стоит. Совет может помочь, дать меньше или отказать."}
+- en: {word: Ruling, means: "A vote on what a crisis is, such as an armed attack and not a border incident. It binds all. If it is upheld, a vote on troops follows."}
+  ru: {word: Признание, means: "Голосование о сути кризиса: скажем, нападение это или инцидент. Обязательно для всех. Если оно принято, голосуют о войсках."}
+- en: {word: Merits, means: "How far the facts bear out a claim: the scale of the fighting, or the signs of foreign backing. It is one motive among many."}
+  ru: {word: Обоснованность, means: "Насколько факты подтверждают требование: размах боёв или следы поддержки извне. Это лишь один из многих мотивов."}
+- en: {word: Standoff, means: "A pause in which an attacker holds its gains while allies decide on troops or send them. An ordered assault ends it."}
+  ru: {word: Противостояние, means: "Пауза: нападающий удерживает занятое, пока союзники решают или шлют войска. Приказ об атаке её прерывает."}
+- en: {word: Reaction, means: "After the allies' answer an attacker withdraws, holds or presses on. It heeds troops that it did not expect, or their absence; not words."}
+  ru: {word: Реакция, means: "После ответа союзников нападающий отходит, стоит или наступает. На него действуют не слова, а неожиданные войска или их отсутствие."}
 - en: {word: Motion, means: "A proposal before the council, such as a statement, aid, troops, an admission or an amendment. A smaller request passes more easily."}
   ru: {word: Предложение, means: "То, о чём голосует совет: заявление, помощь, войска, приём участника или поправка. Чем скромнее просьба, тем легче она проходит."}
 - en: {word: Veto, means: "A vote against that blocks a motion by itself. Under consensus or unanimity every voting member has one."}

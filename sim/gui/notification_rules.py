@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from typing import Literal, NamedTuple
 
+from sim.report.events import COUNTED
+
 Policy = Literal["log", "note", "pause"]
 POLICIES: tuple[Policy, ...] = ("log", "note", "pause")
 
@@ -15,13 +17,14 @@ class Group(NamedTuple):
     kinds: tuple[str, ...]
 
 
+AFTER_APPEAL = ("standoff", "attacker withdrew", "attacker held")
 GROUPS: tuple[Group, ...] = (
     Group("message", "pause", ("message",)),
     Group("story", "note", ("event happened", "option chosen", "route closed", "route opened")),
     Group("crisis", "pause", ("crisis opened",)),
-    Group("escalation", "note", ("clash escalated", "ceasefire", "crisis ended")),
+    Group("escalation", "note", ("clash escalated", "ceasefire", "crisis ended", *AFTER_APPEAL)),
     Group("vote", "pause", ("proposal opened",)),
-    Group("ruling", "note", ("proposal passed", "proposal failed", "appeal inadmissible", "mandate granted", "mandate refused")),
+    Group("ruling", "note", (*COUNTED, "appeal inadmissible", "mandate granted", "mandate refused")),
     Group("force", "note", ("force mobilised", "force arrived", "force gone", "contribution refused")),
     Group(
         "membership", "note",

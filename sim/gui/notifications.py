@@ -9,7 +9,7 @@ from sim.gui.game_reader import GameQueries
 from sim.gui.headlines import headlines
 from sim.gui.i18n import translate
 from sim.gui.notification_rules import kinds_with_policy
-from sim.report.events import ChronicleEvent
+from sim.report.events import COUNTED, ChronicleEvent
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
 
@@ -19,8 +19,6 @@ if TYPE_CHECKING:
 BY_PERSON = kinds.DECIDERS[kinds.BY_PERSON]
 TAKEN_UP = EVENTS[kinds.E_PROPOSAL_OPENED].name
 INADMISSIBLE = EVENTS[kinds.E_INADMISSIBLE].name
-VOTED = EVENTS[kinds.E_PASSED].name, EVENTS[kinds.E_FAILED].name
-"""The events that report the result of a motion."""
 MINISTERS_WORDS = {
     "yes": "Your ministers voted aye.", "no": "Your ministers voted nay.", "abstain": "Your ministers abstained.",
 }  # fmt: skip
@@ -61,7 +59,7 @@ class NotificationState(GameQueries):
 
     def vote_message(self, event: ChronicleEvent) -> str:
         """Return a message on how ministers voted on a finished motion, or an empty string if the player voted."""
-        if event.kind not in VOTED or self.game.cabinet is None:
+        if event.kind not in COUNTED or self.game.cabinet is None:
             return ""
         votes = (vote for ruling in self.game.rulings if ruling.serial == event.subject for vote in ruling.votes)
         mine = next((vote for vote in votes if vote.state == self.seat), None)

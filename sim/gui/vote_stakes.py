@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from sim.batch.intervals import Estimate
 from sim.game.forecasting.service import Pair
-from sim.game.forecasting.vote_stakes import EVENTS, Consequence, consequences, deaths
+from sim.game.forecasting.vote_stakes import Consequence, consequences, deaths
 from sim.gui.i18n import translate
 
 END_TITLES = {
@@ -49,8 +49,10 @@ EVENT_TITLES = {
     "suspended": "A member is suspended",
     "joined": "A new member joins",
     "crisis opened": "A new crisis at home",
+    "attacker withdraws": "The attacker withdraws",
+    "attacker presses on": "The attacker presses on",
 }
-"""What members may do within the year, by kind of event."""
+"""What members may do within the year, by kind of event, and what an attacker may do after the answer."""
 EVENT_MEANINGS = {
     "contribution refused": "It voted aye, but stays at home.",
     "notice of withdrawal": "It will soon leave.",
@@ -58,11 +60,14 @@ EVENT_MEANINGS = {
     "suspended": "It loses its vote for now.",
     "joined": "The alliance gains a member.",
     "crisis opened": "The applicant may apply again.",
+    "attacker withdraws": "It gives back what it took.",
+    "attacker presses on": "It adds reserves and wants more.",
 }
 EVENT_LOOKS = {
     "contribution refused": ("ban", "bad"), "notice of withdrawal": ("arrow-right", "danger"),
     "froze participation": ("snowflake", "gold"), "suspended": ("ban", "bad"), "joined": ("handshake", "good"),
-    "crisis opened": ("triangle-alert", "danger"),
+    "crisis opened": ("triangle-alert", "danger"), "attacker withdraws": ("undo-2", "good"),
+    "attacker presses on": ("swords", "danger"),
 }  # fmt: skip
 
 
@@ -99,7 +104,7 @@ def stakes_of(pair: Pair, aim: str, place: str, target: str | None) -> Stakes:
 
 def labelled(one: Consequence, aim: str, place: str) -> Stake:
     """Return a consequence with its translated texts, icon and colour."""
-    if one.id in EVENTS:
+    if one.id in EVENT_TITLES:
         title, meaning, look = translate(EVENT_TITLES[one.id]), translate(EVENT_MEANINGS[one.id]), EVENT_LOOKS[one.id]
     else:
         key = f"{aim} {one.id}" if f"{aim} {one.id}" in END_TITLES else one.id

@@ -12,6 +12,7 @@ from sim.mesa.news import Offer, offer_from_rows
 from sim.mesa.records import Crisis, Motion, crisis_from_row, motion_from_row
 from sim.orders.dispatch import option_names
 from sim.orders.initiatives import OPTIONS
+from sim.report.standoffs import Relief, read_relief
 from sim.scenario.models.name_index import Names
 from sim.vocab import deals, kinds, questions
 from sim.world.buffer import StateBuffer
@@ -35,6 +36,7 @@ class Circumstances(NamedTuple):
     crisis: Crisis | None
     other: str | None
     event: str | None
+    relief: Relief | None = None
 
 
 def circumstances(space: StateBuffer, names: Names, question: Question) -> Circumstances:
@@ -56,7 +58,9 @@ def circumstances(space: StateBuffer, names: Names, question: Question) -> Circu
         crisis, event = crisis_from_row(row, names), int(row["event"])
         if kind in (kinds.APPEAL, kinds.ESCALATE):
             other = int(row["aggressor" if kind == kinds.APPEAL else "target"])
-    return Circumstances(motion, crisis, names.states[other] if other >= 0 else None, names.events[event] if event >= 0 else None)
+    relief = read_relief(world, serial) if kind == kinds.ESCALATE and question.organisation >= 0 else None
+    ids = names.states[other] if other >= 0 else None, names.events[event] if event >= 0 else None
+    return Circumstances(motion, crisis, *ids, relief)
 
 
 def _row(table: np.ndarray, serial: int) -> np.record | None:
@@ -77,6 +81,7 @@ class Decision:
         motion: The motion of a vote, else None.
         crisis: The crisis behind the decision, or None.
         event: The id of the scripted event behind it, or None.
+        relief: If `escalate` is the reaction to a council's answer, the allied troops that the attacker faces; else None.
         value: For `contribute`, the troops that are requested.
         subject: The serial of its motion, crisis, force or deal, as `AllianceModel.order` takes it.
     """
@@ -88,7 +93,7 @@ class Decision:
         self.state = names.states[question.state]
         self.date = datetime.date.fromordinal(day)
         self.organisation = names.organisations[question.organisation] if question.organisation >= 0 else None
-        self.motion, self.crisis, self.other, self.event = about
+        self.motion, self.crisis, self.other, self.event, self.relief = about
         self.subject, self.value = question.subject, question.value
 
     @cached_property
@@ -157,6 +162,9 @@ class Decision:
         what = self.event if self.kind == "choose" else None
         if self.motion is not None:
             what = self.motion.matter if self.motion.instrument == "none" else self.motion.instrument
+            what = f"a claim of {self.motion.claim}" if self.motion.claim else what
+        if self.relief is not None:
+            what = f"the answer of {self.organisation}"
         return self.kind + (f" on {what}" if what else "") + (f" ({self.other})" if self.other else "")
 
     def __repr__(self) -> str:

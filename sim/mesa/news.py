@@ -10,6 +10,7 @@ import numpy as np
 
 from sim.engine.run import Ruling
 from sim.mesa.records import Crisis, crisis_from_row
+from sim.report.claims import case_name
 from sim.report.rulings import article_of, headline
 from sim.scenario.models.name_index import Names
 from sim.vocab import deals, kinds, questions
@@ -81,6 +82,11 @@ class CouncilRuling(Ruling):
     def instrument(self) -> str:
         """The measure that was put to the vote."""
         return kinds.INSTRUMENTS[self.ruling["instrument"]]
+
+    @property
+    def claim(self) -> str | None:
+        """For a ruling on what a crisis is, the case claimed (`attack` or `meddling`); its `instrument` is then "none"."""
+        return case_name(self.ruling["claim"])
 
     @property
     def verdict(self) -> str:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.report.claims import case_name
 from sim.report.sentences import NOTHING_KNOWN, Asked, sentence
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
@@ -27,7 +28,10 @@ class Event(NamedTuple):
 
 
 class Motion(NamedTuple):
-    """An open motion before a council."""
+    """An open motion before a council.
+
+    A ruling has a `claim`, `attack` or `meddling`. Its `instrument` is then the troops that it would make lawful.
+    """
 
     serial: int
     organisation: str
@@ -39,12 +43,14 @@ class Motion(NamedTuple):
     crisis: int
     burden: float
     deadline: datetime.date
+    claim: str | None = None
 
     def _repr_html_(self) -> str:
         """Return a notebook table with the measure, its target and the voting deadline."""
         told = {
             "before": self.organisation,
             "matter": self.matter,
+            "ruling that this is": self.claim,
             "measure": self.instrument,
             "first asked for": self.sought if self.sought != self.instrument else None,
             "for": self.target,
@@ -102,6 +108,7 @@ def motion_from_row(row: np.record, names: Names) -> Motion:
         int(row.crisis),
         float(row.burden),
         datetime.date.fromordinal(int(row.deadline)),
+        case_name(row.claim),
     )
 
 
@@ -117,5 +124,5 @@ def crisis_from_row(row: np.record, names: Names) -> Crisis:
         float(row.external),
         float(row.clarity),
         datetime.date.fromordinal(int(row.opened)),
-        kinds.INSTRUMENTS[row.granted],
+        kinds.INSTRUMENTS[max(row.granted, row.granted_elsewhere)],
     )

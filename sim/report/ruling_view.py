@@ -6,7 +6,7 @@ from typing import NamedTuple
 from sim.engine.run import Ruling
 from sim.report.claims import case_name
 from sim.report.motions import describe_motion
-from sim.report.rulings import VoteReason, article_of, headline, reasons
+from sim.report.rulings import VoteReason, article_of, headline, reasons, verdict_words
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 
@@ -45,6 +45,11 @@ class RulingView(NamedTuple):
     def date(self) -> date:
         """The day of the ruling."""
         return date.fromordinal(self.day)
+
+    @property
+    def result(self) -> str:
+        """The verdict in English words."""
+        return verdict_words(self.verdict, self.claim is not None)
 
     @property
     def passed(self) -> bool:

@@ -96,12 +96,11 @@ def article_of(ruling: Ruling, names: Names) -> str:
     return names.article(int(row.organisation), int(row.article), int(row.day))
 
 
-def verdict_words(row: np.record) -> str:
-    """Name the verdict in a row of `rulings`. A claim is upheld or rejected."""
-    verdict = display_name(kinds.VERDICTS[int(row.verdict)])
-    if not row.claim or row.verdict == kinds.WITHDRAWN:
-        return verdict
-    return {kinds.ADOPTED: "upheld", kinds.NO_VERDICT: "lapsed"}.get(int(row.verdict), f"rejected: {verdict}")
+def verdict_words(verdict: str, is_ruling: bool) -> str:
+    """Name one of `kinds.VERDICTS`. The claim of a ruling is upheld or rejected."""
+    if not is_ruling or verdict == "withdrawn":
+        return display_name(verdict)
+    return {"adopted": "upheld", "none": "lapsed"}.get(verdict, f"rejected: {display_name(verdict)}")
 
 
 def describe_claim(ruling: Ruling, claim: Claim) -> list[str]:
@@ -131,7 +130,8 @@ def headline(ruling: Ruling, names: Names, article_label: str, motion: str = "")
     if r.reason > 0:
         end = f"inadmissible: {kinds.REASONS[int(r.reason)]}"
     else:
-        end = f"{verdict_words(r)} ({r.yes} yes, {r.no} no, {r.abstain} abstain, {r.absent} absent)"
+        verdict = verdict_words(kinds.VERDICTS[int(r.verdict)], bool(r.claim))
+        end = f"{verdict} ({r.yes} yes, {r.no} no, {r.abstain} abstain, {r.absent} absent)"
     where = names.organisations[int(r.organisation)]
     return f"{date_text(r.day)}  {where}  {event}{motion or describe_motion(r, names.on(r.day))} - {end} [{article_label}]"
 

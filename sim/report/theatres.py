@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from sim.compiler import call
+from sim.report.standoffs import Standoff, read_standoff
 from sim.scenario.models.battlefields import sites_anywhere, sites_of
 from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.name_index import Names
@@ -86,6 +87,7 @@ class TheatreView(NamedTuple):
     places: tuple[PlaceSeen, ...]
     sides: tuple[SideSeen, SideSeen]
     formations: tuple[FormationSeen, ...]
+    standoff: Standoff | None = None
 
 
 def place_names(scenario: Scenario) -> PlaceNames:
@@ -131,6 +133,7 @@ def seen_theatre(
         places=tuple(seen_places(world, slot, called)),
         sides=(seen_side(world, slot, 0, names, language), seen_side(world, slot, 1, names, language)),
         formations=tuple(seen_formations(world, slot, names, called, language)),
+        standoff=read_standoff(world, slot),
     )
 
 
@@ -206,6 +209,7 @@ def as_text(seen: TheatreView, chances: Mapping[str, float] | None = None) -> st
             f"morale {theirs.will:.0%}"
         ),
     ]
+    lines += [f"  standoff: {seen.standoff.text}"] if seen.standoff is not None else []
     for place in seen.places:
         threat = ", an assault is expected" if place.is_threatened else ""
         lines.append(f"  {place.name:28s}{place.status:10s}{place.holders:8,.0f} against {place.challengers:8,.0f}{threat}")

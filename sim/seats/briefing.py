@@ -14,12 +14,15 @@ Three meters run from 0 to 100. Threat is the risk of invasion or a rising: keep
 high. Trust is the chance that allies defend you: keep it high. Influence and money pay for moves, and are replenished over time.
 Each month brings up to three cards, which you answer one by one. Appeals, offers, votes and fights come when they are due.
 Before you vote you may lobby, offer a deal for another member's vote, or ask a price for your own. A refused offer costs \
-influence. An accepted one binds both sides, and breaking a promise costs the trust of every member."""
+influence. An accepted one is a promise: it weighs on the vote, less so in a grave crisis, and breaking it costs the trust of \
+every member.
+Where the charter bars troops only because a crisis counts as a border incident or a domestic affair, the council may first rule \
+on what it is. An attacker that is ahead waits for the answer, and then withdraws, holds or presses on."""
 ON_NUMBERS = """\
 A move lists its immediate effects. Those on the meters come last. Most others, such as ties or favours, are points out of \
 100 that shape later votes and crises.
-After an offer, "accepts 80%" is the chance that it is accepted, and "passing +10" is the change in the motion's chance, in \
-percentage points, if it is."""
+After an offer, "accepts 80%" is the chance that it is accepted. If it is, "keeps it 70%" is the chance that the state votes as \
+promised, and "passing +10" is the change in the motion's chance, in percentage points."""
 FALLS = {
     "overthrow": "was overthrown", "coup": "was removed by a coup", "election": "lost an election",
     "defeat": "fell after a defeat",

@@ -4,9 +4,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from sim.game.session import Game
-from sim.game.turns.descriptions import state_name
+from sim.game.turns.descriptions import claim_facts, describe_claim, state_name
 from sim.game.turns.questions import Description
-from sim.report.names import display_name
 from sim.report.ruling_view import RulingView
 from sim.vocab import kinds
 
@@ -17,6 +16,7 @@ MOTIVE_NAMES = {
     "legality": "the legal case", "credibility": "the alliance's credibility", "reciprocity": "favours and grudges",
     "prospects": "chance to win", "entrapment": "fear of being drawn in", "anticipation": "what others will do",
     "overstretch": "forces busy elsewhere", "aims": "its goals", "interest": "its own interest", "promises": "its promise",
+    "merits": "the merits of the claim",
 }  # fmt: skip
 """Plain names for the motives whose terms are not clear on their own."""
 LEGEND = "Motives are in log-odds: positive ones favour a yes."
@@ -50,8 +50,10 @@ def pending(game: Game, seat: str, serial: int, numbers: bool) -> Description:
     lines = [
         f"Motion {serial} in the {seen.organisation}, to be voted on {seen.deadline}: {seen.words}.",
         f"Rule: {seen.rule.text} [{seen.rule.article}].",
+        *describe_claim(seen),
     ]
     facts: dict[str, Any] = {"serial": serial, "is_decided": False, "article": seen.rule.article, "votes": []}
+    facts |= {key: value for key, value in claim_facts(seen).items() if numbers or key != "troops_chance"}
     if seen.refusal is not None:
         lines.append(f"As things stand, there will be no vote: {seen.refusal.text}.")
     elif numbers:
@@ -85,7 +87,7 @@ def decided(game: Game, ruling: RulingView, numbers: bool) -> Description:
     count = (
         f"{ruling.yes} yes, {ruling.no} no, {ruling.abstain} abstaining, {ruling.absent} absent" if ruling.votes else "no vote"
     )
-    verdict = f"inadmissible ({ruling.refused})" if ruling.refused else f"{display_name(ruling.verdict)} ({count})"
+    verdict = f"inadmissible ({ruling.refused})" if ruling.refused else f"{ruling.result} ({count})"
     lines = [f"Motion {ruling.serial} in the {ruling.organisation}, decided on {ruling.date}: {ruling.motion}."]
     lines.append(f"Result: {verdict} [{ruling.article}]." + (f" {LEGEND}" if numbers and ruling.votes else ""))
     votes = []
@@ -98,4 +100,4 @@ def decided(game: Game, ruling: RulingView, numbers: bool) -> Description:
         lines.append(f"- {state_name(game, vote.state)} ({vote.state}): {vote.choice}. {text}")
         votes.append({"state": vote.state, "choice": vote.choice, **motives})
     facts = {"serial": ruling.serial, "is_decided": True, "verdict": ruling.verdict, "article": ruling.article, "votes": votes}
-    return Description("\n".join(lines), facts)
+    return Description("\n".join(lines), facts | {"claim": ruling.claim})

@@ -13,7 +13,7 @@ from sim.game.diplomacy.deal_view import Deal
 from sim.game.session import Game
 from sim.game.turns.descriptions import changes_text, goal_facts, state_name
 from sim.orders.prices import open_motion_index
-from sim.report.events import ChronicleEvent
+from sim.report.events import COUNTED, ChronicleEvent
 from sim.report.motions import describe_motion
 from sim.report.phrases import with_article
 from sim.vocab import kinds
@@ -21,7 +21,7 @@ from sim.vocab.cards import ASKED, LEFT
 
 Item = dict[str, Any]
 """A piece of news: its `day`, its `kind` (event, result, deal or goal), its `text`, and for a council's event the `motion`."""
-ON_MOTIONS = ("proposal opened", "proposal passed", "proposal failed")
+ON_MOTIONS = ("proposal opened", *COUNTED)
 ON_OFFERS = ("deal offered", "deal made", "deal refused")
 MINISTERS_DID = {"yes": "voted yes", "no": "voted no", "abstain": "abstained", "absent": "stayed away"}
 ANSWERED = {"agreed": "Agreed", "closed": "Agreed", "refused": "Refused"}

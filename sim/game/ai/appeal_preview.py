@@ -13,16 +13,23 @@ from sim.game.diplomacy.motion_view import MotionFork, MotionReading
 from sim.game.forecasting.rollouts import Rollouts
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
+from sim.utils.messages import Message
 from sim.vocab import kinds
+from sim.vocab.number_format import percent
 
 LOST, TURNS = 0.1, 0.05
 """The chance below which a motion counts as lost, and the minimum gain for a lever to be suggested."""
+FIRST_RULING = {
+    "attack": Message("The council must first rule that this is an armed attack ({}), and then vote the troops ({})."),
+    "meddling": Message("The council must first rule that this is directed from abroad ({}), and then vote the troops ({})."),
+}
 
 
 class Prospect(NamedTuple):
     """The instrument that the council would vote on, its chance of passing (0 to 1), and any legal ground for refusal.
 
-    If the charter rules out the requested instrument, `instrument` is a weaker one.
+    If the charter rules out the requested instrument, `instrument` is a weaker one. If a ruling must come first, `chance` is
+    that of both votes.
     """
 
     instrument: str
@@ -34,6 +41,8 @@ class Prospect(NamedTuple):
     """The member that would block the motion, if it counts as lost."""
     lever: Lever | None = None
     """The lever that would improve the chance most, if any."""
+    ruling: Message | None = None
+    """If a ruling must come first, a sentence on it and on the chance of each vote."""
 
 
 def prospect(morning: Rehearsal, levels: Mapping[str, str], decision: OpenDecision, option: str) -> Prospect | None:
@@ -81,15 +90,22 @@ def tabled(
         return None
     aims = aims_on(stage, levels, serial)
     motion = motion_view.read(stage.space, stage.setting, names, serial, aims)
-    likely = None
+    likely, then = None, 1.0 if motion.troops_chance is None else motion.troops_chance
     if with_interval:  # this takes as long as everything else together
-        likely = interval(motion.chance, motives(MotionFork(stage.space, stage.setting, serial, aims)))
+        fork = MotionFork(stage.space, stage.setting, serial, aims)
+        likely = interval(motion.chance, motives(fork))
+        if motion.claim is not None and motion.refusal is None:
+            low, high = interval(then, motives(fork.after_upheld()))
+            likely = likely[0] * low, likely[1] * high
     against, lever = "", None
     if motion.chance < LOST and motion.refusal is None:
         against = blocker(motion, order.state)
         tried = levers(stage.space, stage.setting, names, serial, order.state, aims)
-        lever = next((one for one in tried if one.order.kind != "press" and (one.gain or 0.0) >= TURNS), None)
-    return Prospect(motion.instrument, motion.chance, motion.refusal.text if motion.refusal else "", likely, against, lever)
+        gains = (one._replace(gain=(one.gain or 0.0) * then) for one in tried if one.order.kind != "press")
+        lever = next((one for one in gains if (one.gain or 0.0) >= TURNS), None)
+    ruling = None if motion.claim is None else FIRST_RULING[motion.claim.case].fill(percent(motion.chance), percent(then))
+    refusal = motion.refusal.text if motion.refusal else ""
+    return Prospect(motion.instrument, motion.chance * then, refusal, likely, against, lever, ruling)
 
 
 def blocker(motion: MotionReading, asking: str) -> str:

@@ -50,7 +50,8 @@ LEAVE = Plan()
 def plans_on(game: Played, decision: OpenDecision) -> list[Plan]:
     """Return the plans for a decision: each useful answer and, for a motion that concerns the state, a yes with levers.
 
-    In a game from a bookmark votes have no plans. They follow interests and promises, so that offers can move them.
+    In a game from a bookmark votes have no plans. They follow interests and promises, so that offers can move them. Like
+    the other computer states, the AI does not bargain over a ruling.
     """
     if decision.kind == "vote" and game.setup.bookmark:
         return []
@@ -64,11 +65,11 @@ def plans_on(game: Played, decision: OpenDecision) -> list[Plan]:
 
 
 def concerns(game: Played, decision: OpenDecision) -> bool:
-    """Return whether the state proposed the motion, is its target or leads the organisation, and so considers levers."""
+    """Return whether the state considers levers: the motion is no ruling, and it is the proposer, target or leading power."""
     place, state = open_motion_index(game.space, decision.subject), game.names.state(str(decision.state))
     row = game.space.world.proposals[place]
     leading = int(game.space.world.organisations["leading"][int(row.organisation)])
-    return place >= 0 and state in (int(row.proposer), int(row.target), leading)
+    return place >= 0 and not row.claim and state in (int(row.proposer), int(row.target), leading)
 
 
 def options_of(decision: OpenDecision) -> tuple[str, ...]:

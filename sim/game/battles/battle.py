@@ -19,6 +19,7 @@ from sim.orders.card_actions import POINT
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.troop_orders import commands_of, free_orders, packed, side_of, theatre_of
+from sim.report.standoffs import read_standoff
 from sim.theatre.commands import obey
 from sim.theatre.order_preview import KEPT, LEFT, PLACE
 from sim.vocab import kinds
@@ -377,8 +378,8 @@ def fates_under(seen: np.ndarray, places: list[int]) -> tuple[str, ...]:
 
 
 def steady(game: "Game", serial: int, state: str) -> None:
-    """Make a state's commanders drop their plan for the next turn if a simpler one is better."""
-    if has_dropped(game.space, serial):
+    """Make a state's commanders drop their plan for the next turn if a simpler one is better. A standoff has no plans."""
+    if has_dropped(game.space, serial) or read_standoff(game.space.world, theatre_of(game.space, serial)) is not None:
         return
     battle = Battle(game, serial, state)
     if battle.is_party:

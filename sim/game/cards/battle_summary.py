@@ -269,7 +269,8 @@ def allies(game: CardGameView, crisis: int, target: int, since: int, teller: str
             refused.add(event.who)
     coming = on_the_way(game, crisis)
     votes, givers = last_votes(game.rulings, crisis), aided(game.rulings, crisis)
-    was_on_words = not any(is_on_help(one.instrument) for one in game.rulings if one.crisis == crisis and one.refused is None)
+    voted = [one for one in game.rulings if one.crisis == crisis and one.refused is None]
+    was_on_words = not any(one.claim or is_on_help(one.instrument) for one in voted)
     has_called = any(event.kind == "appeal made" and event.who == host and event.day >= since for event in game.events)
     found = []
     for state in game.snapshot.members():
@@ -309,9 +310,9 @@ def aided(rulings: list[RulingView], crisis: int) -> set[str]:
 
 
 def last_votes(rulings: list[RulingView], crisis: int) -> dict[str, str]:
-    """Return each member's last vote on troops for a crisis, or on other help if troops were never voted on."""
+    """Return each member's last vote on troops or a ruling in a crisis, or on other help if there was no such vote."""
     found: dict[str, str] = {}
-    for ruling in sorted(rulings, key=lambda one: kinds.INSTRUMENTS.index(one.instrument) in kinds.TROOPS):
+    for ruling in sorted(rulings, key=lambda one: one.matter == "use_of_force"):
         if ruling.crisis == crisis and ruling.refused is None:
             found |= {vote.state: vote.choice for vote in ruling.votes}
     return found

@@ -13,7 +13,7 @@ from sim.world.layout import World
 DATA = Path(__file__).with_name("data")
 DECKS = ("decisions.yaml", "alliance.yaml", "neighbours.yaml", "home.yaml")
 """The files of generic cards."""
-APPEAL, BASE_REQUEST = "asked-appeal", "asked-consent-base"
+APPEAL, BASE_REQUEST, REACTION = "asked-appeal", "asked-consent-base", "asked-escalate-reaction"
 """The generic cards for an appeal and for another state's request for a base."""
 TROUBLES = DATA / "troubles.yaml"
 SEATS = DATA / "membership.yaml"

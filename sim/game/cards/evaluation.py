@@ -11,7 +11,7 @@ from typing import Any
 from sim.game.cards import dealing, previews
 from sim.game.cards.card_orders import CardOrder, decision_for, fitting_requests, option_of, order_of
 from sim.game.cards.card_script import CardScript
-from sim.game.cards.catalog import APPEAL, BASE_REQUEST
+from sim.game.cards.catalog import APPEAL, BASE_REQUEST, REACTION
 from sim.game.cards.country_history import History, Past
 from sim.game.cards.generic_cards import CHOICE, FoundCard, choice_cards, generic_cards
 from sim.game.cards.hand import DealtCard
@@ -24,6 +24,7 @@ from sim.game.core.protocols import GameView
 from sim.orders.card_actions import POINT, Act
 from sim.orders.dispatch import OpenDecision, open_decisions
 from sim.report.effects import Say
+from sim.report.standoffs import is_reaction
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry
 from sim.utils.messages import Message
@@ -204,6 +205,8 @@ class Advisers:
             decision = decision_for(self, entry.order)
             if decision is not None and entry.order.option not in fitting_requests(self, decision):
                 return False
+        if name == REACTION and entry.order is not None and decision_for(self, entry.order) and self.asked(entry) is None:
+            return False  # an attacker that has taken everything cannot press on
         if not self.script.holds(name, whom, ("answers", answer)):
             return False
         is_delayed = entry.days > 0 and entry.works.when is not None  # its facts may come about in the meantime
@@ -344,6 +347,8 @@ class Advisers:
 
     def card_about(self, decision: OpenDecision) -> str:
         """Return the card that presents an engine decision: a scenario card that fits today, else the generic one, else ""."""
+        if is_reaction(decision.kind, decision.organisation):  # a scenario's other cards are written for the routine review
+            return REACTION
         for name in sorted(name for name in self.own if asked_kind(name) == decision.kind):
             if any(self.asked(entry) == decision for entry in self.cards[name].answers.values()) and dealing.fits(self, name):
                 return name

@@ -8,7 +8,7 @@ import numpy as np
 from sim.compiler import call
 from sim.dynamics.diplomacy import apply_due_initiatives
 from sim.game.cards.card_orders import order_of, urgency
-from sim.game.cards.catalog import WORD
+from sim.game.cards.catalog import REACTION, WORD
 from sim.game.cards.declining import declines_appeal
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.membership_feedback import seat_words
@@ -22,7 +22,9 @@ from sim.orders.meter_readings import read_meters
 from sim.orders.order_log import Desk, Orders
 from sim.report.choices import option_index, scripted_choice
 from sim.report.effects import effects_in_words
+from sim.report.names import sentence_case
 from sim.report.phrases import with_article
+from sim.report.standoffs import REACTION_MEANINGS, read_relief
 from sim.scenario.bytecode.compile_cards import spot_of
 from sim.scenario.models.cards import CardEntry, SpeakerEntry
 from sim.utils.messages import Message
@@ -125,6 +127,8 @@ def what_it_does(cabinet: AdvisersView, name: str, answer: str, whom: str) -> It
         yield cabinet.say(found.label)
     elif entry is not None and entry.asks_council:
         yield cabinet.say(Message("the council votes on your appeal"))
+    elif name == REACTION and entry is not None and entry.option in REACTION_MEANINGS:
+        yield cabinet.say(REACTION_MEANINGS[entry.option])
     if declines_appeal(card, answer):
         yield cabinet.say(Message("you do not appeal to the council"))
     yield from effects_of(cabinet, Act(cabinet.state, name, answer, "taken", whom))
@@ -154,6 +158,9 @@ def placeholders(cabinet: AdvisersView, name: str, card: CardEntry, whom: str) -
     if "{deal}" in text:
         numbered = np.flatnonzero(game.space.world.deals["number"] == asked.subject) if asked is not None else ()
         words["deal"] = "".join(f"{deal_at(game.space, names, int(place)).text.rstrip('.')}." for place in numbered)
+    if "{relief}" in text:
+        relief = read_relief(game.space.world, asked.subject) if asked is not None else None
+        words["relief"] = f"{sentence_case(cabinet.say(relief.text))}." if relief is not None else ""
     if "{who_comes}" in text or "{members}" in text:
         words |= seat_words(cabinet, whose)
     return words

@@ -163,5 +163,10 @@ def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
     reluctance = sum(1.0 - ally.yes for ally in ledger.allies)
     for ally in ledger.allies if rest > TINY and reluctance > 0.0 else ():
         terms["ally", ally.state] += rest * (1.0 - ally.yes) / reluctance
-    terms["border" if ledger.attacker else "domestic", ""] = doubt(ledger.chance) - doubt(ledger.plain)
+    if rest < -TINY and (vetoes := sum(terms["ally", ally.state] for ally in ledger.allies)) > TINY:
+        for ally in ledger.allies:  # a veto on the strongest force leaves the lesser ones
+            terms["ally", ally.state] *= 1.0 + rest / vetoes
+    case = "ruling" if ledger.needs_ruling else "border" if ledger.attacker else "domestic"
+    terms[case, ""] = doubt(ledger.own) - doubt(ledger.plain)
+    terms["other_alliances", ""] = doubt(ledger.chance) - doubt(ledger.own)
     return Explanation("trust", reading, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker)

@@ -9,8 +9,9 @@ from sim.judgement.terms import can_block
 from sim.living.deterrence import chance_of_lead, chance_of_troops, imagine_usual_attack
 from sim.living.meters import assumed_attacker, help_chance
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
+from sim.vocab import kinds, law
 from sim.world.buffer import StateBuffer
+from sim.world.disputes import dispute_between
 from sim.world.layout import Setting
 from sim.world.pools import IMAGINED
 from sim.world.queries import appeal_organisation
@@ -48,6 +49,10 @@ class TrustLedger(NamedTuple):
     sends: float = 1.0
     """The chance that the leading power sends troops once they are granted."""
     allies: tuple[AllyAccount, ...] = ()
+    own: float = 0.0
+    """The part of `chance` that `organisation` alone provides. The rest comes from the state's other alliances."""
+    needs_ruling: bool = False
+    """Whether its council would first have to rule that the attack is one from abroad."""
 
 
 def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str) -> TrustLedger:
@@ -60,13 +65,18 @@ def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str)
     if motion >= len(world.proposals):
         return TrustLedger(names.organisations[organisation])
     chance = float(call(help_chance, world, setting, attacker, place))
-    world.proposals["crisis"][motion] = 0
-    crisis = int(call(imagine_usual_attack, world, setting, attacker, place, -1, 1))
+    dispute = int(call(dispute_between, world, attacker, place)) if attacker >= 0 else -1
+    crisis = int(call(imagine_usual_attack, world, setting, attacker, place, dispute, 1))
     if crisis < 0:
         return TrustLedger(names.organisations[organisation])
+    own = float(call(chance_of_troops, world, setting, crisis, organisation))
+    needs_ruling = bool(world.crises["ruling"][crisis] == law.UPHELD)  # as `chance_of_troops` leaves it
+    world.now["crises_used"], world.proposals["crisis"][motion] = crisis, 0
+    call(imagine_usual_attack, world, setting, attacker, place, -1, 1)
     world.crises["external"][crisis] = 1.0
     plain = float(call(chance_of_troops, world, setting, crisis, organisation))
     found = TrustLedger(names.organisations[organisation], names.states[attacker] if attacker >= 0 else "", chance, plain)
+    found = found._replace(own=own, needs_ruling=needs_ruling)
     if world.proposals["crisis"][motion] != IMAGINED:  # no motion was lawful
         return found
     world.proposals["serial"][motion] = IMAGINED  # the imagined motion is still in its row: reopen it to read the votes

@@ -17,6 +17,7 @@ from sim.orders.prices import free_influence
 from sim.report.choices import option_index, scripted_choice
 from sim.report.motions import describe_motion
 from sim.report.names import display_name, format_short_date
+from sim.report.standoffs import REACTIONS, is_reaction
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message
 from sim.vocab import kinds
@@ -122,6 +123,8 @@ ASKED = {
 
 def words_of(view: AgendaContext, decision: OpenDecision) -> tuple[str, dict[str, str]]:
     """Return the label of a decision and of each of its options."""
+    if is_reaction(decision.kind, decision.organisation):
+        return Message("react to the allies' answer"), {option: REACTIONS[option] for option in decision.options}
     if decision.kind != "choose":
         return ASKED.get(decision.kind, display_name(decision.kind)), {
             option: display_name(option) for option in decision.options

@@ -229,7 +229,7 @@ def available_orders(space: StateBuffer, setting: Setting, names: Names, state: 
 def on_motion(catalogue: OrderCatalogue, motion: np.record) -> Iterator[Action]:
     """Yield the actions on an open motion: reducing one's own, postponing it, and lobbying each voter."""
     serial, world, p = int(motion.serial), catalogue.space.world, catalogue.parameters
-    if catalogue.index == int(motion.proposer):
+    if catalogue.index == int(motion.proposer) and not motion.claim:
         yield catalogue.cut_motion(serial, max(float(p.lowest_burden), float(p.amend_burden)))
     if catalogue.index in (int(motion.proposer), int(world.organisations["chair"][int(motion.organisation)])):
         yield catalogue.postpone(serial)

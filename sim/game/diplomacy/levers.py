@@ -16,6 +16,7 @@ from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.order_log import OrderRefused
 from sim.orders.prices import REWARD_STEP
+from sim.report.claims import MERITS, motive_name
 from sim.report.names import display_name
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message
@@ -101,7 +102,8 @@ def offers(reading: MotionFork, setting: Setting, names: Names, state: str) -> l
     found: list[tuple[Order, str, LeverCost]] = [
         (delay.order, label, LeverCost(delay.price.text, delay.price.influence, "influence"))
     ]
-    for burden in dict.fromkeys((float(catalogue.parameters.amend_burden), float(catalogue.parameters.lowest_burden))):
+    burdens = float(catalogue.parameters.amend_burden), float(catalogue.parameters.lowest_burden)
+    for burden in () if reading.proposal.claim else dict.fromkeys(burdens):
         cut = catalogue.cut_motion(serial, burden)
         found.append((cut.order, Message("ask for {}", percent(burden)), LeverCost(cut.price.text)))
     for voter in reading.votes():
@@ -158,11 +160,11 @@ def motives(reading: MotionFork) -> list[Mover]:
             ends.append(reading.chance(draws=DRAWS))
         votes["utility"] = utility
         if np.any(votes[f"term_{term}"] != 0.0):
-            found.append(Mover(display_name(term), *ends))
+            found.append(Mover(motive_name(term, bool(reading.proposal.claim)), *ends))
     return found
 
 
-MOTIVES = frozenset(display_name(term) for term in kinds.VOTE_TERMS)
+MOTIVES = frozenset((MERITS, *map(display_name, kinds.VOTE_TERMS)))
 """The labels of the movers that are motives."""
 
 

@@ -26,7 +26,8 @@ def task_of(space: StateBuffer, setting: Setting, names: Names, serial: int) -> 
     reading = MotionFork(space, setting, serial)
     world = reading.space.world
     task, asked = np.zeros(3), np.zeros(world.states.shape[0])
-    motions.read_task(world, setting, reading.slot, task, asked)
+    if not reading.proposal.claim:  # a ruling asks nothing of anyone
+        motions.read_task(world, setting, reading.slot, task, asked)
     sent = tuple(
         (names.states[int(state)], float(asked[state])) for state in np.argsort(-asked, kind="stable") if asked[state] >= 1.0
     )

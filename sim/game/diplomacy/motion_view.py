@@ -12,8 +12,8 @@ import numpy as np
 from sim.engine import motions
 from sim.orders.edits import Refusal
 from sim.orders.prices import open_crisis_index, open_motion_index
+from sim.report.claims import Claim, motive_name, read_claim
 from sim.report.motions import describe_motion
-from sim.report.names import display_name
 from sim.report.rulings import AIMS, weight_of_aims
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message, join_messages
@@ -69,7 +69,11 @@ class Voter(NamedTuple):
 
 
 class MotionReading(NamedTuple):
-    """An open motion with its forecast. `chance` is the probability of passing and `words` describes the motion."""
+    """An open motion with its forecast. `chance` is the probability of passing and `words` describes the motion.
+
+    A ruling has a `claim`. Its `instrument` is then the troops that it would make lawful, and `troops_chance` the probability
+    that the council would pass them next.
+    """
 
     serial: int
     organisation: str
@@ -89,6 +93,8 @@ class MotionReading(NamedTuple):
     voters: tuple[Voter, ...]
     chance: float
     words: str
+    claim: Claim | None = None
+    troops_chance: float | None = None
 
 
 def bearing_on_goals(space: StateBuffer, setting: Setting, serial: int, state: int) -> float:
@@ -158,6 +164,18 @@ class MotionFork:
         motions.odds_on_motion(self.space.world, self.setting, self.slot, self.aims, found)
         return found
 
+    def after_upheld(self) -> "MotionFork":
+        """Return the vote on troops that would follow this ruling if it were upheld today, without its lobbying and promises."""
+        space = self.space.fork()
+        world, bars = space.world, np.zeros_like(self.bars)
+        world.crises["ruling"][self.crisis], world.proposals["serial"][self.slot] = law.UPHELD, 0
+        world.decisions["serial"][
+            (world.decisions["kind"] == kinds.VOTE) & (world.decisions["subject"] == self.proposal.serial)
+        ] = 0
+        slot = motions.poll_council(world, self.setting, self.crisis, kinds.USE_OF_FORCE, int(self.proposal.instrument), bars)
+        world.proposals["organ"][slot] = self.proposal.organ
+        return MotionFork(space, self.setting, int(world.proposals["serial"][slot]))
+
     def votes(self) -> list[int]:
         """Return the indices of the states that have a vote."""
         return [int(state) for state in np.flatnonzero((self.bars[:, 1] >= 0) & (self.bars[:, 0] == kinds.NO_REASON))]
@@ -172,14 +190,16 @@ def read(space: StateBuffer, setting: Setting, names: Names, serial: int, aims: 
     row, world, odds = reading.proposal, reading.space.world, reading.odds()
     states = (*names.states, None)
     clause = int(row.subject) if int(row.matter) == kinds.AMENDMENT else None
+    claim = read_claim(world, setting, row)
     return MotionReading(
         int(row.serial), names.organisations[int(row.organisation)], kinds.MATTERS[int(row.matter)],
         kinds.INSTRUMENTS[int(row.instrument)], kinds.INSTRUMENTS[int(row.sought)], states[int(row.target)],
         states[int(row.proposer)], int(row.crisis), float(row.burden), clause, float(row.value),
         date.fromordinal(int(row.opened)), date.fromordinal(int(row.deadline)),
-        rule_in_force(space, int(row.organisation), int(row.matter), names), refusal_of(reading, names),
+        rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim)), refusal_of(reading, names),
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
-        reading.chance(), describe_motion(row, names),
+        reading.chance(), describe_motion(row, names), claim,
+        None if claim is None else reading.after_upheld().chance() if reading.crisis >= 0 else 0.0,
     )  # fmt: skip
 
 
@@ -205,7 +225,7 @@ def voter(reading: MotionFork, state: int, names: Names, odds: np.ndarray) -> Vo
         barred = Refusal(names.article(int(reading.proposal.organisation), article, reading.day), kinds.REASONS[reason])
     chosen = int(reading.fixed[state])
     intends = "barred" if barred is not None else max(shares, key=lambda name: shares[name])
-    terms = [(display_name(name), float(vote[f"term_{name}"])) for name in kinds.VOTE_TERMS]
+    terms = [(motive_name(name, bool(reading.proposal.claim)), float(vote[f"term_{name}"])) for name in kinds.VOTE_TERMS]
     utility = float(vote.utility)
     if reading.aims[state].any():
         terms.append((AIMS, weight_of_aims(utility, yes)))
@@ -228,9 +248,10 @@ SENTENCES = (
 """A description of each of `kinds.DECISION_RULES`."""
 
 
-def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Names) -> RuleInForce:
-    """Return a council's current procedure for a matter, with its article."""
+def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Names, claim: int = 0) -> RuleInForce:
+    """Return a council's current procedure for a matter, or for a ruling on a `claim`, with its article."""
     row = space.world.procedures[organisation, matter]
+    is_limited = int(row.limited_format) == 1 and not claim
     consent = matter == kinds.FOREIGN_BASE and int(space.world.charters["base_consent"][organisation]) == 1
     sentence = SENTENCES[int(row.rule)]
     parts = [sentence.fill(percent(float(row.majority))) if "{}" in sentence else sentence]
@@ -238,8 +259,10 @@ def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Nam
         parts = [Message("consent of all: one objection blocks a foreign base")]
     if float(row.quorum) > 0.0:
         parts.append(Message("{} of the votes must be present", percent(float(row.quorum))))
-    if int(row.limited_format) == 1 and not consent:
+    if is_limited and not consent:
         parts.append(Message("if nobody objects, those in favour may go ahead alone"))
+    if claim:
+        parts.append(Message("a ruling binds all members"))
     if int(row.absence_blocks) == 1:
         parts.append(Message("absent members count as objecting"))
     if int(row.abstention_counts) == 1:
@@ -249,7 +272,5 @@ def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Nam
     if int(row.veto) >= 0:
         parts.append(Message("{} has a veto", names.text("states", int(row.veto))))
     rule = kinds.DECISION_RULES[int(row.rule)]
-    article = names.article(organisation, law.OF_MATTER[matter], int(space.world.now["day"][0]))
-    return RuleInForce(
-        rule, article, join_messages("; ", parts), float(row.majority), float(row.quorum), bool(row.limited_format)
-    )
+    article = names.article(organisation, claim or law.OF_MATTER[matter], int(space.world.now["day"][0]))
+    return RuleInForce(rule, article, join_messages("; ", parts), float(row.majority), float(row.quorum), is_limited)

@@ -42,6 +42,7 @@ class Offer(NamedTuple):
         gain: The change in the motion's chance of passing if it is accepted; 0 without a motion.
         motives: The other state's motives (`deals.MOTIVES`) in logits, strongest first.
         refusal: Why it cannot be made, or None.
+        kept: For an offer on a vote, the probability that the other state votes as promised once it has accepted; else None.
     """
 
     order: Order
@@ -55,6 +56,7 @@ class Offer(NamedTuple):
     gain: float
     motives: tuple[tuple[str, float], ...]
     refusal: Refusal | None
+    kept: float | None = None
 
 
 def rounded(money: float, most: float) -> float:
@@ -135,8 +137,7 @@ class OfferDesk:
             money = rounded(price, purse)
             if price >= 0.0 and (money > 0.0 or give > deals.ARMS):
                 asks.append(ask._replace(option=deals.EXCHANGES.index((give, get)), value=money))
-        gains: dict[bool, float] = {}
-        found = [self.appraised(one, reading, base, gains) for one in asks]
+        found = [self.appraised(one, reading, base) for one in asks]
         return found or [self.refused(ask, Refusal(None, Message("there is nothing to pay with")))]
 
     def reset(self, reading: MotionFork | None) -> None:
@@ -176,21 +177,24 @@ class OfferDesk:
             same &= rows["opened"] >= date.fromordinal(int(world.now["day"][0])).replace(month=1, day=1).toordinal()
         return float(rows["probability"][same].max(initial=0.0))
 
-    def appraised(self, ask: Ask, reading: MotionFork | None, base: float, gains: dict[bool, float]) -> Offer:
-        """Draft an offer in the fork and measure it. `gains` caches the gain, which only a shorter mandate changes."""
+    def appraised(self, ask: Ask, reading: MotionFork | None, base: float) -> Offer:
+        """Draft an offer in the fork and measure it. Its gain depends on the payment, which limits the promise's weight."""
         give, get = deals.EXCHANGES[ask.option]
         self.reset(None)
         place = deal_orders.drafted(self.fork, self.setting, ask)
-        row, is_shorter = self.fork.world.deals[place], give == deals.SHORTER_MANDATE
+        row, gain, kept = self.fork.world.deals[place], 0.0, None
         acceptance, motives, (text, _) = float(row.probability), motives_of(row), sides_of(self.fork, self.names, place)
         refused = self.best_refused(ask)
         acceptance = max(0.0, acceptance - refused) / (1.0 - refused) if refused < 1.0 else 0.0
-        if reading is not None and is_shorter not in gains:
+        if reading is not None:
             quotes.suppose_accepted(self.fork.world, self.setting, place)
             after = MotionFork(self.fork, self.setting, ask.subject, reading.aims)
-            gains[is_shorter] = after.chance(draws=DRAWS) - base
+            gain = after.chance(draws=DRAWS) - base
+            if ask.kind == kinds.OFFER:
+                yes, bearable, there = after.odds()[ask.whom].tolist()
+                kept = yes if get == deals.YES else there - bearable
         refusal = deal_orders.check_turn(self.space, ask)
         return Offer(
             self.order_of(ask), self.names.states[ask.whom], deals.TERMS[give], deals.TERMS[get], ask.value, self.influence, text,
-            acceptance, gains.get(is_shorter, 0.0), motives, refusal,
+            acceptance, gain, motives, refusal, kept,
         )  # fmt: skip

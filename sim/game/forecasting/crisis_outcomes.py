@@ -48,6 +48,8 @@ class FightForecast(NamedTuple):
     """The probability of each outcome (`theatre.OUTCOMES`)."""
     dead: float
     """The mean number of deaths still to come."""
+    reactions: tuple[Estimate, Estimate] | None = None
+    """The probabilities that the attacker (withdraws, presses on) after the council's answer, if the forecast includes one."""
 
     @classmethod
     def of(cls, seen: np.ndarray) -> "FightForecast":
@@ -95,12 +97,17 @@ class Fight(NamedTuple):
         Args:
             fresh: Selects an independent set of seeds.
         """
+        return self._simulate(lives, fresh, votes)[0]
+
+    def _simulate(self, lives: int, fresh: int, votes: Votes | None) -> tuple[np.ndarray, np.ndarray]:
+        """Return the `rollouts`, and the number of them in which the attacker is expected to (withdraw, press on)."""
         slot, crisis = theatre_of(self.space, self.serial), open_crisis_index(self.space, self.serial)
         forces = self.space.world.deployments
         is_raised = (forces["serial"] > 0) & (forces["crisis"] == self.serial) & (forces["stage"] == kinds.MOBILISING)
         is_open = votes is not None or bool(is_raised.any())
         first, seen, fork = self.first + fresh * SEEDS_APART, np.zeros((lives, len(SEEN))), self.space.fork()
         world, draws = fork.world, min(DRAWS, lives) if is_open else 1
+        theatre, reactions = world.theatres[slot], np.zeros(2)
         for draw, seed in enumerate(seeds_of(first, draws)):
             if draw > 0:
                 np.copyto(fork.buffer, self.space.buffer)
@@ -113,12 +120,16 @@ class Fight(NamedTuple):
                 answer_ahead(world, self.setting, crisis)
             brief(world, self.setting, slot, crisis)
             low, high = draw * lives // draws, (draw + 1) * lives // draws
+            if 0 < theatre["reacts_on"] < NEVER:
+                reactions += (high - low) * np.array((theatre["withdraws"], theatre["presses"]))
             look_ahead(world, self.setting, slot, self.side, first + low, LOOKED_AHEAD, STILL_HIDDEN, seen[low:high])
-        return seen
+        return seen, reactions
 
     def forecast(self, votes: Votes | None = None) -> FightForecast:
         """Return the forecast as things stand, or with the open motion decided by `votes`."""
-        return FightForecast.of(self.rollouts(votes=votes))
+        seen, (withdraws, presses) = self._simulate(LIVES, 0, votes)
+        reactions = None if votes is None else (share(round(withdraws), LIVES), share(round(presses), LIVES))
+        return FightForecast.of(seen)._replace(reactions=reactions)
 
     def mediated(self) -> "Fight":
         """Return the fight after one successful mediation."""

@@ -90,6 +90,7 @@ LEAST = 12
 SEEN = (
     kinds.E_CRISIS_OPENED, kinds.E_APPEAL, kinds.E_PASSED, kinds.E_FAILED, kinds.E_MOBILISED, kinds.E_LEFT, kinds.E_NOTICE,
     kinds.E_FROZE, kinds.E_JOINED, kinds.E_SUSPENDED, kinds.E_PRESSURE, kinds.E_ESCALATED, kinds.E_PROTEST, kinds.E_NOT_RENEWED,
+    kinds.E_UPHELD, kinds.E_REJECTED, kinds.E_ATTACKER_WITHDREW,
 )  # fmt: skip
 """The event kinds considered as drivers."""
 

@@ -20,10 +20,12 @@ WORTH = 0.05
 NEW_CRISIS = "crisis opened"
 EVENTS = ("contribution refused", "notice of withdrawal", "froze participation", "suspended", "joined", NEW_CRISIS)
 """The kinds of event that are compared. A new crisis counts only in the motion's target."""
+REACTIONS = ("attacker withdraws", "attacker presses on")
+"""The attacker's reactions to the council's answer, in the order of `FightForecast.reactions`."""
 
 
 class Consequence(NamedTuple):
-    """A crisis outcome (`words.OUTCOMES`) or event (`EVENTS`), with its probability if the motion passes and if it is blocked."""
+    """One of `words.OUTCOMES`, `REACTIONS` or `EVENTS`, with its probability if the motion passes and if it is blocked."""
 
     id: str
     passed: Estimate
@@ -41,7 +43,7 @@ class Consequence(NamedTuple):
 
 
 def consequences(pair: Pair, target: str | None) -> list[Consequence]:
-    """Return up to `MOST` consequences of a vote: crisis outcomes, likeliest first, then events, most affected first.
+    """Return up to `MOST` consequences of a vote: crisis outcomes, the attacker's reactions, then the most affected events.
 
     Args:
         pair: The motion's (blocked, passed) forecasts.
@@ -57,7 +59,14 @@ def consequences(pair: Pair, target: str | None) -> list[Consequence]:
     outcomes = crisis_outcomes(pair)
     # If the vote affects no outcome, the likeliest one is still worth showing.
     outcomes = [outcome for outcome in outcomes if outcome.matters] or outcomes[:1]
-    return [*outcomes, *(event for event in events if event.matters)][:MOST]
+    reactions = [one for one in attacker_reactions(pair) if max(one.passed.value, one.blocked.value) >= WORTH]
+    return [*outcomes[: MOST - len(reactions)], *reactions, *(event for event in events if event.matters)][:MOST]
+
+
+def attacker_reactions(pair: Pair) -> list[Consequence]:
+    """Return the chances that the attacker withdraws or presses on after the final answer. Empty without a fight."""
+    blocked, passed = (fate.reactions for fate in pair.fates) if pair.fates else (None, None)
+    return [*map(Consequence, REACTIONS, passed, blocked)] if passed and blocked else []
 
 
 def crisis_outcomes(pair: Pair) -> list[Consequence]:

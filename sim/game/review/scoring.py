@@ -22,6 +22,7 @@ WEIGHTY = frozenset(
         "force mobilised", "joined", "left", "did not renew", "notice of withdrawal", "froze participation",
         "returned to participation", "suspended", "charter amended", "base opened", "base refused", "clash escalated",
         "expelled", "applied to join", "mandate granted", "mandate refused", "vote lost", "aid given", "protest",
+        "claim upheld", "claim rejected", "attacker withdrew",
     }
 )  # fmt: skip
 """Kinds of events that are compared one by one."""

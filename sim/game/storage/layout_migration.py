@@ -35,6 +35,8 @@ ABOUT_EVENTS = (
     kinds.E_RISK_WEIGHED, kinds.E_ATTACK_MOTIVE, kinds.E_HELP_EXPECTED, kinds.E_AVERTED, kinds.E_DISPUTE_SETTLED,
 )  # fmt: skip
 """Kinds of chronicle rows whose subject is the index of a scripted event."""
+WANTED_CLAUSES = {"promises": "term", "interests": "kind"}
+"""Tables whose subject is the number of a clause wherever this field is `deals.CLAUSE`."""
 
 Tables = dict[str, np.ndarray]
 
@@ -145,8 +147,13 @@ class LayoutMigration:
                 new[field.name] = -1
         if not self.same_events:
             self._renumber_events(name, new)
+        if name == "crises" and "first_asked" not in saved:  # a target had only one organisation to turn to
+            new["first_asked"] = new["organisation"]
         if not self.same_clauses and name in ("chronicle", "proposals", "rulings"):
             self._renumber_clauses(name, new, saved)
+        if not self.same_clauses and name in WANTED_CLAUSES:
+            for row in map(tuple, np.argwhere(new[WANTED_CLAUSES[name]][shared] == deals.CLAUSE)):
+                new["subject"][row], new["value"][row] = self.clause(-1, int(new["subject"][row]), float(new["value"][row]))
 
     def _renumber_events(self, name: str, new: np.ndarray) -> None:
         for table, _, field in (one.partition(".") for one in REFERENCES["events"].split()):

@@ -20,9 +20,9 @@ REFERENCES = {
         promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter voyages.origin
         garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
         advance_answers.whom""",
-    "organisations": """now.focus charters.arbiter crises.organisation proposals.organisation decisions.organisation
-        deployments.organisation units.organisation rulings.organisation chronicle.organisation deals.organisation
-        questions.organisation""",
+    "organisations": """now.focus charters.arbiter crises.organisation crises.first_asked proposals.organisation
+        decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
+        deals.organisation questions.organisation""",
     "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event",
     "disputes": "crises.dispute",
     "units": "contingents.unit",
@@ -38,7 +38,7 @@ REFERENCES = {
 COUNTS = {
     "now.crises_used": "crises", "now.proposals_used": "proposals", "now.decisions_used": "decisions",
     "now.deployments_used": "deployments", "now.pairs_fading": "fading", "now.year_count": "years", "now.next_dated": "events",
-    "now.openings_used": "openings", "now.deals_used": "deals",
+    "now.openings_used": "openings", "now.deals_used": "deals", "crises.asked_below": "organisations",
 }  # fmt: skip
 """Fields that count the used rows of a table."""
 MAY_BE_ORGANISATIONS = ("bases.holder", "chronicle.who", "chronicle.whom")

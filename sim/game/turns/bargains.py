@@ -26,7 +26,7 @@ class PriceList(OfferDesk):
             super().reset(reading)
             self.is_polled = True
 
-    def appraised(self, ask: Ask, reading: MotionFork | None, base: float, gains: dict[bool, float]) -> Offer:
+    def appraised(self, ask: Ask, reading: MotionFork | None, base: float) -> Offer:
         """Return an offer with only its order and any refusal filled in."""
         refusal, order = deal_orders.check_turn(self.space, ask), self.order_of(ask)
         self.asks[order] = ask

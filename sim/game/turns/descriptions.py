@@ -12,6 +12,7 @@ from sim.game.cards.ledger import season_price
 from sim.game.core.goals import Goal
 from sim.game.core.objectives import localised_text
 from sim.game.diplomacy.available_orders import Action, answer_order
+from sim.game.diplomacy.motion_view import MotionReading
 from sim.game.diplomacy.offers import Offer
 from sim.game.session import Game
 from sim.game.turns.questions import Description, Facts
@@ -19,6 +20,7 @@ from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.report.deals import term_words
 from sim.report.names import display_name
+from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction, read_relief
 from sim.scenario.models.cards import AnswerEntry
 from sim.utils.placeholders import fill_placeholders
 from sim.vocab import deals
@@ -171,8 +173,9 @@ def answer(cabinet: Cabinet, name: str, answer: str) -> Description:
         chance = found.chance if found.instrument == entry.order.option else 0.0
         if found.instrument != entry.order.option:
             note = f" The law rules this out; the council would vote on {display_name(found.instrument)} ({found.chance:.0%})."
-        elif found.against:
-            note = f" {state_name(game, found.against)} would block it."
+        else:
+            notes = (found.ruling, found.against and f"{state_name(game, found.against)} would block it.")
+            note = "".join(f" {text}" for text in notes if text)
     costs = [f"{amount(by)} {what}" for what, by in (("influence", offer.influence), ("money", offer.treasury)) if by > 0]
     terms = [f"costs {' and '.join(costs)}"] if costs else []
     terms += [f"brings {amount(-offer.treasury)} money"] if offer.treasury < 0 else []
@@ -214,6 +217,10 @@ def decision(game: Game, decision: OpenDecision) -> Description:
         ]
         lines += ["{state}: {troops} troops, {caveat}, arriving {arrives}.".format(**one) for one in force]
         return Description("\n".join(map(display_name, lines)), {**facts, "contingents": force})
+    if is_reaction(decision.kind, decision.organisation):
+        relief = read_relief(game.space.world, decision.subject)
+        text = f"The {decision.organisation} has answered the state that you attack: {relief.text}. What do you do?"
+        return Description(text, {**facts, "reaction": {"troops": round(relief.troops), "days_away": relief.days_away}})
     where = f" ({decision.organisation})" if decision.organisation else ""
     return Description(f"Decide: {display_name(decision.kind)}{where}.", facts)
 
@@ -235,7 +242,7 @@ def offer(game: Game, offer: Offer) -> Description:
     to_player = offer.whom in game.seats.people and game.in_office(offer.whom)
     facts = {
         "whom": offer.whom, "give": offer.give, "get": offer.get, "million": offer.money, "to_player": to_player,
-        "acceptance": round(offer.acceptance, 3), "gain": round(offer.gain, 3),
+        "acceptance": round(offer.acceptance, 3), "gain": round(offer.gain, 3), "kept": offer.kept and round(offer.kept, 3),
     }  # fmt: skip
     whom, request = state_name(game, offer.whom), term_words(deals.TERMS.index(offer.get), game.names.language)
     if offer.order.kind == "offer":
@@ -243,8 +250,27 @@ def offer(game: Game, offer: Offer) -> Description:
     else:
         label = f"ask {whom} for {offer.text} in return for {request} from you"
     odds = ["its player decides" if to_player else f"accepts {offer.acceptance:.0%}"]
+    odds += [f"keeps it {offer.kept:.0%}"] if offer.kept is not None and not to_player else []
     odds += [f"passing {100 * offer.gain:+.0f}"] if round(100 * offer.gain) else []
     return Description(f"{label} ({', '.join(odds)})", facts, label)
+
+
+def claim_facts(seen: MotionReading) -> Facts:
+    """Return a motion's `claim` and, for a ruling, its `merits` and the chance of the vote that would follow it."""
+    if seen.claim is None:
+        return {"claim": None}
+    return {"claim": seen.claim.case, "merits": seen.claim.as_values(), "troops_chance": round(seen.troops_chance or 0.0, 3)}
+
+
+def describe_claim(seen: MotionReading) -> list[str]:
+    """Return the lines on a ruling's merits and on what follows it; none for another motion."""
+    if seen.claim is None:
+        return []
+    troops = display_name(seen.instrument)
+    return [
+        f"Merits: {seen.claim.facts}.",
+        f"A ruling sends no troops. If it is upheld, the council votes on {troops} next; if not, on lesser help.",
+    ]
 
 
 def motion(game: Game, seat: str, serial: int) -> Description:
@@ -255,10 +281,11 @@ def motion(game: Game, seat: str, serial: int) -> Description:
     facts = {
         "serial": serial, "organisation": seen.organisation, "matter": seen.matter, "instrument": seen.instrument,
         "proposer": seen.proposer, "target": seen.target, "rule": seen.rule.rule, "voters": list(leanings),
-        "chance": round(seen.chance, 3), "yes": leanings, "ministers_yes": own,
+        "chance": round(seen.chance, 3), "yes": leanings, "ministers_yes": own, **claim_facts(seen),
     }  # fmt: skip
     by = f", proposed by {state_name(game, seen.proposer)}" if seen.proposer else ""
     lines = [f"The {seen.organisation} votes today on motion {serial}{by}: {seen.words}.", f"Rule: {seen.rule.text}."]
+    lines += describe_claim(seen)
     lines += [f"As things stand, there will be no vote: {seen.refusal.text}."] if seen.refusal is not None else []
     promises = game.promises_on(serial, seat)
     lines += [one.warning for one in promises]
@@ -270,12 +297,15 @@ def motion(game: Game, seat: str, serial: int) -> Description:
         f"Chance of a yes from the others: {others or 'nobody else votes'}."
     )
     plain = "\n".join([*lines, f"The other voters: {', '.join(leanings) or 'none'}."])
+    odds += "" if seen.troops_chance is None else f" If it is upheld, the troops pass with chance {seen.troops_chance:.0%}."
     promised = [{"to": one.to, "vote": one.choice} for one in promises]
     return Description("\n".join([*lines, odds]), {"motion": facts, "promised": promised}, plain)
 
 
 def option(order: Order) -> Description:
     """Describe an answer to a decision."""
+    if is_reaction(order.kind, order.organisation):
+        return Description(f"{REACTIONS[order.option]}: {REACTION_MEANINGS[order.option]}", {})
     words = {"yes": "vote yes", "no": "vote no", "absent": "stay away from the vote"} if order.kind == "vote" else {}
     return Description(words.get(order.option, display_name(order.option)), {})
 

@@ -83,6 +83,8 @@ def positions(game: Game, battle: Battle) -> Description:
         f"Fight{f' ({seen.title})' if seen.title else ''}: you {'defend' if defends else 'attack'}, "
         f"against {seen.sides[1 - battle.side].name}. Turn {seen.turn + 1}, {seen.dead:,.0f} dead so far."
     ]
+    if seen.standoff is not None:
+        lines.append(f"Standoff: {seen.standoff.text}. Nobody fights meanwhile, unless a side orders an assault.")
     lines += [
         "Location {place}, {name}: {status}, {enemy:,} enemy troops".format(**one)
         + (", reported to be the enemy's next target." if one["threatened"] else ".")
@@ -94,7 +96,7 @@ def positions(game: Game, battle: Battle) -> Description:
     lines.append(f"Free orders left in this turn: {free}. Orders take effect when you pass.")
     facts = {
         "crisis": battle.serial, "defends": defends, "dead": round(seen.dead), "places": places, "units": units,
-        "orders": [*map(command_id, given)], "free_orders": free,
+        "orders": [*map(command_id, given)], "free_orders": free, "standoff": seen.standoff and seen.standoff.awaits,
     }  # fmt: skip
     return Description("\n".join(lines), facts)
 

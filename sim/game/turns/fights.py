@@ -7,6 +7,8 @@ from sim.game.session import Game
 from sim.game.turns.questions import FIGHT, Turn
 from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
+from sim.report.standoffs import read_standoff
+from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 
@@ -63,10 +65,14 @@ class Fights:
         """Return whether a prepared turn is put to its player. In a delegated fight, the General Staff gives its order instead.
 
         A turn is put if the outcome is open or many will die, and either an order beats the commanders' plans or the turn is
-        grave: the seat's own war has begun, has just cost it a location, or is in its first deadly turns.
+        grave: the seat's own war has begun, has just cost it a location, or is in its first deadly turns. Of a standoff,
+        only the first turn is put, and only to a party; the General Staff never breaks one.
         """
         game, serial = self.game, int(turn.subject)
+        is_paused = read_standoff(battle.space.world, battle.slot) is not None
         if is_left(game, serial, turn.seat):
+            if is_paused:
+                return False
             order = best()[0] if best is not None else battle.staff_order()
             if order is not None and not has_ordered(game, serial, turn.seat):
                 game.give(order._replace(by="policy"))
@@ -75,7 +81,10 @@ class Fights:
         if key in self.asked:
             return True
         is_news, plain = self._has_bad_news(turn, battle), battle.outlook()
-        if not self.only_event:
+        if is_paused:
+            if not battle.is_party or self._has_seen_standoff(turn):
+                return False
+        elif not self.only_event:
             if plain.dead < DEADLY and max(end.value for end in plain.ends.values()) >= CERTAIN:
                 return False
             nights = sum(branch == key[0] and day < game.day and one == turn for branch, day, one in self.asked)
@@ -84,6 +93,13 @@ class Fights:
                 return False
         self.asked.add(key)
         return True
+
+    def _has_seen_standoff(self, turn: Turn) -> bool:
+        """Return whether a turn of a fight has been put to its player since its present standoff began."""
+        game = self.game
+        events = reversed(game.course.events[: game.seen_events])
+        since = next((row["day"] for row in events if (row["kind"], row["subject"]) == (kinds.E_STANDOFF, turn.subject)), 0)
+        return any(branch == game.course.number and since < day < game.day and one == turn for branch, day, one in self.asked)
 
     def _has_bad_news(self, turn: Turn, battle: Battle) -> bool:
         """Record the locations that the seat's side has lost. Return whether there are new ones, or the fight itself is new."""

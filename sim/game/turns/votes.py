@@ -37,6 +37,6 @@ def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
 
 
 def has_agreed(game: Game, seat: str, crisis: int) -> bool:
-    """Return whether a player has voted in person on the crisis with this serial, and always yes."""
-    votes = (vote for ruling in game.rulings if ruling.crisis == crisis for vote in ruling.votes)
+    """Return whether a player has voted in person on help in the crisis with this serial, and always yes."""
+    votes = (vote for ruling in game.rulings if ruling.crisis == crisis and not ruling.claim for vote in ruling.votes)
     return {vote.choice for vote in votes if vote.state == seat and vote.chosen_by == BY_PERSON} == {"yes"}

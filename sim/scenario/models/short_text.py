@@ -10,7 +10,7 @@ LONGER = 1.25
 """Factor by which a translation may exceed the English length limit. It is drawn in a smaller font."""
 PLACEHOLDERS = ("whom",)
 """What the game fills in anywhere on a card, and also in its results when the card is no longer in hand."""
-STORY_PLACEHOLDERS = ("alliance", "base", "dead", "deal", "members", "trouble", "who_comes")
+STORY_PLACEHOLDERS = ("alliance", "base", "dead", "deal", "members", "relief", "trouble", "who_comes")
 """What it also fills in under a card's `text`; see `sim.game.cards.previews.placeholders`."""
 
 

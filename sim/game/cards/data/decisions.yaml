@@ -201,6 +201,32 @@ asked-escalate:
       order: {kind: escalate, option: escalate}
   leave: *ministers
 
+asked-escalate-reaction:
+  calls: threat
+  speaker: {office: chief of staff, line: {en: "Their council has risen. My columns are waiting.", ru: "Их совет разошёлся. Мои колонны ждут."}}
+  title: {en: "Their allies have answered", ru: "Их союзники ответили"}
+  text: {en: "{whom} asked for troops against you and has its answer ({alliance}). {relief} Your army needs its orders today.", ru: "{whom} просит войска против вас, и ответ получен ({alliance}). {relief} Армия ждёт приказа сегодня."}
+  stake: {en: "What you have taken", ru: "То, что вы заняли"}
+  answers:
+    withdraw:
+      title: {en: "Withdraw", ru: "Отвести войска"}
+      button: &order {en: "Give the order", ru: "Отдать приказ"}
+      works: {says: {en: "You have ordered your troops to withdraw.", ru: "Вы приказали отвести войска."}}
+      order: {kind: escalate, option: stand_down}
+    hold:
+      title: {en: "Hold", ru: "Стоять на своём"}
+      button: *order
+      act: law
+      works: {says: {en: "You have ordered your troops to keep to the plan.", ru: "Вы приказали войскам держаться плана."}}
+      order: {kind: escalate, option: hold}
+    press:
+      title: {en: "Press on", ru: "Наступать дальше"}
+      button: *order
+      act: arms
+      works: {says: {en: "You have ordered your troops to press on.", ru: "Вы приказали войскам наступать дальше."}}
+      order: {kind: escalate, option: escalate}
+  leave: *ministers
+
 asked-membership:
   speaker: {office: envoy, line: {en: "There is a chair. It is a little hard.", ru: "Стул есть. Немного жёсткий."}}
   title: {en: "An invitation", ru: "Приглашение"}

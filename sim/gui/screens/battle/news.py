@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from sim.gui.i18n import translate, translate_plural
+from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
@@ -11,6 +11,7 @@ from sim.gui.number_format import format_number
 from sim.gui.screens.battle.state import BattleView
 from sim.gui.screens.common.battle_result_text import beginning_words, loss_words
 from sim.gui.screens.common.battle_text import PLACE_ICONS
+from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView
 from sim.vocab import theatre as words
 
@@ -27,8 +28,13 @@ class News(NamedTuple):
 
 
 def news_of(front: BattleView, before: TheatreView | None) -> News | None:
-    """Return the battle's introduction if it is new, else the most valuable location that changed hands, else None."""
+    """Return a standoff, else the battle's introduction if it is new, else the best location that changed hands, else None."""
     seen = front.seen
+    if seen.standoff is not None:
+        parts = [f"{sentence_case(translate_term(seen.standoff.text))}.", translate("You will not be asked again until it ends.")]
+        if seen.standoff.awaits == "council":
+            parts.append(translate("The chances shown here assume that no troops come."))
+        return News("hourglass", "gold", translate("The fighting pauses"), " ".join(parts))
     if before is None:
         about = beginning_words(seen, front.is_challenger, front.battle.is_party)
         return News("flame", "danger", seen.title or translate("The fight"), about)

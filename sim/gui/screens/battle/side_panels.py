@@ -32,6 +32,7 @@ from sim.report.names import sentence_case
 from sim.report.theatres import POGROM
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
 from sim.vocab.number_format import percent
 
 TAKER_MEANINGS = {
@@ -162,6 +163,8 @@ def awaited_words(view: View, front: BattleView) -> str:
     forces = front.battle.space.world.deployments
     if ((forces["crisis"] == front.serial) & (forces["serial"] > 0)).any():
         return translate("The council has agreed. Your allies are deciding on troops.")
+    if front.battle.space.world.theatres["reacts_on"][front.battle.slot] == NEVER:
+        return translate("The defender has asked for troops, and the council is deciding.")
     if front.battle.is_party and front.battle.side == words.CHALLENGER:
         return translate("No treaty obliges allies to join a war you wage abroad.")
     return translate("Nobody yet. The council can send a force, if your allies agree.")
@@ -225,6 +228,8 @@ def coming_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box
 def report(operations: BattleControls, front: BattleView) -> str:
     """What has changed since the last turn, and how many are on the other side."""
     before, seen = operations.before.get((front.serial, front.state)), front.seen
+    if seen.standoff is not None:
+        return translate("The attacker holds what it has taken, and nobody fights. An ordered assault ends the standoff.")
     parts = []
     if before is not None and before.turn < seen.turn:
         for old, new in zip(before.places, seen.places, strict=True):

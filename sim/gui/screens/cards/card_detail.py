@@ -251,11 +251,13 @@ class EventCard:
         return found.chance if found.instrument == option else 0.0
 
     def instead(self, offer: Offer) -> str:
-        """Describe what the council would vote on if the charter rules out the request. Empty otherwise."""
+        """Describe what the council would vote on in place of the request, or before it. Empty if it votes on that."""
         decision, order = self.cabinet.asked(offer.entry), offer.entry.order
         found = self.view.appeal_chance(decision, order.option) if decision is not None and order is not None else None
-        if found is None or order is None or found.instrument == order.option:
+        if found is None or order is None:
             return ""
+        if found.instrument == order.option:
+            return translate_term(found.ruling or "")
         what = translate_term(found.instrument)
         return translate(
             "The treaty rules this out; the council would vote on {what}: {chance}.", what=what, chance=percent(found.chance)

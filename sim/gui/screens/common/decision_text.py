@@ -14,6 +14,7 @@ from sim.report.choices import option_index, scripted_choice
 from sim.report.deals import BUSINESS, SUBJECTS, payment_words, term_words
 from sim.report.motions import describe_motion
 from sim.report.names import describe_clause, sentence_case
+from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction, read_relief
 from sim.vocab import deals
 
 if TYPE_CHECKING:
@@ -112,6 +113,8 @@ def title_of(view: View, one: "OpenDecision") -> str:
     """Return the title of a decision."""
     if one.kind == "choose":
         return scripted_choice(view.game.setting, view.game.names, one.subject).title
+    if is_reaction(one.kind, one.organisation):
+        return translate("Their allies have answered")
     return translate(TITLE_WORDS[one.kind])
 
 
@@ -121,6 +124,9 @@ def answer_of(view: View, one: "OpenDecision", option: str) -> Answer:
         found = scripted_choice(view.game.setting, view.game.names, one.subject, translate_term).answers[option_index(option)]
         effects = " · ".join(effect.replace(" ", "\u00a0") if len(effect) <= UNBROKEN else effect for effect in found.effects)
         return Answer(found.title, found.text, effects[:1].upper() + effects[1:])
+    if is_reaction(one.kind, one.organisation):
+        title, meaning = (sentence_case(translate_term(table[option])) for table in (REACTIONS, REACTION_MEANINGS))
+        return Answer(title, f"{meaning}.", "")
     return Answer(option_words(one.kind, option), translate(OPTION_MEANINGS.get(f"{one.kind} {option}", "")), "")
 
 
@@ -141,6 +147,8 @@ def order_words(view: GameQueries, entry: dict[str, Any]) -> str:
     kind, option = str(entry["kind"]), str(entry["option"])
     if kind == "vote" and (motion := voted_on(view, int(entry["subject"]))):
         return f"{motion}: {option_words(kind, option).lower()}"
+    if is_reaction(kind, entry.get("organisation")):
+        return translate("After the allies' answer: {what}", what=translate_term(REACTIONS[option]))
     if kind == "choose":
         found = scripted_choice(view.game.setting, view.game.names, int(entry["subject"]))
         return f"{found.title}: {found.answers[option_index(option)].title}"
@@ -244,6 +252,8 @@ def story_of(view: View, one: "OpenDecision") -> str:
         return scripted_choice(view.game.setting, view.game.names, one.subject).text
     if one.kind in ("deal", "keep"):
         return sentence_case(view.game.deal(one.subject).text) + "."
+    if is_reaction(one.kind, one.organisation):
+        return sentence_case(translate_term(read_relief(view.snapshot.world, one.subject).text)) + "."
     if one.kind in ("appeal", "escalate"):
         place = view.crisis_place(one.subject)
         if place >= 0:

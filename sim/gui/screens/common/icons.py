@@ -10,7 +10,7 @@ TERM_ICONS = {
     "habit": "history",
     "solidarity": "handshake", "shared threat": "triangle-alert", "patrons pull": "landmark",
     "ties to aggressor": "link", "sovereignty": "flag", "cost": "coins", "overstretch": "move", "opinion": "users",
-    "legality": "scale", "credibility": "shield", "reciprocity": "undo-2", "aims": "target",
+    "merits": "scale", "legality": "scale", "credibility": "shield", "reciprocity": "undo-2", "aims": "target",
     "prospects": "trophy", "entrapment": "lock", "anticipation": "eye", "interest": "target", "promises": "handshake",
 }  # fmt: skip
 """The icon of each voting motive, by name."""
@@ -21,7 +21,7 @@ TERM_WORDS = {
     "opinion": "opinion at home", "legality": "the legal case", "credibility": "alliance credibility",
     "reciprocity": "favours and grudges",
     "prospects": "chance to win", "entrapment": "fear of being drawn in", "anticipation": "what others will do",
-    "aims": "own goals", "interest": "own interest", "promises": "its promise",
+    "aims": "own goals", "interest": "own interest", "promises": "its promise", "merits": "the merits",
 }  # fmt: skip
 """What each motive is called on the screens."""
 

@@ -57,11 +57,15 @@ def meaning(cabinet: Cabinet, level: str, trust: TrustLedger) -> str:
         if not trust.organisation:
             return translate("The chance that allies send troops if you are attacked. You have no allies.")
         if not trust.attacker:
-            return translate("The chance, in per cent, that your allies grant and send troops if armed groups attack you.")
-        attacker = names.text("states", names.state(trust.attacker))
-        return translate(
-            "The chance, in per cent, that your allies grant and send troops if {state} attacks you.", state=attacker
-        )
+            words = translate("The chance, in per cent, that your allies grant and send troops if armed groups attack you.")
+            ruling = translate("The council would first have to rule that they are directed from abroad.")
+        else:
+            words = translate(
+                "The chance, in per cent, that your allies grant and send troops if {state} attacks you.",
+                state=names.text("states", names.state(trust.attacker)),
+            )
+            ruling = translate("The council would first have to rule that it is an armed attack, not a border incident.")
+        return f"{words} {ruling}" if trust.needs_ruling else words
     if level == "threat":
         words = translate(
             "The risk of an invasion or a rising within a year, with the fighting under way: {risk}.",

@@ -9,7 +9,7 @@ from sim.gui.kit.textfield import text_field
 from sim.gui.kit.widgets import button, choice_chip
 from sim.gui.screens.common.icons import LANE_ICONS, empty, lane_colour
 from sim.gui.view_state import View
-from sim.report.events import ChronicleEvent
+from sim.report.events import COUNTED, ChronicleEvent
 
 FILTER_TITLES = ("All", "Council", "Crises", "Forces", "Members")
 FILTERS: tuple[tuple[str, ...], ...] = ((), ("council",), ("crises",), ("forces",), ("membership", "offices"))
@@ -127,7 +127,7 @@ def go_to(view: View, place: int) -> None:
         view.open("council", event.subject)
     elif event.lane == "crises" and view.crisis_place(event.subject) >= 0:
         view.open("crisis", event.subject)
-    elif event.kind in ("proposal passed", "proposal failed") and any(r.serial == event.subject for r in view.game.rulings):
+    elif event.kind in COUNTED and any(r.serial == event.subject for r in view.game.rulings):
         view.open("vote", event.subject)
     elif event.who or event.whom:
         view.open("state", event.who or event.whom)

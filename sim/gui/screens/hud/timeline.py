@@ -17,7 +17,7 @@ from sim.gui.screens.common.icons import triangle
 from sim.gui.screens.hud.missions import draw_missions
 from sim.gui.screens.voting.council import title_of
 from sim.gui.view_state import View
-from sim.report.events import ChronicleEvent
+from sim.report.events import CARRIED, COUNTED, ChronicleEvent
 from sim.vocab.calendar import DAYS_IN_YEAR
 
 LEFT = 108.0
@@ -167,8 +167,7 @@ class Timeline:
         hit = ui.hit(id, area, focusable=False, text=event.text)
         bright = 1.0 if not hit.hovered else 1.25
         if event.lane == "council":
-            passed = event.kind == "proposal passed"
-            if passed:
+            if event.kind in CARRIED:
                 ui.polygon([(x, y - 6), (x + 6, y), (x, y + 6), (x - 6, y)], c.good)
             else:
                 ui.box((x - 5, y - 5, 10, 10), c.bad, 1)
@@ -257,7 +256,7 @@ def coming(view: View) -> list[tuple[int, str]]:
 
 
 NOTABLE = {
-    "council": ("proposal passed", "proposal failed", "appeal inadmissible"),
+    "council": (*COUNTED, "appeal inadmissible"),
     "forces": ("exercise held",),
     "crises": ("crisis opened",),
 }

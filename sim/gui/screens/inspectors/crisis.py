@@ -10,6 +10,7 @@ from sim.gui.screens.common.decision_text import motion_title
 from sim.gui.screens.common.icons import CRISIS_ICONS, severity, triangle
 from sim.gui.screens.common.panel import Flow, body, empty_panel, head, headline
 from sim.gui.screens.inspectors.actions import action_rows
+from sim.gui.screens.voting.vote_count import verdict_title
 from sim.gui.view_state import View
 from sim.orders.order import Order
 from sim.report.names import sentence_case
@@ -103,6 +104,7 @@ def appeal(ui: Ui, view: View, row, flow: Flow) -> None:
         )
     flow.fact(translate("granted"), translate_term(kinds.INSTRUMENTS[int(row["granted"])]))
     flow.y += 6
+    draw_answers(view, int(row["serial"]), int(row["organisation"]), flow)
     mine = [one for one in view.waiting() if one.kind == "appeal" and one.subject == int(row["serial"])]
     for one in mine:
         if button(
@@ -123,6 +125,23 @@ def appeal(ui: Ui, view: View, row, flow: Flow) -> None:
             )
             if button(ui, f"crisis.motion.{int(motion['serial'])}", flow.take(34, 4), words, "gavel", size=14):
                 view.open("council", int(motion["serial"]))
+
+
+def draw_answers(view: View, serial: int, organisation: int, flow: Flow) -> None:
+    """Draw each council's latest ruling, the answers of the alliances that were asked earlier, and any standoff."""
+    names, latest = view.game.names, {}
+    for ruling in (one for one in view.game.rulings if one.crisis == serial):
+        whose = translate_term(ruling.organisation)
+        if ruling.claim is not None and ruling.votes:
+            latest[whose, "claim"] = f"{whose}: {ruling.motion}. {verdict_title(ruling)} ({ruling.yes}–{ruling.no})."
+        elif ruling.is_last and names.organisation(ruling.organisation) != organisation:
+            granted = translate_term(ruling.instrument) if ruling.passed else translate("nothing")
+            latest[whose, "answer"] = translate("{name} was asked earlier, and granted: {what}.", name=whose, what=granted)
+    for text in latest.values():
+        flow.words(text, 13)
+    theatre = view.read(("theatre", serial), lambda: view.game.theatre(serial))
+    if theatre is not None and theatre.standoff is not None:
+        flow.words(translate("Standoff: {what}.", what=translate_term(theatre.standoff.text)), 13, flow.ui.colours.gold)
 
 
 def forces(ui: Ui, view: View, serial: int, flow: Flow) -> None:

@@ -78,10 +78,13 @@ def about_height(ui: Ui, view: View, one: "OpenDecision", width: float) -> float
 
 
 def with_prospect(view: View, one: "OpenDecision", option: str, answer: Answer) -> Answer:
-    """Add who would block an option to its text, if it is almost certain to fail."""
+    """Add who would block an option to its text, if it is almost certain to fail, and any ruling that must come first."""
     found = view.appeal_chance(one, option)
-    lost = lost_words(view, found) if found is not None else ""
-    return answer._replace(effects=f"{answer.effects} {lost}".strip()) if lost else answer
+    if found is None:
+        return answer
+    return answer._replace(
+        effects=" ".join(filter(None, (answer.effects, translate_term(found.ruling or ""), lost_words(view, found))))
+    )
 
 
 def answer_height(ui: Ui, answer: Answer, width: float) -> float:

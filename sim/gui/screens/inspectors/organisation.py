@@ -160,7 +160,8 @@ def clause_sentence(view: View, clause: AmendableClause, value: float) -> str:
 
 CHOICE_TITLES = {
     "free": "allowed", "not_against_members": "if not hostile", "none": "forbidden", "request": "a request",
-    "consent": "the host's consent", "mandate": "a mandate",
+    "consent": "the host's consent", "mandate": "a mandate", "border": "a border incident", "revolt": "a revolt",
+    "terror": "terror",
 }  # fmt: skip
 """Labels for the values of clauses whose identifiers are unclear on their own."""
 

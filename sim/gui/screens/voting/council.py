@@ -23,6 +23,7 @@ from sim.gui.screens.voting.own_vote import my_vote, own_vote
 from sim.gui.screens.voting.stakes_panel import has_vote, stakes_part
 from sim.gui.view_state import View
 from sim.orders.order import Order
+from sim.report.claims import Claim
 from sim.report.names import sentence_case
 from sim.vocab.calendar import DAYS_IN_MONTH, DAYS_IN_YEAR
 from sim.vocab.number_format import percent
@@ -44,6 +45,7 @@ RULE_TITLES = {
     "weighted_majority": "Weighted votes", "leader": "One decides",
 }  # fmt: skip
 """Headings for the voting rules."""
+MERIT_WORDS = {"attack": "scale of the fighting", "meddling": "signs of foreign backing"}
 
 
 def council_panel(ui: Ui, view: View, box: Box) -> None:
@@ -158,10 +160,21 @@ def opening(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
         tile(ui, place, icon, title, words)
     rule_tile(ui, view, motion, last)
     y += TILE + 8
+    if motion.claim is not None:
+        y += draw_claim(ui, motion, motion.claim, Box(box.x, y, box.w, 0))
     if motion.refusal is not None:
         ui.text(box.x, y, translate("Out of order: {why}", why=motion.refusal.text), 14, c.danger, "bold", most=box.w)
         y += 24
     return y
+
+
+def draw_claim(ui: Ui, motion: MotionReading, claim: Claim, box: Box) -> float:
+    """Draw the facts behind a ruling and what follows from each result. Return the height used."""
+    follows = translate(
+        "A ruling sends no troops. If it is upheld, the council votes on them next ({troops}); if not, on lesser help.",
+        troops=translate_term(motion.instrument),
+    )
+    return ui.paragraph(box, f"{sentence_case(translate_term(claim.facts))}. {follows}", 13, ui.colours.second) + 6
 
 
 def goal_bearing(view: View, motion: MotionReading) -> float:
@@ -191,7 +204,13 @@ def who_and_when(view: View, motion: MotionReading) -> str:
 
 
 def tiles_of(view: View, motion: MotionReading) -> list[tuple[str, str, str]]:
-    """Return (icon, figure, caption) tiles for the troops, duration and cost that a motion asks for."""
+    """Return (icon, figure, caption) tiles for the troops, duration and cost that a motion asks for, or a ruling's own."""
+    if (claim := motion.claim) is not None:
+        merits = translate("Facts support it" if claim.is_supported else "Facts fall short")
+        return [
+            ("scale", merits, translate(MERIT_WORDS[claim.case])),
+            ("users", translate("Troops: {chance}", chance=percent(motion.troops_chance or 0.0)), translate("if it is upheld")),
+        ]
     task, found = view.task(motion.serial), []
     if task.troops:
         members = translate_plural("from {n} member", "from {n} members", len(task.sent))
@@ -258,7 +277,7 @@ def standing(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     """Draw the chance of passing, its interval, the change from today's orders, and the player's vote."""
     c = ui.colours
     box = box._replace(w=box.w - own_vote(ui, view, motion, box))
-    label = ui.text(box.x, box.y, translate("It passes"), 13, c.second, "medium")
+    label = ui.text(box.x, box.y, translate("It passes" if motion.claim is None else "It is upheld"), 13, c.second, "medium")
     if view.awaited(motion.serial):
         ui.text(box.x, box.y + 20, translate("The members are being sounded out …"), 14, c.third, most=box.w)
         return
@@ -342,15 +361,17 @@ def buttons(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     """Draw the Amend, Postpone and Call the vote buttons."""
     wide = (box.w - 16) * 0.29
     own = motion.proposer == view.seat and view.seat is not None
-    why = "" if own else translate("only the proposer can amend its motion")
-    if button(ui, "council.amend", Box(box.x, box.y, wide, 38), translate("Amend"), "file-pen-line", reason=why):
-        view.dialog = ("cut", motion.serial)
+    why, x = "" if own else translate("only the proposer can amend its motion"), box.x
+    if motion.claim is None:  # a ruling asks for nothing that could be cut
+        if button(ui, "council.amend", Box(x, box.y, wide, 38), translate("Amend"), "file-pen-line", reason=why):
+            view.dialog = ("cut", motion.serial)
+        x += wide + 8
     later = Order(view.seat or "", "amend", "postpone", motion.serial, POSTPONED_BY, organisation=motion.organisation)
     late = view.refusal(later) if view.seat is not None else translate("you do not govern a state")
     if button(
         ui,
         "council.later",
-        Box(box.x + wide + 8, box.y, wide, 38),
+        Box(x, box.y, wide, 38),
         translate("Postpone"),
         "clock",
         reason=late,
@@ -365,7 +386,7 @@ def buttons(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
         ),
     ):
         view.give(later)
-    x = box.x + 2 * (wide + 8)
+    x += wide + 8
     ready = translate("the game is over") if view.game.is_over else ""
     if button(
         ui,

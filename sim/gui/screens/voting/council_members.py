@@ -307,6 +307,7 @@ TERM_MEANINGS = {
     "overstretch": "Forces and attention committed elsewhere.",
     "opinion": "What people at home think of the organisation.",
     "legality": "The strength of the legal case.",
+    "merits": "How far the facts bear out the claim: the scale of the fighting, or the signs of foreign backing.",
     "credibility": "What a refusal would do to the alliance's credibility.",
     "reciprocity": "Help that was given or refused to this state before.",
     "prospects": "Whether joining would turn a losing fight into a winnable one.",
@@ -314,7 +315,7 @@ TERM_MEANINGS = {
     "anticipation": "A member that cannot block a motion follows the others. If abstaining would block it, a member that is "
     "not opposed votes aye.",
     "interest": "The government's goals, its share of the bill, and what it would lose by a change of the rules.",
-    "promises": "What it has promised in a deal. Breaking its word costs it the trust of every member.",
+    "promises": "What it has promised in a deal. A promise weighs more if more was paid, and less in a grave crisis.",
     "aims": "The government's own goals. It looks ahead, and if one vote clearly serves them better, it ignores its other "
     "motives.",
 }

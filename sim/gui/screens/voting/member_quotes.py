@@ -13,6 +13,7 @@ FOR_WORDS = {
     "patrons pull": ("If everybody signs, we sign.", "Our friends would like us to agree.", "There was a call. We agree."),
     "opinion": ("Our people ask what we are waiting for.", "At home they will applaud.", "Nobody at home will mind."),
     "legality": ("The treaty says must.", "At your request, in writing: yes.", "The papers are in order."),
+    "merits": ("The facts speak for themselves.", "We have seen the reports.", "Let us call it by its name."),
     "credibility": (
         "Who helps you today will help us tomorrow.",
         "If we say no now, who believes us again?",
@@ -36,6 +37,7 @@ AGAINST_WORDS = {
     "overstretch": ("Our men are busy elsewhere.", "We have trouble of our own.", "There is nobody left to send."),
     "opinion": ("Try telling that to a conscript's mother.", "At home they ask what it is good for.", "Nobody at home wants it."),
     "legality": ("The treaty says attack. Who attacked?", "Show us the article.", "Your case is thin."),
+    "merits": ("The facts do not bear that out.", "That is a large word for it.", "Show us the evidence."),
     "reciprocity": ("Where were you when we called?", "You said no to us. Remember?", "We are still waiting for your help."),
     "prospects": ("This cannot be won.", "We would only lose with you.", "Too late, and too little."),
     "entrapment": ("That is not our war.", "We will not be dragged into it.", "And if they come for us next?"),

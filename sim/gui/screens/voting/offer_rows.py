@@ -92,6 +92,10 @@ def offer_row(view: View, offer: Offer, prefix: str, has_motion: bool = True) ->
     else:
         what = translate("You get: {payment}. You give: {request}.", **exchange)
     risk = translate("A refusal costs {cost}, and two end the talks.", cost=influence_words(view, offer.influence))
+    if offer.kept is not None and not is_person and not reason:
+        risk = (
+            f"{translate('If it accepts, the chance that it votes as promised is {chance}.', chance=percent(offer.kept))} {risk}"
+        )
     tip = Tip(label, view.state_name(offer.whom), rows, f"{what}\n{reason or risk}")
     return OfferRow(
         f"{prefix}.{offer.order.option}", offer.order, PAYMENT_ICONS[offer.give], label, price or translate("no cost"),

@@ -87,11 +87,11 @@ def stakes_part(ui: Ui, view: View, motion: MotionReading, flow: Flow, part: str
     c, told = ui.colours, view.stakes(motion.serial)
     passed, blocked, wide = columns_of(flow)
     if told is None or told.ends:
-        head = flow.take(24)
+        head, (if_passed, if_blocked) = flow.take(24), column_titles(motion)
         ui.icon("check", passed, head.y + 3, 13, c.good)
-        ui.text(passed + 18, head.y, translate("if it passes"), 13, c.good, "medium", most=wide + 6)
+        ui.text(passed + 18, head.y, if_passed, 13, c.good, "medium", most=wide + 6)
         ui.icon("x", blocked, head.y + 3, 13, c.bad)
-        ui.text(blocked + 18, head.y, translate("if blocked"), 13, c.bad, "medium", most=flow.right - blocked - 18)
+        ui.text(blocked + 18, head.y, if_blocked, 13, c.bad, "medium", most=flow.right - blocked - 18)
     if told is None:
         words = translate("Weighing the odds …") if view.forecasting else translate("No forecast is available.")
         ui.text(flow.x, flow.take(24).y, words, 14, c.third)
@@ -113,6 +113,13 @@ def stakes_part(ui: Ui, view: View, motion: MotionReading, flow: Flow, part: str
         ui.icon("handshake", flow.x + 2, flow.y + 5, 15, c.good)
         line = flow.take(26)
         ui.text(line.x + 26, line.y + 2, words, ui.fitting(words, 14, line.w - 28, least=12), c.text, most=line.w - 28)
+
+
+def column_titles(motion: MotionReading) -> tuple[str, str]:
+    """Return the titles of the two forecasts."""
+    if motion.claim is not None:
+        return translate("if upheld"), translate("if rejected")
+    return translate("if it passes"), translate("if blocked")
 
 
 def columns_of(flow: Flow) -> tuple[float, float, float]:
@@ -148,7 +155,7 @@ def stake_row(
         ui.box(track, c.pressed, 3)
         if chance.value > 0.0:
             ui.box(track._replace(w=max(3.0, wide * chance.value)), hue if strong else mix_colours(c.pressed, hue, 0.6), 3)
-    explain(ui, id, box, lambda: stake_tip(view, stake))
+    explain(ui, id, box, lambda: stake_tip(view, motion, stake))
 
 
 def format_chance(chance: Estimate) -> str:
@@ -156,12 +163,9 @@ def format_chance(chance: Estimate) -> str:
     return f"{percent(chance.value)} ({100 * chance.low:.0f}–{100 * chance.high:.0f})"
 
 
-def stake_tip(view: View, stake: Stake) -> Tip:
+def stake_tip(view: View, motion: MotionReading, stake: Stake) -> Tip:
     """Return a tooltip with an outcome's description and the uncertainty of its chances."""
-    rows = [
-        TipRow(translate("if it passes"), format_chance(stake.passed)),
-        TipRow(translate("if blocked"), format_chance(stake.blocked)),
-    ]
+    rows = [*map(TipRow, column_titles(motion), map(format_chance, (stake.passed, stake.blocked)))]
     note = (
         stake.meaning
         + "\n"
@@ -177,11 +181,15 @@ def summary(view: View, motion: MotionReading, told: Stakes) -> str:
     """Summarise the two forecasts in a sentence. Empty if the only stake is how the vote is remembered."""
     if told.killed is not None and abs(told.killed[0] - told.killed[1]) >= max(LIVES, PART * max(told.killed)):
         passed, blocked = (format_number(round(dead, -1 if dead >= 100 else 0)) for dead in told.killed)
+        if motion.claim is not None:
+            return translate("Expected deaths: {passed} if upheld, {blocked} if rejected.", passed=passed, blocked=blocked)
         return translate("Expected deaths: {passed} if it passes, {blocked} if it is blocked.", passed=passed, blocked=blocked)
     if told.matters:
         return translate("The columns show what follows with and without this decision.")
+    if motion.claim is not None:
+        return translate("Only troops would change the course of events, and a ruling alone brings none.")
     if motion.target == view.seat and motion.instrument in TROOPS:
-        return translate("The fight would end before the troops arrive.")
+        return translate("The troops would be too few or too late to change how it ends.")
     if vote_consequence_text(view, motion):
         return ""
     if motion.clause is not None:  # the forecast sees one year, and a charter lasts longer
@@ -198,6 +206,8 @@ def vote_consequence_text(view: View, motion: MotionReading) -> str:
             money=format_budget(aid_for(cabinet, motion.serial)),
         )
     if cabinet is not None and motion.target == view.seat:
+        if motion.claim is not None:  # the appeal is not answered yet
+            return ""
         return str(view.read(("awaited", motion.serial), lambda: awaited(cabinet, motion.instrument)))
     if cabinet is None or motion.target is None or not is_on_help(motion.instrument):
         return ""

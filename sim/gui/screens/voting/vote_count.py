@@ -1,6 +1,6 @@
 """The vote count dialog: ballots are revealed one by one, followed by the result, its article and its consequences."""
 
-from sim.gui.i18n import translate, translate_citation
+from sim.gui.i18n import translate, translate_citation, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
@@ -180,18 +180,23 @@ def vote_tip(view: View, vote: VoteReason) -> Tip:
     )
 
 
+def verdict_title(ruling: RulingView) -> str:
+    """Return the result of a vote in a few words."""
+    if ruling.refused is not None:
+        return translate("Inadmissible: {why}", why=translate_term(ruling.refused))
+    words = translate(VERDICT_WORDS[ruling.verdict])
+    if ruling.claim is None or ruling.verdict in ("withdrawn", "none"):
+        return words
+    return translate("Claim upheld") if ruling.passed else translate("Claim rejected: {why}", why=words.lower())
+
+
 def verdict(ui: Ui, view: View, ruling: RulingView, box: Box) -> None:
     """Draw the result, its article and its consequence for the appellant."""
     c = ui.colours
     colour = c.good if ruling.passed else c.bad
     ui.box((box.x, box.y - 2, box.w, 42), mix_colours(c.panel, colour, 0.18), 6, colour)
     ui.icon("circle-check" if ruling.passed else "circle-x", box.x + 12, box.y + 9, 20, colour)
-    words = (
-        translate(VERDICT_WORDS[ruling.verdict])
-        if ruling.refused is None
-        else translate("Inadmissible: {why}", why=ruling.refused)
-    )
-    wide = ui.text(box.x + 42, box.y + 5, words, 18, colour, "bold")
+    wide = ui.text(box.x + 42, box.y + 5, verdict_title(ruling), 18, colour, "bold")
     if ruling.article != ITS_OWN_RULES:  # the scenario cites no article
         ui.text(box.x + 56 + wide, box.y + 9, translate_citation(ruling.article), 14, c.second)
     ui.paragraph(Box(box.x, box.y + 46, box.w - 170, 40), follows(view, ruling), 13, c.second)
@@ -211,6 +216,10 @@ def follows(view: View, ruling: RulingView) -> str:
 def outcome(view: View, ruling: RulingView) -> str:
     """What follows from a ruling, in a sentence."""
     state = view.state_name(ruling.target) if ruling.target else ""
+    if ruling.claim is not None and ruling.verdict != "none":
+        if ruling.passed:
+            return translate("The charter now allows troops. Next, the council votes on sending them.")
+        return translate("The charter still rules out these troops. Next, the council turns to lesser help.")
     if ruling.passed and kinds.INSTRUMENTS.index(ruling.instrument) in kinds.TROOPS:
         return translate("Members are asked for troops, which move once mobilised.")
     if ruling.passed:

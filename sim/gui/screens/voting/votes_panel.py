@@ -12,7 +12,7 @@ from sim.gui.kit.textfield import text_field
 from sim.gui.kit.widgets import button, chip, choice_chip, explain
 from sim.gui.screens.common.icons import TERM_ICONS, empty, pill
 from sim.gui.screens.common.panel import body, empty_panel, head
-from sim.gui.screens.voting.vote_count import VERDICT_WORDS, ballots, title_of, vote_tip, was_there
+from sim.gui.screens.voting.vote_count import VERDICT_WORDS, ballots, title_of, verdict_title, vote_tip, was_there
 from sim.gui.view_state import View
 from sim.report.ruling_view import RulingView
 from sim.vocab.number_format import percent
@@ -50,7 +50,7 @@ def votes_panel(ui: Ui, view: View, box: Box) -> None:
     shown = [ruling for ruling in reversed(rulings) if fits(view, ruling, words.casefold(), str(only))]
     area = Box(box.x + 12, y + 66, box.w - 20, box.bottom - y - 74)
     if not shown:
-        empty(ui, area, translate("No rulings of this type yet."))
+        empty(ui, area, translate("No decisions of this type yet."))
         return
 
     def draw(place: int, row: Box, hit: Hit) -> None:
@@ -61,10 +61,8 @@ def votes_panel(ui: Ui, view: View, box: Box) -> None:
         ui.text(row.x + 30, row.y + 2, title_of(ruling), 14, c.text, "medium", most=row.w - 120)
         ui.text(row.right - 6, row.y + 2, short_day(ruling.date), 13, c.third, align="right")
         counts = f"{ruling.yes}–{ruling.no}–{ruling.abstain}" if ruling.votes else translate("without a vote")
-        told = (
-            f"{translate_term(ruling.organisation)} · {translate(VERDICT_WORDS[ruling.verdict])} · {counts} · "
-            f"{translate_citation(ruling.article)}"
-        )
+        result = translate(VERDICT_WORDS[ruling.verdict]) if ruling.claim is None else verdict_title(ruling)
+        told = f"{translate_term(ruling.organisation)} · {result} · {counts} · {translate_citation(ruling.article)}"
         ui.text(row.x + 30, row.y + 20, told, 13, c.second, most=row.w - 40)
 
     def whole(place: int) -> str:
@@ -86,17 +84,15 @@ def vote_panel(ui: Ui, view: View, box: Box) -> None:
     """Draw one ruling: what, how it ended and by which article, each vote with its reasons."""
     ruling = next((one for one in reversed(view.game.rulings) if one.serial == view.shown), None)
     if ruling is None:
-        empty_panel(ui, view, box, "vote", translate("Ruling"), translate("This ruling belongs to another branch."))
+        empty_panel(ui, view, box, "vote", translate("Decision"), translate("This decision belongs to another branch."))
         return
     c = ui.colours
-    y = head(ui, view, box, "vote", translate("{name} ruling", name=translate_term(ruling.organisation)), short_day(ruling.day))
-    ui.text(box.x + 16, y, title_of(ruling), 20, c.text, "bold", most=box.w - 32)
-    colour = c.good if ruling.passed else c.bad
-    words = (
-        translate(VERDICT_WORDS[ruling.verdict])
-        if ruling.refused is None
-        else translate("Inadmissible: {why}", why=ruling.refused)
+    y = head(ui, view, box, "vote", translate("{name} decision", name=translate_term(ruling.organisation)), short_day(ruling.day))
+    ui.text(
+        box.x + 16, y, title_of(ruling), ui.fitting(title_of(ruling), 20, box.w - 32, "bold", 13), c.text, "bold", most=box.w - 32
     )
+    colour = c.good if ruling.passed else c.bad
+    words = verdict_title(ruling)
     ui.icon("circle-check" if ruling.passed else "circle-x", box.x + 16, y + 34, 18, colour)
     ui.text(box.x + 42, y + 31, words, 16, colour, "bold", most=box.w - 60)
     x = box.x + 16
