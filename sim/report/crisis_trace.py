@@ -43,7 +43,7 @@ class Reaction(NamedTuple):
         return [
             f"{self.day}  {self.attacker} {DEEDS[self.choice]} after the answer to {self.target}",
             f"   {expected}{self.relief.text}",
-            f"   its odds, which only a surprise moves: {odds}",
+            f"   odds, from how far that differs from what it feared: {odds}",
         ]
 
     def as_values(self) -> dict[str, Any]:

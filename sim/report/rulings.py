@@ -111,7 +111,7 @@ def describe_claim(ruling: Ruling, claim: Claim) -> list[str]:
     else:
         claimed, source = "foreign meddling, not a domestic affair", "the charter's evidence"
     follows = {
-        kinds.ADOPTED: f"the crisis now counts as {claim.case}, and the council votes on {troops}",
+        kinds.ADOPTED: f"the claim stands, and the council votes on {troops}",
         kinds.NO_VERDICT: "nothing, because the crisis was over before the vote",
     }.get(verdict, "the case stays as it was, and the council turns to the measures that it allows")
     return [

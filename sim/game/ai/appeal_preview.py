@@ -20,8 +20,8 @@ from sim.vocab.number_format import percent
 LOST, TURNS = 0.1, 0.05
 """The chance below which a motion counts as lost, and the minimum gain for a lever to be suggested."""
 FIRST_RULING = {
-    "attack": Message("The council must first rule that this is an armed attack ({}), and then vote the troops ({})."),
-    "meddling": Message("The council must first rule that this is directed from abroad ({}), and then vote the troops ({})."),
+    "attack": Message("The council must first rule it an armed attack ({}). Then troops of some kind pass with {}."),
+    "meddling": Message("The council must first rule it foreign meddling ({}). Then troops of some kind pass with {}."),
 }
 
 
@@ -90,12 +90,14 @@ def tabled(
         return None
     aims = aims_on(stage, levels, serial)
     motion = motion_view.read(stage.space, stage.setting, names, serial, aims)
-    likely, then = None, 1.0 if motion.troops_chance is None else motion.troops_chance
+    likely, then, troops = None, 1.0, None
+    if motion.claim is not None and motion.refusal is None:
+        troops = MotionFork(stage.space, stage.setting, serial).after_upheld(kinds.INSTRUMENTS.index(motion.instrument))
+        then = troops.chance()
     if with_interval:  # this takes as long as everything else together
-        fork = MotionFork(stage.space, stage.setting, serial, aims)
-        likely = interval(motion.chance, motives(fork))
-        if motion.claim is not None and motion.refusal is None:
-            low, high = interval(then, motives(fork.after_upheld()))
+        likely = interval(motion.chance, motives(MotionFork(stage.space, stage.setting, serial, aims)))
+        if troops is not None:
+            low, high = interval(then, motives(troops))
             likely = likely[0] * low, likely[1] * high
     against, lever = "", None
     if motion.chance < LOST and motion.refusal is None:
@@ -103,7 +105,7 @@ def tabled(
         tried = levers(stage.space, stage.setting, names, serial, order.state, aims)
         gains = (one._replace(gain=(one.gain or 0.0) * then) for one in tried if one.order.kind != "press")
         lever = next((one for one in gains if (one.gain or 0.0) >= TURNS), None)
-    ruling = None if motion.claim is None else FIRST_RULING[motion.claim.case].fill(percent(motion.chance), percent(then))
+    ruling = motion.claim and FIRST_RULING[motion.claim.case].fill(percent(motion.chance), percent(motion.troops_chance or 0.0))
     refusal = motion.refusal.text if motion.refusal else ""
     return Prospect(motion.instrument, motion.chance * then, refusal, likely, against, lever, ruling)
 

@@ -4,6 +4,7 @@ The compiled decision model and vote count run in a fork. Votes are sampled with
 about the game's own random numbers.
 """
 
+import math
 from datetime import date
 from typing import NamedTuple
 
@@ -72,7 +73,7 @@ class MotionReading(NamedTuple):
     """An open motion with its forecast. `chance` is the probability of passing and `words` describes the motion.
 
     A ruling has a `claim`. Its `instrument` is then the troops that it would make lawful, and `troops_chance` the probability
-    that the council would pass them next.
+    that the council would go on to pass them or a lesser kind of troops.
     """
 
     serial: int
@@ -164,15 +165,20 @@ class MotionFork:
         motions.odds_on_motion(self.space.world, self.setting, self.slot, self.aims, found)
         return found
 
-    def after_upheld(self) -> "MotionFork":
-        """Return the vote on troops that would follow this ruling if it were upheld today, without its lobbying and promises."""
+    def troops_chance(self) -> float:
+        """Return the probability that, after this ruling is upheld, its troops or a lesser kind pass."""
+        lesser = [measure for measure in kinds.TROOPS if measure <= self.proposal.instrument and self.crisis >= 0]
+        return 1.0 - math.prod(1.0 - self.after_upheld(measure).chance() for measure in lesser)
+
+    def after_upheld(self, measure: int) -> "MotionFork":
+        """Return the vote on a kind of troops if this ruling were upheld today, without the ruling's lobbying and deals."""
         space = self.space.fork()
         world, bars = space.world, np.zeros_like(self.bars)
         world.crises["ruling"][self.crisis], world.proposals["serial"][self.slot] = law.UPHELD, 0
         world.decisions["serial"][
             (world.decisions["kind"] == kinds.VOTE) & (world.decisions["subject"] == self.proposal.serial)
         ] = 0
-        slot = motions.poll_council(world, self.setting, self.crisis, kinds.USE_OF_FORCE, int(self.proposal.instrument), bars)
+        slot = motions.poll_council(world, self.setting, self.crisis, kinds.USE_OF_FORCE, measure, bars)
         world.proposals["organ"][slot] = self.proposal.organ
         return MotionFork(space, self.setting, int(world.proposals["serial"][slot]))
 
@@ -199,7 +205,7 @@ def read(space: StateBuffer, setting: Setting, names: Names, serial: int, aims: 
         rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim)), refusal_of(reading, names),
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
         reading.chance(), describe_motion(row, names), claim,
-        None if claim is None else reading.after_upheld().chance() if reading.crisis >= 0 else 0.0,
+        None if claim is None else reading.troops_chance(),
     )  # fmt: skip
 
 

@@ -269,7 +269,7 @@ def describe_claim(seen: MotionReading) -> list[str]:
     troops = display_name(seen.instrument)
     return [
         f"Merits: {seen.claim.facts}.",
-        f"A ruling sends no troops. If it is upheld, the council votes on {troops} next; if not, on lesser help.",
+        f"A ruling sends no troops. If it is upheld, the council votes on troops next ({troops}); if not, on lesser help.",
     ]
 
 
@@ -297,7 +297,7 @@ def motion(game: Game, seat: str, serial: int) -> Description:
         f"Chance of a yes from the others: {others or 'nobody else votes'}."
     )
     plain = "\n".join([*lines, f"The other voters: {', '.join(leanings) or 'none'}."])
-    odds += "" if seen.troops_chance is None else f" If it is upheld, the troops pass with chance {seen.troops_chance:.0%}."
+    odds += "" if seen.troops_chance is None else f" If it is upheld, some troops pass with chance {seen.troops_chance:.0%}."
     promised = [{"to": one.to, "vote": one.choice} for one in promises]
     return Description("\n".join([*lines, odds]), {"motion": facts, "promised": promised}, plain)
 

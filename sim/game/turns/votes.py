@@ -16,14 +16,14 @@ BY_PERSON = kinds.DECIDERS[kinds.BY_PERSON]
 def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
     """Return whether the vote on an open motion is put to a player.
 
-    It is if the seat proposed the motion, is its subject or has promised its vote, or if the motion could pass and is in doubt,
-    hangs on this vote or sends material help. A player who has voted for help is not asked again about the same crisis unless
-    the result is in doubt.
+    It is if the motion is a ruling, if the seat proposed it, is its subject or has promised its vote, or if the motion could pass
+    and is in doubt, hangs on this vote or sends material help. A player who has voted for help is not asked again about the same
+    crisis unless the result is in doubt.
     """
     place = game.names.state(seat)
     fork = MotionFork(game.space, game.setting, serial)
     motion, yes, no = fork.proposal, kinds.CHOICES.index("yes"), kinds.CHOICES.index("no")
-    if place in (int(motion.proposer), int(motion.target)) or game.promises_on(serial, seat):
+    if motion.claim or place in (int(motion.proposer), int(motion.target)) or game.promises_on(serial, seat):
         return True
     if any(one != seat and game.in_office(one) and game.names.state(one) in fork.votes() for one in game.seats.people):
         return True  # another player's ballot is sealed, so the result is never certain

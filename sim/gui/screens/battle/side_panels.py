@@ -41,6 +41,10 @@ TAKER_MEANINGS = {
     "land frozen_line": "You keep what you hold. No deal is signed.",
 }  # fmt: skip
 """Outcome descriptions from the challenger's point of view."""
+STANDOFF_TITLES = {
+    "council": "Standoff: the allies are deciding", "reaction": "Standoff: the attacker must decide",
+    "troops": "Standoff: troops are on their way",
+}  # fmt: skip
 
 
 def look_of(ui: Ui, status: int) -> tuple[str, Colour]:
@@ -202,9 +206,13 @@ def coming_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box
     ui.block("operations.coming", box)
     x, wide, low = box.x + 16, box.w - 32, box.w < 400
     ui.text(x, box.y + 11, turn_words(seen.turn_days).upper(), 13, c.danger, "bold", spacing=1.4)
-    ui.text(box.right - 16, box.y + 11, translate("two reports in three are right"), 13, c.third, align="right", most=wide - 120)
     target = front.target
     title = translate("They are attacking {place}", place=front.name(target)) if target >= 0 else front.waits()
+    if seen.standoff is not None:
+        title = translate(STANDOFF_TITLES[seen.standoff.awaits])
+    else:
+        caveat = translate("two reports in three are right")
+        ui.text(box.right - 16, box.y + 11, caveat, 13, c.third, align="right", most=wide - 120)
     ui.text(x, box.y + 32, title, 20 if not low else 16, c.text, "bold", most=wide)
     y = box.y + (62 if not low else 54)
     if not low:

@@ -41,12 +41,6 @@ class Unit(NamedTuple):
     """Days until they are there."""
 
 
-STANDOFF_TITLES = {
-    "council": "Standoff: the allies are deciding", "reaction": "Standoff: the attacker must decide",
-    "troops": "Standoff: troops are on their way",
-}  # fmt: skip
-
-
 class OrderOption(NamedTuple):
     """A selectable order: its title, its location (-1 for none), and the reason if it cannot be given."""
 
@@ -177,7 +171,7 @@ class BattleView:
     def waits(self) -> str:
         """Describe what the enemy is doing when no attack is reported."""
         if self.seen.standoff is not None:
-            return translate(STANDOFF_TITLES[self.seen.standoff.awaits])
+            return translate("They wait")
         if self.seen.aim == POGROM:
             return translate("They go from house to house")
         if self.undefended >= 0:

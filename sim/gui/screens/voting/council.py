@@ -209,7 +209,11 @@ def tiles_of(view: View, motion: MotionReading) -> list[tuple[str, str, str]]:
         merits = translate("Facts support it" if claim.is_supported else "Facts fall short")
         return [
             ("scale", merits, translate(MERIT_WORDS[claim.case])),
-            ("users", translate("Troops: {chance}", chance=percent(motion.troops_chance or 0.0)), translate("if it is upheld")),
+            (
+                "users",
+                translate("Troops: {chance}", chance=percent(motion.troops_chance or 0.0)),
+                translate("of any kind, if upheld"),
+            ),
         ]
     task, found = view.task(motion.serial), []
     if task.troops:

@@ -1,0 +1,141 @@
+"""A ruling, a standoff and the attacker's reaction, as a player at the table meets them."""
+
+import numpy as np
+import pytest
+from game.contested import (
+    DIVIDED,
+    UNWILLING,
+    WILLING,
+    WORLD,
+    is_appeal,
+    is_reaction,
+    is_ruling,
+    is_standoff,
+    play_to,
+    table_of,
+    usual_move,
+)
+
+from sim.engine.day import simulate_until
+from sim.engine.run import drain
+from sim.game.ai.appeal_preview import prospect
+from sim.game.ai.plans import plans_on
+from sim.game.ai.vote_prediction import Rehearsal
+from sim.game.diplomacy.motion_commitments import task_of
+from sim.game.session import Game
+from sim.game.turns.table import Table
+from sim.vocab import kinds
+
+
+def futures(game, runs=150):
+    """Yield the decisions of the next ten days under many seeds."""
+    for seed in range(runs):
+        space = game.space.fork()
+        space.world.now["seed"] = 1000 + seed
+        simulate_until(space.world, game.setting, game.day + 10, 0)
+        yield [one.ruling for one in drain(space)[1]]
+
+
+def is_passed(row):
+    return row.verdict in (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
+
+
+def test_a_ruling_is_put_as_one_and_asks_for_nothing():
+    table = play_to(table_of("DUN"), is_ruling)
+    game, question, serial = table.game, table.question, table.question.turn.subject
+    motion, facts = game.motion(serial), question.facts["motion"]
+    assert (facts["claim"], facts["merits"]["opens"], facts["merits"]["threshold"]) == ("attack", "collective_defence", 0.5)
+    assert "a ruling that Dunia is under armed attack" in question.text and "A ruling sends no troops" in question.text
+    assert not motion.rule.limited_format and "go ahead alone" not in motion.rule.text
+    assert task_of(game.space, game.setting, game.names, serial) == (0.0, 0.0, 0.0, ())
+    assert "amend:cut_motion" not in [move.id for move in question.moves]
+    assert "cut_motion" not in [lever.order.option for lever in game.levers(serial, "DUN")]
+    terms = dict(motion.voters[0].terms)
+    assert "legality" not in terms and (terms["merits"] > 0.0) == motion.claim.is_supported
+
+
+def test_a_hopeless_ruling_is_still_put_to_a_member():
+    table = play_to(table_of("ARD", UNWILLING), is_ruling)
+    assert table.game.motion(table.question.turn.subject).chance < 0.01
+
+
+def test_the_chance_of_troops_after_a_ruling_is_what_the_council_does():
+    table = play_to(table_of("DUN", DIVIDED), is_ruling)
+    game, serial = table.game, table.question.turn.subject
+    shown, rows = game.motion(serial).troops_chance, game.space.world.decisions
+    rows["option"][(rows["kind"] == kinds.VOTE) & (rows["subject"] == serial)] = kinds.YES
+    seen = np.mean([any(row.instrument in kinds.TROOPS and is_passed(row) for row in rows) for rows in futures(game)])
+    assert 0.1 < shown < 0.95 and seen == pytest.approx(shown, abs=0.12)
+
+
+def test_an_appeal_needs_the_ruling_and_then_the_vote():
+    table = play_to(table_of("DUN", DIVIDED), is_appeal)
+    game = table.game
+    found = prospect(Rehearsal(game), {}, table.schedule.decision_of(table.question.turn), "collective_defence")
+    assert found.instrument == "collective_defence" and "must first rule it an armed attack" in found.ruling
+    play_to(table, is_ruling)
+    assert 0.0 < found.chance < 0.9 * game.motion(table.question.turn.subject).chance
+
+
+def test_the_stakes_of_a_ruling_include_the_reaction():
+    table = play_to(table_of("DUN", DIVIDED), is_ruling)
+    (stays, _), (withdraws, _) = (fate.reactions for fate in table.game.fight_stakes(table.question.turn.subject, "DUN"))
+    assert stays.value == 0.0 and withdraws.value > 0.2
+
+
+def test_each_offer_shows_how_sure_its_vote_is():
+    table = play_to(table_of("DUN", DIVIDED), is_ruling)
+    game, serial = table.game, table.question.turn.subject
+    offers = [one for one in game.offers(serial, "DUN", "BOR") if one.kept is not None]
+    before = next(voter.yes for voter in game.motion(serial).voters if voter.state == "BOR")
+    assert all(before < one.kept < 1.0 for one in offers) and len({round(one.kept, 3) for one in offers}) > 1
+
+
+@pytest.mark.parametrize("seat", ["DUN", "EST"])
+def test_a_standoff_is_put_once(seat):
+    table = play_to(table_of(seat, UNWILLING), is_standoff)
+    assert table.question.facts["fight"]["standoff"] == "council" and "Standoff: both sides wait" in table.question.text
+    began, later = table.game.day, []
+    table.play("pass")
+    while table.question is not None and table.game.space.world.theatres["crisis"].any():
+        later.append(table.question.kind)
+        table.play(usual_move(table.question))
+    ended = next(event.day for event in table.game.events if event.kind == "crisis decided")
+    assert ended > began + 3 and "fight" not in later
+
+
+@pytest.mark.parametrize(
+    ("answer", "event"), [("withdraw", "attacker withdrew"), ("hold", "attacker held"), ("press", "clash escalated")]
+)
+def test_a_played_attacker_reacts_to_what_it_faces(answer, event):
+    table = play_to(table_of("EST"), is_reaction)
+    troops = table.question.facts["reaction"]["troops"]
+    assert troops > 1000 and f"The allies send {troops:,} troops" in table.question.text
+    table.play(f"asked-escalate-reaction:{answer}")
+    table.game.advance()
+    assert event in [one.kind for one in table.game.events]
+
+
+def test_the_computer_does_not_bargain_over_a_ruling():
+    game = Game.start(WORLD, 1, {"DUN": "person"}, overrides=[DIVIDED])
+    table = play_to(Table(game), is_ruling)
+    plans = plans_on(game, table.schedule.decision_of(table.question.turn))
+    assert plans and {order.kind for plan in plans for order in plan.orders} == {"vote"}
+
+
+@pytest.mark.parametrize(("seat", "moment"), [("DUN", is_ruling), ("DUN", is_standoff), ("EST", is_reaction)])
+def test_a_save_restores_the_moment_and_plays_on_alike(seat, moment, tmp_path):
+    table = play_to(table_of(seat, WILLING), moment)
+    table.save(tmp_path / "game.article4")
+    loaded = Table.load(tmp_path / "game.article4")
+    assert (loaded.game.digest(), loaded.question.text) == (table.game.digest(), table.question.text)
+    for one in (table, loaded):
+        play_to(one, lambda game, question: game.today.month > 1)
+    assert loaded.game.digest() == table.game.digest()
+
+
+def test_trust_names_the_ruling():
+    game = table_of("DUN", DIVIDED).game
+    assert game.trust_ledger("DUN").needs_ruling
+    causes = {cause.sort: cause.by for cause in game.meter_causes("DUN") if cause.level == "trust"}
+    assert causes["ruling"] < -1.0 and "border" not in causes

@@ -1,0 +1,48 @@
+"""The council on a ruling, the standoff and the attacker's reaction in the window."""
+
+from game.contested import UNWILLING, WORLD, is_reaction, is_ruling, is_standoff, play_to, table_of
+from gui.stage import Stage
+
+from sim.game.session import Game
+from sim.game.turns.table import Table
+from sim.gui.screens.flow.game_screen import GameScreen
+
+
+def stage_of(table):
+    stage = Stage(lambda app: GameScreen(app, table.game), size=(1280, 720))
+    stage.app.top.view.leave()
+    return stage, stage.app.top.view
+
+
+def test_the_council_shows_a_ruling_and_its_count():
+    table = play_to(table_of("DUN"), is_ruling)
+    (stage, view), serial = stage_of(table), table.question.turn.subject
+    view.open("council", serial)
+    stage.until(lambda: stage.has("if rejected"))
+    assert all(map(stage.has, ("A ruling that Dunia is under armed attack", "Facts support it", "It is upheld")))
+    assert stage.ui.place_of("council.amend") is None and not stage.has("renewable")
+    table.game.advance(answers=False)
+    view.show_count(next(ruling for ruling in table.game.rulings if ruling.serial == serial))
+    view.count_since = -1e9
+    stage.until(lambda: stage.has("Claim upheld"))
+    assert stage.has("Next, the council votes on sending them")
+
+
+def test_the_crisis_and_the_battle_show_a_standoff():
+    table = play_to(table_of("DUN", UNWILLING), is_standoff)
+    (stage, view), crisis = stage_of(table), table.question.turn.subject
+    view.open("operations", crisis)
+    stage.until(lambda: stage.has("Standoff: the allies are deciding"))
+    play_to(table, lambda game, question: question.kind == "vote" and game.motion(question.turn.subject).organisation == "LEAGUE")
+    view.leave()
+    view.open("crisis", crisis)
+    stage.until(lambda: stage.has("Claim rejected"))
+    assert stage.has("PACT was asked earlier") and stage.has("Standoff: both sides wait")
+
+
+def test_an_attacker_without_cards_gets_the_reaction_as_a_dialog():
+    table = play_to(Table(Game.start(WORLD, 1, {"EST": "person"})), is_reaction)
+    stage, view = stage_of(table)
+    view.dialog = ("decision", table.question.turn.subject)
+    stage.until(lambda: stage.has("Their allies have answered"))
+    assert all(map(stage.has, ("Withdraw", "Hold", "Press on", "The allies send")))
