@@ -19,9 +19,9 @@ def test_an_agent_votes_on_a_ruling_and_reacts_to_the_answer():
             heard.append((ruling.claim, ruling.instrument))
 
     model = AllianceModel(WORLD, rng=1, state_class={"BOR": Watcher, "EST": Watcher})
-    events = model.go_to("2000-03-01")
+    model.go_to("2000-03-01")
     ruling, troops, *_, reaction = asked
     assert (str(ruling), ruling.motion.claim, troops.motion.claim) == ("vote on a claim of attack (DUN)", "attack", None)
     assert heard[0] == ("attack", "none")
     assert reaction.state == "EST" and reaction.relief.troops > 1000
-    assert "attacker withdrew" in [event.kind for event in events]
+    assert "attacker withdrew" in [event.kind for event in model.chronicle]

@@ -9,7 +9,7 @@ from sim.engine.day import simulate_until
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.levers import Lever, interval, levers, motives
-from sim.game.diplomacy.motion_view import MotionFork, MotionReading
+from sim.game.diplomacy.motion_view import MotionFork, MotionReading, troop_chances
 from sim.game.forecasting.rollouts import Rollouts
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
@@ -36,7 +36,7 @@ class Prospect(NamedTuple):
     chance: float
     refusal: str
     likely: tuple[float, float] | None
-    """The 90 % interval of the chance (`sim.game.diplomacy.levers.interval`), or None if it was not requested."""
+    """The 90 % interval of the chance (`sim.game.diplomacy.levers.interval`); None if not requested, or with a ruling."""
     against: str = ""
     """The member that would block the motion, if it counts as lost."""
     lever: Lever | None = None
@@ -90,15 +90,11 @@ def tabled(
         return None
     aims = aims_on(stage, levels, serial)
     motion = motion_view.read(stage.space, stage.setting, names, serial, aims)
-    likely, then, troops = None, 1.0, None
-    if motion.claim is not None and motion.refusal is None:
-        troops = MotionFork(stage.space, stage.setting, serial).after_upheld(kinds.INSTRUMENTS.index(motion.instrument))
-        then = troops.chance()
-    if with_interval:  # this takes as long as everything else together
+    likely, then = None, 1.0
+    if motion.claim is not None:
+        then, _ = troop_chances(MotionFork(stage.space, stage.setting, serial, aims))
+    elif with_interval:  # this takes as long as everything else together
         likely = interval(motion.chance, motives(MotionFork(stage.space, stage.setting, serial, aims)))
-        if troops is not None:
-            low, high = interval(then, motives(troops))
-            likely = likely[0] * low, likely[1] * high
     against, lever = "", None
     if motion.chance < LOST and motion.refusal is None:
         against = blocker(motion, order.state)

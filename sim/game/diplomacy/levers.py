@@ -8,10 +8,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine import motions
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy.available_orders import POSTPONED_BY, SANCTIONS, OrderCatalogue, pressure_cost
-from sim.game.diplomacy.motion_view import KEY, Aims, MotionFork
+from sim.game.diplomacy.motion_view import Aims, MotionFork
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.order_log import OrderRefused
@@ -177,36 +176,3 @@ def interval(chance: float, found: list[Mover]) -> tuple[float, float]:
             below += min(0.0, ends[0]) ** 2
             above += max(0.0, ends[1]) ** 2
     return max(0.0, chance - below**0.5), min(1.0, chance + above**0.5)
-
-
-def draw_until(reading: MotionFork, passes: bool, key: int, tries: int = 400) -> np.ndarray:
-    """Sample all votes conditional on the motion passing, or failing, with the RNG key `key`.
-
-    Each sample is counted again as orders, since a state ordered to vote yes also pays. If `tries` samples all miss, every open
-    vote is set to yes (or no).
-    """
-    votes, played = reading.space.world.votes[reading.slot], reading.space.world.states["played"]
-
-    dice, counts = np.uint64(key) ^ KEY, np.zeros(len(kinds.VERDICTS), np.int64)
-
-    def ends_so(draw: int, fixed: np.ndarray) -> bool:
-        verdict = motions.sample_votes(
-            reading.space.world, reading.setting, reading.slot, dice, draw, reading.bars, fixed, reading.aims
-        )
-        return (int(verdict) in (kinds.ADOPTED, kinds.ADOPTED_LIMITED)) == passes
-
-    # One compiled call shows whether any sample ends as wanted, which for a near-certain vote saves a call for each.
-    world = reading.space.world
-    motions.sample_verdicts(world, reading.setting, reading.slot, dice, tries, reading.bars, reading.fixed, reading.aims, counts)
-    adopted = int(counts[kinds.ADOPTED] + counts[kinds.ADOPTED_LIMITED])
-    for draw in range(tries if adopted != (0 if passes else tries) else 0):
-        if ends_so(draw, reading.fixed):
-            choices, governed = votes["choice"].copy(), played.copy()
-            played[:] = 1  # in the rollout, every vote is an order
-            is_same = ends_so(draw, choices.astype(np.int64))
-            played[:] = governed
-            if is_same:
-                return choices
-    forced = reading.fixed.copy()
-    forced[(forced == kinds.NO_CHOICE) & (reading.bars[:, 1] >= 0)] = kinds.YES if passes else kinds.NO
-    return forced

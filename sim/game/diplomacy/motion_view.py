@@ -5,6 +5,7 @@ about the game's own random numbers.
 """
 
 import math
+from collections import Counter
 from datetime import date
 from typing import NamedTuple
 
@@ -37,6 +38,8 @@ DRAWS = 2000
 KEY = np.uint64(0x41525449434C4534)
 """The RNG key for these samples."""
 NO_VOTE = -1
+COALITIONS = 24
+"""Samples of who votes for a ruling that is upheld."""
 
 
 class RuleInForce(NamedTuple):
@@ -165,19 +168,12 @@ class MotionFork:
         motions.odds_on_motion(self.space.world, self.setting, self.slot, self.aims, found)
         return found
 
-    def troops_chance(self) -> float:
-        """Return the probability that, after this ruling is upheld, its troops or a lesser kind pass."""
-        lesser = [measure for measure in kinds.TROOPS if measure <= self.proposal.instrument and self.crisis >= 0]
-        return 1.0 - math.prod(1.0 - self.after_upheld(measure).chance() for measure in lesser)
-
     def after_upheld(self, measure: int) -> "MotionFork":
         """Return the vote on a kind of troops if this ruling were upheld today, without the ruling's lobbying and deals."""
         space = self.space.fork()
-        world, bars = space.world, np.zeros_like(self.bars)
+        world, bars, rows = space.world, np.zeros_like(self.bars), space.world.decisions
         world.crises["ruling"][self.crisis], world.proposals["serial"][self.slot] = law.UPHELD, 0
-        world.decisions["serial"][
-            (world.decisions["kind"] == kinds.VOTE) & (world.decisions["subject"] == self.proposal.serial)
-        ] = 0
+        rows["serial"][(rows["kind"] == kinds.VOTE) & (rows["subject"] == self.proposal.serial)] = 0
         slot = motions.poll_council(world, self.setting, self.crisis, kinds.USE_OF_FORCE, measure, bars)
         world.proposals["organ"][slot] = self.proposal.organ
         return MotionFork(space, self.setting, int(world.proposals["serial"][slot]))
@@ -185,6 +181,60 @@ class MotionFork:
     def votes(self) -> list[int]:
         """Return the indices of the states that have a vote."""
         return [int(state) for state in np.flatnonzero((self.bars[:, 1] >= 0) & (self.bars[:, 0] == kinds.NO_REASON))]
+
+
+def draw_until(reading: MotionFork, passes: bool, key: int, tries: int = 400) -> np.ndarray:
+    """Sample all votes conditional on the motion passing, or failing, with the RNG key `key`.
+
+    Each sample is counted again as orders, since a state ordered to vote yes also pays. If `tries` samples all miss, every open
+    vote is set to yes (or no).
+    """
+    votes, played = reading.space.world.votes[reading.slot], reading.space.world.states["played"]
+
+    dice, counts = np.uint64(key) ^ KEY, np.zeros(len(kinds.VERDICTS), np.int64)
+
+    def ends_so(draw: int, fixed: np.ndarray) -> bool:
+        verdict = motions.sample_votes(
+            reading.space.world, reading.setting, reading.slot, dice, draw, reading.bars, fixed, reading.aims
+        )
+        return (int(verdict) in (kinds.ADOPTED, kinds.ADOPTED_LIMITED)) == passes
+
+    # One compiled call shows whether any sample ends as wanted, which for a near-certain vote saves a call for each.
+    world = reading.space.world
+    motions.sample_verdicts(world, reading.setting, reading.slot, dice, tries, reading.bars, reading.fixed, reading.aims, counts)
+    adopted = int(counts[kinds.ADOPTED] + counts[kinds.ADOPTED_LIMITED])
+    for draw in range(tries if adopted != (0 if passes else tries) else 0):
+        if ends_so(draw, reading.fixed):
+            choices, governed = votes["choice"].copy(), played.copy()
+            played[:] = 1  # in the rollout, every vote is an order
+            is_same = ends_so(draw, choices.astype(np.int64))
+            played[:] = governed
+            if is_same:
+                return choices
+    forced = reading.fixed.copy()
+    forced[(forced == kinds.NO_CHOICE) & (reading.bars[:, 1] >= 0)] = kinds.YES if passes else kinds.NO
+    return forced
+
+
+def troop_chances(ruling: MotionFork) -> tuple[float, float]:
+    """Return the probabilities that (the troops claimed, those or a lesser kind) pass once a ruling is upheld.
+
+    An aye on the claim commits a member, so this averages over the ways in which the ruling could be upheld.
+    """
+    if ruling.crisis < 0:
+        return 0.0, 0.0
+    votes = [ruling.after_upheld(measure) for measure in kinds.TROOPS if measure <= ruling.proposal.instrument]
+    coalitions = Counter(tuple(draw_until(ruling, True, key) == kinds.YES) for key in range(COALITIONS))
+    claimed = any_kind = 0.0
+    for ayes, count in coalitions.items():
+        chances = []
+        for vote in votes:
+            vote.space.world.seats["upheld"][ruling.proposal.organisation] = np.where(ayes, ruling.proposal.crisis, 0)
+            motions.read_motion(vote.space.world, vote.setting, vote.slot, vote.bars)
+            chances.append(vote.chance(draws=DRAWS // 5))
+        claimed += count * chances[-1]
+        any_kind += count * (1.0 - math.prod(1.0 - chance for chance in chances))
+    return claimed / COALITIONS, any_kind / COALITIONS
 
 
 def read(space: StateBuffer, setting: Setting, names: Names, serial: int, aims: Aims | None = None) -> MotionReading:
@@ -205,7 +255,7 @@ def read(space: StateBuffer, setting: Setting, names: Names, serial: int, aims: 
         rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim)), refusal_of(reading, names),
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
         reading.chance(), describe_motion(row, names), claim,
-        None if claim is None else reading.troops_chance(),
+        None if claim is None else troop_chances(reading)[1],
     )  # fmt: skip
 
 

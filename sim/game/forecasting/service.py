@@ -13,8 +13,7 @@ import numpy as np
 
 from sim.game.core.forks import fork_with_orders
 from sim.game.core.protocols import GameView
-from sim.game.diplomacy.levers import draw_until
-from sim.game.diplomacy.motion_view import Aims, MotionFork
+from sim.game.diplomacy.motion_view import Aims, MotionFork, draw_until
 from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
 from sim.game.forecasting.forecast import Forecaster, Prepare, Ticket
 from sim.game.forecasting.goal_chances import GoalOdds

@@ -270,6 +270,7 @@ def describe_claim(seen: MotionReading) -> list[str]:
     return [
         f"Merits: {seen.claim.facts}.",
         f"A ruling sends no troops. If it is upheld, the council votes on troops next ({troops}); if not, on lesser help.",
+        "A yes commits a member to the troops: it is harder to refuse them afterwards.",
     ]
 
 

@@ -10,12 +10,13 @@ from gate.cases import variants_for_release
 
 from sim.game.session import Game, next_month
 from sim.game.storage import save_file, saves, world_validation
-from sim.game.storage.contents import join_content, split_content
+from sim.game.storage.contents import Index, join_content, split_content
+from sim.game.storage.layout_migration import LayoutMigration
 from sim.game.storage.ledger_codec import decode_ledger, encode_ledger
 from sim.game.storage.save_file import SaveError
 from sim.orders.order import Order
 from sim.scenario.reader.discovery import shipped
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 from sim.world.law import clause_name
 from sim.world.layout_tables import WORLD
 from sim.world.tables.history import SPARE
@@ -105,8 +106,11 @@ def with_edited_world(path, table, field, value):
 
 @pytest.mark.parametrize(
     ("table", "field", "value"),
-    [("crises", "target", 6), ("now", "focus", -1), ("now", "crises_used", 10**6), ("seats", "status", 99)],
-)
+    [
+        ("crises", "target", 6), ("now", "focus", -1), ("now", "crises_used", 10**6), ("seats", "status", 99),
+        ("crises", "first_asked", 50), ("crises", "asked_below", -1), ("proposals", "claim", 14),
+    ],
+)  # fmt: skip
 def test_an_index_out_of_range_is_refused(tmp_path, table, field, value):
     path = saves.save(Game.start("tutorial"), tmp_path / "one.article4")
     with_edited_world(path, table, field, value)
@@ -160,3 +164,19 @@ def test_a_save_of_the_first_release_keeps_its_amendments_and_scripted_events():
         assert not (row["fired"] and event.at and event.at.toordinal() != row["last_day"]), name
     game.advance(game.last_day + 1, answers=False)
     assert game.today == date(2025, 1, 1)
+
+
+def test_a_save_with_other_clause_numbers_keeps_what_governments_want_and_promise():
+    path = RELEASED / "7c13c6b" / "saves" / "mid-council.article4"
+    index, blocks = split_content(save_file.read_file(path)[1])
+    game, tip = saves.load(path), index["branches"][0]["checkpoints"][-1]
+    migration = LayoutMigration(Index.model_validate(index), game.beginning.start, game.space.fork(), same_rules=False)
+    old = {name: rows.copy() for name, rows in migration.tables(zlib.decompress(blocks[tip["base"] or tip["world"]])).items()}
+    number = index["clauses"].index("council.use_of_force.rule")
+    assert clause_name(number) != "council.use_of_force.rule"
+    old["promises"][0, 0]["term"] = old["interests"][0, 0]["kind"] = deals.CLAUSE
+    old["promises"][0, 0]["subject"] = old["interests"][0, 0]["subject"] = number
+    space = game.space.fork()
+    migration.convert(old, space)
+    for rows in (space.world.promises, space.world.interests):
+        assert clause_name(int(rows[0, 0]["subject"])) == "council.use_of_force.rule"

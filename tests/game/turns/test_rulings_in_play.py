@@ -27,7 +27,7 @@ from sim.game.turns.table import Table
 from sim.vocab import kinds
 
 
-def futures(game, runs=150):
+def futures(game, runs=300):
     """Yield the decisions of the next ten days under many seeds."""
     for seed in range(runs):
         space = game.space.fork()
@@ -62,9 +62,9 @@ def test_a_hopeless_ruling_is_still_put_to_a_member():
 def test_the_chance_of_troops_after_a_ruling_is_what_the_council_does():
     table = play_to(table_of("DUN", DIVIDED), is_ruling)
     game, serial = table.game, table.question.turn.subject
-    shown, rows = game.motion(serial).troops_chance, game.space.world.decisions
-    rows["option"][(rows["kind"] == kinds.VOTE) & (rows["subject"] == serial)] = kinds.YES
-    seen = np.mean([any(row.instrument in kinds.TROOPS and is_passed(row) for row in rows) for rows in futures(game)])
+    shown = game.motion(serial).troops_chance
+    upheld = [rows for rows in futures(game) if any(row.claim and is_passed(row) for row in rows)]
+    seen = np.mean([any(row.instrument in kinds.TROOPS and is_passed(row) for row in rows) for rows in upheld])
     assert 0.1 < shown < 0.95 and seen == pytest.approx(shown, abs=0.12)
 
 
@@ -80,7 +80,7 @@ def test_an_appeal_needs_the_ruling_and_then_the_vote():
 def test_the_stakes_of_a_ruling_include_the_reaction():
     table = play_to(table_of("DUN", DIVIDED), is_ruling)
     (stays, _), (withdraws, _) = (fate.reactions for fate in table.game.fight_stakes(table.question.turn.subject, "DUN"))
-    assert stays.value == 0.0 and withdraws.value > 0.2
+    assert stays.value == 0.0 and withdraws.low > 0.0
 
 
 def test_each_offer_shows_how_sure_its_vote_is():

@@ -308,7 +308,7 @@ TERM_MEANINGS = {
     "opinion": "What people at home think of the organisation.",
     "legality": "The strength of the legal case.",
     "merits": "How far the facts bear out the claim: the scale of the fighting, or the signs of foreign backing.",
-    "credibility": "What a refusal would do to the alliance's credibility.",
+    "credibility": "What a refusal would do to the alliance's credibility, and to a member that has voted to uphold the claim.",
     "reciprocity": "Help that was given or refused to this state before.",
     "prospects": "Whether joining would turn a losing fight into a winnable one.",
     "entrapment": "Fear of being drawn into somebody else's war.",
