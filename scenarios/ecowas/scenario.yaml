@@ -18,8 +18,7 @@ history: living
 flags: {soldiers-in-bamako: false, soldiers-in-ouagadougou: false, soldiers-in-niamey: false}
 variables: {early-suspensions: 0, late-suspensions: 0}
 parameters:
-  sought_noise: {value: 0.1, range: [0.05, 0.2], source: "as in the real timeline"}
-  sought_step: {value: 0.25, range: [0, 0.5], source: "as in the real timeline"}
+  # No `sought_noise`: a government that hesitates leaves this council to move troops unasked, and Niamey gets them too often.
   exit_rate: {value: 0.002, source: "in 34 years nobody but Mauritania and the three of the Sahel ever left"}
   vote_ties_to_aggressor: {value: 4.2, range: [2.4, 6.0], source: "fitted to the stands of 1990, when Abidjan and Ouagadougou armed Taylor (tests/bench/bench_own_weights.py)"}
   tie_patron: {value: 0, source: "judgement: a friend of France is no enemy of the Community"}

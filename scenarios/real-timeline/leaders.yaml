@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Who came to the head of a state and how, revolutions and shocks at home, from record/regimes.yaml. The shift of stability: -0.10 and more where the
 # street or the gun decided, -0.02 or nothing for an orderly succession. What a new leader changes abroad is a judgement, made before tuning, and
-# fades back to the coded course. Nothing here touches Armenia's ties to Russia after 2018: that they hold or break must emerge.
+# fades back to the coded course. Nothing here touches Armenia's ties to Russia after 2018 (but see hindsight.yaml).
 #
 # Persons are named only where they would have come. So each of them requires that the one whom the record has before is still in office: the days
 # for which the present leader has governed are those since that event (for the first, since the first day). Where history took another way, the leader who

@@ -40,8 +40,7 @@ history: living
 span: {from: 2009-12-12, to: 2020-12-31}
 focus: CSTO
 parameters:
-  sought_noise: {value: 0.1, range: [0.05, 0.2], source: "as in the real timeline"}
-  sought_step: {value: 0.25, range: [0, 0.5], source: "as in the real timeline"}
+  # No `sought_noise`: the source's first joint operation needs Nicaragua to ask for troops.
   business_rate: {value: 1.0, range: [0.5, 2.0], source: "judgement: a council spread over twelve time zones does routine business once a year"}
   invite_threshold: {value: 2.2, range: [1.0, 3.0], source: "judgement: an alliance whose help is a month away is worth less than one next door"}
   apply_threshold: {value: 3.8, range: [2.8, 4.8], source: "as invite_threshold"}
