@@ -42,7 +42,7 @@ from sim.script.opcodes import DELIMITED
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.vocab.history import SCRIPTED
-from sim.vocab.law import SECRETARY
+from sim.vocab.law import ATTACK, MEDDLING, SECRETARY
 
 FOUNDERS = {"ARM", "KAZ", "KGZ", "RUS", "TJK", "UZB"}
 LATE = {"AZE", "GEO", "BLR"}
@@ -113,13 +113,15 @@ def test_r1_where_no_signature_is_needed_nobody_drops_out() -> None:
 # --------------------------------------------------------------------------------------------------- R2: Article 4
 
 
+NO_RULINGS = law(contestable=0)
+"""The charter's cases as a fixed filter. With rulings, a council that votes yes to everything would lift it."""
 TRIGGERS = {
     "territory": ("karabakh_2020", "2020-09-27", "2020-12-01", "ARM",
                   law({"abroad": {"may": "defence", "needs": "request"}}), as_it_was,
                   kinds.OFF_TERRITORY),
-    "border": ("armenia_sept_2022", "2022-09-12", "2022-11-01", "ARM", law({"border": "defence"}), as_it_was,
+    "border": ("armenia_sept_2022", "2022-09-12", "2022-11-01", "ARM", law({"border": "defence"}), NO_RULINGS,
                kinds.BORDER_INCIDENT),
-    "outside hand": ("kazakhstan_2022", "2022-01-04", "2022-02-01", "KAZ", as_it_was, law({"revolt": "aid"}),
+    "outside hand": ("kazakhstan_2022", "2022-01-04", "2022-02-01", "KAZ", as_it_was, law({"revolt": "aid"}, contestable=0),
                      kinds.DOMESTIC_AFFAIR),
 }  # fmt: skip
 
@@ -167,7 +169,8 @@ def test_r3_september_2022_ends_mostly_in_a_mission() -> None:
     for life in lives():
         asked_for = [one for one in life.ruled("armenia_sept_2022") if int(one.ruling.sought) == kinds.COLLECTIVE_DEFENCE]
         voted = [one for one in asked_for if int(one.ruling.article) != SECRETARY]
-        rungs = [int(one.ruling.instrument) for one in voted]
+        assert not any(one.ruling.claim for one in voted[1:]), "a ruling comes before all rungs"
+        rungs = [int(one.ruling.instrument) for one in voted if not one.ruling.claim]
         assert rungs == sorted(rungs, reverse=True), "one rung after the other, downwards"
         if rungs:
             assert rungs[0] == kinds.COLLECTIVE_DEFENCE and len(life.told(kinds.E_APPEAL, "ARM")) > 0
@@ -232,24 +235,30 @@ def test_r4_the_same_crisis_after_the_amendment_is_admissible() -> None:
     amended = law({"revolt": "force", "terror": "force"}, days=1)
     with_troops = 0
     for before, after in branches("2010-06-11", [as_it_was, amended], "2010-08-01"):
-        if before.told(kinds.E_APPEAL, "KGZ").size and before.ruled("kyrgyz_june_2010"):
+        if any(one.ruling.sought >= kinds.PEACEKEEPERS for one in before.ruled("kyrgyz_june_2010")):
+            assert before.ruled("kyrgyz_june_2010")[0].ruling.claim == MEDDLING
             assert kinds.DOMESTIC_AFFAIR in before.reasons("kyrgyz_june_2010", kinds.PEACEKEEPERS)
             assert not after.reasons("kyrgyz_june_2010", kinds.PEACEKEEPERS)
             voted = [one for one in after.ruled("kyrgyz_june_2010") if one.ruling.matter == kinds.USE_OF_FORCE]
-            assert voted and voted[0].ruling.yes + voted[0].ruling.no + voted[0].ruling.abstain > 0
-            with_troops += after.granted("kyrgyz_june_2010") == kinds.PEACEKEEPERS
+            assert voted and not any(one.ruling.claim for one in voted)
+            assert voted[0].ruling.yes + voted[0].ruling.no + voted[0].ruling.abstain > 0
+            with_troops += after.granted("kyrgyz_june_2010") in INSTRUMENTS_OF_FORCE
     assert with_troops > 0.2 * PAIRED_SEEDS
 
 
 def test_r4_the_amendment_of_december_2010_is_what_opens_january_2022() -> None:
-    refused = 0
+    """Without it, troops need a ruling that the unrest is foreign meddling, and come less often."""
+    ruled, sent = 0, [0, 0]
     for real, never in branches("2010-12-01", [as_it_was, without("amendments_2010")], "2022-02-01", seeds=12):
         assert len(real.told(kinds.E_AMENDED)) > len(never.told(kinds.E_AMENDED))
-        assert len(never.forces_for("kazakhstan_2022")) == 0
-        if any(int(one.ruling.instrument) >= kinds.PEACEKEEPERS for one in never.ruled("kazakhstan_2022")):
-            assert never.reasons("kazakhstan_2022", kinds.PEACEKEEPERS) == {kinds.DOMESTIC_AFFAIR}
-            refused += 1
-    assert refused > 6, "mostly Kazakhstan asks for troops"
+        sent = [count + bool(len(life.forces_for("kazakhstan_2022"))) for count, life in zip(sent, (real, never), strict=True)]
+        claims = [one for one in never.ruled("kazakhstan_2022") if one.ruling.claim == MEDDLING]
+        ruled += bool(claims)
+        if not any(map(adopted, claims)):
+            assert len(never.forces_for("kazakhstan_2022")) == 0
+            assert not claims or never.reasons("kazakhstan_2022", kinds.PEACEKEEPERS) == {kinds.DOMESTIC_AFFAIR}
+    assert ruled > 6, "mostly Kazakhstan asks for troops"
+    assert sent[1] < 0.7 * sent[0]
 
 
 # ------------------------------------------------------------------------------------------------- R5: border incidents
@@ -267,11 +276,16 @@ def test_r5_an_undelimited_border_makes_a_border_incident(name: str, on: str, un
         assert not int(setting.instructions["b"][place + 1]) & DELIMITED
         setting.instructions["b"][place + 1] |= DELIMITED
 
-    incident = answered(branched(stem, as_it_was), answers, until)
+    incident = answered(branched(stem, NO_RULINGS), answers, until)
+    upheld = answered(branched(stem, as_it_was), answers, until)
     attack = answered(branched(stem, agreed), answers, until)
     assert incident.reasons(name, kinds.PEACEKEEPERS) == {kinds.BORDER_INCIDENT}
     assert incident.granted(name) == kinds.MATERIAL_AID
-    assert attack.granted(name) == kinds.COLLECTIVE_DEFENCE
+    assert attack.granted(name) == upheld.granted(name) == kinds.COLLECTIVE_DEFENCE
+    assert [[int(one.ruling.claim) for one in life.ruled(name) if one.ruling.claim] for life in (attack, upheld)] == [
+        [],
+        [ATTACK],
+    ]
 
 
 def test_r5_no_run_answers_the_border_of_2022_with_troops() -> None:
@@ -488,10 +502,11 @@ def test_r9_january_2022_brings_troops_for_two_weeks() -> None:
     sent = [life for life in lives() if in_january in life.forces_for("kazakhstan_2022")["day"]]
     late = [life for life in lives() if len(life.forces_for("kazakhstan_2022")) and life not in sent]
     assert len(sent) > 0.6 * len(lives()) and len(late) < 0.05 * len(lives())
+    assert share(set(life.forces_for("kazakhstan_2022")["detail"]) == {kinds.PEACEKEEPERS} for life in sent) > 0.8
     stays = []
     for life in sent:
         force = life.forces_for("kazakhstan_2022")
-        assert list(force["day"]) == [in_january] and set(force["detail"]) == {kinds.PEACEKEEPERS}
+        assert list(force["day"]) == [in_january]
         assert day("2022-01-05") in set(life.told(kinds.E_APPEAL, "KAZ")["day"])
         subject = int(force["subject"][0])
         leaving, gone = (rows[rows["subject"] == subject] for rows in map(life.told, (kinds.E_LEAVING, kinds.E_GONE)))
@@ -1049,6 +1064,7 @@ def test_r19_no_member_joins_the_war_and_kursk_goes_unanswered() -> None:
     unanswered = []
     for life in lives():
         late = life.told(kinds.E_MOBILISED)
+        late = late[~np.isin(late["subject"], life.forces_for("wagner_2023")["subject"])]  # a mutiny is not the war
         assert not ids(late[late["day"] >= day("2022-02-24")]) & {"UKR", "RUS"}
         asked = life.told(kinds.E_APPEAL, "RUS")
         unanswered.append(not (asked["day"] >= day("2024-08-06")).any())

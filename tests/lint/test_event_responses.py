@@ -141,6 +141,7 @@ def test_days_since_what_never_happened_are_told_as_such(tmp_path, capsys):
 MOTIONS = MINIMAL.replace("organisations:\n", """organisations:
   CLUB:
     name: The Club
+    kind: forum   # a victim would turn to a second alliance itself
     members: {ALF: {}, BET: {}}
     charter: {ladder: [consultation, statement]}
 """).replace("events:\n", """events:
