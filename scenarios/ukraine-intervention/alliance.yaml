@@ -8,6 +8,7 @@ organisations:
     short: {en: "the CSTO", ru: "ОДКБ"}
     treaty: {en: "the Collective Security Treaty", ru: "Договор о коллективной безопасности"}
     kind: alliance
+    rapid_force: KSOR
     leading: RUS
     in_force: 1994-04-20
     next_renewal: 2024-04-20
@@ -28,6 +29,7 @@ organisations:
       TJK: {dues_share: 0.10, signed_force: true, grievance: 0.05}   # judgement: Afghan border, July 2021
       AFG: {status: outside}
     charter:
+      articles: {attack: Treaty 4}
       other_alliances: not_against_members
       peace: true
       ladder: [consultation, statement, mission, aid, peacekeepers, force, defence, suspension, expulsion]

@@ -20,7 +20,7 @@ from sim.batch.assembly import sink_table, write_frame, write_run_metadata, writ
 from sim.batch.data_dictionary import DEALS, Column
 from sim.batch.layout import CARD, EARLIER, FILES, LABELS, REPORT, REQUEST, SCENARIO_COPY, SHARDS, YEARS
 from sim.batch.measures import COLUMN, MeasureSpec
-from sim.batch.metadata_reader import display_names, is_request, read_json
+from sim.batch.metadata_reader import is_request, read_json
 from sim.batch.parquet import column_names
 from sim.batch.request import FORMAT, fingerprint, released_fingerprints, sampled_inputs, without_display_text
 from sim.batch.shards import Shard
@@ -161,7 +161,7 @@ def assemble_stored(finished: Sequence[Shard], request: Data, source: Path, targ
     labels = read_json(source / SHARDS / LABELS) or {}
     measures = [MeasureSpec(**entry) for entry in labels.get("measures", ())] or _unlabelled_measures(finished[0])
     meanings = {measure.column: Column(measure.unit, measure.column_meaning) for measure in measures}
-    findings, go_on = SummaryAccumulator(), threading.Event()
+    findings, go_on = SummaryAccumulator(labels), threading.Event()
     go_on.set()
     for name in stored_tables(request, finished[0]):
         sink_table(target, name, finished, meanings, findings.take, go_on)
@@ -169,7 +169,6 @@ def assemble_stored(finished: Sequence[Shard], request: Data, source: Path, targ
     states = [column.removeprefix("member_") for column in column_names(runs_file) if column.startswith("member_")]
     sums = reduce(Tally.plus, (shard.sums() for shard in finished))
     summary = findings.summary(asked, states, runs_file, sums, measures)
-    summary |= {"focus": labels.get("focus"), "names": display_names(summary, labels.get("names", {}))}
     write_frame(target / YEARS, years_table(summary), meanings)
     write_summary(target, summary)
     if (source / SCENARIO_COPY).is_dir():

@@ -5,7 +5,7 @@ quantities.
 """
 
 import math
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -37,6 +37,11 @@ class Difference(NamedTuple):
 
 
 NOTHING = Estimate(0, math.nan, math.nan, math.nan)
+
+
+def estimate_to_dict(estimate: Estimate) -> dict[str, Any]:
+    """Convert an estimate to a dict, with None for NaN and infinity."""
+    return {name: value if math.isfinite(value) else None for name, value in estimate._asdict().items()}
 
 
 def share(hits: int, n: int) -> Estimate:

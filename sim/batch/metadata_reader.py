@@ -92,8 +92,11 @@ def read_summary(folder: Path) -> Data | None:
 
 def display_names(summary: Mapping[str, Any], known: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
     """Return a name for each state and event of a summary: the one in `known`, else its id."""
-    states = {entry["state"] for entry in summary["membership"]} | {entry["target"] for entry in summary["appeals"]}
-    events = {entry["event"] for entry in summary["appeals"]}
+    appeals = [*summary["appeals"], *summary.get("gravest_appeals", ())]
+    members = [*summary["membership"], *summary.get("objectors", ()), *summary.get("estranged", ())]
+    states = {entry["state"] for entry in members} | {entry["target"] for entry in appeals}
+    states |= {entry["host"] for entry in summary.get("deployments", ())}
+    events = {entry["event"] for entry in appeals}
     return {
         kind: {name: known.get(kind, {}).get(name) or name for name in sorted(ids - {None})}
         for kind, ids in (("states", states), ("events", events))

@@ -1,9 +1,9 @@
 """Alliance reliability as the literature measures it: the proportion of invoked commitments that are honoured.
 
-A commitment is *invoked* if a crisis came before the council and the charter allows help in that case. It is *honoured* if the
-result was a mission, material aid or troops. Real alliances honoured 75 % of wartime commitments from 1816 to 1944 (Leeds, Long
-and Mitchell 2000; Leeds 2003); newer data give 66 % before 1945 and 22 % from 1945 to 2003 (Berkemeier and Fuhrmann 2018). Those
-figures cover wars with a treaty obligation. A batch also has other crises, and reports each kind separately.
+A commitment is *invoked* if help was requested and the charter admits some answer. It is *honoured* if the result was material
+aid or troops; observers do not honour a guarantee. Real alliances honoured 75 % of wartime commitments from 1816 to 1944 (Leeds,
+Long and Mitchell 2000; Leeds 2003); newer data give 66 % before 1945 and 22 % from 1945 to 2003 (Berkemeier and Fuhrmann 2018).
+Those figures cover wars with a treaty obligation. A batch also has other crises, and reports each kind separately.
 """
 
 import math
@@ -15,7 +15,7 @@ import polars as pl
 from sim.batch.intervals import Z95, Estimate, share
 from sim.vocab import kinds
 
-MORE_THAN_WORDS = kinds.INSTRUMENTS[kinds.MISSION : kinds.COLLECTIVE_DEFENCE + 1]
+REAL_HELP = kinds.INSTRUMENTS[kinds.MATERIAL_AID : kinds.COLLECTIVE_DEFENCE + 1]
 
 
 class Promise(NamedTuple):
@@ -55,7 +55,8 @@ class ReliabilitySums:
 def promises(decisions: pl.DataFrame) -> pl.DataFrame:
     """Count invoked and honoured commitments in rows of `decisions`, by run, organisation and kind of crisis."""
     final = decisions.filter(~pl.col("faulted") & pl.col("last") & (pl.col("crisis") > 0) & pl.col("reason").is_null())
-    helped = pl.col("granted").is_in(MORE_THAN_WORDS).fill_null(False)
+    final = final.filter(pl.col("asked") != "none")  # an official's remark invokes nothing
+    helped = pl.col("granted").is_in(REAL_HELP).fill_null(False)
     by_crisis = final.group_by("seed", "crisis", *Promise._fields).agg(helped=helped.any())
     return by_crisis.group_by("seed", *Promise._fields).agg(invoked=pl.len(), honoured=pl.col("helped").sum())
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from sim.batch.agent_records import agent_options
 from sim.batch.intervals import share
+from sim.batch.main_findings import CLASSES, appeals_block, findings_block
 from sim.batch.request import sampled_inputs, seed_span
 from sim.presentation.numbers import humanise, number, percentage, with_interval
 from sim.presentation.tables import Block
@@ -13,15 +14,8 @@ from sim.utils.escaping import single_line
 Data = dict[str, Any]
 STEP = 4
 """The interval between the years shown in a yearly table. The last year is always shown."""
-CLASSES = (
-    ("nothing", ("none", "consultation")),
-    ("words", ("statement", "mediation", "award")),
-    ("mission", ("mission",)),
-    ("aid", ("material_aid",)),
-    ("troops", ("peacekeepers", "rapid_reaction_force", "collective_defence")),
-    ("sanctions", ("envoys_recalled", "travel_ban", "arms_ban", "trade_ban", "suspension", "expulsion")),
-)
-"""The grouping of measures in the appeals table. Sanctions are shown only if any were imposed."""
+CRISES = {"scripted": "the scenario's crises", "drawn": "generated crises", "both": "the scenario's and generated crises"}
+LIVING_CRISES = "crises as recorded unless their causes change"
 
 
 def classes_of(entries: Sequence[Data]) -> tuple[tuple[str, tuple[str, ...]], ...]:
@@ -33,6 +27,8 @@ def classes_of(entries: Sequence[Data]) -> tuple[tuple[str, tuple[str, ...]], ..
 def blocks(summary: Data) -> list[Block]:
     """Return all non-empty tables of a summary."""
     made = [
+        findings_block(summary),
+        appeals_block(summary),
         endings_of(summary),
         _membership(summary),
         _years(summary),
@@ -52,7 +48,11 @@ def headline(summary: Data) -> str:
     first, runs = summary["seeds"]["first"], summary["seeds"]["runs"]
     faulted, span = summary["counts"]["faulted"], seed_span(summary["seeds"])
     gaps = " with gaps" if span > runs else ""
-    line = f"{summary['scenario']['title']}: {runs:,} runs, seeds {first} to {first + span - 1}{gaps}, crises {summary['crises']}"
+    is_living = (summary["crises"], summary.get("history")) == ("scripted", "living")
+    line = f"{summary['scenario']['title']}: {runs:,} runs, seeds {first} to {first + span - 1}{gaps}"
+    if summary.get("first_day", "")[:4] not in summary["scenario"]["title"]:  # a title may name only the years of interest
+        line += f", from {summary['first_day']}"
+    line += f", {LIVING_CRISES if is_living else CRISES[summary['crises']]}"
     if sampled_inputs(summary):
         drawn = {"coding": "coded quantities", "parameters": "decision weights"}
         line += f", {' and '.join(drawn[word] for word in sampled_inputs(summary))} sampled from their ranges"
@@ -117,10 +117,12 @@ def _reliability(summary: Data) -> Block:
         for entry in summary.get("reliability", [])
     ]
     note = (
-        "Crises per run that came before a council whose charter allows help (invoked), and the share that "
-        "received more than words (honoured). Real alliances honoured 66 % of wartime commitments before 1945 and "
+        "Requests for help per run that a charter admitted (invoked), and the share that received material aid or "
+        "troops (honoured). Real alliances honoured 66 % of wartime commitments before 1945 and "
         "22 % after (Berkemeier and Fuhrmann 2018)."
     )
+    if "charter" not in summary:
+        note += " This result is of an earlier version, which also counted missions and unrequested answers."
     return Block("How reliable alliances are", note, ("alliance", "crisis", "invoked", "honoured"), rows, texts=(0, 1))
 
 
@@ -207,15 +209,15 @@ def measures_of(summary: Data) -> Block:
 def unmet_conditions(summary: Data) -> str:
     """Return one message about the measures whose `given` held in no run, or ""."""
     sound = summary["counts"]["runs"] - summary["counts"]["faulted"]
-    unmet = [
-        f"{entry['name']} (given: {entry['given']})" for entry in summary["measures"] if entry.get("given") and not entry["n"]
-    ]
+    unmet = [entry for entry in summary["measures"] if entry.get("given") and not entry["n"]]
     if not unmet or not sound:
         return ""
-    remedy = "change the condition, or raise --runs if it is rare"
     if summary["crises"] == "drawn":
-        remedy = f"recorded crises need --crises scripted or both; otherwise {remedy}"
-    return single_line(f"{summary['scenario']['id']}: none of {sound:,} runs has a value for {', '.join(unmet)}: {remedy}")
+        names, remedy = (entry["name"] for entry in unmet), "a `given` that names a recorded crisis needs --crises both"
+    else:
+        names = (f"{entry['name']} (given: {entry['given']})" for entry in unmet)
+        remedy = "change the condition, or raise --runs if it is rare"
+    return single_line(f"{summary['scenario']['id']}: none of {sound:,} runs has a value for {', '.join(names)}: {remedy}")
 
 
 def endings_of(summary: Data) -> Block:

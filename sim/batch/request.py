@@ -48,6 +48,8 @@ class Request:
     """The copy of the scenario for the result folder, by relative path."""
     agents: tuple[Record, ...] = ()
     """The record of the user's agents."""
+    record: Mapping[str, Any] = field(default_factory=dict, compare=False, repr=False)
+    """For the summary, by scripted event: whether the target really `appealed`, and the `response`."""
 
     def __post_init__(self) -> None:
         if self.runs < 1:

@@ -4,7 +4,7 @@ import threading
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -18,7 +18,6 @@ from sim.batch.files import write_error_message
 from sim.batch.folder import Folder
 from sim.batch.layout import DRAWS, TIMING, YEARS
 from sim.batch.measures import MeasureSpec, scenario_endings, scenario_measures
-from sim.batch.metadata_reader import display_names
 from sim.batch.remote import RemoteWorker, Workers
 from sim.batch.request import FORMAT, Request, json_text
 from sim.batch.shard_encoding import EncodedRuns, Packing
@@ -28,8 +27,10 @@ from sim.batch.worker import LocalWorker, RunResults, load_rules
 from sim.batch.yearly_totals import Tally
 from sim.engine.compiling import compile_rules, is_compiled
 from sim.scenario.build import Start
+from sim.scenario.models.name_index import ITS_OWN_RULES
 from sim.utils.atomic_files import FULL, write_atomically
 from sim.utils.user_code import AgentError
+from sim.vocab import kinds, law
 from sim.world.uncertainty import PARAMETERS, RUNS_A_DRAW, draw_of, drawn_parameters, with_sampled_parameters
 
 TICK = 0.1
@@ -82,6 +83,7 @@ class Batch:
         self._measures = scenario_measures(start.scenario, start.names) + scenario_endings(start.scenario, start.names)
         self._packing = Packing(tuple(folder.tables), tuple(self._measures), folder.mark)
         folder.measures = {measure.column: Column(measure.unit, measure.column_meaning) for measure in self._measures}
+        self._labels = labels_of(start, self._measures) | {"record": dict(request.record)}
         self.timing = Timing()
 
     def perform(self, jobs: int, chunk: int | None = None) -> dict[str, Any]:
@@ -107,7 +109,7 @@ class Batch:
             raise BatchError("these runs need their agents: name them with --agents")
         if gaps:
             try:
-                self._folder.write_labels(labels_of(self._start, self._measures))
+                self._folder.write_labels(self._labels)
             except OSError as error:
                 raise self._explained(error, self._folder.done()) from None
             if self._workers is None:
@@ -181,12 +183,10 @@ class Batch:
 
     def _put_together(self, go_on: threading.Event) -> dict[str, Any]:
         """Write the tables, yearly values, summary and run metadata, in that order."""
-        found, sums = SummaryAccumulator(), self._sums()
+        found, sums = SummaryAccumulator(self._labels), self._sums()
         self._folder.assemble(found.take, go_on)
         runs = self._folder.path / "runs.parquet"
         summary = found.summary(self._folder.asked, self._start.names.states, runs, sums, self._measures)
-        summary["focus"] = self._start.scenario.focus
-        summary["names"] = display_names(summary, labels_of(self._start, self._measures)["names"])
         self._folder.write_frame(YEARS, years_table(summary))
         if self._request.uncertain & PARAMETERS:
             self._folder.write_frame(DRAWS, draws_table(self._start, self._request))
@@ -248,7 +248,16 @@ def within(gaps: Sequence[tuple[int, int]], share: tuple[int, int]) -> list[tupl
 def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     """Return what a summary needs from the scenario, so that a later release can assemble the runs without loading it."""
     names = {kind: {name: start.names.words(kind, name) for name in getattr(start.names, kind)} for kind in ("states", "events")}
-    return {"focus": start.scenario.focus, "names": names, "measures": [measure._asdict() for measure in measures]}
+    world, focus = start.space.world, start.names.organisation(start.scenario.focus)
+    article = start.names.article(focus, law.ATTACK, int(world.now["last_day"][0]))
+    charter = {
+        "article": "" if article == ITS_OWN_RULES else article,
+        "ladder": [name for name, rung in zip(kinds.INSTRUMENTS, world.rungs["rung"][focus], strict=True) if rung > 0],
+        "rapid_force": start.scenario.organisations[start.scenario.focus].rapid_force or "",
+    }
+    described = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
+    described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()
+    return described | {"names": names, "measures": [measure._asdict() for measure in measures]}
 
 
 def draws_table(start: Start, request: Request) -> pl.DataFrame:

@@ -4,10 +4,9 @@ Tables are read as they stream into the final files; only counts and a few colum
 runs unless a table says otherwise. A failed run is counted and otherwise excluded.
 """
 
-import math
 from array import array
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -16,9 +15,11 @@ import polars as pl
 
 from sim.batch import reliability, yearly_totals
 from sim.batch.agent_records import as_field, stored_agents
+from sim.batch.alliance_totals import AllianceTotals
 from sim.batch.crisis_answers import BY_STRENGTH
-from sim.batch.intervals import Estimate, mean, share
+from sim.batch.intervals import estimate_to_dict, mean, share
 from sim.batch.measures import MeasureSpec
+from sim.batch.metadata_reader import display_names
 from sim.batch.parameter_uncertainty import uncertainty_range
 from sim.batch.parquet import column_names, read_table
 from sim.batch.reliability import Promise, ReliabilitySums
@@ -79,8 +80,10 @@ class Sizes:
 class SummaryAccumulator:
     """An accumulator of counts over a batch's tables, fed part by part in run order."""
 
-    def __init__(self) -> None:
-        """Start with empty counts."""
+    def __init__(self, labels: Mapping[str, Any]) -> None:
+        """Start with empty counts. `labels` is from `sim.batch.runner`; an earlier release stored fewer, or none."""
+        self._labels = labels
+        self._alliance = AllianceTotals(labels["focus"]) if "charter" in labels else None
         self.faults: Counter[str] = Counter()
         self.rows: Counter[str] = Counter()
         self.lost_deployments = 0
@@ -94,6 +97,8 @@ class SummaryAccumulator:
     def take(self, name: str, frame: pl.DataFrame) -> None:
         """Accumulate the next part of the table `name`."""
         self.rows[name] += frame.height
+        if self._alliance is not None:
+            self._alliance.take(name, frame)
         if name == "runs":
             self._take_runs(frame)
         elif name == "decisions":
@@ -161,7 +166,7 @@ class SummaryAccumulator:
         statistics = [one for one in STATISTICS if one.name in stored]
         measures = sorted(measures, key=lambda one: one.is_ending)
         columns = _columns(runs_file, [*(one.name for one in statistics), *(one.column for one in measures)], runs)
-        return {
+        summary = {
             "scenario": asked["scenario"],
             "overrides": asked["overrides"],
             "crises": asked["crises"],
@@ -178,7 +183,12 @@ class SummaryAccumulator:
             "reliability": reliability.summary(self._kept, sound),
             "refusals": self._refusals(sound),
             "deployments": self._deployments(sound),
+            "focus": self._labels.get("focus"),
         }
+        if self._alliance is not None:
+            summary |= {key: self._labels[key] for key in ("history", "first_day", "charter")}
+            summary |= self._alliance.summary(sound, self._labels["record"])
+        return summary | {"names": display_names(summary, self._labels.get("names", {}))}
 
     def _appeals(self, sound: int) -> list[Data]:
         """Return the outcomes of each crisis, ordered by the date it was first raised."""
@@ -283,8 +293,3 @@ def _texts(parts: Iterable[str | None]) -> tuple[str, ...]:
 def _counted(runs: int, of: int) -> Data:
     """Return a run count with its proportion and interval."""
     return {"runs": runs, **estimate_to_dict(share(runs, of))}
-
-
-def estimate_to_dict(estimate: Estimate) -> Data:
-    """Convert an estimate to a dict, with None for NaN and infinity."""
-    return {name: value if math.isfinite(value) else None for name, value in estimate._asdict().items()}

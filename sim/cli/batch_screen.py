@@ -12,15 +12,15 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn
 
 from sim.batch.earlier_results import moved_notice
 from sim.batch.folder import Folder
-from sim.batch.render import blocks, comparison_blocks, endings_of, headline, measures_of
+from sim.batch.render import blocks, comparison_blocks, headline, measures_of
 from sim.batch.request import sampled_inputs
+from sim.cli.batch_overview import print_overview
 from sim.cli.common import Wishes, wishes
 from sim.cli.options import compile_first
 from sim.cli.output import TableOutput, console, print_notice, show_progress, write_json
 from sim.engine.compiling import NOTICE
 from sim.experiments.display import Display
 from sim.presentation.tables import Block
-from sim.study.headline import appeals, sentences
 
 PHASES = {
     "compiling": NOTICE,
@@ -114,25 +114,18 @@ class Screen(Display):
                     _answer(paper, summary)
             if comparison is not None:
                 print_blocks(paper, "Compared", comparison_blocks(comparison))
-            if not tables:
                 paper.line()
-                paper.line(f"Every table is in {out}{'/*' if len(summaries) > 1 else ''}/summary.md; --tables prints them.")
+            if not tables:
+                paper.line(f"Intervals and all tables: {out}{'/*' if len(summaries) > 1 else ''}/summary.md, or --tables.")
                 paper.line(f"For a report with charts, run: article4 report {shlex.quote(str(out))}")
 
 
 def _answer(paper: TableOutput, summary: dict[str, Any]) -> None:
-    """Print a one-screen summary of who helped members in a crisis."""
-    paper.line()
-    paper.line(headline(summary), style="bold")
-    for sentence in sentences(summary):
-        paper.line(sentence)
-    block = appeals(summary)
-    if block.rows:
-        print_blocks(paper, "Who helps a member in a crisis?", [block])
-    if summary.get("endings"):
-        print_blocks(paper, "How does it end?", [endings_of(summary)])
+    """Print the main findings and, if parameters were sampled, how far the measures depend on them."""
+    print_overview(paper, summary)
     if "parameters" in sampled_inputs(summary) and summary["measures"]:
         print_blocks(paper, "Sensitivity to parameter uncertainty", [measures_of(summary)])
+    paper.line()
 
 
 def print_blocks(paper: TableOutput, title: str, made: list[Block], note: str = "Brackets show 95 % intervals.") -> None:

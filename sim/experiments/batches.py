@@ -1,6 +1,7 @@
 """Plan the batch of one scenario and execute it, whole or as one partition."""
 
 import os
+import warnings
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
@@ -21,9 +22,11 @@ from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, RunOptions, day_within, partition_name, share_of, uncertainty
 from sim.experiments.processes import local_processes
 from sim.hindcast.questions import RECORD, history_with, read_occasions, record_beside, record_of
+from sim.history.recorded_decisions import ANSWERS, Occasion, RecordError, crises_of
 from sim.history.replay_record import as_recorded, recorded_options
 from sim.scenario.build import Start
 from sim.scenario.load import LoadedScenario, load_for_runs
+from sim.utils.input_warnings import InputWarning
 
 
 class PlannedBatch(NamedTuple):
@@ -65,7 +68,30 @@ def plan(world: str, overrides: Iterable[str], options: RunOptions, display: Dis
     )
     start, request = with_record(PlannedBatch(start, request), world, options.since)
     start, records = with_agents(start, agents)
-    return PlannedBatch(start, replace(request, agents=records))
+    return PlannedBatch(start, replace(_beside_record(request, world, display), agents=records))
+
+
+def _beside_record(request: Request, world: str, display: Display) -> Request:
+    """Return a request with the responses in the scenario's historical record, if it has one, and with a copy of that file."""
+    file = record_beside(world)
+    if file is None:
+        return request
+    try:
+        with warnings.catch_warnings(action="ignore", category=InputWarning):  # `hindcast` reports them
+            crises = sorted(crises_of(read_occasions(file)), key=lambda one: one.answer)
+        files = {**request.scenario_files, RECORD.as_posix(): file.read_bytes()}
+    except (RecordError, OSError):
+        display.warn(f"warning: {file} cannot be read, so the summary omits what really happened; article4 hindcast says why")
+        return request
+    record = {one.event: {"appealed": bool(one.asked_by), "response": _recorded_response(one)} for one in crises}
+    return replace(request, record=record, scenario_files=files)
+
+
+def _recorded_response(occasion: Occasion) -> str:
+    """Return a recorded response under the name of its class in a summary."""
+    return {"none": "nothing", "consultation": "nothing", "sanctions": "sanctions"}.get(
+        occasion.outcome, ANSWERS[occasion.answer]
+    )
 
 
 def with_record(batch: PlannedBatch, world: str, since: str | None) -> PlannedBatch:

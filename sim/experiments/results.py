@@ -30,7 +30,7 @@ class Results:
     """The results of a batch: its tables as DataFrames, and its summary.
 
     Tables are read on first use; reading one raises `BatchError` if its file is damaged and `FileNotFoundError` if it is missing.
-    In a notebook the object displays the appeals and their outcomes.
+    In a notebook the object displays its main findings.
     """
 
     def __init__(self, folder: str | os.PathLike[str], owner: Any = None) -> None:

@@ -1,10 +1,8 @@
-"""The headline result of a batch: what help members receive in a crisis."""
+"""Describe the crises and appeals of a batch in a few sentences. Results of every release have the data for them."""
 
 from typing import Any
 
-from sim.batch.render import CLASSES
-from sim.presentation.numbers import humanise, with_interval
-from sim.presentation.tables import Block
+from sim.presentation.numbers import humanise
 from sim.vocab.number_format import percent
 
 ANSWERS = (
@@ -15,7 +13,6 @@ ANSWERS = (
     ("refused", "nothing"),
 )
 """The statistics that partition a run's appeals by outcome, strongest first, with their labels."""
-MOST_ROWS = 10
 
 
 def sentences(summary: dict[str, Any]) -> list[str]:
@@ -54,26 +51,3 @@ def crisis_label(summary: dict[str, Any], entry: dict[str, Any]) -> str:
 def target_label(summary: dict[str, Any], entry: dict[str, Any]) -> str:
     """Return the name of the state that an appeal concerns."""
     return summary["names"]["states"][entry["target"]] if entry["target"] else ""
-
-
-def appeals(summary: dict[str, Any], most: int = MOST_ROWS) -> Block:
-    """Return a table of the crises most often brought before the organisation in focus, by date, with the usual outcome.
-
-    The rows include offers made by a member, so the state named did not necessarily ask for help.
-    """
-    focus = summary["focus"]
-    own = [entry for entry in summary["appeals"] if focus in (None, entry["organisation"])]
-    often_asked = sorted(own, key=lambda entry: -entry["asked"]["runs"])[:most]
-    rows = []
-    for entry in sorted(often_asked, key=lambda entry: entry["first"]):
-        runs = {name: sum(entry["granted"].get(word, {"runs": 0})["runs"] for word in words) for name, words in CLASSES}
-        answer, often = max(runs.items(), key=lambda pair: pair[1])
-        share = percent(often / entry["asked"]["runs"])
-        who = (entry["first"], target_label(summary, entry), crisis_label(summary, entry))
-        rows.append((*who, with_interval(entry["asked"]), f"{answer} ({share})"))
-    note = (
-        "Share of runs in which the crisis came before the council, and the most frequent outcome. A row does not "
-        "mean that the state asked for help: a member may also raise the crisis as an offer."
-    )
-    head = ("first raised", "about", "crisis", "in runs", "usual outcome")
-    return Block(f"Crises brought before {focus or 'a council'}, and their outcomes", note, head, rows, texts=(0, 1, 2, 4))

@@ -10,6 +10,7 @@ from sim.batch.compare import COMPARISON_DATA, STORIES_DATA
 from sim.batch.errors import BatchError
 from sim.batch.intervals import share
 from sim.batch.layout import SCENARIO_COPY
+from sim.batch.main_findings import appeals_block, findings_block
 from sim.batch.metadata_reader import has_current_rules, read_json, read_run_metadata, read_summary, rules_label
 from sim.batch.render import blocks, classes_of, comparison_blocks, headline
 from sim.hindcast.page import KEPT as HINDCAST
@@ -22,7 +23,7 @@ from sim.study.commands import AGAIN, command_of, comparison_commands, stored_ba
 from sim.study.comparison.explanation import read_explanation
 from sim.study.comparison.findings import scenario_title
 from sim.study.comparison.page import comparison_figures, comparison_sections, comparison_title
-from sim.study.headline import appeals, crisis_label, sentences, target_label
+from sim.study.headline import crisis_label, sentences, target_label
 from sim.study.sweep import CARD as SWEEP_CARD
 from sim.study.sweep import SWEPT
 from sim.study.sweep_page import sweep_drawings, sweep_sections
@@ -71,12 +72,12 @@ def page(folder: Path) -> str:
 
 
 def notebook_html(folder: Path) -> str:
-    """Return a batch's headline and appeals table as HTML for a notebook. Raises BatchError as `page` does."""
+    """Return a batch's main findings, or an older one's appeals, as HTML for a notebook. Raises BatchError as `page` does."""
     summary = read_summary(folder)
     if summary is None:
         raise BatchError(NOTHING.format(folder))
     told = " ".join(escape(sentence) for sentence in sentences(summary))
-    return f"<p><b>{escape(headline(summary))}</b></p><p>{told}</p>{_table(appeals(summary))}"
+    return f"<p><b>{escape(headline(summary))}</b></p><p>{told}</p>{_findings(summary) or _answers(summary)}"
 
 
 def _hindcast(tried: dict[str, Any]) -> list[str]:
@@ -138,12 +139,22 @@ def _folded_batch(title: str, summary: dict[str, Any]) -> str:
 def _batch(summary: dict[str, Any]) -> list[str]:
     """Render the sections of one batch."""
     words = " ".join(escape(sentence) for sentence in sentences(summary))
-    parts = [f'<p class="under">{escape(headline(summary))}</p><p class="lead">{words}</p>']
+    findings = _findings(summary)
+    parts = [f'<p class="under">{escape(headline(summary))}</p>{findings}<p class="{"note" if findings else "lead"}">{words}</p>']
     note = "Share of runs in which a state is a member at the end of a year, with its 95 % interval."
     parts += [_drawings("Who is a member", note, _membership(summary)), _answers(summary)]
     parts += [_drawings("The organisation over the years", "Means on the last day of a year, from 0 to 1.", _years(summary))]
     tables = "".join(_table(block) for block in blocks(summary))
     return [*parts, f"<section><details><summary>All tables</summary>{tables}</details></section>"]
+
+
+def _findings(summary: dict[str, Any]) -> str:
+    """Render the main findings and the gravest appeals, or "" if the summary has none."""
+    findings, appeals = findings_block(summary), appeals_block(summary)
+    if not findings.rows:
+        return ""
+    topics = "".join(f"<h3>{escape(topic)}</h3><p>{escape(text)}</p>" for topic, text in findings.rows)
+    return f'<section>{topics}<p class="note">{findings.note}</p>{_table(appeals) if appeals.rows else ""}</section>'
 
 
 def _membership(summary: dict[str, Any]) -> dict[str, str]:

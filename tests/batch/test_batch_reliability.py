@@ -7,18 +7,19 @@ from batch_world import SIX, perform, start_of, table
 
 from sim.batch.reliability import ReliabilitySums
 
-GIVEN = ("mission", "material_aid", "peacekeepers", "rapid_reaction_force", "collective_defence")
+GIVEN = ("material_aid", "peacekeepers", "rapid_reaction_force", "collective_defence")
 
 
 def test_every_row_is_what_its_note_says(tmp_path):
     summary = perform(start_of(SIX, crises="both"), tmp_path, 40)
     decisions = table(tmp_path, "decisions").filter(pl.col("crisis") > 0)
     assert summary["reliability"], "this world has crises"
+    assert decisions.filter(granted="mission").height, "observers come, and do not count"
     for entry in summary["reliability"]:
         own = decisions.filter(
             (pl.col("organisation") == entry["organisation"]) & (pl.col("crisis_kind") == entry["crisis_kind"])
         )
-        answers = [row for row in own.iter_rows(named=True) if row["last"] and row["reason"] is None]
+        answers = [row for row in own.iter_rows(named=True) if row["last"] and row["reason"] is None and row["asked"] != "none"]
         crises = {(row["seed"], row["crisis"]) for row in answers}
         kept = {(row["seed"], row["crisis"]) for row in answers if row["granted"] in GIVEN}
         assert entry["invoked"] == len(crises)

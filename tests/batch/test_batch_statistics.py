@@ -198,7 +198,7 @@ OF_THE_COUNCIL = {
 
 
 def test_the_counts_of_the_council_are_what_their_definitions_say(tmp_path):
-    start, runs = start_of("ballot-2010", crises="both"), 25
+    start, runs = start_of("ballot-2010", crises="both", overrides=("parameters.withdraw_doubt=0.4",)), 25
     perform(start, tmp_path, runs, series=True)
     lives = [Tables(tmp_path, start, seed) for seed in range(1, runs + 1)]
     found = {name: [count(one) for one in lives] for name, count in OF_THE_COUNCIL.items()}

@@ -62,6 +62,7 @@ def scenario_pages(suffix: str, scenarios: Sequence[str]) -> dict[str, str]:
 
 GROUPS = {
     "counts": Group("scenario_results:count_content", {"content": "scenarios/README.md"}),
+    "first-output": Group("first_output:measure_first_output", {"first-output": "README.md"}),
     "hindcasts": Group(
         "hindcasts:measure_hindcasts",
         {

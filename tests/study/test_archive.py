@@ -31,7 +31,7 @@ def archive(results):
 
 def test_others_get_the_same_tables(archive, tmp_path, capsys):
     assert run_command_line(["unpack", str(archive), "--out", str(tmp_path / "theirs"), "--verify"]) == 0
-    assert "20 runs simulated again, all 6 tables and summaries have the same content" in capsys.readouterr().err
+    assert "20 runs simulated again, all 7 tables and summaries have the same content" in capsys.readouterr().err
     told = (tmp_path / "theirs" / "README.md").read_text()
     assert "article4 batch worlds/scenario.yaml --runs 20" in told
 

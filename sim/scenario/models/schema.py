@@ -146,6 +146,7 @@ class OrganisationEntry(Strict):
     treaty: Text | None = Field(None, description="what its members sign, such as `the North Atlantic Treaty`")
     kind: OrganisationKind = "alliance"
     headquarters: Text | None = Field(None, description="the city of its seat, shown by `article4 article`")
+    rapid_force: str | None = Field(None, description="the short name of its rapid reaction force, shown by `article4 batch`")
     leading: Identifier | None = None
     appears: Day | None = None
     in_force: Day | None = None
