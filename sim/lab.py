@@ -174,6 +174,7 @@ def compare(
     cluster: str | None = None,
     shard: str | None = None,
     agents: Agents = None,
+    outcomes: Texts = (),
 ) -> Comparison | Any:
     """Run several scenarios with the same seeds and compare each with the first.
 
@@ -187,6 +188,7 @@ def compare(
         change: Overrides as `path=value` for all scenarios, or `B:path=value` for one; A is the first.
         factorial: Separate two effects, given four scenarios: neither change, the first, the second, both.
         agents: As for `batch`. The keys `"B"` and `"B:KAZ"` apply a class to one scenario only.
+        outcomes: The question, by the names that `article4 compare --list-outcomes` prints. They lead `differences`.
         crises, uncertain, series, as_recorded_until, jobs, fresh, cluster, shard: As for `batch`.
 
     Returns:
@@ -198,7 +200,8 @@ def compare(
         ValueError: Another argument is invalid.
     """
     options = RunOptions(runs, seed, crises, uncertainty(uncertain), series, _iso(as_recorded_until, "--from"))
-    request = ComparisonRequest(_names((first, *others)), as_texts(change), options, seeds_parted, factorial, agents)
+    worlds = _names((first, *others))
+    request = ComparisonRequest(worlds, as_texts(change), options, seeds_parted, factorial, agents, as_texts(outcomes))
     folder, owner = _folder(out, shard)
     result = run_comparison(request, folder, Display(), _execution(jobs, fresh, cluster, shard))
     return None if result is None else comparison_of(result, owner)
@@ -236,7 +239,7 @@ def sweep(
         until: The last day to simulate. Defaults to the end of each scenario.
         out: The result folder, in which an interrupted sweep resumes. Defaults to a temporary one.
         table: A file with your own points, one column per parameter, instead of `vary`.
-        outcomes: The statistics, measures or endings (`ending_ID`) to analyse. Defaults to all measures and endings.
+        outcomes: The names to analyse (see `article4 sweep --list-outcomes`). Defaults to all measures and endings.
         change, crises, jobs, fresh, cluster, shard, agents: As for `batch`.
 
     Returns:

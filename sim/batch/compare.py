@@ -3,10 +3,10 @@
 import json
 import math
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import polars as pl
@@ -32,12 +32,25 @@ STORIES_DATA, STORIES_TABLES = "stories.json", "stories.md"
 CONSEQUENCES_DATA = "consequences.json"
 
 
-def compare_folders(out: Path, folders: Mapping[str, Path]) -> dict[str, Any]:
+class DerivedOutcomes(NamedTuple):
+    """Outcomes that are not columns of `runs.parquet`."""
+
+    entries: Sequence[Mapping[str, Any]]
+    """The `name`, `meaning`, `unit`, `given` and `column` of each."""
+    values: Mapping[str, pl.DataFrame]
+    """Their columns for each batch that has them, in the order of its runs."""
+
+
+def compare_folders(
+    out: Path, folders: Mapping[str, Path], derived: DerivedOutcomes | None = None, question: Sequence[str] = ()
+) -> dict[str, Any]:
     """Compare finished batches with the first one and write the comparison.
 
     Args:
         out: The folder for `comparison.json` and `comparison.md`.
         folders: The result folders by display name, baseline first.
+        derived: Further outcomes, which are stored under `crises`.
+        question: The names of the outcomes that the user asked about.
 
     Returns:
         The contents of `comparison.json`.
@@ -48,15 +61,15 @@ def compare_folders(out: Path, folders: Mapping[str, Path]) -> dict[str, Any]:
     names = list(folders)
     cards = {name: _card(folder) for name, folder in folders.items()}
     files = [folders[name] / "runs.parquet" for name in names]
-    others = [_against(files[0], file, name) for file, name in zip(files[1:], names[1:], strict=True)]
-    comparison: dict[str, Any] = {"format": FORMAT, "first": names[0], "others": others}
+    derived = derived or DerivedOutcomes((), {})
+    others = [_against(files[0], file, (names[0], name), derived) for file, name in zip(files[1:], names[1:], strict=True)]
+    comparison: dict[str, Any] = {"format": FORMAT, "first": names[0], "question": [*question], "others": others}
     comparison["rules"] = {name: rules_label(card) for name, card in cards.items()}
     if any(folder.resolve() != (out / name).resolve() for name, folder in folders.items()):
         comparison["folders"] = {name: _seen_from(out, folder) for name, folder in folders.items()}
-    title = f"{', '.join(names[1:])} against {names[0]}"
     texts = {
         COMPARISON_DATA: json_text(comparison),
-        COMPARISON_TABLES: as_markdown(comparison_blocks(comparison), title),
+        COMPARISON_TABLES: as_markdown(comparison_blocks(comparison), summary_title(comparison)),
     }
     try:
         out.mkdir(parents=True, exist_ok=True)
@@ -67,6 +80,11 @@ def compare_folders(out: Path, folders: Mapping[str, Path]) -> dict[str, Any]:
     except OSError as error:
         raise write_error_message(Path(error.filename or out), error) from None
     return comparison
+
+
+def summary_title(comparison: Mapping[str, Any]) -> str:
+    """Return the title of `comparison.md`."""
+    return f"{', '.join(other['scenario'] for other in comparison['others'])} against {comparison['first']}"
 
 
 def _seen_from(out: Path, folder: Path) -> str:
@@ -97,7 +115,7 @@ def _keep_earlier(out: Path, comparison: Mapping[str, Any]) -> None:
         move_files(out, new_subfolder(out), names)
 
 
-def _against(first: Path, second: Path, name: str) -> dict[str, Any]:
+def _against(first: Path, second: Path, names: tuple[str, str], derived: DerivedOutcomes) -> dict[str, Any]:
     """Return one scenario's differences from the baseline, over the seeds that failed in neither."""
     both = [read_table(file, ["seed", "faulted"]) for file in (first, second)]
     if not both[0]["seed"].equals(both[1]["seed"]):
@@ -109,7 +127,15 @@ def _against(first: Path, second: Path, name: str) -> dict[str, Any]:
         raise damaged(first.parent / FINDINGS)
     columns = [set(column_names(file)) for file in (first, second)]
     seeds = both[0]["seed"] if "parameters" in sampled_inputs(summary) else None
-    paired = partial(_paired, first, second, sound=sound, seeds=seeds)
+    compared = partial(_paired, sound=sound, seeds=seeds)
+
+    def paired(column: str, sort: str, given: str | None = None) -> dict[str, Any]:
+        return compared(read_column(first, column), read_column(second, column), sort=sort, given=given)
+
+    second_summary = read_summary(second.parent) or {}
+    conditions = {
+        one["name"]: one["given"] for one in (*second_summary.get("measures", ()), *summary["measures"]) if "given" in one
+    }
     rows = [
         {key: entry[key] for key in ("name", "unit", "sort")} | paired(entry["name"], sort=entry["sort"])
         for entry in summary["statistics"]
@@ -118,16 +144,26 @@ def _against(first: Path, second: Path, name: str) -> dict[str, Any]:
     states = [column for column in column_names(first) if column.startswith(MEMBER) and column in columns[1]]
     members = [{"state": column.removeprefix(MEMBER), **paired(column, sort="share")} for column in states]
     measures = [
-        {"name": entry["name"], "unit": entry["unit"], **paired(COLUMN + entry["name"], sort=entry["sort"])}
+        {
+            "name": entry["name"],
+            "unit": entry["unit"],
+            **paired(COLUMN + entry["name"], entry["sort"], conditions.get(entry["name"])),
+        }
         for entry in summary["measures"]
         if COLUMN + entry["name"] in columns[1]
     ]
     endings = [
         {"name": ending, "meaning": title, **paired(f"{ENDING}_{ending}", sort="share")}
-        for ending, title in _comparable_endings(summary, read_summary(second.parent) or {}).items()
+        for ending, title in _comparable_endings(summary, second_summary).items()
     ]
-    found = {"statistics": rows, "measures": measures, "members": members, "endings": endings}
-    return {"scenario": name, "runs": int(sound.sum()), **found}
+    crises = [
+        {key: entry[key] for key in ("name", "meaning", "unit")}
+        | compared(*(derived.values[name][entry["column"]] for name in names), sort=entry["unit"], given=entry["given"])
+        for entry in derived.entries
+        if derived.values.keys() >= set(names)
+    ]
+    found = {"statistics": rows, "measures": measures, "members": members, "endings": endings, "crises": crises}
+    return {"scenario": names[1], "runs": int(sound.sum()), **found}
 
 
 def _comparable_endings(first: Mapping[str, Any], second: Mapping[str, Any]) -> dict[str, str]:
@@ -136,12 +172,17 @@ def _comparable_endings(first: Mapping[str, Any], second: Mapping[str, Any]) -> 
     return before | after | before if before.keys() & after.keys() else {}
 
 
-def _paired(first: Path, second: Path, column: str, sound: pl.Series, sort: str, seeds: pl.Series | None) -> dict[str, Any]:
+def _paired(
+    first: pl.Series, second: pl.Series, sound: pl.Series, sort: str, seeds: pl.Series | None, given: str | None
+) -> dict[str, Any]:
     """Return both means of a column and their paired difference, skipping runs in which either value is null.
 
     `seeds` is given if parameters were sampled. `ignorance` is then the range of the difference for 90 % of the samples.
+
+    An outcome with a condition also gets each scenario's own mean and count under `given`. Their difference is not the change's
+    effect on the outcome, because the change may select the runs that meet the condition.
     """
-    columns = {"first": _column(first, column), "second": _column(second, column)} | ({} if seeds is None else {"seed": seeds})
+    columns = {"first": first, "second": second} | ({} if seeds is None else {"seed": seeds})
     pair = pl.DataFrame(columns).filter(sound).drop_nulls()
     before, after = (pair[side].to_numpy().astype(np.float64) for side in ("first", "second"))
     difference = paired_shares(before, after) if sort == "share" else paired_difference(before, after)
@@ -149,13 +190,17 @@ def _paired(first: Path, second: Path, column: str, sound: pl.Series, sort: str,
     sampled = (
         {} if seeds is None or pair.is_empty() else {"ignorance": uncertainty_range(pair["seed"].to_numpy(), after - before)}
     )
-    return sides | {name: _finite(value) for name, value in difference._asdict().items()} | sampled
+    result = sides | {name: _finite(value) for name, value in difference._asdict().items()} | sampled
+    if given is None:
+        return result
+    alone = {side: columns[side].filter(sound).drop_nulls().cast(pl.Float64).to_numpy() for side in sides}
+    return result | {"given": {"condition": given, **{side: {"n": len(own), "value": _mean(own)} for side, own in alone.items()}}}
 
 
-def _column(file: Path, name: str) -> pl.Series:
+def read_column(file: Path, name: str) -> pl.Series:
     """Read one column of a table of runs. No run has an ending that its scenario lacks."""
     if name.startswith(f"{ENDING}_") and name not in column_names(file):
-        return pl.repeat(False, len(_column(file, "seed")), eager=True)
+        return pl.repeat(False, len(read_column(file, "seed")), eager=True)
     return read_table(file, columns=[name])[name]
 
 

@@ -250,7 +250,8 @@ def comparison_blocks(comparison: Data) -> list[Block]:
         if warning := rules_warning(comparison, other["scenario"]):
             note += f" {warning}"
         rows = [(entry["name"], *_compared(entry), entry["unit"]) for entry in other["statistics"]]
-        rows += [(_paired_name(entry, other["runs"]), *_compared(entry), entry["unit"]) for entry in other["measures"]]
+        own = (*other["measures"], *other.get("crises", ()))
+        rows += [(_paired_name(entry, other["runs"]), *_compared(entry), entry["unit"]) for entry in own]
         rows += [(f"{entry['state']} a member at the end", *_compared(entry), "") for entry in other["members"]]
         rows += [(f"ending: {entry['meaning']}", *_compared(entry), "") for entry in other.get("endings", ())]
         head = ("statistic", comparison["first"], other["scenario"], "difference", "variance", "unit")

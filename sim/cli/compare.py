@@ -1,5 +1,6 @@
 """`article4 compare`: run scenarios with common random numbers; report their differences and first divergence."""
 
+import textwrap
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -8,12 +9,22 @@ import typer
 from sim.batch.limits import LARGEST_SEED, MOST_RUNS
 from sim.cli.batch import MOST_JOBS
 from sim.cli.common import DONE
-from sim.cli.options import AsRecordedOption, ClusterOption, Crises, FromOption, SeriesOption, ShardOption, UncertainOption
+from sim.cli.options import (
+    AsRecordedOption,
+    ClusterOption,
+    Crises,
+    FromOption,
+    ListOutcomesOption,
+    SeriesOption,
+    ShardOption,
+    UncertainOption,
+)
 from sim.cli.output import TableOutput, write_json
 from sim.experiments.options import ExecutionOptions, RunOptions, recorded_until, uncertainty, usable_cores
 
 if TYPE_CHECKING:
     from sim.experiments.comparisons import ComparisonResult
+    from sim.study.outcome_names import NamedOutcome
 
 
 def command(
@@ -32,6 +43,13 @@ def command(
             "--set", metavar="[B:]PATH=VALUE", help="Override a value in all scenarios, or in one (A is the first). Repeatable."
         ),
     ] = None,
+    outcome: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="NAME", help="The question: a statistic, measure, ending or crisis that leads the results. Repeatable."
+        ),
+    ] = None,
+    list_outcomes: ListOutcomesOption = False,
     partings: Annotated[
         int, typer.Option(min=0, max=100_000, help="Number of seeds traced for the first divergence and its consequences.")
     ] = 100,
@@ -72,13 +90,17 @@ def command(
     twice, with an override for one copy: compare real-timeline real-timeline --set B:parameters.vote_habit=0.6
     """
     from sim.cli.batch_screen import Screen
-    from sim.experiments.comparisons import ComparisonRequest, run_comparison
+    from sim.experiments import comparisons
     from sim.study.serialisation import as_data
 
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
-    request = ComparisonRequest(tuple(worlds), tuple(overrides or ()), options, partings, factorial, agents)
+    question = tuple(outcome or ())
+    request = comparisons.ComparisonRequest(tuple(worlds), tuple(overrides or ()), options, partings, factorial, agents, question)
+    if list_outcomes:
+        print_outcomes(comparisons.list_outcomes(request, Screen(quiet)), as_json)
+        return DONE
     way = ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
-    result = run_comparison(request, out, Screen(quiet), way)
+    result = comparisons.run_comparison(request, out, Screen(quiet), way)
     if result is not None and as_json:
         data = {"comparison": result.comparison, "partings": result.partings, "effects": as_data(result.effects)}
         write_json(data | {"consequences": result.consequences}, indent=2)
@@ -87,14 +109,28 @@ def command(
     return DONE
 
 
+def print_outcomes(outcomes: "list[NamedOutcome]", as_json: bool) -> None:
+    """Print the names that `--outcome` accepts. The JSON form spells out those that the table gives as patterns."""
+    from sim.study.outcome_names import outcomes_block
+
+    if as_json:
+        write_json([{"name": one.name, "kind": one.kind, "meaning": one.title, "given": one.given} for one in outcomes], indent=2)
+    else:
+        block = outcomes_block(outcomes)
+        TableOutput().table(block.head, block.rows, note=block.note, overflow="fold")
+
+
 def print_comparison(result: "ComparisonResult", out: Path) -> None:
-    """Print the comparison in `out`: what was changed, the main result, and the chain of consequences."""
+    """Print the comparison in `out`: the answer, what was changed, the main result, and the chain of consequences."""
     from sim.study.comparison.terminal import Text, comparison_text
 
     paper = TableOutput()
     for part in comparison_text(out, result.comparison):
         if isinstance(part, Text):
-            paper.line(part.text, style="bold" if part.is_heading else "")
+            margin = " " * part.indent
+            lines = textwrap.wrap(part.text, paper.width - part.indent, break_long_words=False, break_on_hyphens=False)
+            for line in lines or [""]:
+                paper.line(margin + line, style="bold" if part.is_heading else "")
         else:
             paper.line()
             right = [index for index in range(len(part.head)) if part.is_number(index)]

@@ -35,6 +35,9 @@ UncertainOption = Annotated[
     typer.Option("--uncertain", metavar="WHAT", help="Sample uncertain inputs: coding, parameters, or coding,parameters."),
 ]
 JsonOption = Annotated[bool, typer.Option("--json", help="Print one JSON object per line.")]
+ListOutcomesOption = Annotated[
+    bool, typer.Option("--list-outcomes", help="List the names that --outcome accepts for these scenarios, and run nothing.")
+]
 QuietOption = Annotated[bool, typer.Option("--quiet", help="Print nothing but the result and errors.")]
 FromOption = Annotated[
     str | None,

@@ -10,7 +10,8 @@ import typer
 from sim.batch.limits import MOST_POINTS
 from sim.cli.batch import MOST_JOBS
 from sim.cli.common import DONE
-from sim.cli.options import AgentsOption, ClusterOption, Crises, SetOption, ShardOption
+from sim.cli.compare import print_outcomes
+from sim.cli.options import AgentsOption, ClusterOption, Crises, ListOutcomesOption, SetOption, ShardOption
 from sim.cli.output import TableOutput, print_notice, write_json
 from sim.experiments.options import ExecutionOptions, usable_cores
 
@@ -32,7 +33,9 @@ def command(
     vary: Annotated[
         list[str] | None,
         typer.Option(
-            "--vary", metavar="NAME[=LOW..HIGH]", help="A parameter, or several by a pattern such as 'weight_*'. Repeatable."
+            "--vary",
+            metavar="NAME[=LOW..HIGH]",
+            help="A parameter or a pattern such as 'weight_*'. Default range: the scenario's, else its limits. Repeatable.",
         ),
     ] = None,
     design: Annotated[
@@ -49,8 +52,9 @@ def command(
     until: Annotated[str | None, typer.Option(help="Last day to simulate, YYYY-MM-DD.")] = None,
     outcome: Annotated[
         list[str] | None,
-        typer.Option(help="A statistic, measure or ending_ID to report; by default all measures and endings. Repeatable."),
+        typer.Option(help="A statistic, measure, ending or crisis to report; by default all measures and endings. Repeatable."),
     ] = None,
+    list_outcomes: ListOutcomesOption = False,
     overrides: SetOption = None,
     crises: Annotated[
         Crises, typer.Option(help="Use documented crises, randomly generated ones (drawn), or both.")
@@ -72,9 +76,12 @@ def command(
     command resumes an interrupted sweep. The folder receives runs.parquet (one row per run), points.parquet and sweep.json.
     """
     from sim.cli.batch_screen import Screen
-    from sim.experiments.sweeps import SweepRequest, plan_sweep, run_sweep
+    from sim.experiments.sweeps import SweepRequest, plan_sweep, run_sweep, sweep_outcomes
     from sim.study.sweep_results import as_values
 
+    if list_outcomes:
+        print_outcomes(sweep_outcomes(worlds, overrides or (), until, Screen(quiet)), as_json)
+        return DONE
     request = SweepRequest(
         tuple(worlds),
         tuple(vary or ()),
@@ -103,7 +110,7 @@ def print_sweep(findings: "SweepFindings") -> None:
     from sim.cli.batch_screen import print_blocks
 
     paper, folder = TableOutput(), findings.folder
-    print_blocks(paper, findings.title, findings.blocks, note="")
+    print_blocks(paper, findings.title, findings.blocks, note=findings.ranges)
     for caution in findings.cautions:
         paper.line(f"Caution: {caution}")
     print_notice(f"{folder / 'runs.parquet'} has every run, {folder / 'points.parquet'} the points")

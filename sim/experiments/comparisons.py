@@ -17,9 +17,12 @@ from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, c
 from sim.presentation.tables import Block, as_markdown
 from sim.scenario.build import Start
 from sim.study.commands import LETTERS, MOST_PARTINGS, PARTINGS, unique_names
+from sim.study.comparison.batches import ComparedBatches
 from sim.study.comparison.explanation import explain_comparison
+from sim.study.crisis_outcomes import crisis_outcomes
 from sim.study.divergence import Divergence, first_divergences, stories, when
 from sim.study.factorial import WORLDS, FactorialEffect, effects
+from sim.study.outcome_names import AN_ENDING, CRISES, NamedOutcome, by_name, outcomes_of_scenario, unknown_outcome
 from sim.study.serialisation import as_data
 from sim.study.tables import divergence_data, divergence_sentence, effects_block, story_blocks
 from sim.utils.atomic_files import write_atomically
@@ -43,6 +46,8 @@ class ComparisonRequest:
     factorial: bool = False
     agents: Agents = None
     """The user's agents. A letter restricts an entry to one scenario, as for overrides."""
+    outcomes: tuple[str, ...] = ()
+    """The names of the outcomes that the comparison is about."""
 
     def __post_init__(self) -> None:
         if len(self.worlds) < 2:
@@ -92,47 +97,110 @@ def run_comparison(request: ComparisonRequest, out: Path, display: Display, way:
     """Simulate what is missing and write the comparison into `out`. Return None if only a partition was asked for.
 
     Raises:
-        OptionError: The options contradict each other.
+        OptionError: The options contradict each other, or an outcome is unknown.
         ScenarioError: A scenario or an override is invalid. All are validated before the first run.
         BatchError: A folder holds other results, is in use or cannot be written, or the cluster failed.
         Interrupted: The user stopped the comparison. Finished runs are saved.
     """
-    finished = [Path(world) for world in request.worlds if (Path(world) / CARD).is_file()]
-    if finished:
-        if len(finished) < len(request.worlds) or request.overrides or request.agents:
-            message = f"{finished[0]} holds finished results: compare such folders with each other, without --set or --agents"
-            raise OptionError(message, "SCENARIO...")
+    question = tuple(dict.fromkeys(request.outcomes))
+    if finished := _finished_folders(request):
         if way.shard or request.options != RunOptions(request.options.runs, request.options.seed):
-            options = "--shard, --crises, --uncertain, --series and --from"
-            raise OptionError(f"{finished[0]} holds finished results, to which {options} do not apply", "SCENARIO...")
-        return finish_comparison(out, _named(finished), {}, range(0), request.factorial, display)
+            options, folder = "--shard, --crises, --uncertain, --series and --from", next(iter(finished.values()))
+            raise OptionError(f"{folder} holds finished results, to which {options} do not apply", "SCENARIO...")
+        return finish_comparison(out, finished, {}, range(0), request.factorial, display, question)
+    batches = _planned(request, display)
+    starts = {name: batch.start for name, batch in batches.items()}
+    _check_question(question, [*starts.values()], *_outcomes_of_scenarios([*starts.values()]))
+    if run_batches(batches, out, request.partings, request.factorial, display, way, question) is None:
+        return None
+    seeds = range(request.options.seed, request.options.seed + min(request.options.runs, request.partings))
+    return finish_comparison(out, {name: out / name for name in batches}, starts, seeds, request.factorial, display, question)
+
+
+def list_outcomes(request: ComparisonRequest, display: Display) -> list[NamedOutcome]:
+    """Return the outcomes that a comparison can be asked about. Raises as `run_comparison` does before its first run."""
+    if finished := _finished_folders(request):
+        batches = ComparedBatches(finished, {})
+        known, stored = batches.outcomes, batches.stored_outcomes
+        known = {name: one for name, one in known.items() if one.kind != CRISES or not batches.without_crises}
+    else:
+        known, stored = _outcomes_of_scenarios([batch.start for batch in _planned(request, display).values()])
+    return [one for one in known.values() if _is_comparable(one, stored)]
+
+
+def _finished_folders(request: ComparisonRequest) -> dict[str, Path]:
+    """Return the finished batches that a request names in place of scenarios, if it does."""
+    finished = [Path(world) for world in request.worlds if (Path(world) / CARD).is_file()]
+    if finished and (len(finished) < len(request.worlds) or request.overrides or request.agents):
+        message = f"{finished[0]} holds finished results: compare such folders with each other, without --set or --agents"
+        raise OptionError(message, "SCENARIO...")
+    return _named(finished) if finished else {}
+
+
+def _planned(request: ComparisonRequest, display: Display) -> dict[str, PlannedBatch]:
     planned = [
         plan(world, request.overrides_of(index), request.options, display, request.agents_of(index))
         for index, world in enumerate(request.worlds)
     ]
-    batches = dict(zip(unique_names([batch.request.scenario for batch in planned]), planned, strict=True))
-    if run_batches(batches, out, request.partings, request.factorial, display, way) is None:
-        return None
-    seeds = range(request.options.seed, request.options.seed + min(request.options.runs, request.partings))
-    starts = {name: batch.start for name, batch in batches.items()}
-    return finish_comparison(out, {name: out / name for name in batches}, starts, seeds, request.factorial, display)
+    return dict(zip(unique_names([batch.request.scenario for batch in planned]), planned, strict=True))
+
+
+def _outcomes_of_scenarios(starts: Sequence[Start]) -> tuple[dict[str, NamedOutcome], list[list[NamedOutcome]]]:
+    """Return all outcomes of some scenarios by name, and those in each one's table of runs."""
+    stored = [[*outcomes_of_scenario(start)] for start in starts]
+    return by_name((one for batch in stored for one in batch), crisis_outcomes(starts).values()), stored
+
+
+def _is_comparable(outcome: NamedOutcome, stored: Sequence[Sequence[NamedOutcome]]) -> bool:
+    """Return whether the baseline and another scenario have an outcome. An ending needs only that they share some ending."""
+    if outcome.kind == CRISES:
+        return True
+    first, *others = (
+        {one.column for one in batch if one.column == outcome.column or one.kind == outcome.kind == AN_ENDING} for batch in stored
+    )
+    return any(first & other for other in others)
+
+
+def _check_question(
+    question: Sequence[str], starts: Sequence[Start], known: Mapping[str, NamedOutcome], stored: Sequence[Sequence[NamedOutcome]]
+) -> None:
+    for name in question:
+        if name not in known:
+            raise OptionError(unknown_outcome(name, known, starts, "compare"), "--outcome")
+        if not _is_comparable(known[name], stored):
+            remedy = "define it in both, or choose another; --list-outcomes lists them"
+            raise OptionError(
+                f"{name} cannot be compared, because the first scenario and another must have it: {remedy}", "--outcome"
+            )
 
 
 def run_batches(
-    batches: Mapping[str, PlannedBatch], out: Path, partings: int, factorial: bool, display: Display, way: ExecutionOptions
+    batches: Mapping[str, PlannedBatch],
+    out: Path,
+    partings: int,
+    factorial: bool,
+    display: Display,
+    way: ExecutionOptions,
+    question: Sequence[str] = (),
 ) -> list[dict[str, Any]] | None:
     """Simulate each batch into its subfolder of `out` and return the summaries, or None for a partition."""
     with connected(way) as ready:
         if way.shard is None:
             return [run_batch(*batch, out / name, display, ready) for name, batch in batches.items()]
         partitions = [run_partition(batch, out / name, out, display, ready) for name, batch in batches.items()]
-    options = {"format": FORMAT, "scenarios": [*batches], "partings": partings, "factorial": factorial}
+    options = {"format": FORMAT, "scenarios": [*batches], "partings": partings, "factorial": factorial, "outcomes": [*question]}
     write_atomically(partitions[0] / OPTIONS, json_text(options).encode())
     return None
 
 
 def finish_comparison(
-    out: Path, folders: dict[str, Path], starts: Mapping[str, Start], seeds: range, factorial: bool, display: Display
+    out: Path,
+    folders: dict[str, Path],
+    starts: Mapping[str, Start],
+    seeds: range,
+    factorial: bool,
+    display: Display,
+    question: Sequence[str] = (),
 ) -> ComparisonResult:
     """Compare finished batches with the first, and write the results into `out`.
 
@@ -143,12 +211,20 @@ def finish_comparison(
         seeds: The seeds to search for the first divergence.
         factorial: Whether the four batches are a factorial design.
         display: Shows progress and warnings.
+        question: The names of the outcomes that lead the results.
 
     Raises:
+        OptionError: The batches do not have one of those outcomes.
         BatchError: A batch is missing, the seeds differ, or the comparison cannot be written.
     """
     first, *others = folders
-    comparison = compare_folders(out, folders)
+    batches = ComparedBatches(folders, starts)
+    _check_question(question, [*batches.scenarios.values()], batches.outcomes, batches.stored_outcomes)
+    if batches.without_crises and (name := next((name for name in question if batches.outcomes[name].kind == CRISES), None)):
+        old = folders[batches.without_crises[0]]
+        raise OptionError(f"{name} is counted from crises.parquet, which {old} lacks: simulate that batch again", "--outcome")
+    derived = batches.derived(question)
+    comparison = compare_folders(out, folders, derived, question)
     for warning in filter(None, (rules_warning(comparison, name) for name in folders)):
         display.warn(f"warning: {warning}")
     for name in (STORIES_DATA, STORIES_TABLES):  # those of an earlier command would pass for this one's
@@ -158,8 +234,10 @@ def finish_comparison(
         display.count(done, len(seeds), "seeds compared day by day")
         return True
 
-    worked = effects([*folders.values()]) if factorial else []
-    explanation = explain_comparison(out, folders, starts, seeds, lambda done, total: display.count(done, total, "seeds traced"))
+    worked = effects(folders, derived) if factorial else []
+    explanation = explain_comparison(
+        out, comparison, batches, seeds, lambda done, total: display.count(done, total, "seeds traced")
+    )
     blocks = [effects_block([*folders], worked)] if factorial else []
     result = ComparisonResult(folders, comparison, {}, {}, worked, blocks, [], explanation)
     for name in others if starts and seeds else ():

@@ -108,15 +108,17 @@ def _common(files: Sequence[Path]) -> dict[str, Any]:
 def _merge_comparison(folder: Path, stored: Sequence[Path], target: Path, display: Display) -> ComparisonResult:
     options = _common(stored)
     names, partings = options.get("scenarios"), options.get("partings")
+    question = options.get("outcomes", [])
     is_named = isinstance(names, list) and all(isinstance(name, str) and name == Path(name).name != ".." for name in names)
-    if not (names and is_named and isinstance(partings, int)):
+    if not (names and is_named and isinstance(partings, int) and isinstance(question, list)):
         raise damaged(stored[0])
+    question = [*map(str, question)]
     merged = {name: _merge_batch(folder / name, target / name, None, display, "the same command") for name in names}
     starts = {name: start for name, (_, start) in merged.items() if start is not None}
     seeds = merged[names[0]][0]["seeds"]
     searched = range(seeds["first"], seeds["first"] + min(seeds["runs"], partings) * (len(starts) == len(names)))
     folders = {name: target / name for name in names}
-    return finish_comparison(target, folders, starts, searched, bool(options.get("factorial")), display)
+    return finish_comparison(target, folders, starts, searched, bool(options.get("factorial")), display, question)
 
 
 def _merge_sweep(folder: Path, target: Path, display: Display) -> SweepFindings:

@@ -102,7 +102,8 @@ class _Verification:
         (partings, factorial), first = analysis_options(stored), self._cards[names[0]]["seeds"]["first"]
         again = self._scratch / "batches"
         folders = {name: again / name for name in names}
-        finish_comparison(again, folders, self._starts, range(first, first + partings), factorial, self._display)
+        seeds, question = range(first, first + partings), (comparison or {}).get("question", ())
+        finish_comparison(again, folders, self._starts, seeds, factorial, self._display, question)
         self._conclude("the comparison was made again", differing_comparison_files(stored, again), "its differences and effects")
 
     def sweep(self, packed: ArchivedSweep) -> None:

@@ -9,6 +9,7 @@ from typing import Any
 
 import polars as pl
 
+from sim.batch.compare import MEMBER
 from sim.batch.earlier_results import no_deals
 from sim.batch.errors import BatchError
 from sim.batch.measures import ENDING
@@ -131,6 +132,9 @@ class Comparison:
     differences: pl.DataFrame
     """One row per other scenario and outcome: both means and their paired difference with its 95 % interval.
 
+    The outcomes that were asked for come first. `pairs` is the number of seeds with a value in both scenarios. For an outcome
+    with a condition, `first_alone` and `second_alone` are each scenario's own mean, over `first_runs` and `second_runs` runs.
+
     If parameters were sampled, `sampled_low` to `sampled_high` is the range of the difference for 90 % of the samples.
     """
     partings: pl.DataFrame
@@ -152,20 +156,27 @@ class Swept:
     findings: pl.DataFrame = field(default_factory=pl.DataFrame)
     """The influences as one row per scenario, outcome and parameter. Only those that are `clear` exceed their `noise_floor`."""
     differences: pl.DataFrame = field(default_factory=pl.DataFrame)
-    """One row per other scenario and outcome: the mean difference from the first, and the share of points with its sign."""
+    """One row per other scenario and outcome: the mean difference from the first.
+
+    The scenarios differ at `differing` of the `points`, and `same_sign` is the share of those with the sign of the mean.
+    """
     cautions: Sequence[str] = ()
     """What limits the findings, such as too few points or seeds."""
 
 
 def comparison_of(result: ComparisonResult, owner: Any = None) -> Comparison:
     """Return a comparison as data frames. `owner` is kept alive with it."""
+    question = result.comparison["question"]
     differences = [
         {"world": other["scenario"], "outcome": entry["name"], "unit": entry["unit"]}
         | {key: entry[key] for key in ("first", "second", *INTERVAL)}
         | (dict(zip(("sampled_low", "sampled_high"), entry["ignorance"], strict=True)) if entry.get("ignorance") else {})
+        | {"pairs": entry["n"]}
+        | _alone(entry.get("given"))
         for other in result.comparison["others"]
-        for entry in (*other["statistics"], *other["measures"], *_as_outcomes(other.get("endings", ())))
+        for entry in (*other["statistics"], *other["measures"], *_as_outcomes(other, question))
     ]
+    differences.sort(key=lambda row: question.index(row["outcome"]) if row["outcome"] in question else len(question))
     partings = []
     for name, divergences in result.divergences.items():
         for one in divergences:
@@ -184,9 +195,17 @@ def comparison_of(result: ComparisonResult, owner: Any = None) -> Comparison:
     )
 
 
-def _as_outcomes(endings: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Return the endings of a comparison under the names of their columns."""
-    return [{**entry, "name": f"{ENDING}_{entry['name']}", "unit": "share"} for entry in endings]
+def _as_outcomes(other: Mapping[str, Any], question: Sequence[str]) -> list[dict[str, Any]]:
+    """Return a scenario's endings, crisis outcomes and the memberships that were asked for, under their names."""
+    endings = [{**entry, "name": f"{ENDING}_{entry['name']}", "unit": "share"} for entry in other["endings"]]
+    members = [{**entry, "name": MEMBER + entry["state"], "unit": "share"} for entry in other["members"]]
+    return [*endings, *other["crises"], *(entry for entry in members if entry["name"] in question)]
+
+
+def _alone(given: Mapping[str, Any] | None) -> dict[str, Any]:
+    """Return the columns for each scenario's own mean and count of an outcome with a condition."""
+    sides = () if given is None else [(side, given[side]) for side in ("first", "second")]
+    return {f"{side}_{column}": own[key] for side, own in sides for column, key in (("alone", "value"), ("runs", "n"))}
 
 
 def swept_of(result: SweepFindings) -> Swept:
@@ -197,7 +216,16 @@ def swept_of(result: SweepFindings) -> Swept:
         for factor, effect in one.influences
     ]
     differences = [
-        (one.world, one.outcome, one.difference.value, one.difference.low, one.difference.high, one.same_sign)
+        (
+            one.world,
+            one.outcome,
+            one.difference.value,
+            one.difference.low,
+            one.difference.high,
+            one.same_sign,
+            one.differing,
+            one.points,
+        )
         for one in result.differences
     ]
     return Swept(
@@ -205,7 +233,7 @@ def swept_of(result: SweepFindings) -> Swept:
         read_table(result.folder / POINTS),
         {(one.world, one.outcome): one.influences for one in result.influences},
         _frame(findings, {**NAMED, "parameter": pl.String, **INTERVAL, "noise_floor": pl.Float64, "clear": pl.Boolean}),
-        _frame(differences, {**NAMED, **INTERVAL, "same_sign": pl.Float64}),
+        _frame(differences, {**NAMED, **INTERVAL, "same_sign": pl.Float64, "differing": pl.Int64, "points": pl.Int64}),
         tuple(result.cautions),
     )
 

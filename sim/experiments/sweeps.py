@@ -1,6 +1,6 @@
 """A sweep from request to result folder."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -9,10 +9,8 @@ import numpy as np
 
 from sim.batch.earlier_results import moved_notice
 from sim.batch.limits import MOST_POINTS
-from sim.batch.measures import scenario_endings
 from sim.batch.request import FORMAT, json_text
 from sim.batch.scenario_copy import flat_scenario
-from sim.batch.statistics import STATISTICS
 from sim.experiments.agents import Agents, with_agents
 from sim.experiments.batches import connected, load_scenario
 from sim.experiments.display import Display
@@ -27,12 +25,14 @@ from sim.experiments.options import (
     share_of,
 )
 from sim.scenario.build import Start, build
+from sim.scenario.models.schema import Scenario
 from sim.study import designs
+from sim.study.crisis_outcomes import crisis_outcomes
 from sim.study.design_table import read_design
-from sim.study.factors import Factor, parse_factors
+from sim.study.factors import Factor, parse_factors, scenario_ranges
+from sim.study.outcome_names import NamedOutcome, by_name, outcomes_of_scenario, unknown_outcome
 from sim.study.sweep import OPTIONS, Sweep, SweepPlan
 from sim.study.sweep_findings import SweepFindings, analyse_sweep
-from sim.study.sweep_worker import reached_measures
 from sim.utils.atomic_files import write_atomically
 
 
@@ -80,40 +80,56 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         ScenarioError: A scenario or an override is invalid.
         OSError: The table cannot be read.
     """
-    factors, values = _design(request, display)
+    loaded = [load_scenario(world, request.overrides, display) for world in request.worlds]
+    factors, values = _design(request, [one.scenario for one in loaded], display)
     for override in request.overrides:
         if any(override.partition("=")[0].strip() == f"parameters.{factor.name}" for factor in factors):
             display.warn(f"warning: {override} has no effect, because the sweep varies that parameter")
-    titles = {statistic.name: statistic.meaning for statistic in STATISTICS}
-    starts, texts, last, too_late, records = {}, {}, None, set(), ()
-    for world in request.worlds:
-        loaded = load_scenario(world, request.overrides, display)
-        name = loaded.scenario.id
+    starts, texts, records = {}, {}, ()
+    for one in loaded:
+        name = one.scenario.id
         if name in starts:
             raise OptionError(f"two scenarios have the id {name}", "SCENARIO...")
-        starts[name], records = with_agents(build(loaded, crises=request.crises), request.agents)
-        texts[name] = flat_scenario(loaded)
-        last = None if request.until is None else day_within(request.until, "--until", starts[name])
-        titles |= {measure.name: measure.meaning for measure in reached_measures(starts[name], last)}
-        titles |= {one.column: f"Ending: {one.meaning}" for one in scenario_endings(loaded.scenario, starts[name].names)}
-        too_late |= set(loaded.scenario.measures)
-    for name in request.outcomes:
-        if name not in titles:
-            reason = f"{name} is measured after {request.until}" if name in too_late else f"no outcome is called {name}"
-            raise OptionError(f"{reason}; there are {', '.join(sorted(titles))}", "--outcome")
+        starts[name], records = with_agents(build(one, crises=request.crises), request.agents)
+        texts[name] = flat_scenario(one)
+    last = _last_day([*starts.values()], request.until)
+    known = _outcomes([*starts.values()], last)
+    for name in (name for name in request.outcomes if name not in known):
+        if name in _outcomes([*starts.values()], None):
+            raise OptionError(f"{name} is measured after {request.until}: give a later --until", "--outcome")
+        raise OptionError(unknown_outcome(name, known, starts.values(), "sweep"), "--outcome")
+    described = [one for one in known.values() if one.is_listed or one.name in request.outcomes]
+    titles = {one.name: one.title for one in described}
     design, digests = "file" if request.table else request.design, {name: start.digest for name, start in starts.items()}
     options = {"format": FORMAT, "worlds": request.worlds, "table": request.table and str(request.table), "titles": titles}
     options |= {name: getattr(request, name) for name in ("vary", "points", "outcomes", "overrides", "crises")}
+    options["given"] = {one.name: one.given for one in described if one.given}
     return PlannedSweep(
         SweepPlan(digests, design, tuple(factors), values, request.runs, request.seed, last, texts, records), starts, options
     )
 
 
-def _design(request: SweepRequest, display: Display) -> tuple[list[Factor], np.ndarray]:
+def sweep_outcomes(worlds: Sequence[str], overrides: Sequence[str], until: str | None, display: Display) -> list[NamedOutcome]:
+    """Return the outcomes that a sweep of some scenarios can report. Raises ScenarioError, or OptionError for the date."""
+    starts = [build(load_scenario(world, overrides, display)) for world in worlds]
+    return [*_outcomes(starts, _last_day(starts, until)).values()]
+
+
+def _last_day(starts: Sequence[Start], until: str | None) -> int | None:
+    """Return `--until` as an ordinal, after checking that every scenario includes that day."""
+    return None if until is None else max(day_within(until, "--until", start) for start in starts)
+
+
+def _outcomes(starts: Sequence[Start], last: int | None) -> dict[str, NamedOutcome]:
+    stored = (one for start in starts for one in outcomes_of_scenario(start, last))
+    return by_name(stored, crisis_outcomes(starts, last).values())
+
+
+def _design(request: SweepRequest, scenarios: Sequence[Scenario], display: Display) -> tuple[list[Factor], np.ndarray]:
     try:
         if request.table is not None:
             return read_design(request.table, display.warn)
-        factors = parse_factors(request.vary)
+        factors = parse_factors(request.vary, scenario_ranges(scenarios))
         return factors, designs.points(request.design, factors, request.points, request.seed)
     except ValueError as error:
         raise OptionError(str(error), "--vary" if request.table is None else "--table") from None

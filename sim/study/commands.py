@@ -66,7 +66,7 @@ def comparison_commands(folder: Path, comparison: Card, cards: Mapping[str, Card
         worlds: The id or path of each batch's scenario, by name.
     """
     names, (partings, factorial) = worlds_in(comparison), analysis_options(folder)
-    flags = ["--factorial"] * factorial
+    flags = ["--factorial"] * factorial + _repeated("--outcome", comparison.get("question", ()))
     if "folders" in comparison or not all(name in cards for name in names):
         # Finished batches from elsewhere. Before format 2, only the ends of their paths were stored.
         stored = comparison.get("folders", {})

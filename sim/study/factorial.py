@@ -1,13 +1,14 @@
 """A 2x2 factorial comparison: the main effects of two changes and their interaction."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 import numpy as np
 import polars as pl
 
+from sim.batch.compare import DerivedOutcomes
 from sim.batch.errors import BatchError
 from sim.batch.intervals import Difference, paired_difference
 from sim.batch.layout import FINDINGS
@@ -33,15 +34,17 @@ class FactorialEffect(NamedTuple):
     interaction: Difference
 
 
-def effects(folders: Sequence[Path]) -> list[FactorialEffect]:
+def effects(batches: Mapping[str, Path], derived: DerivedOutcomes) -> list[FactorialEffect]:
     """Return the effects on every statistic, measure and ending that all four batches have.
 
     Args:
-        folders: The batches with neither change, the first, the second and both.
+        batches: The folders, by name, with neither change, the first, the second and both.
+        derived: Further outcomes. They are left out unless all four have them.
 
     Raises:
         BatchError: The batches have different seeds.
     """
+    folders = [*batches.values()]
     files = [folder / "runs.parquet" for folder in folders]
     outcomes = [(statistic.name, statistic.name, statistic.unit) for statistic in STATISTICS]
     summary = json.loads((folders[0] / FINDINGS).read_text(encoding="utf-8"))
@@ -51,6 +54,10 @@ def effects(folders: Sequence[Path]) -> list[FactorialEffect]:
     frames = [read_table(file, columns=["seed", *(c for c, _, _ in outcomes if c in known)]) for file in files]
     if any(not frame["seed"].equals(frames[0]["seed"]) for frame in frames[1:]):
         raise BatchError(f"the batches in {', '.join(map(str, folders))} do not hold the same seeds")
+    if derived.values.keys() >= batches.keys():
+        frames = [frame.with_columns(derived.values[name]) for name, frame in zip(batches, frames, strict=True)]
+        outcomes += [(entry["column"], entry["name"], entry["unit"]) for entry in derived.entries]
+        known |= {entry["column"] for entry in derived.entries}
     return [_effect(name, unit, [frame[column] for frame in frames]) for column, name, unit in outcomes if column in known]
 
 

@@ -2,13 +2,16 @@
 
 import difflib
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
+from sim.scenario.models.common import Coded
+from sim.scenario.models.schema import Scenario
 from sim.utils.deprecation import warn_deprecated
 from sim.world.parameters import PARAMETERS
+from sim.world.params.definition import Parameter
 
 INTEGER_UNITS = ("count", "persons", "days", "weeks", "months", "day of the month")
 INTEGERS = frozenset(
@@ -33,12 +36,23 @@ class Factor(NamedTuple):
         return self.name in INTEGERS
 
 
-def parse_factors(wanted: Iterable[str]) -> list[Factor]:
+def scenario_ranges(scenarios: Iterable[Scenario]) -> dict[str, tuple[float, float]]:
+    """Return, for each parameter to which a scenario gives a `range`, the narrowest range that includes those of all."""
+    ranges: dict[str, tuple[float, float]] = {}
+    for scenario in scenarios:
+        for name, entry in scenario.parameters.items():
+            if isinstance(entry, Coded) and entry.range is not None:
+                low, high = ranges.get(name, entry.range)
+                ranges[name] = min(low, entry.range[0]), max(high, entry.range[1])
+    return ranges
+
+
+def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float]] | None = None) -> list[Factor]:
     """Parse factor specifications of the form `NAME`, `PATTERN` or `PATTERN=LOW..HIGH`.
 
-    `*` matches any characters. The default range is the one that `article4 rules --numbers` lists. If a parameter is named twice,
-    the later range applies. The range of an integer parameter is narrowed to the integers in it. A name may be written as a path
-    (`parameters.NAME`). A retired parameter is left out with a warning.
+    `*` matches any characters. The default range is that of `ranges`, or else the limits that `article4 rules --numbers` lists.
+    If a parameter is named twice, the later range applies. The range of an integer parameter is narrowed to the integers in it.
+    A name may be written as a path (`parameters.NAME`). A retired parameter is left out with a warning.
 
     Raises:
         ValueError: No parameter matches, or a range is malformed or exceeds the listed one.
@@ -56,7 +70,7 @@ def parse_factors(wanted: Iterable[str]) -> list[Factor]:
             hint = f"did you mean {' or '.join(near)}?" if near else "article4 rules --numbers lists them all"
             raise ValueError(f"no parameter is called {pattern}; {hint}")
         for parameter in named:
-            low, high = _span(span, text) if span else (parameter.low, parameter.high)
+            low, high = _span(span, text) if span else _default_span(parameter, ranges or {})
             if not parameter.low <= low < high <= parameter.high:
                 allowed = f"{parameter.low:g}..{parameter.high:g}"
                 raise ValueError(f"{low:g}..{high:g} is not a valid range for {parameter.name}: it must be within {allowed}")
@@ -70,6 +84,14 @@ def parse_factors(wanted: Iterable[str]) -> list[Factor]:
     for name in retired:
         warn_deprecated(f"The parameter `{name}`", "it has no effect, and is not varied")
     return list(found.values())
+
+
+def _default_span(parameter: Parameter, ranges: Mapping[str, tuple[float, float]]) -> tuple[float, float]:
+    """Return a parameter's range within its limits, or the limits if that leaves nothing to vary."""
+    low, high = ranges.get(parameter.name, (parameter.low, parameter.high))
+    low, high = max(low, parameter.low), min(high, parameter.high)
+    has_room = math.ceil(low) < math.floor(high) if parameter.name in INTEGERS else low < high
+    return (low, high) if has_room else (parameter.low, parameter.high)
 
 
 def _span(text: str, whole: str) -> tuple[float, float]:

@@ -19,6 +19,7 @@ from sim.utils.escaping import for_markdown
 from sim.vocab import kinds
 from sim.world.layout import WORLD
 from sim.world.parameters import PARAMETERS
+from sim.world.promises import pull_on_vote
 from sim.world.tables.quantities import REGISTER
 
 ENTITIES = {
@@ -180,10 +181,8 @@ def _submodels(start: Start) -> list[str]:
         ("article", "title", "how well its text is known"), [(a.label, a.title, a.status.replace("_", " ")) for a in ARTICLES]
     )
     found += ["### Decision terms", ""]
-    judged = [
-        (name, _first((vars(interests) | vars(terms))[{"opinion": "home_opinion"}.get(name, name)].__doc__))
-        for name in kinds.VOTE_TERMS
-    ]
+    rules = vars(interests) | vars(terms) | {"opinion": terms.home_opinion, "promises": pull_on_vote}
+    judged = [(name, _first(rules[name].__doc__)) for name in kinds.VOTE_TERMS]
     found += [*_table(("term", "what it weighs"), judged), "### Parameters", ""]
     values = start.setting.parameters[0]
     rows = [(p.name, f"{float(values[p.name]):g}", f"{p.low:g} to {p.high:g}", p.unit, p.meaning, p.source) for p in PARAMETERS]

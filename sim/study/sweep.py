@@ -32,6 +32,7 @@ from sim.batch.request import FORMAT, differences, json_text
 from sim.batch.scenario_copy import remove_copy, write_copy
 from sim.compiler.sources import rules_digest
 from sim.scenario.build import Start
+from sim.study.crisis_outcomes import crisis_outcomes
 from sim.study.factors import Factor
 from sim.study.sweep_worker import Chunk, PointSimulator, simulate_remotely
 from sim.utils.atomic_files import write_atomically
@@ -256,7 +257,11 @@ class Sweep:
         chunk = Chunk(world, piece.first, names, self._plan.points[piece.first : piece.end], self._plan.seeds())
         with self._building:
             if world not in self._simulators:
-                self._simulators[world] = PointSimulator.of(self._beginnings[world](), self._plan.until)
+                starts = {name: begin() for name, begin in self._beginnings.items()}
+                # All of them, so that another --outcome needs no new runs; and those of every scenario, so that a crisis
+                # which one lacks counts as not happening there.
+                derived = crisis_outcomes([*starts.values()], self._plan.until)
+                self._simulators[world] = PointSimulator.of(starts[world], self._plan.until, [*derived.values()])
         simulator = self._simulators[world]
         if workers is None:
             content = simulator.simulate(chunk)

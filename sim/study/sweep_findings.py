@@ -8,7 +8,6 @@ import numpy as np
 import polars as pl
 
 from sim.batch.agent_records import stored_agents
-from sim.batch.measures import COLUMN
 from sim.batch.metadata_reader import damaged, read_json
 from sim.batch.parquet import scan_table
 from sim.batch.request import FORMAT, json_text
@@ -18,13 +17,23 @@ from sim.study.designs import ONE_AT_A_TIME
 from sim.study.factors import Factor
 from sim.study.rank_correlation import points_needed
 from sim.study.sweep import CARD, OPTIONS, RUNS, SWEPT, SweepPlan
-from sim.study.sweep_results import OutcomeInfluences, ScenarioDifference, as_blocks, as_values, findings, means, outcomes
+from sim.study.sweep_results import (
+    OutcomeInfluences,
+    ScenarioDifference,
+    as_blocks,
+    as_values,
+    findings,
+    means,
+    outcome_name,
+    outcomes,
+)
 from sim.utils.atomic_files import write_atomically
 
 FEW_SEEDS = 5
 """An influence that rests on fewer seeds gets a caution: five that agree in sign do so by chance once in sixteen."""
 MOST_CURVES, BINS = 3, 8
 """How many factors per outcome get a response curve, and in how many steps."""
+MOST_RANGES = 6
 METADATA = {
     "article4": str, "rules": str, "worlds": dict, "design": str, "factors": list, "points": int, "runs_a_point": int,
     "first_seed": int, "values": list,
@@ -42,6 +51,8 @@ class SweepFindings(NamedTuple):
     blocks: list[Block]
     cautions: list[str]
     """What limits the findings."""
+    ranges: str
+    """A sentence with the range of each parameter."""
 
 
 def read_sweep_metadata(folder: Path) -> dict[str, Any]:
@@ -77,6 +88,7 @@ def analyse_sweep(folder: Path) -> SweepFindings:
     title = f"Sweep of {', '.join(plan.worlds)}: {len(plan.points):,} points, {plan.runs:,} run{'s' * (plan.runs > 1)} each"
     blocks = as_blocks(plan.design, moved, between)
     cautions = [*_design_cautions(plan), *_outcome_cautions(plan, table, columns, moved)]
+    cautions += _condition_cautions(table, columns, options.get("given", {}), between)
     data = {
         "format": FORMAT,
         "title": title,
@@ -87,7 +99,32 @@ def analyse_sweep(folder: Path) -> SweepFindings:
         "curves": [curve for one in moved for curve in _curves(plan, table, one)],
     }
     write_atomically(folder / SWEPT, json_text(data).encode())
-    return SweepFindings(folder, title, moved, between, blocks, cautions)
+    return SweepFindings(folder, title, moved, between, blocks, cautions, _ranges_sentence(plan))
+
+
+def _ranges_sentence(plan: SweepPlan) -> str:
+    """Return the ranges of the first few parameters. A table of points has no ranges of its own."""
+    if plan.design == "file":
+        return ""
+    ranges = ", ".join(f"{one.name} from {one.low:g} to {one.high:g}" for one in plan.factors[:MOST_RANGES])
+    more = len(plan.factors) - MOST_RANGES
+    return f"Varied: {ranges}{f', and {more} more (see {CARD})' if more > 0 else ''}."
+
+
+def _condition_cautions(
+    table: Path, columns: Sequence[str], conditions: Mapping[str, str], between: Sequence[ScenarioDifference]
+) -> list[str]:
+    """Return, for each outcome whose condition fails in some runs, in how many it holds."""
+    cautions = []
+    for column in (column for column in dict.fromkeys(columns) if outcome_name(column) in conditions):
+        name, runs = outcome_name(column), scan_table(table).filter(~pl.col("faulted"))
+        counts = runs.group_by("world", maintain_order=True).agg(pl.col(column).count(), pl.len()).collect().rows()
+        if any(count < total for _, count, total in counts):
+            own = ", ".join(f"{count:,} of {total:,} runs of {world}" for world, count, total in counts)
+            pairs = " and ".join(f"{one.pairs:,}" for one in between if one.outcome == name)
+            both = f" Its change is that in the {pairs} pairs in which both runs count." if pairs else ""
+            cautions.append(f"{name} counts only if {conditions[name]}: in {own}.{both}")
+    return cautions
 
 
 def _design_cautions(plan: SweepPlan) -> list[str]:
@@ -115,7 +152,7 @@ def _outcome_cautions(plan: SweepPlan, table: Path, columns: Sequence[str], move
     if failed := scan_table(table).select(pl.col("faulted").sum()).collect().item():
         cautions.append(f"{failed:,} runs ended with an error and are left out.")
     analysed = {(one.world, one.outcome) for one in moved}
-    wanted = [(world, column.removeprefix(COLUMN)) for column in columns for world in plan.worlds]
+    wanted = [(world, outcome_name(column)) for column in columns for world in plan.worlds]
     if lacking := [pair for pair in wanted if pair not in analysed]:
         cautions.append(f"Not analysed, because points lack a value: {listed(lacking)}.")
     unexplained = [(one.world, one.outcome) for one in moved if one.varying_seeds and not one.clear]

@@ -13,6 +13,7 @@ from sim.batch.measures import COLUMN, ENDING
 from sim.batch.parquet import column_names, scan_table
 from sim.presentation.numbers import number
 from sim.presentation.tables import Block
+from sim.study.crisis_outcomes import PREFIX
 from sim.study.designs import ONE_AT_A_TIME
 from sim.study.factors import Factor
 from sim.study.sensitivity import MEANINGS, Box, Influence, box, influences, is_clear, noise_floors, varies
@@ -49,6 +50,17 @@ class ScenarioDifference(NamedTuple):
     same_sign: float
     """Among the points with a non-zero difference, the proportion that have the sign of the mean."""
     box: Box | None
+    points: int
+    """The number of points at which both scenarios have a value."""
+    differing: int
+    """The number of those at which their means differ."""
+    pairs: int
+    """The number of pairs of runs with a value in both scenarios."""
+
+
+def outcome_name(column: str) -> str:
+    """Return the name of the outcome in a column of the table of runs."""
+    return column.removeprefix(COLUMN if column.startswith(COLUMN) else PREFIX)
 
 
 def outcomes(table: Path, wanted: Sequence[str]) -> list[str]:
@@ -56,11 +68,10 @@ def outcomes(table: Path, wanted: Sequence[str]) -> list[str]:
     columns = column_names(table)
     if not wanted:
         return [column for column in columns if column.startswith((COLUMN, f"{ENDING}_")) or column in ALWAYS]
-    found = [name if name in columns else COLUMN + name for name in wanted]
+    found = [next((one for one in (name, COLUMN + name) if one in columns), PREFIX + name) for name in wanted]
     for name, column in zip(wanted, found, strict=True):
         if column not in columns or column in ("world", "point", "seed"):
-            known = ", ".join(column.removeprefix(COLUMN) for column in columns[4:] if not column.startswith("member_"))
-            raise ValueError(f"no outcome is called {name}; there are {known}")
+            raise ValueError(f"{table} has no outcome called {name}: simulate the sweep again with --fresh")
     return found
 
 
@@ -95,7 +106,7 @@ def findings(
             known = np.isfinite(values)
             if known.all() if design in ONE_AT_A_TIME else known.any():
                 varying = int(by_seed.filter(pl.col("world") == world)["value"].sum())
-                analysed.append((world, column.removeprefix(COLUMN), values, varying))
+                analysed.append((world, outcome_name(column), values, varying))
         for world in worlds[1:]:
             if (difference := _between(table, column, (worlds[0], world), factors, points)) is not None:
                 between.append(difference)
@@ -132,11 +143,13 @@ def _between(
     difference = over_points._replace(
         low=max(-limit, over_points.value - math.hypot(half, low)), high=min(limit, over_points.value + math.hypot(half, high))
     )
-    differs = change != 0.0
+    differs, count = change != 0.0, pairs.select(pl.len()).collect().item()
     other = differs & (np.sign(change) != np.sign(difference.value))
     same = 1.0 - other.sum() / differs.sum() if differs.any() else 1.0
     region = box(factors, points[by_point["point"].to_numpy()], other) if same < 1.0 else None
-    return ScenarioDifference(worlds[1], column.removeprefix(COLUMN), difference, float(same), region)
+    return ScenarioDifference(
+        worlds[1], outcome_name(column), difference, float(same), region, len(change), int(differs.sum()), count
+    )
 
 
 def _share_interval(changes: np.ndarray) -> tuple[float, float]:
@@ -163,20 +176,21 @@ def as_blocks(design: str, moved: Sequence[OutcomeInfluences], between: Sequence
         )
     if between:
         lines = [
-            (one.world, one.outcome, number(as_data(one.difference)), _same_sign(one), box_words(one.box)) for one in between
+            (one.world, one.outcome, number(as_data(one.difference)), *_point_counts(one), box_words(one.box)) for one in between
         ]
         note = (
             "The mean difference from the first scenario, with an interval that covers the choice of points and of seeds; "
-            "and, among the points at which the scenarios differ, the share with the same sign."
+            "at how many points the scenarios differ at all; and at how many of those the difference has the sign of the mean."
         )
-        head = ("world", "outcome", "change", "same sign", "sign mostly reverses where")
-        made.append(Block("Does the difference between the scenarios hold?", note, head, lines, (0, 1, 4)))
+        head = ("world", "outcome", "change", "differs at", "same sign", "sign mostly reverses where")
+        made.append(Block("Does the difference between the scenarios hold?", note, head, lines, (0, 1, 5)))
     return made
 
 
-def _same_sign(one: ScenarioDifference) -> str:
-    """Format the share of points with the sign of the mean, or a dash if the scenarios never differ."""
-    return "-" if one.difference.value == 0.0 and one.same_sign == 1.0 else f"{100 * one.same_sign:.0f} %"
+def _point_counts(one: ScenarioDifference) -> tuple[str, str]:
+    """Format at how many points the scenarios differ, and at how many of those with the sign of the mean."""
+    same = f"{round(one.same_sign * one.differing):,} of {one.differing:,}" if one.differing else "-"
+    return f"{one.differing:,} of {one.points:,} points", same
 
 
 def _strongest(outcome: OutcomeInfluences) -> str:

@@ -1,7 +1,7 @@
 """Simulate some points of a sweep, in a local thread or on a cluster worker."""
 
 import pickle
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from io import BytesIO
@@ -14,9 +14,10 @@ from sim.batch import tables
 from sim.batch.errors import BatchError
 from sim.batch.measures import MeasureSpec, columns, scenario_endings, scenario_measures
 from sim.batch.remote import identity, version_mismatch
-from sim.batch.worker import LocalWorker
+from sim.batch.worker import LocalWorker, RunResults
 from sim.scenario.build import Start
 from sim.scenario.portable_start import Opening, opening_from_buffers
+from sim.study.crisis_outcomes import CrisisOutcome, per_run
 from sim.utils.user_code import AgentError
 from sim.world.layout import Setting
 from sim.world.uncertainty import VALUE
@@ -50,16 +51,28 @@ class PointSimulator(NamedTuple):
 
     opening: Opening
     measures: tuple[MeasureSpec, ...]
+    derived: tuple[CrisisOutcome, ...]
 
     @classmethod
-    def of(cls, start: Start, until: int | None) -> "PointSimulator":
-        """Return the simulator of a scenario that ends on the day `until`, or at its own end."""
+    def of(cls, start: Start, until: int | None, derived: Sequence[CrisisOutcome]) -> "PointSimulator":
+        """Return the simulator of a scenario that ends on the day `until`, or at its own end. Its runs also get `derived`."""
         space = start.space.fork()
         if until is not None:
             space.world.now["last_day"] = min(until, int(space.world.now["last_day"][0]))
         opening = opening_from_buffers(space.buffer, space.drawn, start.setting_buffer, start.names, start.digest)
-        opening = replace(opening, agents=start.agents)
-        return cls(opening, (*reached_measures(start, until), *scenario_endings(start.scenario, start.names)))
+        opening = replace(opening, setting=start.setting, agents=start.agents)
+        return cls(opening, (*reached_measures(start, until), *scenario_endings(start.scenario, start.names)), tuple(derived))
+
+    def runs(self, seeds: np.ndarray) -> pl.DataFrame:
+        """Return the runs of some seeds at the scenario's own parameter values."""
+        return self._table(LocalWorker(self.opening).live(seeds))
+
+    def _table(self, results: RunResults) -> pl.DataFrame:
+        frame = tables.runs(results, self.opening.names).with_columns(columns(results, self.measures))
+        if not self.derived:
+            return frame
+        crises = tables.crises(results, self.opening.names).lazy()
+        return frame.with_columns(per_run(frame.select("seed", "faulted"), crises, self.derived))
 
     def simulate(self, chunk: Chunk) -> bytes:
         """Return the runs of a chunk as a Parquet file."""
@@ -74,7 +87,7 @@ class PointSimulator(NamedTuple):
                 results = worker.live(chunk.seeds)
             except AgentError as error:
                 raise AgentError(f"{chunk.world}, point {point}: {error}") from error.__cause__
-            frame = tables.runs(results, self.opening.names).with_columns(columns(results, self.measures))
+            frame = self._table(results)
             stored = [name for name in frame.columns if name not in LEFT_OUT and not name.startswith("status_")]
             frames.append(frame.select(pl.lit(chunk.world).alias("world"), pl.lit(point, pl.Int64).alias("point"), *stored))
         content = BytesIO()

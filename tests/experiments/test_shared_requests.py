@@ -17,13 +17,15 @@ from sim.cli.app import run_command_line
 
 HABIT = "parameters.vote_habit"
 CHANGES = [f"B:{HABIT}=-1", "C:parameters.decay_unrest=0.9", f"D:{HABIT}=-1", "D:parameters.decay_unrest=0.9"]
-COMPARE = "compare tutorial tutorial tutorial tutorial --factorial --runs 5 --partings 2 --uncertain coding --set "
+COMPARE = "compare tutorial tutorial tutorial tutorial --factorial --runs 5 --partings 2 --uncertain coding "
+COMPARE += "--outcome member_BRE --outcome attacks_on_VAL --set "
 COMPARE += " --set ".join(CHANGES)
 SWEEP = "sweep tutorial --vary vote_habit --vary decay_unrest --points 21 --runs 4 --crises both --set parameters.appeal_need=6"
 
 
 def in_python(name, **options):
     if name == "compare":
+        options["outcomes"] = ["member_BRE", "attacks_on_VAL"]
         return lab.compare(
             *["tutorial"] * 4, factorial=True, runs=5, seeds_parted=2, uncertain="coding", change=CHANGES, **options
         )
@@ -62,6 +64,7 @@ def whole(tmp_path_factory):
 def test_every_option_of_a_command_is_an_argument_in_python_and_back(command, function):
     renamed = {"overrides": "change", "partings": "seeds_parted", "outcome": "outcomes", "since": "as_recorded_until"}
     only_one_side = {"scenarios", "worlds", "world", "first", "others", "quiet", "as_json", "tables", "as_recorded", "chunk"}
+    only_one_side |= {"list_outcomes"}  # like --help, it runs nothing
     options = {renamed.get(name, name) for name in inspect.signature(command.command).parameters}
     assert options - only_one_side == set(inspect.signature(function).parameters) - only_one_side
 
@@ -171,7 +174,7 @@ def test_csv_exports_keep_their_released_headings(whole):
     assert headings["what-moves-the-outcomes-of-tutorial"] == "outcome,range,moved most by"
     assert (
         headings["does-the-difference-between-the-worlds-hold"]
-        == "world,outcome,change,same sign,has the other sign mostly where"
+        == "world,outcome,change,differs at,same sign,has the other sign mostly where"
     )
     assert headings["appeals-and-what-they-brought"].startswith("crisis,state,asked of,asked,") and "who-is-still-in" in headings
     assert any(Path("figures").glob("tutorial-*-influences.pdf"))

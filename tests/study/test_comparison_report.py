@@ -91,10 +91,11 @@ def test_the_chain_lists_governments_crises_and_memberships_in_date_order(compar
     assert reasons["A rising in <b>Gamma</b>"] == reasons["Beta leaves the Pact"] == "(Depends on: elections)"
 
 
-def test_finished_folders_still_show_the_change_and_say_why_there_is_no_chain(compared, tmp_path):
+def test_finished_folders_still_show_the_change_and_the_crises_and_say_what_is_not_traced(compared, tmp_path):
     folders = [str(compared[0] / name) for name in ("minimal", "postponed")]
     assert run_command_line(["compare", *folders, "--quiet", "--out", str(tmp_path)]) == 0
-    assert in_order(page(tmp_path), "The election is called off", "Beta stays: from", "Consequences are traced only when")
+    assert in_order(page(tmp_path), "The election is called off", "Gamma&lt;/b&gt; (2001): from 100 % to 0 %", "Beta stays: from")
+    assert "Governments, membership and assumed parameters are traced only when" in page(tmp_path)
 
 
 def test_a_comparison_from_before_scenario_copies_says_that_the_change_is_unknown(compared, tmp_path):

@@ -67,7 +67,7 @@ def test_a_sweep_finds_the_parameter_behind_an_ending(world, tmp_path):
 def test_a_sweep_can_be_limited_to_one_ending(world):
     swept = lab.sweep(world, "exit_rate", points=4, runs=2, jobs=1, outcomes="ending_east")
     assert [*swept.influences] == [("world", "ending_east")]
-    with pytest.raises(ValueError, match=r"no outcome is called east; there are .*ending_east"):
+    with pytest.raises(ValueError, match=r'no outcome is called east; did you mean "ending_east"'):
         lab.sweep(world, "exit_rate", points=4, runs=2, jobs=1, outcomes="east")
 
 

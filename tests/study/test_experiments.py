@@ -15,6 +15,7 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "batch"))
 
 from batch_world import MINIMAL, command, perform, start_of
 
+from sim.batch.compare import DerivedOutcomes
 from sim.batch.errors import Interrupted
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -47,13 +48,13 @@ def test_worlds_part_after_the_change_and_the_story_begins_on_that_day():
 def test_two_changes_are_told_apart(tmp_path):
     columns = {"neither": 0.0, "first": 2.0, "second": 3.0, "both": 6.0}
     perform(start_of(MINIMAL), tmp_path / "batch", 6)
-    folders = []
+    folders = {}
     for name, change in columns.items():
         folder = shutil.copytree(tmp_path / "batch", tmp_path / name)
         table = pl.read_parquet(folder / "runs.parquet")
         table.with_columns(pl.lit(change + np.arange(6)).alias("members_end")).write_parquet(folder / "runs.parquet")
-        folders.append(folder)
-    found = {effect.name: effect for effect in effects(folders)}["members_end"]
+        folders[name] = folder
+    found = {effect.name: effect for effect in effects(folders, DerivedOutcomes((), {}))}["members_end"]
     assert (found.first.value, found.second.value, found.interaction.value) == (2.5, 3.5, 1.0)
 
 

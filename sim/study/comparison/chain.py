@@ -1,7 +1,7 @@
 """The chain of consequences: which milestones a change makes more or less frequent, and how in a typical pair of runs."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from statistics import median_low
 from typing import NamedTuple
@@ -10,7 +10,7 @@ import numpy as np
 from scipy import stats
 
 from sim.batch.intervals import paired_difference, paired_shares
-from sim.study.comparison.milestones import OTHER, Key, Milestone
+from sim.study.comparison.milestones import CRISIS, DEFEAT, HELP, OTHER, Key, Milestone
 
 FALSE_DISCOVERIES = 0.05
 """The expected proportion of listed consequences that are due to chance (Benjamini and Hochberg 1995)."""
@@ -42,43 +42,71 @@ class Consequence(NamedTuple):
     value: float
     low: float
     high: float
+    pairs: int
+    """The number of pairs of runs that it was counted in."""
 
 
-def consequences(pairs: Sequence[Pair]) -> tuple[list[Consequence], int]:
-    """Return the milestones whose frequency clearly differs, in date order, and the number of milestones examined.
+class Tally(NamedTuple):
+    """How often a milestone occurs in each run of two scenarios."""
 
-    Hundreds are examined, so some intervals exclude 0 by chance. A milestone is therefore listed only if it also passes an exact
-    sign test on the pairs that differ, at a false discovery rate of `FALSE_DISCOVERIES`.
-    """
+    key: Key
+    example: Milestone | None
+    """Its occurrence on the median date among those that only one run of a pair has; None if there is none."""
+    seeds: np.ndarray
+    counts: np.ndarray
+    """One row per scenario and one column per seed."""
+
+
+def tallies(pairs: Sequence[Pair], stored: Iterable[Tally] | None = None) -> Iterator[Tally]:
+    """Yield the tally of each milestone: those that are `stored` for all runs, then the others from the traced `pairs`."""
+    known = set()
+    for tally in stored or ():
+        known.add(tally.key)
+        yield tally
     counts: dict[Key, np.ndarray] = defaultdict(lambda: np.zeros((2, len(pairs))))
     differing: dict[Key, list[Milestone]] = defaultdict(list)
     for index, pair in enumerate(pairs):
         for side, milestones in enumerate((pair.first, pair.second)):
             for milestone in milestones:
-                if milestone.category != OTHER:
+                is_stored = stored is not None and (milestone.key in known or milestone.key[0] in (CRISIS, HELP, DEFEAT))
+                if milestone.category != OTHER and not is_stored:
                     counts[milestone.key][side, index] += 1
         for milestone, _ in unmatched(pair):
             differing[milestone.key].append(milestone)
-    tested = [result for key in sorted(counts.keys() & differing.keys()) if (result := _tested(counts[key], differing[key]))]
+    seeds = np.array([pair.seed for pair in pairs], np.uint64)
+    for key in sorted(counts):
+        day = median_low(one.day for one in differing[key]) if differing[key] else None
+        yield Tally(key, next((one for one in differing[key] if one.day == day), None), seeds, counts[key])
+
+
+def consequences(pairs: Sequence[Pair], stored: Iterable[Tally] | None = None) -> tuple[list[Consequence], int]:
+    """Return the milestones whose frequency clearly differs, in date order, and the number of milestones examined.
+
+    Hundreds are examined, so some intervals exclude 0 by chance. A milestone is therefore listed only if it also passes an exact
+    sign test on the pairs that differ, at a false discovery rate of `FALSE_DISCOVERIES`. The arguments are those of `tallies`.
+    """
+    results = [_tested(tally) for tally in tallies(pairs, stored)]
+    tested = [result for result in results if result is not None]
     adjusted = stats.false_discovery_control([p_value for _, p_value in tested]) if tested else []
     clear = [
         one for (one, _), p in zip(tested, adjusted, strict=True) if p <= FALSE_DISCOVERIES and (one.low > 0 or one.high < 0)
     ]
-    return sorted(clear, key=lambda one: (one.date, not one.event, one.key)), len(counts)
+    return sorted(clear, key=lambda one: (one.date, not one.event, one.key)), len(results)
 
 
-def _tested(counts: np.ndarray, examples: Sequence[Milestone]) -> tuple[Consequence, float] | None:
+def _tested(tally: Tally) -> tuple[Consequence, float] | None:
     """Return a milestone's difference and the p-value of its sign test, or None if no pair differs."""
-    is_share = counts.mean(axis=1).max() <= 1.0
-    first, second = np.minimum(counts, 1.0) if is_share else counts
+    example = tally.example
+    if example is None:
+        return None
+    is_share = tally.counts.mean(axis=1).max() <= 1.0
+    first, second = np.minimum(tally.counts, 1.0) if is_share else tally.counts
     more, fewer = int((second > first).sum()), int((second < first).sum())
     if not more + fewer:
         return None
     difference = (paired_shares if is_share else paired_difference)(first, second)
-    day = median_low(one.day for one in examples)
-    example = next(one for one in examples if one.day == day)
-    label = (example.key, str(date.fromordinal(day)), example.category, example.title, example.event)
-    numbers = (float(first.mean()), float(second.mean()), difference.value, difference.low, difference.high)
+    label = (example.key, str(date.fromordinal(example.day)), example.category, example.title, example.event)
+    numbers = (float(first.mean()), float(second.mean()), difference.value, difference.low, difference.high, len(first))
     p_value = min(1.0, 2.0 * float(stats.binom.cdf(min(more, fewer), more + fewer, 0.5)))
     return Consequence(*label, "share" if is_share else "mean", *numbers), p_value
 

@@ -1,45 +1,53 @@
-"""Write and read `consequences.json`: the titles, the change, the chain of consequences and a typical pair of runs."""
+"""Write and read `consequences.json`: the titles, the change, its consequences and assumptions, and a typical pair of runs."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
+from functools import partial
 from pathlib import Path
 from typing import Any
 
+import numpy as np
+
 from sim.batch.agent_records import agent_options
-from sim.batch.compare import CONSEQUENCES_DATA
+from sim.batch.compare import COMPARISON_TABLES, CONSEQUENCES_DATA
 from sim.batch.files import write_error_message
-from sim.batch.layout import SCENARIO_COPY
 from sim.batch.metadata_reader import read_json, read_run_metadata, read_summary
+from sim.batch.parquet import read_table
 from sim.batch.request import FORMAT, json_text, sampled_inputs
 from sim.engine.run import Run
 from sim.scenario.build import Start
-from sim.scenario.errors import ScenarioError
-from sim.scenario.load import load
-from sim.scenario.models.schema import Scenario
-from sim.scenario.reader.discovery import MAIN_FILE
 from sim.study.changes import Change, changed_events, english, scenario_changes
-from sim.study.comparison.chain import Consequence, Pair, consequences, typical_pair, unmatched
-from sim.study.comparison.milestones import MilestoneReader
+from sim.study.comparison.assumptions import AssumptionCheck, Headline
+from sim.study.comparison.batches import ComparedBatches
+from sim.study.comparison.chain import Consequence, Pair, Tally, consequences, tallies, typical_pair, unmatched
+from sim.study.comparison.findings import Findings, all_findings, chain_name
+from sim.study.comparison.milestones import Key, MilestoneReader
 from sim.study.comparison.reasons import RunRecord, why_missing
+from sim.study.comparison.stored_milestones import StoredMilestones
+from sim.study.comparison.summary import comparison_summary
+from sim.study.outcome_names import NamedOutcome
 from sim.study.serialisation import as_data
+from sim.study.sweep_worker import PointSimulator
 from sim.utils.atomic_files import write_atomically
 
+MOST_CONTROLS = 100
+"""The most pairs without a difference that are simulated again to test an assumed link."""
 Data = dict[str, Any]
 
 
 def explain_comparison(
     out: Path,
-    folders: Mapping[str, Path],
-    starts: Mapping[str, Start],
+    comparison: Data,
+    batches: ComparedBatches,
     seeds: Sequence[int],
     progress: Callable[[int, int], object] = lambda _done, _total: None,
 ) -> Data:
-    """Work out what was changed and what follows from it, and write that into a comparison's folder.
+    """Work out what was changed and what follows from it; write that into a comparison's folder, and at the head of its summary.
 
     Args:
         out: The folder of the comparison.
-        folders: The finished batches by name, baseline first.
-        starts: Their initial states by name. If empty, the chain of consequences is left out.
+        comparison: The contents of its `comparison.json`.
+        batches: Its batches. Without their initial states, only what their tables show is explained.
         seeds: The seeds whose chronicles are compared.
         progress: Receives the number of seeds done and their total.
 
@@ -47,25 +55,32 @@ def explain_comparison(
         The contents of `consequences.json`.
 
     Raises:
-        BatchError: A batch is damaged, or the file cannot be written.
+        BatchError: A batch is damaged, or a file cannot be written.
     """
-    explanation = _described(folders, {name: start.scenario for name, start in starts.items()})
-    if starts and seeds:
-        first, *others = folders
-        readers = {name: MilestoneReader(start) for name, start in starts.items()}
-        pairs: dict[str, list[Pair]] = {name: [] for name in others}
-        for done, seed in enumerate(seeds, start=1):
-            baseline = readers[first].milestones(seed)
-            for name in others:
-                if baseline is not None and (other := readers[name].milestones(seed)) is not None:
-                    pairs[name].append(Pair(seed, baseline, other))
-            progress(done, len(seeds))
+    explanation, (first, *others) = _described(batches), batches.folders
+    readers = {name: MilestoneReader(start) for name, start in batches.scenarios.items()}
+    pairs: dict[str, list[Pair]] = {name: [] for name in others}
+    for done, seed in enumerate(seeds if batches.starts else (), start=1):
+        baseline = readers[first].milestones(seed)
         for name in others:
-            explanation["others"][name] |= _traced(pairs[name], readers[first], readers[name])
-    try:
-        write_atomically(out / CONSEQUENCES_DATA, json_text(explanation).encode())
-    except OSError as error:
-        raise write_error_message(out / CONSEQUENCES_DATA, error) from None
+            if baseline is not None and (other := readers[name].milestones(seed)) is not None:
+                pairs[name].append(Pair(seed, baseline, other))
+        progress(done, len(seeds))
+    for other in comparison["others"]:
+        name, stored = other["scenario"], None
+        if all(one in readers and one not in batches.without_crises for one in (first, name)):
+            stored = StoredMilestones([batches.folders[first], batches.folders[name]], [readers[first], readers[name]])
+        if pairs[name] or stored is not None:
+            explanation["others"][name] |= _traced(pairs[name], stored, readers[first], readers[name])
+        if pairs[name]:
+            checked = _assumptions(Findings(comparison, explanation, other), batches, pairs[name], stored)
+            explanation["others"][name]["assumptions"] = [*checked]
+    summary = comparison_summary(comparison, all_findings(comparison, explanation))
+    for file, text in ((CONSEQUENCES_DATA, json_text(explanation)), (COMPARISON_TABLES, summary)):
+        try:
+            write_atomically(out / file, text.encode())
+        except OSError as error:
+            raise write_error_message(out / file, error) from None
     return explanation
 
 
@@ -75,22 +90,23 @@ def read_explanation(out: Path, names: Sequence[str]) -> Data:
     Raises:
         BatchError: A file is damaged or has a newer format.
     """
-    return read_json(out / CONSEQUENCES_DATA) or _described({name: out / name for name in names}, {})
+    return read_json(out / CONSEQUENCES_DATA) or _described(ComparedBatches({name: out / name for name in names}, {}))
 
 
-def _described(folders: Mapping[str, Path], scenarios: Mapping[str, Scenario]) -> Data:
+def _described(batches: ComparedBatches) -> Data:
     """Return the titles of the scenarios, outcomes and states, and each scenario's changes from the first."""
+    folders = batches.folders
     first, *others = folders
     summaries = {name: summary for name, folder in folders.items() if (summary := read_summary(folder)) is not None}
     cards = {name: read_run_metadata(folder) for name, folder in folders.items()}
-    known = {name: scenarios.get(name) or _stored_scenario(folder) for name, folder in folders.items()}
+    known = {name: start.scenario for name, start in batches.scenarios.items()}
     titles: Data = {"scenarios": {name: summary["scenario"]["title"] for name, summary in summaries.items()}}
     for kind in ("statistics", "measures"):
         titles[kind] = {entry["name"]: entry["meaning"] for one in reversed(summaries.values()) for entry in one[kind]}
     titles["states"] = {state: title for one in summaries.values() for state, title in one["names"]["states"].items()}
     described = {}
     for name in others:
-        before, after = known[first], known[name]
+        before, after = known.get(first), known.get(name)
         changes = _option_changes(cards[first], cards[name], with_overrides=before is None or after is None)
         described[name] = {"summary": "", "is_complete": False, "changes": as_data(changes)}
         if before is not None and after is not None:
@@ -98,15 +114,6 @@ def _described(folders: Mapping[str, Path], scenarios: Mapping[str, Scenario]) -
             described[name] = {"summary": summary, "is_complete": True}
             described[name]["changes"] = as_data([*scenario_changes(before, after), *changes])
     return {"format": FORMAT, "first": first, "titles": titles, "others": described}
-
-
-def _stored_scenario(folder: Path) -> Scenario | None:
-    """Return the scenario that a batch simulated, or None if the folder has no copy that this version can read."""
-    copy = folder / SCENARIO_COPY / MAIN_FILE
-    try:
-        return load(copy).scenario if copy.is_file() else None
-    except ScenarioError:
-        return None
 
 
 def _option_changes(first: Data | None, second: Data | None, with_overrides: bool) -> list[Change]:
@@ -127,13 +134,14 @@ def _option_changes(first: Data | None, second: Data | None, with_overrides: boo
     return [Change(f"Option {flag} from {before[flag] or 'none'} to {after[flag] or 'none'}", flag) for flag in different]
 
 
-def _traced(pairs: Sequence[Pair], first: MilestoneReader, second: MilestoneReader) -> Data:
+def _traced(pairs: Sequence[Pair], stored: StoredMilestones | None, first: MilestoneReader, second: MilestoneReader) -> Data:
     """Return the chain of consequences and a typical pair of runs."""
     changed = changed_events(first.start.scenario, second.start.scenario)
-    chain, examined = consequences(pairs)
+    chain, examined = consequences(pairs, stored)
     pair = typical_pair(pairs, chain)
     return {
         "pairs": len(pairs),
+        "counted": len(pairs) if stored is None else len(stored.seeds),
         "examined": examined,
         "chain": [as_data(one) | {"is_change": one.event in changed} for one in chain],
         "typical": None if pair is None else {"seed": pair.seed, "lines": _lines(pair, chain, changed, (first, second))},
@@ -155,3 +163,49 @@ def _lines(pair: Pair, chain: Sequence[Consequence], changed: frozenset[str], re
         }
         for milestone, in_second in sorted(unmatched(pair), key=lambda line: line[0].day)
     ]
+
+
+def _assumptions(
+    findings: Findings, batches: ComparedBatches, pairs: Sequence[Pair], stored: StoredMilestones | None
+) -> Iterator[Data]:
+    """Yield each assumed link through which a clear answer or a main result passes."""
+    names = findings.first, findings.name
+    check = AssumptionCheck([batches.starts[name] for name in names], min(len(pairs), MOST_CONTROLS))
+    chain = {outcome.name: entry for entry, outcome in findings.chain()}
+    for outcome in (one for one in (*findings.asked, *findings.headlines()) if one.is_clear):
+        if outcome.name in chain:
+            tally = next(one for one in tallies(pairs, stored) if chain_name(one.key) == outcome.name)
+            headline, event = _milestone_headline(tally), chain[outcome.name]["event"]
+            option = event if event in batches.crisis_outcomes else None
+        else:
+            named = batches.outcomes.get(outcome.name)
+            if named is None:
+                continue
+            headline, option = _outcome_headline(batches, names, named), outcome.name
+        for dependence in check.dependences(headline):
+            yield {"name": outcome.name, "outcome": option, **as_data(dependence)}
+
+
+def _milestone_headline(tally: Tally) -> Headline:
+    """Return the difference in whether a milestone occurs."""
+    first, second = np.minimum(tally.counts, 1.0)
+    return Headline(tally.seeds, second - first, partial(_occurrences, tally.key))
+
+
+def _occurrences(key: Key, start: Start, seeds: Sequence[int]) -> np.ndarray:
+    runs = map(MilestoneReader(start).milestones, seeds)
+    return np.array([np.nan if run is None else any(one.key == key for one in run) for run in runs], float)
+
+
+def _outcome_headline(batches: ComparedBatches, names: tuple[str, str], outcome: NamedOutcome) -> Headline:
+    """Return the difference in an outcome, for the seeds that have it in both batches."""
+    seeds = read_table(batches.folders[names[0]] / "runs.parquet", ["seed"])["seed"].to_numpy()
+    changes = (batches.values(names[1], outcome) - batches.values(names[0], outcome)).to_numpy()
+    derived = [one for one in batches.crisis_outcomes.values() if one.column == outcome.column]
+
+    def measure(start: Start, chosen: Sequence[int]) -> np.ndarray:
+        runs = PointSimulator.of(start, None, derived).runs(np.array(chosen, np.uint64))
+        # No run has an ending that its scenario lacks.
+        return runs[outcome.column].to_numpy().astype(float) if outcome.column in runs.columns else np.zeros(len(chosen))
+
+    return Headline(seeds[np.isfinite(changes)], changes[np.isfinite(changes)], measure)

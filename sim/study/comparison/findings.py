@@ -1,18 +1,34 @@
 """The sentences and tables about one scenario against the baseline, shared by the terminal and the page."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from sim.batch.render import rules_warning
 from sim.presentation.tables import Block
 from sim.study.comparison.milestones import CRISIS, GOVERNMENT
-from sim.study.comparison.outcomes import COUNT, NOTABLE, SHARE, Outcome, outcome_named, ranked_outcomes
+from sim.study.comparison.outcomes import (
+    COUNT,
+    MISSION,
+    NOTABLE,
+    SHARE,
+    Outcome,
+    condition_sentence,
+    outcome_named,
+    ranked_outcomes,
+)
 from sim.study.tables import is_clear
 
 Data = Mapping[str, Any]
 MAIN_RESULTS, MAIN_CRISES = 4, 2
 THE_CHANGE = " (part of the change)"
 BEFORE_AFTER = ("before", "after", "difference")
+
+
+class Statement(NamedTuple):
+    """A result as a sentence, with what qualifies it."""
+
+    text: str
+    notes: tuple[str, ...] = ()
 
 
 class Findings:
@@ -32,6 +48,8 @@ class Findings:
         self.explained: Data = explanation["others"][self.name]
         self.outcomes = ranked_outcomes(other, explanation["titles"])
         self.title, self.baseline = (scenario_title(explanation, name) for name in (self.name, self.first))
+        self.question = {name: outcome_named(other, explanation["titles"], name) for name in comparison.get("question", ())}
+        self.asked = [outcome for one in self.question.values() if one is not None and (outcome := one.outcome()) is not None]
 
     def changes(self, most: int) -> list[str]:
         """Return one line for each of the first `most` changes, and one for what is missing."""
@@ -43,17 +61,63 @@ class Findings:
             lines.append("The results hold no readable copy of both scenarios, so their differences cannot be listed.")
         return lines or ["Nothing: both scenarios define the same history and rules."]
 
-    def main_results(self) -> list[str]:
-        """Return the largest clear differences as sentences, led by crises and the scenario's own measures."""
-        clear = [outcome for outcome in self.outcomes if outcome.is_clear]
+    def answers(self) -> list[Statement]:
+        """Return a statement for each outcome that the user asked about, whether or not it differs."""
+        statements = []
+        for name, stored in self.question.items():
+            if stored is None:
+                statements.append(Statement(f"{name}: not compared, because only one of these two scenarios has it."))
+            else:
+                outcome = stored.outcome()
+                statements.append(Statement(stored.without_value()) if outcome is None else self._statement(outcome))
+        return statements
+
+    def main_results(self) -> list[Statement]:
+        """Return the `headlines` as statements, or that there are none."""
+        headlines = self.headlines()
+        if not headlines:
+            return [Statement(f"No {'other ' * bool(self.asked)}outcome differs clearly in {self.runs:,} pairs of runs.")]
+        statements = [self._statement(outcome) for outcome in headlines]
+        if all(one.size < NOTABLE and one.name not in MISSION for one in headlines):
+            return [one._replace(text=f"Only small differences. The largest: {one.text}") for one in statements]
+        return statements
+
+    def results(self) -> list[tuple[str, list[Statement]]]:
+        """Return the answer to the user's question, if there is one, and the main result, each with its heading."""
+        if not self.question:
+            return [("Main result", self.main_results())]
+        return [("Answer", self.answers()), ("Other results", self.main_results())]
+
+    def _statement(self, outcome: Outcome) -> Statement:
+        notes = [] if outcome.given is None else [condition_sentence(outcome.given, outcome.pairs, outcome.level)]
+        for entry in self.explained.get("assumptions", ()):
+            if entry["name"] == outcome.name:
+                without = outcome._replace(value=entry["without"], low=None, high=None).difference()
+                options = [f"--vary {name}" for name in entry["parameters"]]
+                options += [f"--outcome {entry['outcome']}"] if entry["outcome"] else []
+                notes.append(
+                    f"This passes through the assumed parameter {entry['parameters'][0]}: without that link, the "
+                    f"difference is about {without}."
+                )
+                notes.append(f"To test it, sweep both scenarios with {' '.join(options)}")
+        unclear = "" if outcome.is_clear else ", no clear difference"
+        return Statement(f"{outcome.sentence()} ({outcome.difference()}{unclear})", tuple(notes))
+
+    def headlines(self) -> list[Outcome]:
+        """Return the largest clear differences that were not asked about, and then those of `MISSION`.
+
+        Crises and the scenario's own measures lead. If no difference is notable, the largest stands alone.
+        """
+        answered = {(one.first, one.second) for one in self.asked}
+        clear = [one for one in self.outcomes if one.is_clear and one.name not in self.question]
         distinct: dict[tuple[float, float], Outcome] = {}
         for outcome in clear:  # two outcomes with the same values usually count the same thing
             distinct.setdefault((outcome.first, outcome.second), outcome)
-        notable = [outcome for outcome in distinct.values() if outcome.size >= NOTABLE]
+        notable = [outcome for values, outcome in distinct.items() if outcome.size >= NOTABLE and values not in answered]
         later = [
             (entry, one._replace(title=f"{one.title} ({entry['date'][:4]})") if entry["event"] else one)
             for entry, one in self.chain()
-            if not entry["is_change"] and one.unit == SHARE and one.size >= NOTABLE
+            if not entry["is_change"] and one.unit == SHARE and one.size >= NOTABLE and entry["event"] not in self.question
         ]
         crises, governments = (
             sorted((one for entry, one in later if entry["category"] == category), key=lambda one: -round(one.size, 1))
@@ -63,21 +127,21 @@ class Findings:
         leading = [*crises[:MAIN_CRISES], *(one for one in notable if one.is_measure)]
         rest = [*(one for one in notable if not one.is_measure), *governments[:1]]
         chosen = [one for group in (leading, rest) for one in sorted(group, key=lambda one: -round(one.size, 1))]
-        if chosen:
-            return [outcome.sentence() for outcome in chosen[:MAIN_RESULTS]]
-        if clear:
-            return [f"Only small differences. The largest: {max(clear, key=lambda one: one.size).sentence()}"]
-        return [f"No outcome differs clearly in {self.runs:,} pairs of runs."]
+        chosen = chosen[:MAIN_RESULTS]
+        chosen += [one for name in MISSION for one in clear if one.name == name and one not in chosen]
+        return chosen or sorted(clear, key=lambda one: -one.size)[:1]
 
     def outcome_block(self, title: str, outcomes: Sequence[Outcome]) -> Block:
         """Return a table of some of the outcomes."""
         note = f"Means over the same {self.runs:,} seeds, and their paired difference with its 95 % interval."
-        return Block(title, note, ("outcome", *BEFORE_AFTER), [(one.title, *_cells(one)) for one in outcomes])
+        if any(one.given for one in outcomes):
+            note += " An outcome with a condition counts only the pairs in which both runs meet it."
+        return Block(title, note, ("outcome", *BEFORE_AFTER), [(one.label, *_cells(one)) for one in outcomes])
 
     def chain(self) -> list[tuple[Data, Outcome]]:
         """Return the consequences in date order, each as stored and as an outcome."""
         return [
-            (entry, Outcome.of(entry["title"], SHARE if entry["sort"] == SHARE else COUNT, entry))
+            (entry, Outcome.of(entry["title"], SHARE if entry["sort"] == SHARE else COUNT, entry, name=chain_name(entry["key"])))
             for entry in self.explained.get("chain", [])
         ]
 
@@ -86,24 +150,47 @@ class Findings:
         chain = self.chain()
         kept = sorted(sorted(range(len(chain)), key=lambda index: -chain[index][1].size)[:most])
         rows = [
-            (entry["date"][:7], outcome.title + THE_CHANGE * entry["is_change"], *_cells(outcome))
+            (entry["date"][:7], self.chain_label(entry, outcome), *_cells(outcome))
             for entry, outcome in map(chain.__getitem__, kept)
         ]
-        note = f"Share of runs in which it happens, or times per run, over {self.explained.get('pairs', 0):,} pairs of runs."
+        note = f"Share of runs in which it happens, or times per run, over {self._counted:,} pairs of runs."
+        if any(self._is_traced_only(chain[index][0]) for index in kept):
+            note += f" * Over the first {self._traced:,} only."
         if len(kept) < len(chain):
             note += f" These are the {len(kept)} largest of {len(chain)} clear differences."
         return Block("More or less likely, in date order", note, ("around", "event", *BEFORE_AFTER), rows, texts=(0, 1))
 
+    def chain_label(self, entry: Data, outcome: Outcome) -> str:
+        """Return the title of a consequence, with a star if it was counted in fewer pairs than the crises."""
+        return outcome.title + THE_CHANGE * entry["is_change"] + " *" * self._is_traced_only(entry)
+
+    @property
+    def _traced(self) -> int:
+        return self.explained.get("pairs", 0)
+
+    @property
+    def _counted(self) -> int:
+        return self.explained.get("counted", self._traced)
+
+    def _is_traced_only(self, entry: Data) -> bool:
+        return entry.get("pairs", self._traced) < self._counted
+
     def chain_sentence(self) -> str:
-        """Return how many of the examined events clearly differ, or why none were examined."""
+        """Return how many of the examined events clearly differ and in how many pairs, and what was not examined."""
+        untraced = "traced only when compare simulates the scenarios, with --partings above 0."
         if "chain" not in self.explained:
-            return "Consequences are traced only when compare simulates the scenarios, with --partings above 0."
-        count = len(self.explained["chain"])
-        return (
-            f"Of {self.explained['examined']:,} crises, changes of government or membership, grants of help and defeats, "
-            f"{count or 'none'} {'is' if count < 2 else 'are'} clearly more or less likely in {self.explained['pairs']:,} pairs "
-            "of runs. A larger --partings finds smaller differences."
+            return f"Consequences and assumed parameters are {untraced}"
+        count, counted = len(self.explained["chain"]), self._counted
+        subject = "crises, changes of government or membership," if self._traced else "crises,"
+        text = (
+            f"Of {self.explained['examined']:,} {subject} grants of help and defeats, {count or 'none'} "
+            f"{'is' if count < 2 else 'are'} clearly more or less likely in {counted:,} pairs of runs."
         )
+        if not self._traced:
+            return f"{text} Governments, membership and assumed parameters are {untraced}"
+        if self._traced < counted:
+            return f"{text} Events that are not part of a crisis (*) are counted in the first {self._traced:,} (--partings)."
+        return text
 
     def typical_block(self, most: int | None = None) -> Block | None:
         """Return a typical pair of runs side by side, or None. Of more than `most` lines, those of the chain are preferred."""
@@ -122,6 +209,11 @@ class Findings:
         return Block(
             f"A typical pair of runs: seed {typical['seed']}", note, ("day", "only before", "only after"), rows, (0, 1, 2)
         )
+
+
+def chain_name(key: Sequence[str]) -> str:
+    """Return the name of a consequence, which no outcome of `--outcome` has."""
+    return "/".join(key)
 
 
 def all_findings(comparison: dict[str, Any], explanation: Data) -> list[Findings]:
@@ -158,16 +250,16 @@ def titled_effects(comparison: Data, explanation: Data, stories: Data, most: int
     rows = []
     for effect in stories["effects"]:
         parts = [effect[kind] for kind in ("first", "second", "interaction")]
-        outcome = outcome_named(joint, titles, effect["name"])
-        if outcome is not None and any(map(is_clear, parts)):
+        stored, is_asked = outcome_named(joint, titles, effect["name"]), effect["name"] in comparison.get("question", ())
+        outcome = None if stored is None else stored.outcome()
+        if outcome is not None and (any(map(is_clear, parts)) or (is_asked and parts[0]["value"] is not None)):
             own = [outcome._replace(value=part["value"], low=part["low"], high=part["high"]) for part in parts]
             size = max(one.size for one in own)
-            rows.append(
-                ((not (outcome.is_measure and size >= NOTABLE), -size), (outcome.title, *(one.difference() for one in own)))
-            )
+            rank = (not is_asked, not (outcome.is_measure and size >= NOTABLE), -size)
+            rows.append((rank, (outcome.title, *(one.difference() for one in own))))
     note = (
         "Each change's mean effect with and without the other, and their interaction: the joint effect minus the sum of the "
-        "separate effects. Brackets show 95 % intervals. Outcomes without a clear effect are left out."
+        "separate effects. Brackets show 95 % intervals. Outcomes without a clear effect are left out, unless asked for."
     )
     if most is not None and len(rows) > most:
         note += f" These are the {most} largest of {len(rows)}."

@@ -48,6 +48,18 @@ class Milestone(NamedTuple):
     """The id of the scripted event, if the milestone is that event or its direct effect."""
 
 
+class StoredCrisis(NamedTuple):
+    """A milestone as a batch's tables give it: a crisis, or help that was granted in it, or a defeat in it."""
+
+    event: str | None
+    kind: str
+    target: str
+    aggressor: str | None
+    organisation: str | None
+    granted: str | None
+    is_defeat: bool | None
+
+
 class MilestoneReader:
     """Simulates runs of one scenario and reads their milestones."""
 
@@ -61,6 +73,21 @@ class MilestoneReader:
         run = Run(self.start, seed)
         rows, _ = run.finish()
         return None if run.fault else [*self._read(rows)]
+
+    def stored_milestone(self, stored: StoredCrisis, day: int) -> Milestone:
+        """Return the milestone that a chronicle would give for a row of a batch's tables."""
+        parties = self.names.state(stored.target), self.names.state(stored.aggressor) if stored.aggressor else -1
+        row = Row(0, day, kinds.E_CRISIS_OPENED, *parties, -1, 0, kinds.CRISIS_KINDS.index(stored.kind), 0.0)
+        if stored.event is None:
+            crisis = self._generated_crisis(row)
+        else:
+            crisis = self._scripted(row._replace(subject=self.names.event(stored.event)))._replace(category=CRISIS)
+        if stored.organisation is not None and stored.granted is not None:
+            council, measure = self.names.organisation(stored.organisation), kinds.INSTRUMENTS.index(stored.granted)
+            row = row._replace(kind=kinds.E_ANSWERED, organisation=council, detail=measure)
+        elif stored.is_defeat:
+            row = row._replace(kind=kinds.E_OUTCOME, detail=TERRITORY_LOST)
+        return next(self._result(row, crisis), crisis)
 
     def _read(self, rows: np.ndarray) -> Iterator[Milestone]:
         script: Milestone | None = None

@@ -1,9 +1,10 @@
 """The outcomes of a comparison with their titles, in natural units, ranked by how much they change."""
 
 import math
-from collections.abc import Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from sim.batch.compare import MEMBER
 from sim.batch.measures import ENDING
 from sim.presentation.numbers import fixed, humanise, percentage
 from sim.report.names import sentence_case
@@ -11,9 +12,11 @@ from sim.report.names import sentence_case
 SHARE, INDEX, COUNT = "share", "index", "count"
 COUNTS = ("count", "states", "members", "times", "appeals")
 """Units that are small numbers of things. They share a scale, and their titles already say what is counted."""
-KINDS = ("measures", "statistics")
+KINDS = ("statistics", "measures")
 NOTABLE = 0.05
 """The part of its scale by which an outcome must change to be named in the main result."""
+MISSION = ("granted_force", "defence_upheld", "defence_adopted", "rapid_force_deployed")
+"""The outcomes that the project exists to study. The main result names each one that differs clearly, however little."""
 
 
 class Outcome(NamedTuple):
@@ -28,16 +31,26 @@ class Outcome(NamedTuple):
     high: float | None
     is_measure: bool = False
     """Whether the scenario defines it, which makes it a question that its author asked."""
+    name: str = ""
+    pairs: int = 0
+    given: Mapping[str, Any] | None = None
+    """For an outcome with a condition: the `condition`, and the `n` and `value` of the `first` and `second` scenario alone."""
 
     @classmethod
-    def of(cls, title: str, unit: str, entry: Mapping[str, Any], is_measure: bool = False) -> "Outcome":
+    def of(cls, title: str, unit: str, entry: Mapping[str, Any], is_measure: bool = False, name: str = "") -> "Outcome":
         """Return the outcome for an entry of a stored comparison."""
         first, second = entry["first"], entry["second"]
         # A scenario's author may write any unit, so `share` and `index` count only for values that fit them.
         if unit == "1" or (unit in (SHARE, INDEX) and max(abs(first), abs(second)) > 1.0):
             unit = ""
         unit = COUNT if unit in COUNTS else unit
-        return cls(sentence_case(title), unit, first, second, entry["value"], entry["low"], entry["high"], is_measure)
+        numbers = first, second, entry["value"], entry["low"], entry["high"]
+        return cls(sentence_case(title), unit, *numbers, is_measure, name, entry.get("n", 0), entry.get("given"))
+
+    @property
+    def label(self) -> str:
+        """The title, with the number of pairs if a condition limits them."""
+        return self.title if self.given is None else f"{self.title} (in {self.pairs:,} pair{'s' * (self.pairs != 1)})"
 
     @property
     def is_clear(self) -> bool:
@@ -77,6 +90,30 @@ class Outcome(NamedTuple):
         return 0 if self.scale >= 100 else 1 if self.scale >= 10 else 2
 
 
+class StoredOutcome(NamedTuple):
+    """An entry of `comparison.json` with its name and title. It has no value if no pair of runs has one."""
+
+    name: str
+    title: str
+    unit: str
+    kind: str
+    entry: Mapping[str, Any]
+
+    def outcome(self) -> Outcome | None:
+        """Return the outcome, or None if it has no value."""
+        if self.entry["value"] is None:
+            return None
+        return Outcome.of(self.title, self.unit, self.entry, self.kind == "measures", self.name)
+
+    def without_value(self) -> str:
+        """Return the sentence for an outcome that has no value."""
+        given, text = self.entry.get("given"), f"{sentence_case(self.title)}: no pair of runs has a value in both scenarios."
+        if given is None:
+            return text
+        alone = Outcome.of(self.title, self.unit, {"first": 0.0, "second": 0.0, "value": 0.0, "low": None, "high": None})
+        return f"{text} {condition_sentence(given, 0, alone.level)}"
+
+
 def format_difference(unit: str, value: float, low: float | None, high: float | None, decimals: int) -> str:
     """Format a difference and its interval with signs. Shares are given in percentage points."""
     factor, word = (100.0, " points") if unit == SHARE else (1.0, "")
@@ -94,36 +131,52 @@ def _signed(value: float, decimals: int) -> str:
     return f"{'+' if round(value, decimals) > 0 else ''}{fixed(value, decimals)}"
 
 
-def ranked_outcomes(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, str]]) -> list[Outcome]:
-    """Return a scenario's outcomes against the baseline: the clear ones first, led by notable changes of its own measures.
+def condition_sentence(entry_given: Mapping[str, Any], pairs: int, level: Callable[[float], str]) -> str:
+    """Return in how many runs an outcome's condition holds, and its mean there as `level` formats it."""
+    before, after = (
+        f"{level(side['value'])} in {side['n']:,} run{'s' * (side['n'] != 1)}" if side["n"] else "in no run"
+        for side in (entry_given["first"], entry_given["second"])
+    )
+    both = f"both runs of {pairs:,} pair{'s' * (pairs != 1)}" if pairs else "both runs of no pair"
+    return f"Counted only if {entry_given['condition']}: in {both}. Each scenario alone: {before} before, {after} after."
+
+
+def stored_outcomes(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, str]]) -> Iterator[StoredOutcome]:
+    """Yield a scenario's compared outcomes. Of two with the same name, `--outcome` means the earlier.
 
     Args:
         other: An item of `others` in `comparison.json`.
         titles: The titles in `consequences.json`.
     """
-    entries = [(kind, entry) for kind in KINDS for entry in other[kind] if entry["value"] is not None]
-    outcomes = [_outcome(kind, entry, titles) for kind, entry in entries]
-    outcomes += [
-        Outcome.of(f"{titles['states'].get(entry['state'], entry['state'])} is a member at the end", SHARE, entry)
-        for entry in other["members"]
-        if entry["value"] is not None
-    ]
-    outcomes += _endings(other).values()
-    return sorted(outcomes, key=lambda one: (not one.is_clear, not (one.is_measure and one.size >= NOTABLE), -one.size))
+
+    def as_shown(entry: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Leave out a condition that every run meets."""
+        return {**entry, "given": None} if entry.get("n") == other["runs"] else entry
+
+    for kind in KINDS:
+        for entry in map(as_shown, other[kind]):
+            unit = SHARE if entry.get("sort") == "share" else entry["unit"]
+            yield StoredOutcome(entry["name"], titles[kind].get(entry["name"]) or humanise(entry["name"]), unit, kind, entry)
+    for entry in other["members"]:
+        title = f"{titles['states'].get(entry['state'], entry['state'])} is a member at the end"
+        yield StoredOutcome(MEMBER + entry["state"], title, SHARE, "members", entry)
+    for entry in other.get("endings", ()):
+        yield StoredOutcome(f"{ENDING}_{entry['name']}", f"Ending: {entry['meaning']}", SHARE, "endings", entry)
+    for entry in map(as_shown, other.get("crises", ())):
+        yield StoredOutcome(entry["name"], entry["meaning"], entry["unit"], "crises", entry)
 
 
-def outcome_named(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, str]], name: str) -> Outcome | None:
-    """Return the measure, statistic or ending with this id, or None if it has no value. Arguments as for `ranked_outcomes`."""
-    entries = ((kind, entry) for kind in KINDS for entry in other[kind] if entry["name"] == name and entry["value"] is not None)
-    return next((_outcome(kind, entry, titles) for kind, entry in entries), _endings(other).get(name))
+def ranked_outcomes(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, str]]) -> list[Outcome]:
+    """Return a scenario's outcomes against the baseline: the clear ones first, led by notable changes of its own measures.
+
+    The arguments are those of `stored_outcomes`.
+    """
+    outcomes = [outcome for one in stored_outcomes(other, titles) if (outcome := one.outcome()) is not None]
+    return sorted(
+        outcomes, key=lambda one: (not one.is_clear, not (one.is_measure and one.size >= NOTABLE), -one.size, not one.is_measure)
+    )
 
 
-def _endings(other: Mapping[str, Any]) -> dict[str, Outcome]:
-    """Return the compared endings by the names of their columns."""
-    entries = (entry for entry in other.get("endings", ()) if entry["value"] is not None)
-    return {f"{ENDING}_{entry['name']}": Outcome.of(f"Ending: {entry['meaning']}", SHARE, entry) for entry in entries}
-
-
-def _outcome(kind: str, entry: Mapping[str, Any], titles: Mapping[str, Mapping[str, str]]) -> Outcome:
-    unit = SHARE if entry.get("sort") == "share" else entry["unit"]
-    return Outcome.of(titles[kind].get(entry["name"]) or humanise(entry["name"]), unit, entry, kind == "measures")
+def outcome_named(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, str]], name: str) -> StoredOutcome | None:
+    """Return the outcome with this name, or None if it was not compared. The arguments are those of `stored_outcomes`."""
+    return next((one for one in stored_outcomes(other, titles) if one.name == name), None)

@@ -6,7 +6,7 @@ from typing import Any
 
 from sim.presentation.charts import IntervalRow, Panel, forest_panels
 from sim.presentation.tables import Block
-from sim.study.comparison.findings import THE_CHANGE, Findings, all_findings, first_consequence, titled_effects
+from sim.study.comparison.findings import Findings, Statement, all_findings, first_consequence, titled_effects
 from sim.study.comparison.outcomes import COUNT, INDEX, SHARE, Outcome
 
 Data = Mapping[str, Any]
@@ -63,15 +63,21 @@ def comparison_figures(comparison: dict[str, Any], explanation: Data) -> dict[st
 
 def _summary(findings: Findings, render_table: RenderTable, is_one_of_many: bool) -> str:
     level = "h3" if is_one_of_many else "h2"
-    parts = [f"<h2>{escape(findings.title)}</h2>" if is_one_of_many else "", f"<{level}>What was changed</{level}>"]
-    parts += [_paragraph("", findings.explained["summary"]), _list("", findings.changes(MOST_CHANGES))]
+    *answer, main = (f"<{level}>{heading}</{level}>{_statements(statements)}" for heading, statements in findings.results())
+    parts = [f"<h2>{escape(findings.title)}</h2>" if is_one_of_many else "", *answer, f"<{level}>What was changed</{level}>"]
+    parts += [_paragraph("", findings.explained["summary"]), _list(findings.changes(MOST_CHANGES))]
     changes = findings.explained["changes"]
     if len(changes) > MOST_CHANGES or any(change["detail"] for change in changes):
         rows = [(change["path"], change["detail"] or change["text"]) for change in changes[:MOST_LISTED_CHANGES]]
         note = f"{len(rows):,} of {len(changes):,}; each batch's scenario-used folder holds its whole scenario."
         parts.append(_details("Exact definitions", render_table(Block("Changes", note, ("place", "definition"), rows, (0, 1)))))
-    parts += [f"<{level}>Main result</{level}>", _list("lead", findings.main_results()), _paragraph("note", findings.warning)]
+    parts += [main, _paragraph("note", findings.warning)]
     return f"<section>{''.join(parts)}</section>"
+
+
+def _statements(statements: Iterable[Statement]) -> str:
+    items = (f"<li>{escape(one.text)}{''.join(_paragraph('note', note) for note in one.notes)}</li>" for one in statements)
+    return f'<ul class="lead">{"".join(items)}</ul>'
 
 
 def _outcomes(findings: Findings, render_table: RenderTable) -> str:
@@ -79,14 +85,15 @@ def _outcomes(findings: Findings, render_table: RenderTable) -> str:
     note = (
         f"Of {len(findings.outcomes)} outcomes, {clear} differ clearly over {findings.runs:,} pairs of runs: their 95 % interval "
         "excludes 0 (filled dots). Of outcomes that do not differ, about one in twenty would appear so by chance. Rows in one "
-        "unit share a scale. Open dots are measures of the scenario without a clear difference."
+        "unit share a scale. Open dots are measures of the scenario, or outcomes asked for, without a clear difference."
     )
     table = render_table(findings.outcome_block(f"All outcomes of {findings.title}", findings.outcomes))
     return _paragraph("note", note) + _figure(_outcome_plot(findings), findings.name) + _details("All outcomes as a table", table)
 
 
 def _outcome_plot(findings: Findings) -> str:
-    shown = [one for one in findings.outcomes if one.is_clear or (one.is_measure and one.value != 0.0)]
+    others = (one for one in findings.outcomes if one not in findings.asked)
+    shown = [*findings.asked, *(one for one in others if one.is_clear or (one.is_measure and one.value != 0.0))]
     panels = [_panel(unit, [one for one in shown if one.unit == unit]) for unit in dict.fromkeys(one.unit for one in shown)]
     return forest_panels(f"{findings.title} against {findings.baseline}", panels)
 
@@ -94,7 +101,7 @@ def _outcome_plot(findings: Findings) -> str:
 def _panel(unit: str, outcomes: Sequence[Outcome]) -> Panel:
     """Return the rows of one unit. The axis spans the scale of the one that changes most, so a small change looks small."""
     factor = 100.0 if unit == SHARE else 1.0
-    rows = [_row(one.title, one, factor) for one in outcomes]
+    rows = [_row(one.label, one, factor) for one in outcomes]
     reach = factor * max(outcomes, key=lambda one: one.size).scale
     return Panel(HEADINGS.get(unit, f"In {unit}"), rows, reach)
 
@@ -123,7 +130,7 @@ def _chain_plot(findings: Findings) -> str:
     panels = []
     for unit, heading, factor in ((SHARE, f"Share of runs, by date{part}", 100.0), (COUNT, "Times per run", 1.0)):
         own = [chain[index] for index in largest if chain[index][1].unit == unit]
-        rows = [_row(f"{entry['date'][:7]} · {one.title}{THE_CHANGE * entry['is_change']}", one, factor) for entry, one in own]
+        rows = [_row(f"{entry['date'][:7]} · {findings.chain_label(entry, one)}", one, factor) for entry, one in own]
         if rows:
             panels.append(Panel(heading, rows, factor * max(one.scale for _, one in own)))
     return forest_panels(f"Consequences of {findings.title}", panels)
@@ -167,5 +174,5 @@ def _paragraph(css_class: str, text: str) -> str:
     return f'<p class="{css_class}">{escape(text)}</p>' if text else ""
 
 
-def _list(css_class: str, items: Iterable[str]) -> str:
-    return f'<ul class="{css_class}">{"".join(f"<li>{escape(item)}</li>" for item in items)}</ul>'
+def _list(items: Iterable[str]) -> str:
+    return f"<ul>{''.join(f'<li>{escape(item)}</li>' for item in items)}</ul>"

@@ -1,4 +1,4 @@
-"""What `article4 compare` prints, as a list of lines and tables with the main result first."""
+"""What `article4 compare` prints, as a list of lines and tables with the answer and the main result first."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -8,7 +8,7 @@ from sim.batch.compare import COMPARISON_TABLES, STORIES_DATA
 from sim.batch.metadata_reader import read_json
 from sim.presentation.tables import Block
 from sim.study.comparison.explanation import read_explanation
-from sim.study.comparison.findings import Findings, all_findings, first_consequence, titled_effects
+from sim.study.comparison.findings import Findings, Statement, all_findings, first_consequence, titled_effects
 from sim.study.tables import stored_divergence_sentence
 
 MOST_CHANGES, MOST_OUTCOMES, MOST_CONSEQUENCES, MOST_LINES = 6, 8, 14, 14
@@ -19,6 +19,7 @@ class Text(NamedTuple):
 
     text: str = ""
     is_heading: bool = False
+    indent: int = 0
 
 
 def comparison_text(out: Path, comparison: dict[str, Any]) -> Iterator[Text | Block]:
@@ -31,9 +32,12 @@ def comparison_text(out: Path, comparison: dict[str, Any]) -> Iterator[Text | Bl
     findings, stories = all_findings(comparison, explanation), read_json(out / STORIES_DATA) or {}
     for one in findings:
         yield from (Text(), Text(f"{one.title}, against {one.baseline}", is_heading=True))
-        for heading, lines in (("What was changed", one.changes(MOST_CHANGES)), ("Main result", one.main_results())):
+        *answer, main = one.results()
+        for heading, statements in (*answer, ("What was changed", [*map(Statement, one.changes(MOST_CHANGES))]), main):
             yield Text(f"{heading}:")
-            yield from (Text(f"  {line}") for line in lines)
+            for statement in statements:
+                yield Text(statement.text, indent=2)
+                yield from (Text(note, indent=4) for note in statement.notes)
     if stories.get("effects"):
         yield titled_effects(comparison, explanation, stories, MOST_OUTCOMES)
     for one in findings:

@@ -344,8 +344,15 @@ APPEAL_WEIGHTS: tuple[Parameter, ...] = (
     ),
     assumed("sought_noise", 0.0, 0.0, 0.4, "index", "logistic scale of a government's own view of how grave its crisis is"),
     assumed("sought_step", 0.0, 0.0, 2.0, "rungs", "logistic scale of the rungs by which that view moves its request"),
-    assumed("ruling_commitment", 3.0, 0.0, 6.0, "logit", "what binds a member to help once it has voted to uphold the claim",
-            "judgement: the weight of a promise (`deal_honour`)"),
+    assumed(
+        "ruling_commitment",
+        3.0,
+        0.0,
+        6.0,
+        "logit",
+        "what binds a member to help once it has voted to uphold the claim",
+        "judgement: the weight of a promise (`deal_honour`)",
+    ),
     assumed("ruling_scale", 0.5, 0.2, 0.9, "index", "intensity at which the facts speak neither for an attack nor an incident"),
 )
 

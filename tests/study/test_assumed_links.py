@@ -1,0 +1,52 @@
+"""A result is said to pass through an assumed parameter only if it does."""
+
+import json
+
+import pytest
+
+from sim import lab
+from sim.study.comparison.assumptions import LINKS
+from sim.world.parameters import PARAMETERS
+from sim.world.params.history import HISTORY_ASSUMPTIONS
+
+PEACE = ('events.ukraine_2022.requires="false"', 'events.moscow_baku_2022.requires="false"')
+MAJORITY = """
+format: 3
+id: majority
+title: Majority
+extends: real-timeline
+events:
+  majority: {at: 2022-06-01, do: [{amend: {organisation: CSTO, set: {votes: {use_of_force: {rule: majority}}}}}]}
+"""
+
+
+def assumptions(out):
+    [other] = json.loads((out / "consequences.json").read_text(encoding="utf-8"))["others"].values()
+    return {(one["name"], one["parameters"][0]): one for one in other["assumptions"]}
+
+
+def test_every_assumption_of_living_history_is_checked():
+    checked = {name for link in LINKS for name in link.parameters}
+    assert {one.name for one in HISTORY_ASSUMPTIONS} <= checked <= {one.name for one in PARAMETERS}
+
+
+def test_a_deterred_attack_names_deterrence_and_how_to_sweep_it(tmp_path):
+    (tmp_path / "majority.yaml").write_text(MAJORITY, encoding="utf-8")
+    options = {"runs": 40, "seeds_parted": 3, "as_recorded_until": "2022-01-01", "outcomes": "armenia_sept_2022"}
+    lab.compare("real-timeline", tmp_path / "majority.yaml", change=PEACE, out=tmp_path, jobs=1, **options)
+    named = assumptions(tmp_path)
+    assert [parameter for name, parameter in named if name == "armenia_sept_2022"] == ["deterrence_weight"]
+    assert named["armenia_sept_2022", "deterrence_weight"]["without"] == pytest.approx(0.0, abs=0.03)
+    summary = (tmp_path / "comparison.md").read_text(encoding="utf-8")
+    assert "--vary deterrence_weight --vary deterrence_usual_belief --outcome armenia_sept_2022" in summary
+
+
+@pytest.mark.release
+@pytest.mark.filterwarnings("ignore:.*none of 10 runs has a value")
+@pytest.mark.parametrize(("variant", "outcome"), [("ballot-2010", "troops_to_osh"), ("karabakh-settled-1997", "karabakh_2020")])
+def test_a_vote_or_a_settled_dispute_names_no_assumption(variant, outcome, tmp_path):
+    """Switching off a link would change the second difference too, because the reference was measured with it."""
+    result = lab.compare("real-timeline", variant, runs=10, seeds_parted=2, out=tmp_path, jobs=1, outcomes=outcome)
+    answer = result.differences.row(0, named=True)
+    assert answer["low"] * answer["high"] > 0.0
+    assert outcome not in {name for name, _ in assumptions(tmp_path)}
