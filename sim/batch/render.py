@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from sim.batch.agent_records import agent_options
+from sim.batch.council.main_findings import CLASSES, appeals_block, findings_block
 from sim.batch.intervals import share
-from sim.batch.main_findings import CLASSES, appeals_block, findings_block
 from sim.batch.request import sampled_inputs, seed_span
 from sim.presentation.numbers import humanise, number, percentage, with_interval
 from sim.presentation.tables import Block

@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.batch import council_counts as counts
-from sim.batch.council_counts import arrivals_of, invocations, on_force, requests_for, rulings_that
-from sim.batch.crisis_answers import was_adopted
+from sim.batch.council import counts
+from sim.batch.council.counts import arrivals_of, invocations, on_force, requests_for, rulings_that
+from sim.batch.council.crisis_answers import was_adopted
 from sim.batch.worker import RunResults
 from sim.vocab import kinds
 

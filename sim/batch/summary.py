@@ -15,8 +15,8 @@ import polars as pl
 
 from sim.batch import reliability, yearly_totals
 from sim.batch.agent_records import as_field, stored_agents
-from sim.batch.alliance_totals import AllianceTotals
-from sim.batch.crisis_answers import BY_STRENGTH
+from sim.batch.council.alliance_totals import AllianceTotals
+from sim.batch.council.crisis_answers import BY_STRENGTH
 from sim.batch.intervals import estimate_to_dict, mean, share
 from sim.batch.measures import MeasureSpec
 from sim.batch.metadata_reader import display_names

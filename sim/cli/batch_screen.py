@@ -14,13 +14,13 @@ from sim.batch.earlier_results import moved_notice
 from sim.batch.folder import Folder
 from sim.batch.render import blocks, comparison_blocks, headline, measures_of
 from sim.batch.request import sampled_inputs
-from sim.cli.batch_overview import print_overview
 from sim.cli.common import Wishes, wishes
 from sim.cli.options import compile_first
 from sim.cli.output import TableOutput, console, print_notice, show_progress, write_json
 from sim.engine.compiling import NOTICE
 from sim.experiments.display import Display
 from sim.presentation.tables import Block
+from sim.study.batch_overview import overview_lines
 
 PHASES = {
     "compiling": NOTICE,
@@ -122,7 +122,8 @@ class Screen(Display):
 
 def _answer(paper: TableOutput, summary: dict[str, Any]) -> None:
     """Print the main findings and, if parameters were sampled, how far the measures depend on them."""
-    print_overview(paper, summary)
+    for line in overview_lines(summary, paper.width):
+        paper.line(line.text, "bold" if line.is_heading else "")
     if "parameters" in sampled_inputs(summary) and summary["measures"]:
         print_blocks(paper, "Sensitivity to parameter uncertainty", [measures_of(summary)])
     paper.line()

@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import Any
 
 from sim.batch.compare import COMPARISON_DATA, STORIES_DATA
+from sim.batch.council.main_findings import appeals_block, findings_block
 from sim.batch.errors import BatchError
 from sim.batch.intervals import share
 from sim.batch.layout import SCENARIO_COPY
-from sim.batch.main_findings import appeals_block, findings_block
 from sim.batch.metadata_reader import has_current_rules, read_json, read_run_metadata, read_summary, rules_label
 from sim.batch.render import blocks, classes_of, comparison_blocks, headline
 from sim.hindcast.page import KEPT as HINDCAST
@@ -153,7 +153,7 @@ def _findings(summary: dict[str, Any]) -> str:
     findings, appeals = findings_block(summary), appeals_block(summary)
     if not findings.rows:
         return ""
-    topics = "".join(f"<h3>{escape(topic)}</h3><p>{escape(text)}</p>" for topic, text in findings.rows)
+    topics = "".join(f"<h3>{escape(topic)}</h3><p>{escape(text).replace(' %', '&nbsp;%')}</p>" for topic, text in findings.rows)
     return f'<section>{topics}<p class="note">{findings.note}</p>{_table(appeals) if appeals.rows else ""}</section>'
 
 

@@ -150,8 +150,10 @@ def test_compare_gives_one_side_the_agents_and_traces_the_divergence(tmp_path):
     cards = [json.loads((tmp_path / name / "card.json").read_text()) for name in ("real-timeline", "real-timeline-B")]
     assert ["agents" in card for card in cards] == [False, True]
     assert found.partings["date"].null_count() == 0
-    troops = [tables(tmp_path / name)["deployments"]["troops"].sum() for name in ("real-timeline", "real-timeline-B")]
-    assert troops[1] < troops[0]
+    # Their ayes uphold claims and so add forces; each force gets fewer of the troops that were planned.
+    forces = [tables(tmp_path / name)["deployments"].filter(organisation="CSTO") for name in ("real-timeline", "real-timeline-B")]
+    filled = [(one["troops"] / one["planned"]).mean() for one in forces]
+    assert filled[1] < filled[0]
     assert "--agents B:free_rider.py:FreeRider" in lab.report(tmp_path).read_text(encoding="utf-8")
 
 

@@ -9,7 +9,7 @@ import polars as pl
 import pytest
 from batch_world import SIX, perform, start_of, table
 
-from sim.batch.crisis_answers import BY_STRENGTH
+from sim.batch.council.crisis_answers import BY_STRENGTH
 from sim.batch.render import CLASSES, blocks, headline
 from sim.batch.summary import STATISTICS
 from sim.batch.tables import YEARLY

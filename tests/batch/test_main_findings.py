@@ -8,7 +8,7 @@ import polars as pl
 import pytest
 from batch_world import MINIMAL, command, table
 
-from sim.batch.main_findings import appeals_block, council_findings, findings_block, gravest_appeals
+from sim.batch.council.main_findings import appeals_block, council_findings, findings_block, gravest_appeals
 from sim.batch.metadata_reader import read_summary
 from sim.batch.render import headline
 from sim.scenario.reader.discovery import shipped
@@ -54,7 +54,7 @@ def test_it_answers_the_mission_on_one_screen(batch):
 
 def test_the_screen_the_summary_and_the_report_say_the_same(batch):
     folder, printed, summary = batch
-    markdown, report = (folder / "summary.md").read_text(encoding="utf-8"), page(folder)
+    markdown, report = (folder / "summary.md").read_text(encoding="utf-8"), page(folder).replace("&nbsp;", " ")
     assert len(findings_block(summary).rows) == 4
     for _, text in findings_block(summary).rows:
         assert text in " ".join(printed.split()) and for_markdown(text) in markdown and html.escape(text) in report

@@ -1,13 +1,13 @@
 """The first output of a batch: its main findings on one screen."""
 
 import textwrap
-from typing import Any
+from collections.abc import Iterator
+from typing import Any, NamedTuple
 
 from rich.cells import cell_len, set_cell_size
 
-from sim.batch import main_findings as findings
+from sim.batch.council import main_findings as findings
 from sim.batch.render import headline
-from sim.cli.output import GAP, TableOutput
 from sim.presentation.numbers import percentage
 from sim.study.headline import sentences
 from sim.utils.escaping import single_line
@@ -15,38 +15,48 @@ from sim.utils.escaping import single_line
 WIDTH = 80
 MOST_APPEALS = 6
 INDENT = "  "
+GAP = 2
 
 
-def print_overview(paper: TableOutput, summary: dict[str, Any]) -> None:
-    """Print the main findings of a summary in at most `WIDTH` columns."""
-    _print_wrapped(paper, headline(summary), style="bold")
+class Line(NamedTuple):
+    """A line of the screen."""
+
+    text: str
+    is_heading: bool = False
+
+
+def overview_lines(summary: dict[str, Any], room: int) -> Iterator[Line]:
+    """Yield the main findings of a summary in lines of at most `room` columns, and never more than `WIDTH`."""
+    width = min(WIDTH, room)
+    yield from _wrapped(headline(summary), width, is_heading=True)
     if not findings.has_findings(summary):
-        _print_wrapped(paper, " ".join(sentences(summary)))
+        yield from _wrapped(" ".join(sentences(summary)), width)
         return
-    paper.line()
+    yield Line("")
     for finding in findings.council_findings(summary):
-        _print_finding(paper, finding)
-    _print_appeals(paper, summary)
-    _print_finding(paper, findings.ending_finding(summary))
+        yield from _finding_lines(finding, width)
+    yield from _appeal_lines(summary, width)
+    yield from _finding_lines(findings.ending_finding(summary), width)
 
 
-def _print_wrapped(paper: TableOutput, text: str, indent: str = "", style: str = "") -> None:
+def _wrapped(text: str, width: int, is_heading: bool = False) -> list[Line]:
     joined = single_line(text).replace(" %", "\N{NO-BREAK SPACE}%")  # so that no line begins with the sign
-    for line in textwrap.wrap(joined, min(WIDTH, paper.width), initial_indent=indent, subsequent_indent=indent):
-        paper.line(line.replace("\N{NO-BREAK SPACE}%", " %"), style)
+    indent = "" if is_heading else INDENT
+    lines = textwrap.wrap(joined, width, initial_indent=indent, subsequent_indent=indent)
+    return [Line(line.replace("\N{NO-BREAK SPACE}%", " %"), is_heading) for line in lines]
 
 
-def _print_finding(paper: TableOutput, finding: findings.Finding) -> None:
-    _print_wrapped(paper, finding.topic, style="bold")
-    for line in finding.lines:
-        _print_wrapped(paper, line, INDENT)
+def _finding_lines(finding: findings.Finding, width: int) -> Iterator[Line]:
+    yield from _wrapped(finding.topic, width, is_heading=True)
+    for text in finding.lines:
+        yield from _wrapped(text, width)
 
 
-def _print_appeals(paper: TableOutput, summary: dict[str, Any]) -> None:
-    """Print the gravest appeals. Titles are shortened to the width that the other columns leave."""
+def _appeal_lines(summary: dict[str, Any], width: int) -> Iterator[Line]:
+    """Yield the table of the gravest appeals. Titles are shortened to the width that the other columns leave."""
     entries = findings.gravest_appeals(summary, MOST_APPEALS)
     if not entries:
-        _print_finding(paper, findings.Finding("Gravest appeals", ["No state appeals to the organisation."]))
+        yield from _finding_lines(findings.Finding("Gravest appeals", ["No state appeals to the organisation."]), width)
         return
     columns = {
         "In runs": [f"{percentage(entry['runs']['value'])} %" for entry in entries],
@@ -56,12 +66,12 @@ def _print_appeals(paper: TableOutput, summary: dict[str, Any]) -> None:
     }
     cells = [[head, *column] for head, column in columns.items() if any(column)]
     padded = [[cell.rjust(max(map(len, column)) + GAP) for cell in column] for column in cells]
-    room = max(len("Gravest appeals"), min(WIDTH, paper.width) - sum(len(column[0]) for column in padded))
+    room = max(len("Gravest appeals"), width - sum(len(column[0]) for column in padded))
     titles = ["Gravest appeals", *(INDENT + _title(summary, entry, room - len(INDENT)) for entry in entries)]
     for index, (title, *rest) in enumerate(zip(titles, *padded, strict=True)):
-        paper.line((set_cell_size(title, room) + "".join(rest)).rstrip(), "" if index else "bold")
+        yield Line((set_cell_size(title, room) + "".join(rest)).rstrip(), is_heading=index == 0)
     if any(map(findings.is_helped_elsewhere, entries)):
-        paper.line(INDENT + findings.ELSEWHERE_NOTE)
+        yield Line(INDENT + findings.ELSEWHERE_NOTE)
 
 
 def _title(summary: dict[str, Any], entry: dict[str, Any], room: int) -> str:

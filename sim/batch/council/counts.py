@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import numpy as np
 
-from sim.batch.crisis_answers import crisis_keys, decision_keys, is_grant, run_of, was_adopted, was_voted_on
+from sim.batch.council.crisis_answers import crisis_keys, decision_keys, is_grant, run_of, was_adopted, was_voted_on
 from sim.batch.worker import RunResults
 from sim.vocab import kinds
 
