@@ -45,7 +45,6 @@ def test_a_deterred_attack_names_deterrence_and_how_to_sweep_it(tmp_path):
 @pytest.mark.filterwarnings("ignore:.*none of 10 runs has a value")
 @pytest.mark.parametrize(("variant", "outcome"), [("ballot-2010", "troops_to_osh"), ("karabakh-settled-1997", "karabakh_2020")])
 def test_a_vote_or_a_settled_dispute_names_no_assumption(variant, outcome, tmp_path):
-    """Switching off a link would change the second difference too, because the reference was measured with it."""
     result = lab.compare("real-timeline", variant, runs=10, seeds_parted=2, out=tmp_path, jobs=1, outcomes=outcome)
     answer = result.differences.row(0, named=True)
     assert answer["low"] * answer["high"] > 0.0
