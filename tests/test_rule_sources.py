@@ -104,12 +104,13 @@ def imports_of(path: Path) -> set[str]:
 
 
 def test_siblings_of_the_rule_floor_do_not_import_each_other():
-    floors = ("charter", "dynamics", "judgement", "script", "theatre")
+    """The script is a layer above the other four, as in the import contract: it may import them, and they may not import it."""
+    floors = ("charter", "dynamics", "judgement", "theatre")
     wrong = [
         f"{path.parent.name}/{path.name} imports {module}"
         for path in rule_sources()
         for module in imports_of(path)
-        for other in floors
+        for other in (*floors, "script")
         if path.parent.name in floors and other != path.parent.name and module.startswith(f"sim.{other}")
     ]
     assert wrong == []

@@ -1,7 +1,7 @@
 """Which measure a state in a crisis asks for: the one that fits its own view of the crisis, on its own charter's ladder."""
 
 from sim.compiler import rule
-from sim.judgement.terms import is_troops, is_war
+from sim.judgement.terms import is_home_affair, is_troops, is_war
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, log
 from sim.vocab.theatre import LAND
@@ -117,12 +117,12 @@ def troops_on_ladder(world: WorldRows, crisis: int, wanted: int) -> int:
 def neighbour_on_ladder(world: WorldRows, crisis: CrisisRow, measure: int, way: int) -> int:
     """Return the next measure of help above (`way` 1) or below (-1) on the charter's ladder, or `measure` at its end.
 
-    Alarm alone does not make a state invoke collective defence, except against another state.
+    Alarm alone makes a state ask for troops only against violence, and for collective defence only against another state.
     """
     here, found, nearest = world.rungs[crisis.organisation, measure].rung, measure, len(kinds.INSTRUMENTS)
     for other in range(kinds.CONSULTATION, kinds.COLLECTIVE_DEFENCE + 1):
         gap = way * (world.rungs[crisis.organisation, other].rung - here if here > 0 else other - measure)
-        fits = of_use(crisis.kind, 1 << other) != 0 and (other != kinds.COLLECTIVE_DEFENCE or is_war(crisis.kind))
+        fits = not is_troops(other) or is_war(crisis.kind) or (is_home_affair(crisis.kind) and other != kinds.COLLECTIVE_DEFENCE)
         if 0 < gap < nearest and fits and has_measure(world, crisis.organisation, other):
             found, nearest = other, gap
     return found

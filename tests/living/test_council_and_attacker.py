@@ -236,6 +236,15 @@ def test_requests_vary_only_where_the_scenario_asks_for_noise():
     assert {"material_aid", "collective_defence"} <= requests(start_of("parameters: {sought_noise: 0.2}"))
 
 
+def test_alarm_alone_calls_no_troops_to_a_flood():
+    law = "organisations: {PACT: {charter: {in_case_of: {otherwise: force}}}}\nparameters: {sought_step: 1}"
+    flood, riot = (
+        requests(start_of(UNREST, law, f"events: {{attack: {{crisis: {{kind: {kind}, intensity: 0.4}}}}}}"))
+        for kind in ("disaster", "unrest")
+    )
+    assert "material_aid" in flood and "rapid_reaction_force" in riot - flood
+
+
 @pytest.mark.parametrize(("army", "sought"), [(90_000, "statement"), (900_000, "collective_defence")])
 def test_a_leading_power_asks_for_troops_only_against_a_larger_army(army, sought):
     start = start_of(f"states: {{RIV: {{active_military: {army}}}}}\nevents: {{attack: {{crisis: {{target: BIG}}}}}}")

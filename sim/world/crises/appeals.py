@@ -2,7 +2,7 @@
 
 from sim.compiler import rule
 from sim.vocab import kinds
-from sim.world.pools import help_received
+from sim.world.pools import help_received, is_fought_at_home
 from sim.world.queries import is_in_alliance
 from sim.world.row_types import CrisisRow, WorldRows
 
@@ -43,7 +43,7 @@ def next_alliance(world: WorldRows, crisis: CrisisRow) -> int:
     """
     if crisis.stage != kinds.CRISIS_OPEN or crisis.appeals == 0 or crisis.organisation < 0:
         return -1
-    if world.organisations[crisis.organisation].kind == kinds.UNION and crisis.aggressor < 0:
+    if world.organisations[crisis.organisation].kind == kinds.UNION and is_fought_at_home(crisis):
         if crisis.appeal == kinds.APPEAL_NOT_ASKED or help_received(crisis) >= kinds.PEACEKEEPERS:
             return -1
     for organisation in range(crisis.asked_below, world.organisations.shape[0]):
