@@ -29,8 +29,10 @@ def seizures_without_crisis(view: LintContext) -> None:
     for name, event in scenario.events.items():
         for body in bodies(event.do):
             if isinstance(body, Occupy) and (owner := _victim(view, body.piece, body.by, event.at)) is not None:
-                earlier = _lead_up(view, name)
-                if not any(_explains(view, one, body.piece, owner, str(body.by)) for one in earlier):
+                earlier = list(_lead_up(view, name))
+                if view.written.never.intersection(earlier):  # its cause was removed, and may have been the crisis
+                    continue
+                if not any(_explains(view, scenario.events[one], body.piece, owner, str(body.by)) for one in earlier):
                     _tell(view, ("events", name), body.piece, owner, str(body.by))
     for piece, entry in scenario.map.pieces.items():
         for moment, holder in (entry.control or {}).items():
@@ -71,12 +73,12 @@ def _victim(view: LintContext, piece: str, taker: str | None, day: date | None) 
     return owner if owner in scenario.states and owner != taker else None
 
 
-def _lead_up(view: LintContext, name: str) -> Iterator[EventEntry]:
-    """Yield an event and all that it depends on, through `after`, hooks, conditions, flags and contested places."""
+def _lead_up(view: LintContext, name: str) -> Iterator[str]:
+    """Yield the ids of an event and of all that it depends on, through `after`, hooks, conditions, flags and places."""
     events, seen, waiting = view.scenario.events, {name}, [name]
     while waiting:
+        yield waiting[-1]
         event = events[waiting.pop()]
-        yield event
         words = {word for _, text in conditions_of(event) for word in _NAME.findall(text or "")}
         causes = {*words, event.after, event.on and event.on.crisis}
         causes |= {use.event for (_, flag), uses in view.writings.items() if flag in words for use in uses}
