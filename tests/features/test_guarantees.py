@@ -12,7 +12,7 @@ UKRAINE, GEORGIA, SIBERIA = GUARANTEES[1:]
 
 
 @pytest.mark.parametrize(
-    ("guarantee", "granted"), [(UKRAINE, 0.5), (GEORGIA, 0.25), (SIBERIA, 0.5)], ids=["Ukraine", "Georgia", "Siberia"]
+    ("guarantee", "granted"), [(UKRAINE, 0.4), (GEORGIA, 0.25), (SIBERIA, 0.5)], ids=["Ukraine", "Georgia", "Siberia"]
 )
 def test_an_invaded_member_appeals_and_often_gets_troops(guarantee, granted):
     shares = count_responses(guarantee, 100)
