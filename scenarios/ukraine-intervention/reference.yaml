@@ -5,7 +5,7 @@ reference:
   since: 2022-02-10
   until: 2025-12-31
   events:
-    "armenia_attacked_2022": 0.0308
+    "armenia_attacked_2022": 0.0307
     "batken_2022": 0.0277
     "mutiny_2023": 0.0102
     "karabakh_falls_2023": 0.0539
