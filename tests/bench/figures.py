@@ -76,6 +76,10 @@ GROUPS = {
     "fights": Group("fights:measure_fights", {"fights": VALIDATION}),
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", dict.fromkeys(("september-2022", "forced-rulings"), RULINGS)),
+    "majority-study": Group(
+        "majority_study:measure_study",
+        {f"majority-{part}": "docs/studies/majority-voting.md" for part in ("recorded", "placebo", "free", "peace", "sweep")},
+    ),
     "bargaining": Group("history:measure_bargaining", {"deals": "docs/explanation/bargaining.md"}),
     "scenarios": Group("scenario_results:measure_results", scenario_pages("results", STORIES)),
     "present": Group("scenario_results:measure_present", scenario_pages("forecast", ["present"])),

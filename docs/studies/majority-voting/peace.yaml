@@ -1,0 +1,7 @@
+format: 3
+id: peace
+title: No invasion of Ukraine
+extends: real-timeline
+remove: [expect]
+events:
+  ukraine_2022: {requires: "false"}
