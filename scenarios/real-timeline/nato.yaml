@@ -73,9 +73,10 @@ pairs:
   UKR-GBR: {affinity: {2012-06-01: 0.15, 2016-01-01: 0.35}, source: "background: votes in the UN"}
   UKR-FRA: {affinity: {2012-06-01: 0.15, 2016-01-01: 0.30}, source: "background: votes in the UN"}
   UKR-DEU: {affinity: {2012-06-01: 0.25, 2016-01-01: 0.40}, source: "background: votes in the UN"}
-  GEO-GBR: {affinity: 0.20, source: "background: votes in the UN"}
-  GEO-FRA: {affinity: 0.20, source: "background: votes in the UN"}
-  GEO-DEU: {affinity: 0.30, source: "background: votes in the UN"}
+  # No closer than to Washington: a rich friend counts as a patron, and would draw Georgia away on values that are only remembered.
+  GEO-GBR: {affinity: 0.10, source: "judgement: as coded for the United States"}
+  GEO-FRA: {affinity: 0.10, source: "judgement: as coded for the United States"}
+  GEO-DEU: {affinity: 0.10, source: "judgement: as coded for the United States"}
 
 # Only the leaders in office at the end of the record are named, so that the years after it begin with their ages.
 events:
