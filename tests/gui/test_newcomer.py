@@ -169,6 +169,7 @@ def test_what_a_government_can_do_is_told_in_words_with_one_measure_of_ties():
 def test_an_appeal_that_the_law_rules_out_does_not_promise_what_it_asks_for():
     stage = stage_on("2022-01-04", size=(1600, 1000), reduced_motion=True)
     view = stage.app.top.view
+    view.game.space.world.charters["contestable"] = 0  # no ruling can open what the law rules out
     while not (waiting := [one for one in view.waiting() if one.kind == "appeal"]):
         view.go(view.game.day + 30)
     one = waiting[0]

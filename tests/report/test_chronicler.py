@@ -126,9 +126,12 @@ def test_what_a_larger_war_swallows_does_not_end():
 
 
 def test_help_that_comes_after_the_fight_is_told_so():
-    """The mission of September 2022 was agreed on when the two days of fighting were over."""
-    asked = [text for seed in SEEDS for text in years(told(seed)) if text.startswith("2022-09-13  Armenia asks the CSTO")]
-    assert asked and all(text.endswith(", after the crisis has ended") for text in asked if "it gets a mission" in text)
+    """The riots in Osh end before the council sends aid. In September 2022 the attacker waits for the council's answer."""
+    lines, late = [text for seed in SEEDS for text in years(told(seed))], ", after the crisis has ended"
+    osh = [text for text in lines if text.startswith("2010-06-12  Kyrgyzstan asks") and "refuses to rule" in text]
+    september = [text for text in lines if text.startswith("2022-09-13  Armenia asks") and "refuses to rule" in text]
+    assert any(text.endswith(late) for text in osh)
+    assert september and not any(text.endswith(late) for text in september)
 
 
 def test_where_nobody_fought_nobody_holds_his_ground():

@@ -159,14 +159,15 @@ def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
     terms = {("lead", ledger.leading): doubt(ledger.sends)}
     terms |= {("ally", ally.state): doubt(1.0 - ally.blocks) for ally in ledger.allies}
     # What vetoes do not explain is the risk of missing a majority. It falls on the allies by their reluctance.
-    rest = doubt(ledger.plain) - sum(terms.values())
+    voted = ledger.plain if ledger.upheld is None else ledger.upheld * ledger.sends
+    rest = doubt(voted) - sum(terms.values())
     reluctance = sum(1.0 - ally.yes for ally in ledger.allies)
     for ally in ledger.allies if rest > TINY and reluctance > 0.0 else ():
         terms["ally", ally.state] += rest * (1.0 - ally.yes) / reluctance
     if rest < -TINY and (vetoes := sum(terms["ally", ally.state] for ally in ledger.allies)) > TINY:
         for ally in ledger.allies:  # a veto on the strongest force leaves the lesser ones
             terms["ally", ally.state] *= 1.0 + rest / vetoes
-    case = "ruling" if ledger.needs_ruling else "border" if ledger.attacker else "domestic"
-    terms[case, ""] = doubt(ledger.own) - doubt(ledger.plain)
+    case = "troops_vote" if ledger.upheld is not None else "border" if ledger.attacker else "domestic"
+    terms[case, ""] = doubt(ledger.own) - doubt(voted)
     terms["other_alliances", ""] = doubt(ledger.chance) - doubt(ledger.own)
     return Explanation("trust", reading, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker)

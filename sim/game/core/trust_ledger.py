@@ -6,13 +6,13 @@ from typing import NamedTuple
 from sim.compiler import call
 from sim.judgement.headcount import expected, has_a_say
 from sim.judgement.terms import can_block
-from sim.living.deterrence import chance_of_lead, chance_of_troops, imagine_usual_attack
+from sim.living.deterrence import chance_of_any_force, chance_of_lead, chance_of_troops, chance_of_vote, imagine_usual_attack
 from sim.living.meters import assumed_attacker, help_chance
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds, law
 from sim.world.buffer import StateBuffer
 from sim.world.disputes import dispute_between
-from sim.world.layout import Setting
+from sim.world.layout import Setting, World
 from sim.world.pools import IMAGINED
 from sim.world.queries import appeal_organisation
 
@@ -44,15 +44,31 @@ class TrustLedger(NamedTuple):
     chance: float = 0.0
     """The chance that troops come, which is Trust."""
     plain: float = 0.0
-    """The same if the allies see a plain attack from abroad, not a border quarrel or a domestic affair. `allies` vote on this."""
+    """The same if the allies see a plain attack from abroad, not a border quarrel or a domestic affair."""
     leading: str = ""
     sends: float = 1.0
     """The chance that the leading power sends troops once they are granted."""
     allies: tuple[AllyAccount, ...] = ()
+    """Their votes on the ruling if there is one (`upheld`), else on the strongest lawful force against a plain attack."""
     own: float = 0.0
     """The part of `chance` that `organisation` alone provides. The rest comes from the state's other alliances."""
-    needs_ruling: bool = False
-    """Whether its council would first have to rule that the attack is one from abroad."""
+    upheld: float | None = None
+    """If its troops depend on a ruling that the attack is one from abroad, the chance of that ruling; otherwise None."""
+
+
+def _weigh_ruling(world: World, setting: Setting, crisis: int) -> float | None:
+    """Return the chance of the ruling on which all troops depend in an imagined attack, or None. Its votes stay in the free row.
+
+    `chance_of_troops` must have weighed the attack.
+    """
+    record = world.crises[crisis]
+    if record["ruling"] != law.UPHELD:
+        return None
+    record["ruling"] = law.UNRULED
+    if call(chance_of_any_force, world, setting, crisis) > 0.0:  # lesser troops need no ruling
+        return None
+    claim = law.ATTACK if record["aggressor"] >= 0 else law.MEDDLING
+    return float(call(chance_of_vote, world, setting, crisis, int(record["sought"]), claim))
 
 
 def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str) -> TrustLedger:
@@ -70,13 +86,13 @@ def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str)
     if crisis < 0:
         return TrustLedger(names.organisations[organisation])
     own = float(call(chance_of_troops, world, setting, crisis, organisation))
-    needs_ruling = bool(world.crises["ruling"][crisis] == law.UPHELD)  # as `chance_of_troops` leaves it
-    world.now["crises_used"], world.proposals["crisis"][motion] = crisis, 0
-    call(imagine_usual_attack, world, setting, attacker, place, -1, 1)
-    world.crises["external"][crisis] = 1.0
-    plain = float(call(chance_of_troops, world, setting, crisis, organisation))
+    upheld, plainly = _weigh_ruling(world, setting, crisis), space.fork().world
+    plainly.proposals["crisis"][motion] = 0
+    call(imagine_usual_attack, plainly, setting, attacker, place, -1, 1)
+    plainly.crises["external"][crisis] = 1.0
+    plain = float(call(chance_of_troops, plainly, setting, crisis, organisation))
     found = TrustLedger(names.organisations[organisation], names.states[attacker] if attacker >= 0 else "", chance, plain)
-    found = found._replace(own=own, needs_ruling=needs_ruling)
+    found, world = found._replace(own=own, upheld=upheld), plainly if upheld is None else world
     if world.proposals["crisis"][motion] != IMAGINED:  # no motion was lawful
         return found
     world.proposals["serial"][motion] = IMAGINED  # the imagined motion is still in its row: reopen it to read the votes

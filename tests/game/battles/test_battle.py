@@ -38,8 +38,9 @@ def threatened() -> Battle:
     for side in ("latitude", "longitude"):
         places[side][slot, CAPITAL] = places[side][slot, 0] + 0.2
     game.advance(date(2022, 1, 11), answers=False)
-    police = game.space.world.formations[slot, : words.FIRST[1]]
-    police["place"] = police["stood"] = 0  # all of them are still in Almaty
+    troops = game.space.world.formations[slot]
+    for column in ("place", "stood"):  # the police and their allies are all still in Almaty
+        troops[column][troops["side"] == words.HOLDER] = 0
     return battle_of(game)
 
 

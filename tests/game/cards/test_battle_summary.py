@@ -91,11 +91,13 @@ def test_guests_go_home_as_their_host_has_answered():
 def test_a_vote_on_troops_weighs_more_than_one_on_aid_and_aid_that_was_refused_is_no_aid():
     def ruling(instrument, verdict, **votes):
         cast = [SimpleNamespace(state=state, choice=choice) for state, choice in votes.items()]
-        return SimpleNamespace(crisis=1, instrument=instrument, verdict=verdict, refused=None, votes=cast)
+        matter = "aid" if instrument == "material_aid" else "use_of_force"
+        return SimpleNamespace(crisis=1, matter=matter, instrument=instrument, verdict=verdict, refused=None, votes=cast)
 
     troops = ruling("peacekeepers", "objection", ARM="no", RUS="yes")
     aid = ruling("material_aid", "adopted", ARM="yes", RUS="yes", TJK="abstain")
     assert last_votes([troops, aid], 1) == {"ARM": "no", "RUS": "yes", "TJK": "abstain"}
+    assert last_votes([ruling("none", "objection", RUS="no"), aid], 1)["RUS"] == "no"  # a ruling counts as one on troops
     assert aided([troops, aid], 1) == {"ARM", "RUS"}
     assert aided([ruling("material_aid", "none", RUS="yes")], 1) == set()
 

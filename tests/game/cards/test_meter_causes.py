@@ -70,7 +70,8 @@ def test_the_trust_ledger_holds_the_terms_of_each_allys_vote(game):
     assert {ally.state for ally in ledger.allies} == set(game.snapshot.members()) - {"ARM"}
     for ally in ledger.allies:
         assert ally.yes == pytest.approx(1.0 / (1.0 + math.exp(-sum(ally.terms.values()))))
-    assert ledger.plain == pytest.approx(ledger.sends * math.prod(1.0 - ally.blocks for ally in ledger.allies), rel=0.02)
+    assert ledger.upheld == pytest.approx(math.prod(1.0 - ally.blocks for ally in ledger.allies), rel=0.02)
+    assert ledger.chance <= ledger.upheld * ledger.sends < ledger.plain
     assert not game.trust_ledger("TKM").allies
 
 

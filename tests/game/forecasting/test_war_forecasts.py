@@ -33,7 +33,7 @@ def battle_with(game: Game, taken: int) -> Battle:
 
 
 def test_who_holds_more_places_is_told_that_more_is_his_in_the_end(invader):
-    kept = [battle_with(invader, taken).outlook().kept for taken in (1, 2, 3, 4)]
+    kept = [battle_with(invader, taken).outlook(lives=1500).kept for taken in (1, 2, 3, 4)]
     assert kept == sorted(kept) and kept[-1] > kept[0] + 10.0
 
 

@@ -134,8 +134,8 @@ def test_a_save_restores_the_moment_and_plays_on_alike(seat, moment, tmp_path):
     assert loaded.game.digest() == table.game.digest()
 
 
-def test_trust_names_the_ruling():
+def test_trust_is_explained_by_the_votes_on_the_ruling():
     game = table_of("DUN", DIVIDED).game
-    assert game.trust_ledger("DUN").needs_ruling
-    causes = {cause.sort: cause.by for cause in game.meter_causes("DUN") if cause.level == "trust"}
-    assert causes["ruling"] < -1.0 and "border" not in causes
+    ledger, causes = game.trust_ledger("DUN"), [cause for cause in game.meter_causes("DUN") if cause.level == "trust"]
+    assert ledger.own < ledger.upheld < ledger.plain and "border" not in [cause.sort for cause in causes]
+    assert min(causes, key=lambda cause: cause.by).sort == "ally"

@@ -29,6 +29,8 @@ def test_what_is_listed_beside_a_level_adds_up_to_its_change(bookmark, seat):
         changes = [] if month in months else last_month(table.game.cabinet)
         months.add(month)
         table.play(player(table))
+        if table.question is None and table.game.cabinet.follow() is None:  # random answers may cost the office
+            table.refresh()
         for moved in changes:
             beside = INNER - 34 - ui.text_width(f"{LEVEL_WORDS[moved.level]} {signed(moved.by, 0)}", 14, "medium")
             for most in (1, 2, 3):

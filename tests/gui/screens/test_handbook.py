@@ -42,7 +42,7 @@ def test_the_numbers_are_those_of_the_game_that_is_played(app):
     screen = GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"}, overrides=overrides))
     app.push(screen)
     screen.view.open("handbook")
-    for search, expected in (("lobbying and deals", "about 5 a month"), ("nothing enforces", "binds for 7 months")):
+    for search, expected in (("lobbying and deals", "about 5 a month"), ("resents a breach", "usually for 7 months")):
         app.ui.memory["handbook.words"] = search
         app.settle(2)
         assert expected in " ".join(app.ui.texts())

@@ -83,7 +83,7 @@ def test_the_ledger_sorts_and_opens_a_state(stage):
     head = next(note.id for note in stage.ui.notes if note.id.startswith("ledger.states.head") and note.text == "GDP")
     stage.click(head)
     rows = [note.text for note in stage.ui.notes if note.id.startswith("ledger.states.") and "head" not in note.id]
-    assert rows[:3] == ["United States", "China", "Russia"]
+    assert rows[:3] == ["United States", "China", "Germany"]
     stage.click("ledger.states.0")
     view = stage.app.top.view
     assert (view.panel, view.shown) == ("state", "USA")

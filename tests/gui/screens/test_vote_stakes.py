@@ -6,11 +6,12 @@ from gui.stage import Stage
 
 from sim.game.diplomacy.motion_commitments import task_of
 from sim.game.forecasting.service import Foresight
-from sim.game.forecasting.vote_stakes import EVENTS, WORTH
+from sim.game.forecasting.vote_stakes import EVENTS, REACTIONS, WORTH
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.voting.council_members import pivotal_member
 from sim.gui.screens.voting.member_quotes import AGAINST_WORDS, ASKING_WORDS, FOR_WORDS, lines_of, wordings_of
 from sim.gui.vote_stakes import EVENT_LOOKS, EVENT_MEANINGS, EVENT_TITLES, stakes_of
+from sim.report.claims import MERITS
 from sim.report.names import display_name
 from sim.report.rulings import AIMS
 from sim.vocab import kinds
@@ -50,7 +51,7 @@ def test_help_that_comes_makes_it_likelier_that_the_government_holds_and_fewer_d
 
 
 def test_every_compared_event_has_a_title_a_description_and_an_icon():
-    assert set(EVENTS) == EVENT_TITLES.keys() == EVENT_MEANINGS.keys() == EVENT_LOOKS.keys()
+    assert {*EVENTS, *REACTIONS} == EVENT_TITLES.keys() == EVENT_MEANINGS.keys() == EVENT_LOOKS.keys()
 
 
 def test_every_future_has_one_end(pair):
@@ -65,7 +66,7 @@ def test_a_motion_for_troops_says_how_many_from_whom_and_for_how_long(game, moti
 
 
 def test_every_reason_has_three_lines_on_each_side_that_it_can_take():
-    reasons = {*map(display_name, kinds.VOTE_TERMS), AIMS}
+    reasons = {*map(display_name, kinds.VOTE_TERMS), AIMS, MERITS}
     assert FOR_WORDS.keys() | AGAINST_WORDS.keys() == reasons
     assert all(len(set(lines)) == 3 for lines in (*FOR_WORDS.values(), *AGAINST_WORDS.values()))
 

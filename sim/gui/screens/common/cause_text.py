@@ -21,7 +21,7 @@ CAUSE_WORDS = {
     "treaty": "the treaty provides for troops", "no_treaty": "you have no alliance", "no_troops": "the charter allows no troops",
     "ally": "{state}: its vote", "lead": "{state}: whether it sends troops", "border": "may be seen as a border quarrel",
     "domestic": "may be seen as your own affair", "attacker": "a different attacker is now likeliest",
-    "ruling": "the council must first rule on the case", "other_alliances": "your other alliances may help",
+    "troops_vote": "the vote after the ruling", "other_alliances": "your other alliances",
     "unexplained": "no record of the causes",
 }  # fmt: skip
 """Labels of the causes of the meters (`sim.game.core.meters.Cause`). Each fits a rise as well as a fall."""

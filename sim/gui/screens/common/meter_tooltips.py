@@ -12,6 +12,7 @@ from sim.gui.screens.common.card_text import LEVEL_WORDS
 from sim.gui.screens.common.cause_text import cause_words, labelled, shared_out, weightiest
 from sim.gui.screens.common.icons import TERM_WORDS, signed
 from sim.orders.meter_readings import risk_of
+from sim.report.claims import motive_name
 from sim.vocab import history
 from sim.vocab.cards import LEVELS
 from sim.vocab.number_format import percent
@@ -39,7 +40,7 @@ def meter_tip(cabinet: Cabinet, level: str) -> Tip:
     rows = [
         TipRow(
             cause_words(cabinet, cause), signed(by, 0),
-            tip=partial(ally_tip, cabinet, accounts[cause.about]) if cause.sort == "ally" else None,
+            tip=partial(ally_tip, cabinet, accounts[cause.about], trust.upheld is not None) if cause.sort == "ally" else None,
         )
         for cause, by in zip(found, shared_out(found, reading), strict=True) if by or cause.sort == "ally" or not reading
     ]  # fmt: skip
@@ -65,7 +66,7 @@ def meaning(cabinet: Cabinet, level: str, trust: TrustLedger) -> str:
                 state=names.text("states", names.state(trust.attacker)),
             )
             ruling = translate("The council would first have to rule that it is an armed attack, not a border incident.")
-        return f"{words} {ruling}" if trust.needs_ruling else words
+        return f"{words} {ruling}" if trust.upheld is not None else words
     if level == "threat":
         words = translate(
             "The risk of an invasion or a rising within a year, with the fighting under way: {risk}.",
@@ -90,10 +91,10 @@ def change_tip(cabinet: Cabinet, level: str, moved: int) -> Tip:
     return Tip(translate(LEVEL_WORDS[level]), translate("what changed it"), rows, total=total)
 
 
-def ally_tip(cabinet: Cabinet, ally: AllyAccount) -> Tip:
-    """Return an ally's ledger: every motive of its vote on troops for the player, and what lies behind the personal ones."""
+def ally_tip(cabinet: Cabinet, ally: AllyAccount, is_ruling: bool = False) -> Tip:
+    """Return an ally's ledger: every motive of its vote on troops or their ruling, and what lies behind the personal ones."""
     names = cabinet.game.names
-    terms = sorted(((name.replace("_", " "), by) for name, by in ally.terms.items()), key=lambda term: -abs(term[1]))
+    terms = sorted(((motive_name(name, is_ruling), by) for name, by in ally.terms.items()), key=lambda term: -abs(term[1]))
     rows = [TipRow(translate(TERM_WORDS.get(name, name)), signed(by, 1)) for name, by in terms if abs(by) >= SEEN]
     note = translate(
         "Out of 100: relations {affinity}, favours that it owes you {debt}, its grudge against you {grievance}.",
@@ -101,6 +102,7 @@ def ally_tip(cabinet: Cabinet, ally: AllyAccount) -> Tip:
     )  # fmt: skip
     note += " " + translate("Your votes, troops, money and promises change them.")
     if ally.blocks > 0.0:
-        note += " " + translate("The chance that it blocks the troops is {chance}.", chance=percent(ally.blocks))
+        note += " " + translate("The chance that it blocks this is {chance}.", chance=percent(ally.blocks))
     title, total = names.text("states", names.state(ally.state)), (translate("chance of a yes"), percent(ally.yes))
-    return Tip(title, translate("its vote on troops for you"), rows, note, total=total)
+    about = translate("its vote on a ruling for you" if is_ruling else "its vote on the strongest force for you")
+    return Tip(title, about, rows, note, total=total)
