@@ -12,6 +12,7 @@ catalogues from the code and lists the untranslated messages.
 import ast
 import io
 import json
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from gettext import GNUTranslations, NullTranslations
@@ -22,6 +23,7 @@ from babel import Locale, UnknownLocaleError
 from babel.messages.catalog import Catalog
 from babel.messages.mofile import write_mo
 from babel.messages.pofile import read_po, write_po
+from babel.numbers import get_group_symbol
 
 from sim.gui.kit.asset_paths import asset, asset_folder
 from sim.orders.citations import citation
@@ -35,6 +37,8 @@ from sim.world.parameters import PARAMETERS
 from sim.world.tables.quantities import REGISTER
 
 FOLDER = "texts"
+THOUSANDS = re.compile(r"\d{1,3}(,\d{3})+")
+"""An integer as a lower layer formats it."""
 chosen = {"language": "en", "scenario": ""}
 
 
@@ -132,6 +136,8 @@ def _translated(text: str, words: Mapping[str, str]) -> str:
     if isinstance(text, Message) and text.arguments:
         template = words.get(text.template) or as_it_is(text.template)
         return template.format(*(_translated(argument, words) for argument in text.arguments))
+    if THOUSANDS.fullmatch(text):
+        return text.replace(",", get_group_symbol(chosen["language"]))
     term = names.display_name(text)
     return words.get(term) or as_it_is(term)
 

@@ -164,7 +164,7 @@ class Decision:
             what = self.motion.matter if self.motion.instrument == "none" else self.motion.instrument
             what = f"a claim of {self.motion.claim}" if self.motion.claim else what
         if self.relief is not None:
-            what = f"the answer of {self.organisation}"
+            what = "the allies' answer"
         return self.kind + (f" on {what}" if what else "") + (f" ({self.other})" if self.other else "")
 
     def __repr__(self) -> str:

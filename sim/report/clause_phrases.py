@@ -39,9 +39,9 @@ NEEDS = (Phrase("a request", "просьба"), Phrase("the host's consent", "с
 """One for each of `sim.vocab.law.NEEDS`."""
 
 CONTESTABLE = {
-    "border": Phrase("a border incident is an armed attack", "пограничный инцидент — вооружённым нападением"),
-    "revolt": Phrase("a revolt is directed from abroad", "беспорядки — вмешательством извне"),
-    "terror": Phrase("terror is directed from abroad", "террор — вмешательством извне"),
+    "border": Phrase("a border incident is an armed attack", "пограничный инцидент вооружённым нападением"),
+    "revolt": Phrase("a revolt is directed from abroad", "беспорядки вмешательством извне"),
+    "terror": Phrase("terror is directed from abroad", "террор вмешательством извне"),
 }
 """What a council may rule, for each case in `sim.vocab.law.GRAVER`."""
 

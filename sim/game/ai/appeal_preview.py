@@ -20,8 +20,8 @@ from sim.vocab.number_format import percent
 LOST, TURNS = 0.1, 0.05
 """The chance below which a motion counts as lost, and the minimum gain for a lever to be suggested."""
 FIRST_RULING = {
-    "attack": Message("The council must first rule it an armed attack ({}). Then troops of some kind pass with {}."),
-    "meddling": Message("The council must first rule it foreign meddling ({}). Then troops of some kind pass with {}."),
+    "attack": Message("The council must first rule it an armed attack ({}). Troops of some kind then have a {} chance."),
+    "meddling": Message("The council must first rule it foreign meddling ({}). Troops of some kind then have a {} chance."),
 }
 
 

@@ -219,7 +219,7 @@ def decision(game: Game, decision: OpenDecision) -> Description:
         return Description("\n".join(map(display_name, lines)), {**facts, "contingents": force})
     if is_reaction(decision.kind, decision.organisation):
         relief = read_relief(game.space.world, decision.subject)
-        text = f"The {decision.organisation} has answered the state that you attack: {relief.text}. What do you do?"
+        text = f"The state that you attack has its answer: {relief.text}. What do you do?"
         return Description(text, {**facts, "reaction": {"troops": round(relief.troops), "days_away": relief.days_away}})
     where = f" ({decision.organisation})" if decision.organisation else ""
     return Description(f"Decide: {display_name(decision.kind)}{where}.", facts)

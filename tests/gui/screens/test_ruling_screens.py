@@ -5,7 +5,9 @@ from gui.stage import Stage
 
 from sim.game.session import Game
 from sim.game.turns.table import Table
+from sim.gui import i18n
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.report.standoffs import Relief
 
 
 def stage_of(table):
@@ -46,3 +48,8 @@ def test_an_attacker_without_cards_gets_the_reaction_as_a_dialog():
     view.dialog = ("decision", table.question.turn.subject)
     stage.until(lambda: stage.has("Their allies have answered"))
     assert all(map(stage.has, ("Withdraw", "Hold", "Press on", "The allies send")))
+
+
+def test_a_number_of_troops_is_written_the_russian_way(monkeypatch):
+    monkeypatch.setitem(i18n.chosen, "language", "ru")
+    assert "(30\N{NO-BREAK SPACE}000 чел.)" in i18n.translate_term(Relief(30_000.0, 3).text)

@@ -203,9 +203,9 @@ asked-escalate:
 
 asked-escalate-reaction:
   calls: threat
-  speaker: {office: chief of staff, line: {en: "Their council has risen. My columns are waiting.", ru: "Их совет разошёлся. Мои колонны ждут."}}
+  speaker: {office: chief of staff, line: {en: "Their council has spoken. My columns are waiting.", ru: "Их совет высказался. Мои колонны ждут."}}
   title: {en: "Their allies have answered", ru: "Их союзники ответили"}
-  text: {en: "{whom} asked for troops against you and has its answer ({alliance}). {relief} Your army needs its orders today.", ru: "{whom} просит войска против вас, и ответ получен ({alliance}). {relief} Армия ждёт приказа сегодня."}
+  text: {en: "{whom} asked for troops against you and has its answer. {relief} Your army needs its orders today.", ru: "{whom} просит войска против вас, и ответ получен. {relief} Армия ждёт приказа сегодня."}
   stake: {en: "What you have taken", ru: "То, что вы заняли"}
   answers:
     withdraw:

@@ -171,7 +171,7 @@ def opening(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
 def draw_claim(ui: Ui, motion: MotionReading, claim: Claim, box: Box) -> float:
     """Draw the facts behind a ruling and what follows from each result. Return the height used."""
     follows = translate(
-        "If it is upheld, troops are voted on next ({troops}), and each aye is committed to them; if not, lesser help.",
+        "If upheld, a vote on troops follows ({troops}), and an aye now commits a member to them. If not, lesser help.",
         troops=translate_term(motion.instrument),
     )
     return ui.paragraph(box, f"{sentence_case(translate_term(claim.facts))}. {follows}", 13, ui.colours.second) + 6
