@@ -101,7 +101,8 @@ def tabled(
         tried = levers(stage.space, stage.setting, names, serial, order.state, aims)
         gains = (one._replace(gain=(one.gain or 0.0) * then) for one in tried if one.order.kind != "press")
         lever = next((one for one in gains if (one.gain or 0.0) >= TURNS), None)
-    ruling = motion.claim and FIRST_RULING[motion.claim.case].fill(percent(motion.chance), percent(motion.troops_chance or 0.0))
+    chances = percent(motion.chance), percent(motion.troops_chance or 0.0)
+    ruling = None if motion.claim is None else FIRST_RULING[motion.claim.case].fill(*chances)
     refusal = motion.refusal.text if motion.refusal else ""
     return Prospect(motion.instrument, motion.chance * then, refusal, likely, against, lever, ruling)
 

@@ -14,6 +14,7 @@ from sim.game.article.timeline import Timeline
 from sim.game.article.words import year_of
 from sim.report.appeals import ADOPTED
 from sim.report.chronicle import OF_AN_APPEAL, Chronicler, Line, Matter
+from sim.report.events import VOTE_RESULTS
 from sim.report.facts import FOUGHT
 from sim.scenario.models.effects import bodies
 from sim.vocab import deals, kinds
@@ -331,7 +332,7 @@ class Stories:
 
     def _is_routine(self, item: Item) -> bool:
         row = item.first
-        if item.kind in (kinds.E_PASSED, kinds.E_FAILED):
+        if item.kind in VOTE_RESULTS:
             one = self.collector.rulings.get(int(row["subject"]))
             if one is None or (one.ruling.instrument == kinds.STATEMENT and one.ruling.crisis <= 0):
                 return True  # the chronicle does not know what it says
