@@ -2,8 +2,8 @@
 
     python tests/bench/bench_tutorial.py [--seeds N]
 
-A seed suits if the advice wins every goal with one offer of its own and one from another state, and the ministers alone win
-fewer. Fights are left to commanders here, so confirm a seed with `tests/gui/screens/test_tutorial.py`.
+A seed suits if the advice wins every goal with one offer of its own, which both sides honour, and one from another state, and the
+ministers alone win fewer. Fights are left to commanders here, so confirm a seed with `tests/gui/screens/test_tutorial.py`.
 """
 
 import argparse
@@ -43,6 +43,8 @@ def main() -> None:
         advised, alone = table.score(STATE), Alternatives(table.game).ministers.scores[STATE]
         offers = [move for move in moves if move.startswith("offer:")]
         suits = alone < advised == 100 and offers == ["offer:COS"] and {"asked-deal:yes", "asked-contribute:send"} <= set(moves)
+        bought = [deal for deal in table.game.deals(STATE) if deal.proposer == STATE]
+        suits = suits and [(deal.give_status, deal.get_status) for deal in bought] == [("kept", "kept")]
         print(f"{seed:3} advice {advised:3.0f}, ministers {alone:3.0f}, {len(moves):2} moves{', suits' if suits else ''}")
 
 

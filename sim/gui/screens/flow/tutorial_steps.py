@@ -23,7 +23,7 @@ from sim.gui.screens.voting.council_offers import shown_rows, side_of, talks_wit
 from sim.vocab.theatre import PACKED
 
 SCENARIO, BOOKMARK, STATE = "tutorial", "first-quarter", "VAL"
-SEED = 5
+SEED = 18
 """With this seed the advice wins every goal, and the ministers alone do not. `tests/bench/bench_tutorial.py` lists such seeds."""
 
 TAUGHT_FIGHT, NIGHTS = "valley-bands", 2
@@ -71,7 +71,7 @@ PIECES: dict[str, Lesson] = {
         lambda: translate("Votes have a price"),
         lambda: translate(
             "Your motion is in doubt, so make a deal. You can pay a member now, or promise something for later. Each offer shows "
-            "the chance that it is accepted."
+            "the chance that it is accepted. A promised vote is likelier, not certain."
         ),
     ),
     "promise": Lesson(
