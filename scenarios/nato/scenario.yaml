@@ -16,7 +16,7 @@ include: [states.yaml, pairs.yaml, law.yaml, door.yaml, crises.yaml, story.yaml,
 variables: {article-five: 0}
 parameters:
   sought_noise: {value: 0.1, range: [0.05, 0.2], source: "as in the real timeline"}
-  sought_step: {value: 0.25, range: [0, 0.5], source: "as in the real timeline"}
+  sought_step: {value: 0.3, range: [0, 0.6], source: "as in the real timeline"}
   vote_habit: {value: 3, range: [2, 4], source: "judgement: a draft goes round until nobody objects, so that what comes to the vote is mostly agreed"}
   vote_cost: {value: 0.3, range: [0, 0.9], source: "judgement: by article 5 each does what it deems necessary (tests/charter/clauses.yaml, NATO), so that a yes is cheaper than elsewhere"}
   exit_rate: {value: 0.002, source: "background: in 75 years nobody has left the treaty"}

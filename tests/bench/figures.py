@@ -76,6 +76,7 @@ GROUPS = {
     "fights": Group("fights:measure_fights", {"fights": VALIDATION}),
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", dict.fromkeys(("september-2022", "forced-rulings"), RULINGS)),
+    "guarantees": Group("guarantees:measure_guarantees", {"guarantees": RULINGS}),
     "majority-study": Group(
         "majority_study:measure_study",
         {f"majority-{part}": "docs/studies/majority-voting.md" for part in ("recorded", "placebo", "free", "peace", "sweep")},
