@@ -3,6 +3,8 @@
 Clause numbers enumerate an organisation's fields in the law tables: `charters`, then `procedures` by matter, `powers` by case and
 `rungs` by measure. An AMENDMENT motion has the clause number as `subject` and the new value as `value`. The tables are adjacent
 in the buffer (`sim.world.layout.WORLD`), so a clause is addressed by offset.
+
+Order logs and move ids hold these numbers, so they must not change: fields added to `charters` are numbered after all others.
 """
 
 from typing import NamedTuple
@@ -23,15 +25,20 @@ class ClauseLocation(NamedTuple):
     name: str
 
 
+FIRST_GENERAL = [field.name for field in CHARTERS.fields].index("contestable")
+"""How many fields of `charters` are numbered first. The rest are numbered last."""
+
+
 def _clauses() -> tuple[ClauseLocation, ...]:
     """Return all clauses in numerical order."""
-    found = [ClauseLocation(CHARTERS, 0, field, field.name) for field in CHARTERS.fields]
+    general = [ClauseLocation(CHARTERS, 0, field, field.name) for field in CHARTERS.fields]
+    found = general[:FIRST_GENERAL]
     for table, title, names in (
         (PROCEDURES, "council", kinds.MATTERS), (POWERS, "in_case_of", law.POWERS), (RUNGS, "ladder", kinds.INSTRUMENTS),
     ):  # fmt: skip
         for row, name in enumerate(names):
             found += [ClauseLocation(table, row, field, f"{title}.{name}.{field.name}") for field in table.fields]
-    return tuple(found)
+    return (*found, *general[FIRST_GENERAL:])
 
 
 CLAUSE = _clauses()
@@ -62,6 +69,7 @@ IN_CHARTER = WIDTH["charters"]
 IN_PROCEDURES = len(kinds.MATTERS) * WIDTH["procedures"]
 IN_POWERS = len(law.POWERS) * WIDTH["powers"]
 IN_RUNGS = len(kinds.INSTRUMENTS) * WIDTH["rungs"]
+LAST_GENERAL = IN_CHARTER - FIRST_GENERAL
 
 
 @rule
@@ -70,6 +78,10 @@ def word_of(world, organisation, clause):
     states, organisations = world.states.shape[0], world.organisations.shape[0]
     begin = OF_NOW + OF_STATE * states + OF_SEAT * organisations * states + OF_ORGANISATION * organisations
     place = clause
+    if CLAUSES - LAST_GENERAL <= clause < CLAUSES:
+        place = IN_CHARTER - (CLAUSES - clause)
+    elif clause >= FIRST_GENERAL:
+        place = clause + LAST_GENERAL
     for width in (IN_CHARTER, IN_PROCEDURES, IN_POWERS, IN_RUNGS):
         if place < width:
             return begin + organisation * width + place

@@ -30,3 +30,8 @@ def test_every_clause_has_a_number_and_a_name():
     assert clause_name(0) == CHARTERS.fields[0].name
     assert f"council.use_of_force.{PROCEDURES.fields[0].name}" in NUMBER
     assert {clause.table for clause in CLAUSE} == {CHARTERS, PROCEDURES, POWERS, RUNGS}
+
+
+def test_clauses_keep_the_numbers_that_released_order_logs_hold():
+    numbers = {"needs": 22, "council.use_of_force.rule": 23, "in_case_of.revolt.measures": 145, "contestable": 191}
+    assert {name: NUMBER[name] for name in numbers} == numbers

@@ -194,7 +194,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     undo_changes_to_retired(base, own, base.never - placeholders)
     if type(base.data.get("format")) is int and FORMAT <= base.data["format"] < NEWEST_FORMAT:
         # The merged scenario has its parents' keys, so it needs their format.
-        base.data["format"] = NEWEST_FORMAT if NEWEST_FORMAT in formats else base.data["format"]
+        base.data["format"] = max(one for one in range(FORMAT, NEWEST_FORMAT + 1) if one in (*formats, base.data["format"]))
     for path in unfounded:
         base.drop(path)
     fit_to_span(base, own, {name for name in gone if base.value(("events", name)) is None})

@@ -9,7 +9,7 @@ from sim.scenario.models.protocols import NameIndex, ScenarioView
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.vocab import kinds, law
-from sim.world.tables.polity import CHARTERS
+from sim.world.law import CLAUSE, FIRST_GENERAL
 from sim.world.tables.quantities import (
     BASE,
     CASE,
@@ -26,7 +26,7 @@ from sim.world.tables.quantities import (
     VARIABLE,
 )
 
-VOCABULARIES = {MATTER: kinds.MATTERS, CASE: law.CASES, CHARTER_CLAUSE: tuple(field.name for field in CHARTERS.fields)}
+VOCABULARIES = {MATTER: kinds.MATTERS, CASE: law.CASES, CHARTER_CLAUSE: tuple(one.name for one in CLAUSE[:FIRST_GENERAL])}
 """The argument types whose values are the same in every scenario."""
 SORTS = (STATE, ORGANISATION, EVENT, FLAG, VARIABLE, BASE, UNIT, PIECE, *RESOURCE_SORTS)
 """The types of id that a condition or an effect can refer to."""

@@ -315,7 +315,7 @@ Dotted = Annotated[str, AfterValidator(_dotted)]
 class Scenario(Strict):
     """A whole scenario."""
 
-    format: Literal[2, 3] = Field(description="version of this file format; 3 adds living history and loses nothing of 2")
+    format: Literal[2, 3, 4] = Field(description="version of this file format; 3 adds living history, and 4 rulings")
     id: Identifier
     title: Text
     summary: Text | None = None

@@ -75,12 +75,12 @@ def _format_fault(written: MergedSource) -> Diagnostic | None:
     if type(found) is int and FORMAT <= found <= NEWEST_FORMAT:
         return None
     if type(found) is int and 0 <= found < FORMAT:
-        message = f"format {found} is older than this version, which reads formats {FORMAT} and {NEWEST_FORMAT}"
+        message = f"format {found} is older than this version, which reads formats {FORMAT} to {NEWEST_FORMAT}"
         document, inside = written.inside(("format",))
         file = document.place(inside).file.removesuffix(f"/{MAIN_FILE}")
         hint = f"`article4 upgrade {file}` converts it and preserves comments and layout"
         return written.fault("unknown-format", ("format",), message, hint)
-    message = f"format must be {FORMAT} or {NEWEST_FORMAT}, not {describe_value(found)}: this version reads no other"
+    message = f"format must be from {FORMAT} to {NEWEST_FORMAT}, not {describe_value(found)}: this version reads no other"
     newer = isinstance(found, int) and found > NEWEST_FORMAT
     hint = "it was written for a newer Article 4: install a newer one" if newer else f"write {NEWEST_FORMAT}"
     return written.fault("unknown-format", ("format",), message, hint)
