@@ -10,6 +10,7 @@ from typing import Any
 
 from sim.authoring.field_descriptions import meaning_of, models
 from sim.authoring.shared_definitions import with_shared
+from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import EFFECTS, EffectEntry
 from sim.scenario.models.schema import Scenario
@@ -17,6 +18,7 @@ from sim.scenario.validation.check_lands import PAIR_RANGES, STATE_RANGES
 from sim.world.parameters import PARAMETERS
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
+RETIRED = "retired: it is accepted with a warning, and has no effect"
 PART = "Part"
 """Name suffix of the relaxed definitions, which have no required keys."""
 ELSEWHERE = ("include", "extends")
@@ -88,7 +90,7 @@ def _parameters() -> dict[str, Any]:
         "type": "object",
         "description": "model parameters",
         "additionalProperties": False,
-        "properties": properties,
+        "properties": properties | {name: {"deprecated": True, "description": RETIRED} for name in RETIRED_PARAMETERS},
         "allOf": [{"additionalProperties": {"$ref": "#/$defs/PlainOrCoded"}}],  # stated once for all parameters
     }
 

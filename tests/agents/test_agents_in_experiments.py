@@ -166,8 +166,8 @@ def test_a_sweep_varies_the_parameters_under_the_agents(tmp_path):
             return "none" if decision.probabilities["none"] > 0.01 else None
 
     options = {"design": "grid", "points": 2, "runs": 2, "jobs": 1, "until": "2012-01-01"}
-    plain = lab.sweep("real-timeline", "appeal_habit", **options).runs
-    own = lab.sweep("real-timeline", "appeal_habit", out=tmp_path, agents=Silent, **options).runs
+    plain = lab.sweep("real-timeline", "appeal_habit=-5..2", **options).runs
+    own = lab.sweep("real-timeline", "appeal_habit=-5..2", out=tmp_path, agents=Silent, **options).runs
     low, high = own.group_by("point").agg(pl.col("appeals").sum()).sort("point")["appeals"]
     assert low < high < plain.filter(point=1)["appeals"].sum()
     assert json.loads((tmp_path / "sweep.json").read_text())["agents"][0]["name"].endswith(":Silent")

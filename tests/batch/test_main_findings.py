@@ -77,7 +77,12 @@ def test_appeals_are_real_ones_ranked_by_gravity(batch):
 def test_the_record_stands_beside_them_and_help_from_others_is_marked(batch):
     rows = {row[0][:4] + row[1]: row for row in reversed(appeals_block(batch[2], 30).rows)}
     assert [rows[key][-1] for key in ("2022Kazakhstan", "2022Armenia", "2020Armenia")] == ["troops", "mission", "no appeal"]
-    assert "*" in rows["1992Tajikistan"][4] and "*" not in rows["2022Kazakhstan"][4]
+    assert "*" not in rows["2022Kazakhstan"][4]
+    helped = deepcopy(batch[2])
+    for entry in helped["gravest_appeals"]:
+        entry["outdone"] = entry["appeals"]
+    block = appeals_block(helped, 30)
+    assert all("*" in row[4] for row in block.rows) and "*" in block.note
 
 
 def test_an_officials_remark_invokes_no_commitment(batch):

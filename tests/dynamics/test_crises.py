@@ -101,7 +101,7 @@ def test_a_small_clash_that_widens_stays_a_clash():
 def test_who_keeps_his_troops_at_home_makes_no_war_of_a_clash(intensity, widens):
     small = with_crisis(kinds.BORDER_CLASH, intensity)
     small.setting.traits["at_home_since"][FOE] = MONDAY
-    call(escalation.change_course, small.world, small.setting, 0, kinds.DO_ESCALATE)
+    call(escalation.change_course, small.world, small.setting, 0, kinds.DO_ESCALATE, -1)
     assert small.world.crises["kind"][0] == kinds.BORDER_CLASH and (kinds.E_ESCALATED in told(small)) == widens
 
 

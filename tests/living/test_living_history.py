@@ -91,7 +91,9 @@ def test_the_motives_of_an_attack_are_explained():
 
 def test_an_attacker_weighs_the_voting_rule_of_the_targets_alliance():
     amend = "amend: {{organisation: CSTO, set: {{votes: {{use_of_force: {}}}}}}}"
-    strict, ballot = (risk_of(on("2022-09-01", amend.format(rule)), "armenia_sept_2022") for rule in ("consensus", "majority"))
+    peace = '  ukraine_2022: {requires: "false"}\n'  # the rule matters only if Russia is free to help
+    changes = (on("2022-09-01", amend.format(rule)) + peace for rule in ("consensus", "majority"))
+    strict, ballot = (risk_of(change, "armenia_sept_2022") for change in changes)
     assert 0 < strict.belief_in_help < ballot.belief_in_help
     assert ballot.chance < strict.chance
 

@@ -13,7 +13,7 @@ from sim.vocab import theatre as words
 @pytest.fixture(scope="module")
 def invader():
     """Russia in Ukraine on the first of May, as its staff has led it."""
-    game = Game.start("real-timeline", 3, {"RUS": "person"}, bookmark="bloody-january")
+    game = Game.start("real-timeline", 2, {"RUS": "person"}, bookmark="bloody-january")
     game.advance(date(2022, 5, 1), answers=False)
     return game
 
