@@ -36,7 +36,8 @@ class LawRows(NamedTuple):
 
     def clauses(self) -> list[float]:
         """Return the value of every clause, indexed by clause number (`sim.world.law`)."""
-        return [float(row[name]) for table in self for row in np.atleast_1d(table) for name in row.dtype.names]
+        tables = {"charters": self.charter, "procedures": self.procedures, "powers": self.powers, "rungs": self.rungs}
+        return [float(np.atleast_1d(tables[table.name])[field.name][row]) for table, row, field, _ in CLAUSE]
 
 
 def law_of(charter: Charter, names: Names) -> LawRows:

@@ -170,6 +170,7 @@ def test_a_save_with_other_clause_numbers_keeps_what_governments_want_and_promis
     path = RELEASED / "7c13c6b" / "saves" / "mid-council.article4"
     index, blocks = split_content(save_file.read_file(path)[1])
     game, tip = saves.load(path), index["branches"][0]["checkpoints"][-1]
+    index["clauses"].reverse()  # the release numbered them as this version does
     migration = LayoutMigration(Index.model_validate(index), game.beginning.start, game.space.fork(), same_rules=False)
     old = {name: rows.copy() for name, rows in migration.tables(zlib.decompress(blocks[tip["base"] or tip["world"]])).items()}
     number = index["clauses"].index("council.use_of_force.rule")
