@@ -14,14 +14,14 @@ Count = Callable[[RunResults], np.ndarray]
 """Returns one number per run."""
 
 
-def _own(lived: RunResults, chosen: Test) -> np.ndarray:
+def _own(chunk: RunResults, chosen: Test) -> np.ndarray:
     """Return whether each decision is one of the organisation in focus and satisfies `chosen`."""
-    return (lived.rulings["organisation"] == lived.focus) & chosen(lived.rulings)
+    return (chunk.rulings["organisation"] == chunk.focus) & chosen(chunk.rulings)
 
 
 def rulings_that(chosen: Test) -> Count:
     """Return a function that counts the decisions of the organisation in focus that satisfy `chosen`."""
-    return lambda lived: np.bincount(lived.ruling_runs[_own(lived, chosen)], minlength=len(lived.runs))
+    return lambda chunk: np.bincount(chunk.ruling_runs[_own(chunk, chosen)], minlength=len(chunk.runs))
 
 
 def on_force(chosen: Test) -> Test:
@@ -70,28 +70,28 @@ def invocations(chosen: Test | None = None) -> Count:
     With `chosen`, only those with a decision that satisfies it are counted.
     """
 
-    def of(lived: RunResults) -> np.ndarray:
-        keys, asked = decision_keys(lived), lived.requests[:, lived.focus] == kinds.COLLECTIVE_DEFENCE
-        invoked = np.union1d(crisis_keys(lived)[asked], keys[_own(lived, is_defence)])
-        counted = invoked if chosen is None else np.intersect1d(invoked, keys[_own(lived, chosen)])
-        return np.bincount(run_of(counted), minlength=len(lived.runs))
+    def of(chunk: RunResults) -> np.ndarray:
+        keys, asked = decision_keys(chunk), chunk.requests[:, chunk.focus] == kinds.COLLECTIVE_DEFENCE
+        invoked = np.union1d(crisis_keys(chunk)[asked], keys[_own(chunk, is_defence)])
+        counted = invoked if chosen is None else np.intersect1d(invoked, keys[_own(chunk, chosen)])
+        return np.bincount(run_of(counted), minlength=len(chunk.runs))
 
     return of
 
 
 def requests_for(measure: int) -> Count:
     """Return a function that counts the crises in which this measure was the most that the target asked for."""
-    return lambda lived: np.bincount(
-        run_of(crisis_keys(lived)[lived.requests[:, lived.focus] == measure]), minlength=len(lived.runs)
+    return lambda chunk: np.bincount(
+        run_of(crisis_keys(chunk)[chunk.requests[:, chunk.focus] == measure]), minlength=len(chunk.runs)
     )
 
 
 def arrivals_of(measure: int) -> Count:
     """Return a function that counts the forces of one kind that reached their host."""
 
-    def of(lived: RunResults) -> np.ndarray:
-        forces = lived.deployments
-        is_own = (forces["organisation"] == lived.focus) & (forces["instrument"] == measure)
-        return (lived.kept & is_own & (forces["arrived"] > 0)).sum(axis=1)
+    def of(chunk: RunResults) -> np.ndarray:
+        forces = chunk.deployments
+        is_own = (forces["organisation"] == chunk.focus) & (forces["instrument"] == measure)
+        return (chunk.kept & is_own & (forces["arrived"] > 0)).sum(axis=1)
 
     return of

@@ -45,19 +45,19 @@ def is_grant(rulings: np.ndarray) -> np.ndarray:
     return was_adopted(rulings) & (rulings["last"] == 1) & (rulings["crisis"] > 0)
 
 
-def crisis_runs(lived: RunResults) -> np.ndarray:
+def crisis_runs(chunk: RunResults) -> np.ndarray:
     """Return the index of each crisis's run."""
-    return np.repeat(np.arange(len(lived.runs)), lived.runs["crises"])
+    return np.repeat(np.arange(len(chunk.runs)), chunk.runs["crises"])
 
 
-def crisis_keys(lived: RunResults) -> np.ndarray:
+def crisis_keys(chunk: RunResults) -> np.ndarray:
     """Return for each crisis a number that identifies it among those of all runs."""
-    return crisis_runs(lived) * SERIALS + lived.crises["serial"]
+    return crisis_runs(chunk) * SERIALS + chunk.crises["serial"]
 
 
-def decision_keys(lived: RunResults) -> np.ndarray:
+def decision_keys(chunk: RunResults) -> np.ndarray:
     """Return for each council decision the key of its crisis, as in `crisis_keys`."""
-    return lived.ruling_runs * SERIALS + lived.rulings["crisis"]
+    return chunk.ruling_runs * SERIALS + chunk.rulings["crisis"]
 
 
 def run_of(keys: np.ndarray) -> np.ndarray:
@@ -65,37 +65,37 @@ def run_of(keys: np.ndarray) -> np.ndarray:
     return keys // SERIALS
 
 
-def crisis_of_decisions(lived: RunResults) -> np.ndarray:
+def crisis_of_decisions(chunk: RunResults) -> np.ndarray:
     """Return the index of each council decision's crisis, or -1."""
-    if len(lived.crises) == 0:
-        return np.full(len(lived.rulings), -1)
-    keys, wanted = crisis_keys(lived), decision_keys(lived)
+    if len(chunk.crises) == 0:
+        return np.full(len(chunk.rulings), -1)
+    keys, wanted = crisis_keys(chunk), decision_keys(chunk)
     order = np.argsort(keys, kind="stable")
     found = order[np.searchsorted(keys, wanted, sorter=order).clip(max=len(keys) - 1)]
     return np.where(keys[found] == wanted, found, -1)
 
 
-def decision_of_forces(lived: RunResults) -> np.ndarray:
+def decision_of_forces(chunk: RunResults) -> np.ndarray:
     """Return the index of the decision behind each stored force, matched by day, organisation, instrument and host; or -1."""
-    sending = np.flatnonzero(is_grant(lived.rulings) & np.isin(lived.rulings["instrument"], kinds.TROOPS))
-    fields = (lived.rulings[name][sending].tolist() for name in ("day", "organisation", "instrument", "target"))
+    sending = np.flatnonzero(is_grant(chunk.rulings) & np.isin(chunk.rulings["instrument"], kinds.TROOPS))
+    fields = (chunk.rulings[name][sending].tolist() for name in ("day", "organisation", "instrument", "target"))
     decisions: dict[tuple[int, ...], list[int]] = {}
-    for index, *key in zip(sending.tolist(), lived.ruling_runs[sending].tolist(), *fields, strict=True):
+    for index, *key in zip(sending.tolist(), chunk.ruling_runs[sending].tolist(), *fields, strict=True):
         decisions.setdefault(tuple(key), []).append(index)
-    forces = (lived.deployments[name][lived.kept].tolist() for name in ("decided", "organisation", "instrument", "host"))
-    keys = zip(np.nonzero(lived.kept)[0].tolist(), *forces, strict=True)
+    forces = (chunk.deployments[name][chunk.kept].tolist() for name in ("decided", "organisation", "instrument", "host"))
+    keys = zip(np.nonzero(chunk.kept)[0].tolist(), *forces, strict=True)
     return np.array([(decisions.get(key) or [-1]).pop(0) for key in keys], np.int64)
 
 
-def answers(lived: RunResults) -> Answers:
+def answers(chunk: RunResults) -> Answers:
     """Return what became of each crisis."""
-    rows, crisis, count = lived.rulings, crisis_of_decisions(lived), len(lived.crises)
+    rows, crisis, count = chunk.rulings, crisis_of_decisions(chunk), len(chunk.crises)
     grants = np.flatnonzero((crisis >= 0) & is_grant(rows))
     acted, first = np.unique(crisis[grants], return_index=True)
     organisation = np.full(count, -1)
     organisation[acted] = rows["organisation"][grants[first]]
-    organisation = np.where(lived.crises["first_asked"] >= 0, lived.crises["first_asked"], organisation)
-    organisation[lived.requests[:, lived.focus] > 0] = lived.focus
+    organisation = np.where(chunk.crises["first_asked"] >= 0, chunk.crises["first_asked"], organisation)
+    organisation[chunk.requests[:, chunk.focus] > 0] = chunk.focus
 
     def strongest(chosen: np.ndarray) -> np.ndarray:
         strength = np.zeros(count, np.int64)
@@ -108,7 +108,7 @@ def answers(lived: RunResults) -> Answers:
     ruling, ruled = np.full(count, law.UNRULED), own(np.flatnonzero((crisis >= 0) & (rows["claim"] > 0) & was_voted_on(rows)))
     ruling[crisis[ruled]] = law.REJECTED
     ruling[crisis[ruled[was_adopted(rows)[ruled]]]] = law.UPHELD
-    sent = decision_of_forces(lived)[lived.deployments["arrived"][lived.kept] > 0]
+    sent = decision_of_forces(chunk)[chunk.deployments["arrived"][chunk.kept] > 0]
     arrived = np.isin(np.arange(count), crisis[sent[sent >= 0]])
-    sought = lived.requests[np.arange(count), organisation]
+    sought = chunk.requests[np.arange(count), organisation]
     return Answers(organisation, sought, ruling, strongest(own(grants)), strongest(grants), arrived)
