@@ -116,9 +116,9 @@ events:
     occurs: conditioned
     at: 2025-01-20
     beyond_span: true
-    requires: "days_since(biden_2021) == leader_days(USA)"
+    requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1946}
+      - leader: {state: USA, stability: 0, born: 1946, term: 2}
     source: "The Week, 2025-01-20, https://theweek.com/politics/donald-trump-inauguration"
 
   moldova_quits_cis_2026:

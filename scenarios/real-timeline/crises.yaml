@@ -388,7 +388,7 @@ events:
   crimea_2014:
     title: {en: "Russian troops seize Crimea", ru: "Российские войска захватывают Крым"}
     at: 2014-02-27
-    requires: "affinity(RUS, UKR) < 0.8 and fired(maidan_2014) and not flag(no-walk-in-crimea)"
+    requires: "affinity(RUS, UKR) < 0.8 and not flag(no-walk-in-crimea)"
     crisis:
       kind: aggression
       target: UKR

@@ -13,7 +13,7 @@ events:
     title: {en: "Abulfaz Elchibey becomes president of Azerbaijan after an election", ru: "Абульфаз Эльчибей становится президентом Азербайджана после выборов"}
     occurs: conditioned
     at: 1992-06-16
-    requires: "leader_days(AZE) >= 32"
+    requires: "on_course(AZE)"
     do:
       - leader: {state: AZE, stability: -0.05, regime: democracy, born: 1938}
       - shift: {affinity: [AZE, RUS], by: -0.15}
@@ -24,7 +24,7 @@ events:
     title: {en: "Rahmon Nabiyev resigns at gunpoint; Akbarsho Iskandarov stands in as head of Tajikistan", ru: "Рахмон Набиев уходит под дулом автомата; Таджикистан временно возглавляет Акбаршо Искандаров"}
     occurs: conditioned
     at: 1992-09-07
-    requires: "leader_days(TJK) >= 115"
+    requires: "on_course(TJK)"
     do:
       - leader: {state: TJK, stability: -0.1, how: ousted}
     source: "regimes.yaml TJK events 1992-09-07; amounts are judgements"
@@ -33,7 +33,7 @@ events:
     title: {en: "Emomali Rahmonov is made head of Tajikistan by parliament", ru: "Парламент избирает Эмомали Рахмонова главой Таджикистана"}
     occurs: conditioned
     at: 1992-11-20
-    requires: "days_since(nabiyev_1992) == leader_days(TJK)"
+    requires: "on_course(TJK)"
     do:
       - leader: {state: TJK, stability: -0.02, born: 1952}
       - shift: {affinity: [TJK, RUS], by: 0.1}
@@ -44,7 +44,7 @@ events:
     title: {en: "Bill Clinton becomes president of the United States after an election", ru: "Билл Клинтон становится президентом США после выборов"}
     occurs: conditioned
     at: 1993-01-20
-    requires: "leader_days(USA) >= 250"
+    requires: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0}
     source: "regimes.yaml USA Archigos"
@@ -53,7 +53,7 @@ events:
     title: {en: "Heydar Aliyev takes power in Azerbaijan after a revolt has driven out Elchibey", ru: "Гейдар Алиев приходит к власти в Азербайджане: мятеж изгнал Эльчибея"}
     occurs: conditioned
     at: 1993-06-24
-    requires: "days_since(elchibey_1992) == leader_days(AZE)"
+    requires: "on_course(AZE)"
     do:
       - leader: {state: AZE, stability: -0.1, how: ousted, regime: personal, born: 1923}
       - shift: {affinity: [AZE, RUS], by: 0.2}
@@ -70,7 +70,7 @@ events:
     title: {en: "Leonid Kuchma becomes president of Ukraine after an election", ru: "Леонид Кучма становится президентом Украины после выборов"}
     occurs: conditioned
     at: 1994-07-19
-    requires: "leader_days(UKR) >= 795"
+    requires: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: -0.02, born: 1938}
     source: "regimes.yaml UKR Archigos; amounts are judgements"
@@ -79,7 +79,7 @@ events:
     title: {en: "Alexander Lukashenko becomes president of Belarus after an election", ru: "Александр Лукашенко становится президентом Беларуси после выборов"}
     occurs: conditioned
     at: 1994-07-20
-    requires: "leader_days(BLR) >= 796"
+    requires: "on_course(BLR)"
     do:
       - leader: {state: BLR, stability: -0.02, regime: personal, born: 1954}
       - shift: {affinity: [BLR, RUS], by: 0.2}
@@ -89,7 +89,7 @@ events:
     title: {en: "Petru Lucinschi becomes president of Moldova after an election", ru: "Петру Лучинский становится президентом Молдовы после выборов"}
     occurs: conditioned
     at: 1997-01-15
-    requires: "leader_days(MDA) >= 1706"
+    requires: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: -0.02, born: 1940}
     source: "regimes.yaml MDA Archigos; amounts are judgements"
@@ -98,7 +98,7 @@ events:
     title: {en: "Mohammad Khatami becomes president of Iran after an election", ru: "Мохаммад Хатами становится президентом Ирана после выборов"}
     occurs: conditioned
     at: 1997-08-03
-    requires: "leader_days(IRN) >= 1906"
+    requires: "on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0}
     source: "regimes.yaml IRN Archigos"
@@ -107,7 +107,7 @@ events:
     title: {en: "Levon Ter-Petrosyan is pressed out by his ministers; Robert Kocharian follows as president of Armenia", ru: "Министры вынуждают Левона Тер-Петросяна уйти; президентом Армении становится Роберт Кочарян"}
     occurs: conditioned
     at: 1998-02-04
-    requires: "leader_days(ARM) >= 2091"
+    requires: "on_course(ARM)"
     do:
       - leader: {state: ARM, stability: -0.06, born: 1954}
       - shift: {affinity: [ARM, RUS], by: 0.05}
@@ -131,7 +131,7 @@ events:
     title: {en: "Boris Yeltsin resigns; Vladimir Putin becomes president of Russia", ru: "Борис Ельцин уходит в отставку; президентом России становится Владимир Путин"}
     occurs: conditioned
     at: 1999-12-31
-    requires: "leader_days(RUS) >= 2786"
+    requires: "on_course(RUS)"
     do:
       - leader: {state: RUS, stability: 0.02, regime: personal, born: 1952}
       - shift: {cohesion: CSTO, by: 0.04}
@@ -141,7 +141,7 @@ events:
     title: {en: "George W. Bush becomes president of the United States after an election", ru: "Джордж Буш-младший становится президентом США после выборов"}
     occurs: conditioned
     at: 2001-01-20
-    requires: "days_since(clinton_1993) == leader_days(USA)"
+    requires: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0}
     source: "regimes.yaml USA Archigos"
@@ -150,7 +150,7 @@ events:
     title: {en: "Vladimir Voronin becomes president of Moldova after the communists have won the election", ru: "Владимир Воронин становится президентом Молдовы после победы коммунистов на выборах"}
     occurs: conditioned
     at: 2001-04-07
-    requires: "days_since(lucinschi_1997) == leader_days(MDA)"
+    requires: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: -0.02, born: 1941}
       - shift: {affinity: [MDA, RUS], by: 0.1}
@@ -161,7 +161,7 @@ events:
     occurs: conditioned
     risk: {kind: succession, target: AFG}
     at: 2001-12-22
-    requires: "fired(taliban_fall_2001) and leader_days(AFG) >= 3508"
+    requires: "fired(taliban_fall_2001) and on_course(AFG)"
     do:
       - leader: {state: AFG, stability: -0.05, how: ousted, regime: personal}
     source: "regimes.yaml AFG Archigos; amounts are judgements"
@@ -170,7 +170,7 @@ events:
     title: {en: "Recep Tayyip Erdogan becomes prime minister of Turkey", ru: "Реджеп Тайип Эрдоган становится премьер-министром Турции"}
     occurs: conditioned
     at: 2003-03-14
-    requires: "leader_days(TUR) >= 3955"
+    requires: "on_course(TUR)"
     do:
       - leader: {state: TUR, stability: 0, born: 1954}
     source: "regimes.yaml TUR Archigos"
@@ -179,7 +179,7 @@ events:
     title: {en: "Hu Jintao becomes president of China", ru: "Ху Цзиньтао становится председателем КНР"}
     occurs: conditioned
     at: 2003-03-15
-    requires: "leader_days(CHN) >= 3956"
+    requires: "on_course(CHN)"
     do:
       - leader: {state: CHN, stability: 0}
     source: "regimes.yaml CHN Archigos"
@@ -188,7 +188,7 @@ events:
     title: {en: "Ilham Aliyev follows his father as president of Azerbaijan", ru: "Ильхам Алиев сменяет отца на посту президента Азербайджана"}
     occurs: conditioned
     at: 2003-10-31
-    requires: "days_since(aliyev_1993) == leader_days(AZE)"
+    requires: "on_course(AZE)"
     do:
       - leader: {state: AZE, stability: -0.03, born: 1961}
     source: "regimes.yaml AZE leaders; amounts are judgements"
@@ -197,7 +197,7 @@ events:
     title: {en: "Eduard Shevardnadze resigns in the Rose Revolution; Nino Burjanadze stands in as president of Georgia", ru: "Эдуард Шеварднадзе уходит в ходе «революции роз»; обязанности президента Грузии исполняет Нино Бурджанадзе"}
     occurs: conditioned
     at: 2003-11-23
-    requires: "leader_days(GEO) >= 4209"
+    requires: "on_course(GEO)"
     do:
       - leader: {state: GEO, stability: -0.1, how: ousted, regime: interim, born: 1964}
       - shift: {affinity: [GEO, USA], by: 0.15}
@@ -209,7 +209,7 @@ events:
     title: {en: "Mikheil Saakashvili becomes president of Georgia after an election", ru: "Михаил Саакашвили становится президентом Грузии после выборов"}
     occurs: conditioned
     at: 2004-01-25
-    requires: "days_since(rose_2003) == leader_days(GEO)"
+    requires: "on_course(GEO)"
     do:
       - leader: {state: GEO, stability: 0, regime: democracy, born: 1967}
     source: "regimes.yaml GEO Archigos"
@@ -218,7 +218,7 @@ events:
     title: {en: "Viktor Yushchenko becomes president of Ukraine after the Orange Revolution", ru: "Виктор Ющенко становится президентом Украины после «оранжевой революции»"}
     occurs: conditioned
     at: 2005-01-23
-    requires: "days_since(kuchma_1994) == leader_days(UKR)"
+    requires: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: -0.08, born: 1954}
       - shift: {affinity: [UKR, USA], by: 0.15}
@@ -230,7 +230,7 @@ events:
     title: {en: "Askar Akayev flees from a revolution; Kurmanbek Bakiyev takes over in Kyrgyzstan", ru: "Аскар Акаев бежит от революции; власть в Кыргызстане переходит к Курманбеку Бакиеву"}
     occurs: conditioned
     at: 2005-03-24
-    requires: "leader_days(KGZ) >= 4696"
+    requires: "on_course(KGZ)"
     do:
       - leader: {state: KGZ, stability: -0.12, how: ousted, born: 1949}
     source: "regimes.yaml KGZ events 2005-03-24; amounts are judgements"
@@ -239,7 +239,7 @@ events:
     title: {en: "Mahmoud Ahmadinejad becomes president of Iran after an election", ru: "Махмуд Ахмадинежад становится президентом Ирана после выборов"}
     occurs: conditioned
     at: 2005-08-03
-    requires: "days_since(khatami_1997) == leader_days(IRN)"
+    requires: "on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0}
     source: "regimes.yaml IRN Archigos"
@@ -248,7 +248,7 @@ events:
     title: {en: "Saparmurat Niyazov dies; Gurbanguly Berdimuhamedow takes over in Turkmenistan", ru: "Умирает Сапармурат Ниязов; власть в Туркменистане переходит к Гурбангулы Бердымухамедову"}
     occurs: conditioned
     at: 2006-12-21
-    requires: "leader_days(TKM) >= 5333"
+    requires: "on_course(TKM)"
     do:
       - leader: {state: TKM, stability: -0.03, born: 1957}
     source: "regimes.yaml TKM Archigos; amounts are judgements"
@@ -257,7 +257,7 @@ events:
     title: {en: "Serzh Sargsyan becomes president of Armenia after a protest against the election has been put down", ru: "Серж Саргсян становится президентом Армении после подавления протестов против итогов выборов"}
     occurs: conditioned
     at: 2008-04-09
-    requires: "days_since(kocharian_1998) == leader_days(ARM)"
+    requires: "on_course(ARM)"
     do:
       - leader: {state: ARM, stability: -0.06, born: 1954}
     source: "regimes.yaml ARM events 2008-03-01; amounts are judgements"
@@ -266,7 +266,7 @@ events:
     title: {en: "Dmitry Medvedev becomes president of Russia, Vladimir Putin prime minister", ru: "Дмитрий Медведев становится президентом России, Владимир Путин премьер-министром"}
     occurs: conditioned
     at: 2008-05-07
-    requires: "days_since(putin_2000) == leader_days(RUS)"
+    requires: "on_course(RUS)"
     do:
       - leader: {state: RUS, stability: 0}
     source: "regimes.yaml RUS leaders"
@@ -275,7 +275,7 @@ events:
     title: {en: "Barack Obama becomes president of the United States after an election", ru: "Барак Обама становится президентом США после выборов"}
     occurs: conditioned
     at: 2009-01-20
-    requires: "days_since(bush_2001) == leader_days(USA)"
+    requires: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0}
     source: "regimes.yaml USA leaders"
@@ -284,7 +284,7 @@ events:
     title: {en: "Vlad Filat becomes prime minister of Moldova with a majority for Europe", ru: "Влад Филат становится премьер-министром Молдовы с проевропейским большинством"}
     occurs: conditioned
     at: 2009-09-25
-    requires: "days_since(voronin_2001) == leader_days(MDA)"
+    requires: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: -0.05}
       - shift: {affinity: [MDA, RUS], by: -0.1}
@@ -295,7 +295,7 @@ events:
     title: {en: "Viktor Yanukovych becomes president of Ukraine after an election", ru: "Виктор Янукович становится президентом Украины после выборов"}
     occurs: conditioned
     at: 2010-02-25
-    requires: "days_since(orange_2005) == leader_days(UKR)"
+    requires: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: 0, born: 1950}
       - shift: {affinity: [UKR, RUS], by: 0.25}
@@ -306,7 +306,7 @@ events:
     occurs: conditioned
     risk: {kind: succession, target: KGZ}
     at: 2010-04-08  # the day on which the uprising is decided; he fled on the evening before
-    requires: 'outcome(kyrgyz_april_2010) == "government_fallen" and days_since(tulip_2005) == leader_days(KGZ)'
+    requires: 'outcome(kyrgyz_april_2010) == "government_fallen" and on_course(KGZ)'
     do:
       - leader: {state: KGZ, stability: -0.12, how: ousted, regime: interim, born: 1950}
       - shift: {affinity: [KGZ, BLR], by: -0.2}
@@ -317,7 +317,7 @@ events:
     title: {en: "Almazbek Atambayev becomes president of Kyrgyzstan after an election", ru: "Алмазбек Атамбаев становится президентом Кыргызстана после выборов"}
     occurs: conditioned
     at: 2011-12-01
-    requires: "days_since(otunbayeva_2010) == leader_days(KGZ)"
+    requires: "on_course(KGZ)"
     do:
       - leader: {state: KGZ, stability: 0.02, regime: party, born: 1956}
       - shift: {affinity: [KGZ, RUS], by: 0.05}
@@ -327,7 +327,7 @@ events:
     title: {en: "Vladimir Putin becomes president of Russia again, after an election and a winter of protests", ru: "Владимир Путин снова становится президентом России после выборов и зимы протестов"}
     occurs: conditioned
     at: 2012-05-07
-    requires: "days_since(medvedev_2008) == leader_days(RUS)"
+    requires: "on_course(RUS)"
     do:
       - leader: {state: RUS, stability: -0.02, born: 1952}
       - shift: {affinity: [RUS, USA], by: -0.05}
@@ -337,7 +337,7 @@ events:
     title: {en: "Xi Jinping becomes president of China", ru: "Си Цзиньпин становится председателем КНР"}
     occurs: conditioned
     at: 2013-03-14
-    requires: "days_since(hu_2003) == leader_days(CHN)"
+    requires: "on_course(CHN)"
     do:
       - leader: {state: CHN, stability: 0, born: 1953}
       - shift: {affinity: [RUS, CHN], by: 0.05}
@@ -347,7 +347,7 @@ events:
     title: {en: "Hassan Rouhani becomes president of Iran after an election", ru: "Хасан Рухани становится президентом Ирана после выборов"}
     occurs: conditioned
     at: 2013-08-03
-    requires: "days_since(ahmadinejad_2005) == leader_days(IRN)"
+    requires: "on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0}
     source: "regimes.yaml IRN leaders"
@@ -356,7 +356,7 @@ events:
     title: {en: "Irakli Garibashvili becomes prime minister of Georgia; Georgian Dream governs alone", ru: "Ираклий Гарибашвили становится премьер-министром Грузии; «Грузинская мечта» правит одна"}
     occurs: conditioned
     at: 2013-11-20
-    requires: "days_since(saakashvili_2004) == leader_days(GEO)"
+    requires: "on_course(GEO)"
     do:
       - leader: {state: GEO, stability: 0}
       - shift: {affinity: [GEO, RUS], by: 0.1}
@@ -366,7 +366,7 @@ events:
     title: {en: "Viktor Yanukovych flees after the Maidan; Oleksandr Turchynov stands in as president of Ukraine", ru: "Виктор Янукович бежит после Майдана; обязанности президента Украины исполняет Александр Турчинов"}
     occurs: conditioned
     at: 2014-02-22
-    requires: "days_since(yanukovych_2010) == leader_days(UKR)"
+    requires: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: -0.15, how: ousted}
       - shift: {affinity: [UKR, RUS], by: -0.3}
@@ -377,7 +377,7 @@ events:
     title: {en: "Petro Poroshenko becomes president of Ukraine after an election", ru: "Пётр Порошенко становится президентом Украины после выборов"}
     occurs: conditioned
     at: 2014-06-07
-    requires: "days_since(maidan_2014) == leader_days(UKR)"
+    requires: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: 0, born: 1965}
     source: "regimes.yaml UKR leaders"
@@ -386,7 +386,7 @@ events:
     title: {en: "Ashraf Ghani becomes president of Afghanistan after a disputed election", ru: "Ашраф Гани становится президентом Афганистана после спорных выборов"}
     occurs: conditioned
     at: 2014-09-29
-    requires: "days_since(karzai_2001) == leader_days(AFG)"
+    requires: "on_course(AFG)"
     do:
       - leader: {state: AFG, stability: -0.02}
     source: "regimes.yaml AFG leaders; amounts are judgements"
@@ -395,7 +395,7 @@ events:
     title: {en: "Islam Karimov has died; Shavkat Mirziyoyev takes over in Uzbekistan and opens it to its neighbours", ru: "Умер Ислам Каримов; Шавкат Мирзиёев приходит к власти в Узбекистане и открывает его соседям"}
     occurs: conditioned
     at: 2016-09-08
-    requires: "leader_days(UZB) >= 8882"
+    requires: "on_course(UZB)"
     do:
       - leader: {state: UZB, stability: -0.02, born: 1957}
       - shift: {affinity: [UZB, KGZ], by: 0.15}
@@ -408,7 +408,7 @@ events:
     title: {en: "Igor Dodon becomes president of Moldova after an election", ru: "Игорь Додон становится президентом Молдовы после выборов"}
     occurs: conditioned
     at: 2016-12-23
-    requires: "days_since(filat_2009) == leader_days(MDA)"
+    requires: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: 0}
       - shift: {affinity: [MDA, RUS], by: 0.1}
@@ -418,7 +418,7 @@ events:
     title: {en: "Donald Trump becomes president of the United States after an election", ru: "Дональд Трамп становится президентом США после выборов"}
     occurs: conditioned
     at: 2017-01-20
-    requires: "days_since(obama_2009) == leader_days(USA)"
+    requires: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0}
     source: "regimes.yaml USA leaders"
@@ -427,7 +427,7 @@ events:
     title: {en: "Sooronbay Jeenbekov becomes president of Kyrgyzstan after an election", ru: "Сооронбай Жээнбеков становится президентом Кыргызстана после выборов"}
     occurs: conditioned
     at: 2017-11-24
-    requires: "days_since(atambayev_2011) == leader_days(KGZ)"
+    requires: "on_course(KGZ)"
     do:
       - leader: {state: KGZ, stability: 0}
     source: "regimes.yaml KGZ leaders"
@@ -437,7 +437,7 @@ events:
     occurs: conditioned
     risk: {kind: fall, target: ARM}
     at: 2018-04-23
-    requires: "days_since(sargsyan_2008) == leader_days(ARM)"
+    requires: "on_course(ARM)"
     do:
       - leader_exit: {state: ARM, how: resigned, stability: -0.1}
     source: "regimes.yaml ARM events 2018-04-23; amounts are judgements"
@@ -446,7 +446,7 @@ events:
     title: {en: "Nikol Pashinyan becomes prime minister of Armenia after the Velvet Revolution", ru: "Никол Пашинян становится премьер-министром Армении после «бархатной революции»"}
     occurs: conditioned
     at: 2018-05-08
-    requires: "fired(velvet_2018) and days_since(sargsyan_2008) == leader_days(ARM)"
+    requires: "fired(velvet_2018) and on_course(ARM)"
     do:
       - leader: {state: ARM, stability: 0, regime: democracy, born: 1975}
     source: "regimes.yaml ARM leaders"
@@ -455,7 +455,7 @@ events:
     title: {en: "Nursultan Nazarbayev hands the presidency of Kazakhstan to Kassym-Jomart Tokayev and keeps the Security Council", ru: "Нурсултан Назарбаев передаёт пост президента Казахстана Касым-Жомарту Токаеву и сохраняет за собой Совет безопасности"}
     occurs: conditioned
     at: 2019-03-20
-    requires: "leader_days(KAZ) >= 9805"
+    requires: "on_course(KAZ)"
     do:
       - leader: {state: KAZ, stability: -0.02, born: 1953}
     source: "regimes.yaml KAZ events 2019-03-20; amounts are judgements"
@@ -464,7 +464,7 @@ events:
     title: {en: "Volodymyr Zelensky becomes president of Ukraine after an election", ru: "Владимир Зеленский становится президентом Украины после выборов"}
     occurs: conditioned
     at: 2019-05-20
-    requires: "days_since(poroshenko_2014) == leader_days(UKR)"
+    requires: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: 0, born: 1978}
     source: "regimes.yaml UKR leaders"
@@ -482,7 +482,7 @@ events:
     title: {en: "Sadyr Japarov becomes president of Kyrgyzstan after unrest over an election", ru: "Садыр Жапаров становится президентом Кыргызстана после беспорядков из-за выборов"}
     occurs: conditioned
     at: 2020-10-16
-    requires: "days_since(jeenbekov_2017) == leader_days(KGZ)"
+    requires: "on_course(KGZ)"
     do:
       - leader: {state: KGZ, stability: -0.12, how: ousted, regime: personal, born: 1968}
     source: "regimes.yaml KGZ events 2020-10-05: acting, elected 2021-01-10; amounts are judgements"
@@ -491,7 +491,7 @@ events:
     title: {en: "Maia Sandu becomes president of Moldova after an election", ru: "Майя Санду становится президентом Молдовы после выборов"}
     occurs: conditioned
     at: 2020-12-24
-    requires: "days_since(dodon_2016) == leader_days(MDA)"
+    requires: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: 0, born: 1972}
       - shift: {affinity: [MDA, RUS], by: -0.15}
@@ -502,7 +502,7 @@ events:
     title: {en: "Joe Biden becomes president of the United States after an election", ru: "Джо Байден становится президентом США после выборов"}
     occurs: conditioned
     at: 2021-01-20
-    requires: "days_since(trump_2017) == leader_days(USA)"
+    requires: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0, born: 1942}
     source: "regimes.yaml USA leaders"
@@ -511,7 +511,7 @@ events:
     title: {en: "Ebrahim Raisi becomes president of Iran after an election", ru: "Эбрахим Раиси становится президентом Ирана после выборов"}
     occurs: conditioned
     at: 2021-08-03
-    requires: "days_since(rouhani_2013) == leader_days(IRN)"
+    requires: "on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0}
     source: "regimes.yaml IRN leaders"
@@ -521,7 +521,7 @@ events:
     occurs: conditioned
     risk: {kind: succession, target: AFG}
     at: 2021-08-15
-    requires: "fired(taliban_2021) and days_since(ghani_2014) == leader_days(AFG)"
+    requires: "fired(taliban_2021) and on_course(AFG)"
     do:
       - leader: {state: AFG, stability: -0.05, how: ousted, regime: party}
     source: "regimes.yaml AFG leaders; amounts are judgements"
@@ -530,7 +530,7 @@ events:
     title: {en: "Serdar Berdimuhamedow follows his father as president of Turkmenistan", ru: "Сердар Бердымухамедов сменяет отца на посту президента Туркменистана"}
     occurs: conditioned
     at: 2022-03-19
-    requires: "days_since(niyazov_2006) == leader_days(TKM)"
+    requires: "on_course(TKM)"
     do:
       - leader: {state: TKM, stability: -0.01, born: 1981}
     source: "regimes.yaml TKM events 2022-03-19; amounts are judgements"
@@ -561,7 +561,7 @@ events:
     title: {en: "Ebrahim Raisi dies in a helicopter crash", ru: "Эбрахим Раиси погибает при крушении вертолёта"}
     occurs: conditioned
     at: 2024-05-19
-    requires: "days_since(raisi_2021) == leader_days(IRN)"
+    requires: "on_course(IRN)"
     do:
       - leader_exit: {state: IRN, how: died}
     source: "regimes.yaml IRN leaders; the day by background, confidence high"
@@ -570,7 +570,7 @@ events:
     title: {en: "Masoud Pezeshkian becomes president of Iran after an election", ru: "Масуд Пезешкиан становится президентом Ирана после выборов"}
     occurs: conditioned
     at: 2024-07-28
-    requires: "fired(raisi_dies_2024) and days_since(raisi_2021) == leader_days(IRN)"
+    requires: "fired(raisi_dies_2024) and on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0}
     source: "regimes.yaml IRN leaders"

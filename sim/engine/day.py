@@ -16,7 +16,7 @@ from sim.judgement.answers import answer_due
 from sim.judgement.arrangements import arrange_new_forces
 from sim.judgement.initiatives import take_monthly_initiatives, work_on_motions
 from sim.judgement.secretariat import consider_official_actions
-from sim.living import consequences, reaction, record, schedule
+from sim.living import consequences, reaction, record, schedule, successions
 from sim.script import triggers as script
 from sim.script.recorded_events import weigh_recorded
 from sim.script.resources import review_resources
@@ -90,6 +90,8 @@ def simulate_day(world, setting):
         is_busy = script.fire_due(world, setting) or is_busy
     if is_living and now.next_dated > dated:
         record.note_missing(world, setting, dated, now.next_dated)
+    if now.election_due <= today:
+        successions.hold_elections(world, setting)
     if is_week:
         weekly(world, setting)
         membership.consider_boycotts(world, setting)
@@ -175,7 +177,7 @@ def next_due_day(world):
     today = now.day
     due = min(min(now.month_due, next_week_start(today - 1)), now.wake)
     due = min(due, min(now.script_due, min(now.close_due, min(now.theatre_due, now.history_due))))
-    return max(today, due)
+    return max(today, min(due, now.election_due))
 
 
 @rule

@@ -6,7 +6,8 @@ import numpy as np
 
 from sim.compiler import entry
 from sim.living.attack import assess, assess_allies, attack_chance
-from sim.living.governments import chance_at_home, exit_chance, home_log_odds
+from sim.living.coefficients import ESTABLISHED
+from sim.living.governments import chance_at_home, establishment, exit_chance, home_log_odds
 from sim.vocab import history
 from sim.vocab.arithmetic import logistic
 from sim.world.disputes import dispute_between
@@ -46,4 +47,6 @@ def chance_for_state(world: WorldRows, state: int, risk: int, year: int, conflic
     """Return a state's yearly chance of a risk at home, from its rows as the caller has filled them."""
     if risk >= history.SUCCESSION:
         return exit_chance(world.states[state], world.governments[state], risk, world.now[0].day)
-    return logistic(home_log_odds(world.states[state], world.governments[state], risk, year, conflict))
+    record, government = world.states[state], world.governments[state]
+    established = ESTABLISHED * establishment(record, government, year)
+    return logistic(home_log_odds(record, government, risk, year, conflict) + established)

@@ -5,6 +5,7 @@ from sim.judgement.terms import is_war, outside_fear
 from sim.vocab import deals, kinds, questions
 from sim.vocab.arithmetic import clamp, exp, hazard_probability, log, logistic
 from sim.vocab.calendar import YEARS_IN_WEEK, week_of
+from sim.world.alignment import decline, turn_from
 from sim.world.consultation import noted
 from sim.world.facts import interest_in
 from sim.world.layout import Setting, World
@@ -70,6 +71,8 @@ def tie(world, setting, organisation, state):
         dependence = p.tie_dependence * clamp(pair.dependence + 0.5 * pair.pressure, 0.0, 1.0)
         affinity = p.tie_affinity * pair.affinity
         total += noted(world, questions.DEPENDENCE, dependence) + noted(world, questions.RELATIONS, affinity)
+        total += noted(world, questions.TURN, -p.tie_turn * turn_from(world, setting, state, leading))
+        total += noted(world, questions.DECLINE, -p.tie_decline * decline(world, leading))
         rivalry = p.tie_grievance_leading * pair.grievance + p.tie_size * standing(world, setting, state, leading)
         total += noted(world, questions.RIVALRY_WITH_LEADER, -rivalry)
         if pair.affinity >= p.welcome_affinity and has_base(world, state, leading):

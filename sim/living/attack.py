@@ -8,8 +8,9 @@ from sim.living import coefficients
 from sim.living.deterrence import allies_strength, belief_in_help, chance_from_any_ally, imagine_usual_attack
 from sim.living.governments import has_conflict
 from sim.vocab import history, kinds, questions
-from sim.vocab.arithmetic import log, logistic, ratio
+from sim.vocab.arithmetic import log, logistic, ratio, share
 from sim.vocab.calendar import DAYS_IN_YEAR
+from sim.world.alignment import estrangement
 from sim.world.chronicle import log_event
 from sim.world.consultation import noted
 from sim.world.queries import strength
@@ -43,7 +44,11 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
     situation.own_conflict = 1.0 if has_conflict(world, attacker) else 0.0
     has_fallen = float(today - world.governments[target].last_fall) < 2.0 * DAYS_IN_YEAR
     situation.turmoil = 1.0 if has_fallen or has_conflict(world, target) else 0.0
-    situation.allies_share, situation.belief = 0.0, 0.0
+    situation.estrangement, situation.allies_share, situation.belief = 0.0, 0.0, 0.0
+    if setting.history[0].is_outdated == 0:
+        situation.estrangement = estrangement(world, setting, attacker, target)
+        if dispute >= 0:  # the weights are those of territorial rivalries, which a quarrel over a line on a map is not
+            situation.disputed = share(world.disputes[dispute].severity * world.disputes[dispute].severity)
 
 
 @rule
@@ -97,13 +102,21 @@ def measure_of(situation: SituationRow, setting: SettingRows, motive: int) -> fl
 @rule
 def motive_of(situation: SituationRow, setting: SettingRows, question: int, motive: int) -> float:
     """Return what a motive adds to the log-odds of a question: `FORCE`, or `CLASH` or `WAR` given force."""
-    p = setting.parameters[0]
+    p, is_current = setting.parameters[0], setting.history[0].is_outdated == 0
+    if motive == history.ESTRANGEMENT:
+        weight = p.estrangement_force if question == history.FORCE else p.estrangement_war if question == history.WAR else 0.0
+        return weight * situation.estrangement
     weight = coefficients.ATTACK_WEIGHTS[(question - history.FORCE) * coefficients.MOTIVES + motive]
     term = 0.0 if weight == 0.0 else weight * measure_of(situation, setting, motive)
     if question == history.FORCE and motive == history.REACH:
         return term + coefficients.SEA_REACH * situation.sea_border
+    if question == history.FORCE and motive == history.PROSPECTS and is_current:
+        weakness = share(1.0 - situation.power_share / coefficients.HOPELESS_SHARE)
+        return term + coefficients.HOPELESS * situation.land_border * weakness
     if question == history.FORCE and motive == history.STAKES:
-        return term + p.attack_dispute * situation.gravity + p.attack_tension * situation.tension
+        is_weak = is_current and situation.power_share < p.stakes_power_share
+        means = situation.power_share / p.stakes_power_share if is_weak else 1.0
+        return term + means * p.attack_dispute * situation.gravity + p.attack_tension * situation.tension
     if question == history.WAR and motive == history.STAKES:
         return term + p.war_dispute * situation.gravity
     if question == history.WAR and motive == history.DETERRENCE:
@@ -115,7 +128,7 @@ def motive_of(situation: SituationRow, setting: SettingRows, question: int, moti
 def answer_to(situation: SituationRow, setting: SettingRows, question: int) -> float:
     """Return the probability of yes to a question: `FORCE`, or `CLASH` or `WAR` given force."""
     total = 0.0
-    for motive in range(coefficients.MOTIVES):
+    for motive in range(history.ESTRANGEMENT + 1):
         total += motive_of(situation, setting, question, motive)
     return logistic(total)
 
@@ -137,6 +150,7 @@ def note_attack_motives(world: WorldRows, setting: SettingRows) -> None:
     noted(world, questions.HABIT, motive_of(situation, setting, history.FORCE, history.HABIT))
     for term in range(history.REACH, history.DETERRENCE):
         noted(world, questions.REACH + term - history.REACH, motive_of(situation, setting, history.FORCE, term))
+    noted(world, questions.ESTRANGEMENT, motive_of(situation, setting, history.FORCE, history.ESTRANGEMENT))
     noted(world, questions.DETERRENCE, motive_of(situation, setting, history.WAR, history.DETERRENCE))
 
 
@@ -149,7 +163,7 @@ def log_motives(world: WorldRows, setting: SettingRows, attacker: int, target: i
     situation = world.situation[0]
     chance = attack_chance(situation, setting, risk)
     log_event(world, kinds.E_RISK_WEIGHED, who=attacker, whom=target, subject=event, detail=risk, value=chance)
-    for motive in range(coefficients.MOTIVES):
+    for motive in range(history.ESTRANGEMENT + 1):
         term = motive_of(situation, setting, history.FORCE, motive)
         if risk != history.FORCE:
             term += motive_of(situation, setting, risk, motive)

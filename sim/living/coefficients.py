@@ -1,7 +1,7 @@
 """Coefficients of logistic regressions on public datasets, in yearly log-odds. See `docs/explanation/living-history.md`."""
 
 MOTIVES = 12
-"""Length of a row of `ATTACK_WEIGHTS`, in the order of `history.ATTACK_MOTIVES`."""
+"""Length of a row of `ATTACK_WEIGHTS`, in the order of `history.ATTACK_MOTIVES`. Estrangement is assumed, not fitted."""
 ATTACK_WEIGHTS = (
     # habit reach rank enmity stakes prospects feud peace restraint spillover opening deterrence
     -5.99, 1.93, 0.64, 0.84, 0.0, 0.31, 1.75, -0.43, -1.33, 0.49, 0.29, 0.0,  # force is used
@@ -11,6 +11,9 @@ ATTACK_WEIGHTS = (
 """The weight of deterrence on war is the parameter `deterrence_weight`. On lesser force the data show none."""
 SEA_REACH = 1.3
 """The weight of a border across water on the use of force."""
+HOPELESS, HOPELESS_SHARE = -1.27, 0.05
+"""What a hopeless attack across a land border adds to the use of force, and the share of both strengths below which the term
+sets in. It was fitted with the other weights held, and has a standard error of 0.55."""
 
 COLUMNS = 13
 """Length of a row of `HOME_WEIGHTS`."""
@@ -24,6 +27,11 @@ HOME_WEIGHTS = (
 AFTER_COLD_WAR = (-0.94, 0.0, -1.24)
 """What the years from `COLD_WAR_OVER` on add to each row."""
 COLD_WAR_OVER = 1992
+ESTABLISHED = -1.95
+"""What a rich democracy with a calm past adds to each row. It was fitted with the other weights held (standard error 0.56): such
+states had 4 events where the other terms expect 20."""
+ESTABLISHED_DEMOCRACY, DEMOCRACY_RAMP, ESTABLISHED_LOG_INCOME = 0.6, 0.2, 9.0
+"""That term sets in at this democracy index and income, and is whole at `DEMOCRACY_RAMP` and one log unit above them."""
 USUAL_LOG_INCOME, USUAL_LOG_POPULATION, GROWTH_SCALE = 8.0, 16.0, 10.0
 """The regressions centre income and population on these, and count growth in units of 10 %, up to one."""
 
@@ -36,6 +44,6 @@ REGIME_AFTER_FALL = (0, 22, 13, 3, 9, 0, 5)
 """How often each regime followed the 52 falls since 1992."""
 FALLS = sum(REGIME_AFTER_FALL)
 USUAL_DEMOCRACY = (0.0, 0.73, 0.26, 0.21, 0.23, 0.15, 0.28)
-"""The typical democracy index of each regime. That of a monarchy, which never follows a fall, is not used."""
+"""The typical democracy index of each regime."""
 HEAT_RETENTION = 0.8705505632961241
 """The share of heat that is left after a year, for a half-life of five years."""

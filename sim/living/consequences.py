@@ -1,95 +1,34 @@
 """What attacks and changes of government leave behind. They are read from the chronicle, whoever caused them."""
 
 from sim.compiler import rule
-from sim.living import coefficients
-from sim.living.record import diverge
+from sim.dynamics.escalation import is_attack
+from sim.living.new_governments import note_leader, note_scripted_change
+from sim.living.settlements import note_ending
 from sim.vocab import history, kinds, theatre
-from sim.vocab.arithmetic import clamp, share
 from sim.vocab.calendar import year_of
+from sim.world.alignment import decline, lean, turn_from
 from sim.world.chronicle import log_event
 from sim.world.disputes import dispute_between, leave_dispute
-from sim.world.lasting import hold_series, shift_affinity_for_good
+from sim.world.lasting import shift_affinity_for_good
 from sim.world.pools import crisis_slot
-from sim.world.rng import L_LEADER, L_RECORD, derive_key, normal, random_uniform
+from sim.world.rng import L_RECORD, random_uniform
 from sim.world.row_types import ChronicleRow, SettingRows, WorldRows
-from sim.world.succession import count_fall, install_leader, lose_office
-from sim.world.tables import setting as layout_setting
+from sim.world.succession import install_leader, lose_office
 
-REGIME, ORIENTATION, RIVALRY = 1, 2, 3
-"""RNG steps."""
+RIVALRY = 3
+"""An RNG step."""
 DEADLY = 0.3
 """The intensity from which a clash has deaths."""
-NOTICEABLE_TURN = 0.1
-"""The smallest change of orientation that the chronicle reports."""
 
 
 @rule
-def change_regime(world: WorldRows, state: int, regime: int) -> None:
-    """Give a state another regime. Its democracy index leaves the record for the regime's typical value."""
-    if world.governments[state].regime == regime:
-        return
-    world.governments[state].regime = regime
-    world.states[state].democracy = coefficients.USUAL_DEMOCRACY[regime]
-    stretch = world.stretches[state, layout_setting.T_DEMOCRACY]
-    stretch.value, stretch.lasting = coefficients.USUAL_DEMOCRACY[regime], 0.0
-    hold_series(stretch)
-    log_event(world, kinds.E_REGIME, who=state, detail=regime)
-
-
-@rule
-def regime_after_fall(u: float) -> int:
-    """Return the regime that follows a fall, for a uniform number."""
-    rest = u * float(coefficients.FALLS)
-    for regime in range(history.INTERIM):
-        rest -= float(coefficients.REGIME_AFTER_FALL[regime])
-        if rest < 0.0:
-            return regime
-    return history.INTERIM
-
-
-@rule
-def reorient(world: WorldRows, setting: SettingRows, state: int, turn: float) -> None:
-    """Move a state towards the second patron (`turn` above 0) or the first, which changes its affinity with both for good."""
-    first, second, government = setting.history[0].first_patron, setting.history[0].second_patron, world.governments[state]
-    if first < 0 or state in (first, second) or setting.traits[state].great_power == 1:
-        return
-    turn = clamp(government.orientation + turn, -1.0, 1.0) - government.orientation
-    government.orientation += turn
-    shift_affinity_for_good(world, setting, state, first, -turn)
-    shift_affinity_for_good(world, setting, state, second, turn)
-    if abs(turn) >= NOTICEABLE_TURN:
-        log_event(world, kinds.E_REALIGNED, who=state, whom=second if turn > 0.0 else first, value=abs(turn))
-
-
-@rule
-def end_appeals(world: WorldRows, setting: SettingRows, state: int) -> None:
-    """Keep a fallen government's successors from repeating its appeals in the crises at home."""
-    for crisis in range(world.now[0].crises_used):
-        record = world.crises[crisis]
-        if record.stage == kinds.CRISIS_OPEN and record.target == state and record.aggressor < 0:
-            record.appeals = max(record.appeals, int(setting.parameters[0].appeals_most))
-
-
-@rule
-def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer: int) -> None:
-    """Draw the regime and orientation of a leader that the record does not have."""
-    p, now, government = setting.parameters[0], world.now[0], world.governments[state]
-    occasion = derive_key(world.states[state].number, year_of(now.day), how)
-    has_fallen = how == kinds.OUSTED or how == kinds.DEPOSED
-    government.on_record = 0
-    diverge(world, state)
-    if has_fallen:
-        count_fall(world, state)
-        end_appeals(world, setting, state)
-        world.states[state].stability = share(world.states[state].stability - p.fall_stability)
-    if how == kinds.DEPOSED:
-        change_regime(world, state, history.MILITARY)
-    elif how == kinds.OUSTED or (not has_fallen and government.regime == history.INTERIM):
-        change_regime(world, state, regime_after_fall(random_uniform(now.seed, L_LEADER, occasion, REGIME, 0)))
-    turn = normal(random_uniform(now.seed, L_LEADER, occasion, ORIENTATION, 0))
-    if backer >= 0 and (backer == setting.history[0].first_patron or backer == setting.history[0].second_patron):
-        turn = -abs(turn) if backer == setting.history[0].first_patron else abs(turn)
-    reorient(world, setting, state, turn * (p.orientation_after_fall if has_fallen else p.orientation_after_succession))
+def estrange_by_war(world: WorldRows, setting: SettingRows, attacker: int, target: int, intensity: float) -> None:
+    """Lower two states' affinity for good, after a war that their series does not contain."""
+    before, before_attacker = lean(world, setting, target), lean(world, setting, attacker)
+    shift_affinity_for_good(world, setting, attacker, target, -setting.parameters[0].war_lasting_affinity * intensity)
+    # A war is no defection. If it counted as one, it would be the cause of the next.
+    world.governments[target].usual_lean += lean(world, setting, target) - before
+    world.governments[attacker].usual_lean += lean(world, setting, attacker) - before_attacker
 
 
 @rule
@@ -102,7 +41,10 @@ def note_attack(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> No
         feud.heat += 1.0
     feud.last_attack = now.day
     crisis = crisis_slot(world, row.subject)
-    if crisis < 0 or world.crises[crisis].event >= 0 or row.value < DEADLY:
+    event = world.crises[crisis].event if crisis >= 0 else -1
+    if crisis >= 0 and row.detail == kinds.AGGRESSION and (event < 0 or world.events[event].moved_by != 0):
+        estrange_by_war(world, setting, attacker, target, row.value)
+    if crisis < 0 or event >= 0 or row.value < DEADLY:
         return
     becomes_rival = (
         random_uniform(now.seed, L_RECORD, world.crises[crisis].occasion, RIVALRY, 0) < setting.parameters[0].rivalry_after_clash
@@ -128,18 +70,28 @@ def note_conflict(world: WorldRows, row: ChronicleRow) -> None:
 
 
 @rule
-def note_outcome(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> None:
-    """Install the junta of a generated coup that holds. The parties to a recorded war leave the record if it ends otherwise."""
+def note_outcome(world: WorldRows, row: ChronicleRow) -> None:
+    """Install the junta of a generated coup that holds, and remember how an attack has ended."""
     crisis = crisis_slot(world, row.subject)
     if crisis >= 0 and world.crises[crisis].kind == kinds.COUP and world.crises[crisis].event < 0:
         if row.detail == theatre.HELD_OUT:
             lose_office(world, row.who, history.BY_COUP)
             install_leader(world, row.who, event=-1, how=kinds.DEPOSED, backer=-1, stability=0.0)
-    if crisis >= 0 and world.crises[crisis].ground >= 0 and world.crises[crisis].kind == kinds.AGGRESSION:
-        ends = setting.grounds[world.crises[crisis].ground].ends
-        if ends != theatre.RUNNING and ends != row.detail:
-            diverge(world, row.who)
-            diverge(world, row.whom)
+    if crisis >= 0 and world.crises[crisis].aggressor >= 0 and is_attack(world.crises[crisis].kind):
+        note_ending(world, world.crises[crisis], row.detail)
+
+
+@rule
+def log_alienation(world: WorldRows, setting: SettingRows, state: int, organisation: int) -> None:
+    """Log what a member's turn and the leading power's decline took from its tie when it chose to go, for `article4 explain`."""
+    p, leading = setting.parameters[0], world.organisations[organisation].leading
+    if leading < 0 or leading == state:
+        return
+    for motive in range(history.OWN_TURN, history.LEADERS_DECLINE + 1):
+        is_turn = motive == history.OWN_TURN
+        lost = p.tie_turn * turn_from(world, setting, state, leading) if is_turn else p.tie_decline * decline(world, leading)
+        if lost > 0.0:
+            log_event(world, kinds.E_ALIENATED, who=state, whom=leading, organisation=organisation, detail=motive, value=-lost)
 
 
 @rule
@@ -155,6 +107,10 @@ def note_events(world: WorldRows, setting: SettingRows) -> None:
         elif is_opened and row.whom >= 0 and (row.detail == kinds.AGGRESSION or row.detail == kinds.BORDER_CLASH):
             note_attack(world, setting, row)
         elif row.kind == kinds.E_OUTCOME:
-            note_outcome(world, setting, row)
-        elif row.kind == kinds.E_LEADER and row.detail != kinds.NO_EXIT:
-            succeed(world, setting, row.who, row.detail, row.whom)
+            note_outcome(world, row)
+        elif row.kind == kinds.E_LEADER:
+            note_leader(world, setting, row)
+        elif row.kind == kinds.E_LEADER_LEFT and row.subject >= 0:
+            note_scripted_change(world, setting, row.who, row.subject)
+        elif row.kind == kinds.E_NOTICE or row.kind == kinds.E_NOT_RENEWED or row.kind == kinds.E_SUSPENDED:
+            log_alienation(world, setting, row.who, row.organisation)

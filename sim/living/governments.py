@@ -3,7 +3,7 @@
 from sim.compiler import rule
 from sim.living import coefficients
 from sim.vocab import history, kinds
-from sim.vocab.arithmetic import clamp, exp, log, logistic, ratio
+from sim.vocab.arithmetic import clamp, exp, log, logistic, ratio, share
 from sim.vocab.calendar import DAYS_IN_YEAR, year_of
 from sim.world.row_types import GovernmentRow, SettingRows, StateRow, WorldRows
 
@@ -11,6 +11,8 @@ PRICE_YEAR, INFLATION = 2010, 0.025
 """GDP is given at current prices, and the regressions use constant dollars. This approximates US inflation since 1990."""
 LEAST_INCOME = 100.0
 """USD. A floor for states whose GDP is not given."""
+USUAL_HALF_DEMOCRACY = 1.0
+"""Logits. Roughly what the term for half-democracy gives any state, so that only the rest counts as a cause."""
 
 
 @rule
@@ -39,25 +41,44 @@ def has_conflict(world: WorldRows, state: int) -> bool:
 
 
 @rule
-def home_log_odds(state: StateRow, government: GovernmentRow, risk: int, year: int, conflict: float) -> float:
-    """Return the fitted yearly log-odds of a `FALL`, `RISING` or `COUP`. `conflict` is 1 after a year with an armed conflict."""
+def log_income(state: StateRow, government: GovernmentRow, year: int) -> float:
+    """Return the logarithm of a state's income. It is first noted during the first day, and never in a scripted scenario."""
+    return log(government.income if government.income > 0.0 else income_of(state, price_level(year)))
+
+
+@rule
+def home_term(state: StateRow, government: GovernmentRow, risk: int, cause: int, year: int, conflict: float) -> float:
+    """Return what a fitted cause (`history.HOME_CAUSES`) adds to the log-odds of a `FALL`, `RISING` or `COUP`."""
     row = (risk - history.FALL) * coefficients.COLUMNS
+    if cause == history.OF_REGIME:
+        return coefficients.HOME_WEIGHTS[row + max(history.DEMOCRACY, government.regime)]
+    if cause == history.OF_HALF_DEMOCRACY:
+        return coefficients.HOME_WEIGHTS[row + coefficients.HALF_DEMOCRACY] * 4.0 * state.democracy * (1.0 - state.democracy)
+    if cause == history.OF_POVERTY:
+        income = log_income(state, government, year) - coefficients.USUAL_LOG_INCOME
+        return coefficients.HOME_WEIGHTS[row + coefficients.INCOME] * income
+    if cause == history.OF_RECESSION:
+        growth = clamp(government.growth / coefficients.GROWTH_SCALE, -1.0, 1.0)
+        return coefficients.HOME_WEIGHTS[row + coefficients.GROWTH] * growth
+    if cause == history.OF_CONFLICT:
+        return coefficients.HOME_WEIGHTS[row + coefficients.CONFLICT] * conflict
     heat = government.fall_heat
     if risk != history.FALL:
         heat = government.rising_heat if risk == history.RISING else government.coup_heat
-    mixed = 2.0 * state.democracy * 2.0 * (1.0 - state.democracy)
-    # The income is first noted during the first day, and never in a scripted scenario.
-    income = log(government.income if government.income > 0.0 else income_of(state, price_level(year)))
-    income -= coefficients.USUAL_LOG_INCOME
-    population = log(1.0 + state.population) - coefficients.USUAL_LOG_POPULATION
-    growth = clamp(government.growth / coefficients.GROWTH_SCALE, -1.0, 1.0)
+    return coefficients.HOME_WEIGHTS[row + coefficients.HEAT] * log(1.0 + heat) if heat > 0.0 else 0.0
+
+
+@rule
+def home_log_odds(state: StateRow, government: GovernmentRow, risk: int, year: int, conflict: float) -> float:
+    """Return the fitted yearly log-odds of a `FALL`, `RISING` or `COUP`, without the term for established democracies.
+
+    `conflict` is 1 after a year with an armed conflict.
+    """
+    row = (risk - history.FALL) * coefficients.COLUMNS
     total = coefficients.HOME_WEIGHTS[row + coefficients.CONSTANT]
-    total += coefficients.HOME_WEIGHTS[row + max(history.DEMOCRACY, government.regime)]
-    total += coefficients.HOME_WEIGHTS[row + coefficients.HALF_DEMOCRACY] * mixed
-    total += coefficients.HOME_WEIGHTS[row + coefficients.INCOME] * income
-    total += coefficients.HOME_WEIGHTS[row + coefficients.GROWTH] * growth
-    total += coefficients.HOME_WEIGHTS[row + coefficients.CONFLICT] * conflict
-    total += coefficients.HOME_WEIGHTS[row + coefficients.HEAT] * log(1.0 + heat)
+    for cause in range(history.OF_REGIME, history.OF_PRECEDENT + 1):
+        total += home_term(state, government, risk, cause=cause, year=year, conflict=conflict)
+    population = log(1.0 + state.population) - coefficients.USUAL_LOG_POPULATION
     total += coefficients.HOME_WEIGHTS[row + coefficients.POPULATION] * population
     if year >= coefficients.COLD_WAR_OVER:
         total += coefficients.AFTER_COLD_WAR[risk - history.FALL]
@@ -65,9 +86,23 @@ def home_log_odds(state: StateRow, government: GovernmentRow, risk: int, year: i
 
 
 @rule
-def fitted_log_odds(world: WorldRows, state: int, risk: int, conflict: float) -> float:
-    """Return `home_log_odds` for a state today."""
-    return home_log_odds(world.states[state], world.governments[state], risk, year_of(world.now[0].day), conflict)
+def establishment(state: StateRow, government: GovernmentRow, year: int) -> float:
+    """Return how far a state is a rich democracy without recent falls, risings or coups, from 0 to 1."""
+    democratic = share((state.democracy - coefficients.ESTABLISHED_DEMOCRACY) / coefficients.DEMOCRACY_RAMP)
+    if democratic == 0.0:
+        return 0.0
+    calm = share(1.0 - government.fall_heat - government.rising_heat - government.coup_heat)
+    return democratic * calm * share(log_income(state, government, year) - coefficients.ESTABLISHED_LOG_INCOME)
+
+
+@rule
+def fitted_log_odds(world: WorldRows, setting: SettingRows, state: int, risk: int, conflict: float) -> float:
+    """Return a state's fitted log-odds of a risk at home today."""
+    record, government, year = world.states[state], world.governments[state], year_of(world.now[0].day)
+    total = home_log_odds(record, government, risk, year, conflict)
+    if setting.history[0].is_outdated == 0:
+        total += coefficients.ESTABLISHED * establishment(record, government, year)
+    return total
 
 
 @rule
@@ -80,6 +115,23 @@ def discontent(world: WorldRows, setting: SettingRows, state: int) -> float:
 def disorder(world: WorldRows, setting: SettingRows, state: int) -> float:
     """Return what a state's stability, against its usual level, adds to the log-odds of a fall, a rising and a coup."""
     return setting.parameters[0].hold_stability * (world.governments[state].usual_stability - world.states[state].stability)
+
+
+@rule
+def strongest_cause(world: WorldRows, setting: SettingRows, state: int, risk: int) -> int:
+    """Return the cause (`history.HOME_CAUSES`) that raises a risk at home most above that of a typical state; 0 if none does."""
+    found, most, conflict = history.NO_CAUSE, 0.0, 1.0 if has_conflict(world, state) else 0.0
+    record, government, year = world.states[state], world.governments[state], year_of(world.now[0].day)
+    for cause in range(history.OF_REGIME, history.OF_DISORDER + 1):
+        if cause > history.OF_PRECEDENT:
+            term = discontent(world, setting, state) if cause == history.OF_DISCONTENT else disorder(world, setting, state)
+        else:
+            term = home_term(record, government, risk, cause=cause, year=year, conflict=conflict)
+        if cause == history.OF_HALF_DEMOCRACY:
+            term -= USUAL_HALF_DEMOCRACY
+        if term > most:
+            found, most = cause, term
+    return found
 
 
 @rule
@@ -104,16 +156,8 @@ def chance_at_home(world: WorldRows, setting: SettingRows, state: int, risk: int
     if setting.traits[state].is_landless == 1:
         return 0.0
     conflict = 1.0 if has_conflict(world, state) else 0.0
-    fitted = fitted_log_odds(world, state, risk, conflict)
+    fitted = fitted_log_odds(world, setting, state, risk, conflict)
     return logistic(fitted + discontent(world, setting, state) + disorder(world, setting, state))
-
-
-@rule
-def usual_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> float:
-    """Return the part of the yearly chance of a `SUCCESSION` that is a lost election; 0 outside a democracy."""
-    if world.governments[state].regime != history.DEMOCRACY:
-        return 0.0
-    return setting.parameters[0].election_share * chance_at_home(world, setting, state, history.SUCCESSION)
 
 
 @rule

@@ -12,7 +12,8 @@ from sim.living.attack import assess, assess_allies, attack_chance
 from sim.living.borrowed_rows import borrow_rows, return_rows
 from sim.living.deterrence import chance_of_help
 from sim.living.governments import chance_at_home, uprising_chance
-from sim.living.outbreaks import election_defeat_chance, may_attack
+from sim.living.outbreaks import may_attack
+from sim.living.successions import election_defeat_chance
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import exp, log, logistic
 from sim.world.disputes import dispute_between

@@ -5,20 +5,18 @@ from sim.dynamics.hazards import decay_of, is_running
 from sim.living.attack import answer_to, assess, assess_allies, attack_chance, log_motives, note_attack_motives
 from sim.living.borrowed_rows import borrow_rows, return_rows
 from sim.living.deterrence import FOREIGN_HAND_IN_RISING
-from sim.living.governments import chance_at_home, discontent, uprising_chance, usual_defeat_chance
-from sim.living.record import diverge, fidelity, joint_fidelity, reference_year, unrecorded_chance
+from sim.living.governments import chance_at_home, strongest_cause, uprising_chance
+from sim.living.record import reference_year, unrecorded_at_home, unrecorded_chance
 from sim.vocab import history, kinds
-from sim.vocab.arithmetic import exp, share
+from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER, year_of
 from sim.world.chronicle import log_event
 from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance
 from sim.world.disputes import dispute_between
-from sim.world.lasting import shift_affinity_for_good
 from sim.world.pools import open_crisis
 from sim.world.queries import at_war_with, can_attack
 from sim.world.rng import L_OUTBREAK, derive_key, random_uniform
 from sim.world.row_types import OpeningRow, SettingRows, WorldRows
-from sim.world.succession import install_leader, lose_office
 
 LOWEST = (0.0, 0.1, 0.3, 0.55, 0.5, 0.25, 0.4)
 HIGHEST = (0.0, 0.2, 0.5, 0.85, 0.8, 0.7, 0.7)
@@ -26,8 +24,6 @@ HIGHEST = (0.0, 0.2, 0.5, 0.85, 0.8, 0.7, 0.7)
 FOREIGN_HAND = (0.0, 1.0, 1.0, 1.0, 0.1, FOREIGN_HAND_IN_RISING, 0.0)
 """Its evidence of foreign involvement, likewise."""
 KINDS = (kinds.NO_CRISIS, kinds.BORDER_CLASH, kinds.BORDER_CLASH, kinds.AGGRESSION, kinds.UNREST, kinds.INSURGENCY, kinds.COUP)
-RECORDED_LEAD = 0.1
-"""The legitimacy that a leader who stayed in office in the record can lose and still win. An assumption."""
 INTENSITY, SUCCESS = 1, 2
 """RNG steps of an outbreak."""
 
@@ -78,13 +74,12 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
     force = attack_chance(situation, setting, history.FORCE)
     if opening.draw >= force:  # none of the chances below is higher
         return history.NO_RISK
-    weight = joint_fidelity(world, setting, attacker, target)
-    reference = setting.pair_reference[attacker, target, reference_year(world, setting)]
-    force = unrecorded_chance(world, weight, force, reference.force)
-    undeterred = unrecorded_chance(world, weight, attack_chance(situation, setting, history.WAR), reference.war)
+    reference = setting.pair_reference[attacker, target, reference_year(setting, world.now[0].day)]
+    force = unrecorded_chance(world, setting, force, reference.force)
+    undeterred = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war)
     if opening.draw < undeterred:
         assess_allies(world, setting, attacker, target, dispute, event=-1)
-        if opening.draw < unrecorded_chance(world, weight, attack_chance(situation, setting, history.WAR), reference.war):
+        if opening.draw < unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war):
             return history.WAR
     if opening.draw >= force:
         return history.NO_RISK
@@ -111,10 +106,9 @@ def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dis
     borrow_rows(world)
     assess(world, setting, attacker, target, dispute)
     assess_allies(world, setting, attacker, target, dispute, event=-1)
-    weight = joint_fidelity(world, setting, attacker, target)
-    reference = setting.pair_reference[attacker, target, reference_year(world, setting)]
-    force = unrecorded_chance(world, weight, attack_chance(situation, setting, history.FORCE), reference.force)
-    war = unrecorded_chance(world, weight, attack_chance(situation, setting, history.WAR), reference.war)
+    reference = setting.pair_reference[attacker, target, reference_year(setting, world.now[0].day)]
+    force = unrecorded_chance(world, setting, attack_chance(situation, setting, history.FORCE), reference.force)
+    war = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war)
     clash = max(war, force * answer_to(situation, setting, history.CLASH))
     legal = 1 << history.NO_RISK
     for risk in range(history.FORCE, history.WAR + 1):
@@ -152,19 +146,6 @@ def consider_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow)
         return
     log_motives(world, setting, attacker, target, risk=risk, event=-1)
     break_out(world, setting, opening, risk, dispute)
-    if risk == history.WAR:
-        loss = setting.parameters[0].war_lasting_affinity * intensity_of(world, opening, risk)
-        shift_affinity_for_good(world, setting, attacker, target, -loss)
-        diverge(world, attacker)
-        diverge(world, target)
-
-
-@rule
-def unrecorded_at_home(world: WorldRows, setting: SettingRows, state: int, risk: int) -> float:
-    """Return a state's chance of a `FALL`, `RISING` or `COUP` this year that the record does not have."""
-    row = setting.state_reference[state, reference_year(world, setting)]
-    reference = row.fall if risk == history.FALL else row.rising if risk == history.RISING else row.coup
-    return unrecorded_chance(world, fidelity(world, setting, state), chance_at_home(world, setting, state, risk), reference)
 
 
 @rule
@@ -193,63 +174,18 @@ def attempt_coup(world: WorldRows, setting: SettingRows, opening: OpeningRow) ->
 
 
 @rule
-def has_recorded_leader(world: WorldRows, setting: SettingRows, state: int) -> bool:
-    """Return whether the record still names a state's leaders."""
-    return world.governments[state].on_record == 1 and fidelity(world, setting, state) > 0.0
-
-
-@rule
-def election_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> float:
-    """Return the yearly chance that a government is voted out.
-
-    The record has the elections that its leaders lost. While it names them, only the excess is left that comes of losing
-    more legitimacy than `RECORDED_LEAD`.
-    """
-    usual = usual_defeat_chance(world, setting, state)
-    if usual == 0.0:
-        return 0.0
-    is_named = has_recorded_leader(world, setting, state)
-    lead = setting.parameters[0].hold_legitimacy * RECORDED_LEAD if is_named else 0.0
-    odds = exp(discontent(world, setting, state) - lead) * usual / (1.0 - usual)
-    chance = odds / (1.0 + odds)
-    return max(0.0, (chance - usual) / (1.0 - usual)) if is_named else chance
-
-
-@rule
-def consider_exit(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
-    """Replace a leader after a lost election or, once the record no longer names the leaders, regularly or after a death."""
-    state, how = opening.first, kinds.DIED
-    chance, defeat = chance_at_home(world, setting, state, opening.risk), 0.0
-    if opening.risk == history.SUCCESSION:
-        defeat, how = election_defeat_chance(world, setting, state), kinds.TERM_ENDED
-        chance += defeat - usual_defeat_chance(world, setting, state)
-    if opening.draw < defeat:
-        how = kinds.VOTED_OUT
-        lose_office(world, state, history.BY_ELECTION)
-    elif has_recorded_leader(world, setting, state) or opening.draw >= chance:
-        return
-    log_event(world, kinds.E_LEADER_LEFT, who=state, subject=-1, detail=how)
-    install_leader(world, state, event=-1, how=how, backer=-1, stability=0.0)
-
-
-@rule
-def consider_opening(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
-    """Weigh one risk in today's world."""
+def consider_upheaval(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
+    """Weigh the risk of an uprising, an armed rising or a coup attempt in today's world."""
     state, risk = opening.first, opening.risk
-    if world.states[state].present == 0:
+    if setting.traits[state].is_landless == 1 or is_running(world, KINDS[risk], state, -1):
         return
-    if risk == history.FORCE:
-        consider_attack(world, setting, opening)
-    elif risk >= history.SUCCESSION:
-        consider_exit(world, setting, opening)
-    elif setting.traits[state].is_landless == 0 and not is_running(world, KINDS[risk], state, -1):
-        is_fall = risk == history.FALL
-        chance = chance_of_uprising(world, setting, state) if is_fall else unrecorded_at_home(world, setting, state, risk)
-        if opening.draw >= chance:
-            return
-        chance = chance_at_home(world, setting, state, risk)
-        log_event(world, kinds.E_RISK_WEIGHED, who=state, subject=-1, detail=risk, value=chance)
-        if risk == history.COUP:
-            attempt_coup(world, setting, opening)
-        else:
-            break_out(world, setting, opening, risk, -1)
+    is_fall = risk == history.FALL
+    chance = chance_of_uprising(world, setting, state) if is_fall else unrecorded_at_home(world, setting, state, risk)
+    if opening.draw >= chance:
+        return
+    log_event(world, kinds.E_RISK_WEIGHED, who=state, subject=-1, detail=risk, value=chance_at_home(world, setting, state, risk))
+    log_event(world, kinds.E_RISK_CAUSE, who=state, detail=strongest_cause(world, setting, state, risk))
+    if risk == history.COUP:
+        attempt_coup(world, setting, opening)
+    else:
+        break_out(world, setting, opening, risk, -1)

@@ -2,64 +2,68 @@
 
 The scenario's reference holds `p0`, the model's chance of each risk in the unchanged scenario. With today's chance `p`, a
 recorded event happens with probability min(1, p / p0), and an unrecorded one with max(0, (p - p0) / (1 - p0)). So an unchanged
-world repeats the record, and a changed one does not. Once a state has left the record, its fidelity decays, and the conditioning
-with it.
+world repeats the record, and a changed one does not. A state that has left its course (`sim.living.course`) has as many crises at
+home as the record, on other dates.
 """
 
 from sim.compiler import rule
 from sim.living.attack import assess, assess_allies, attack_chance, log_motives
+from sim.living.course import has_record, leave_course, review_course
 from sim.living.governments import chance_at_home
 from sim.vocab import history, kinds
-from sim.vocab.arithmetic import exp, ratio
-from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, year_of
+from sim.vocab.arithmetic import ratio, share
+from sim.vocab.calendar import NEVER, year_of
 from sim.world.chronicle import log_event
 from sim.world.disputes import dispute_between
 from sim.world.lasting import hold_series
 from sim.world.row_types import SettingRows, WorldRows
 
-LN_2 = 0.6931471805599453
-
 
 @rule
-def fidelity(world: WorldRows, setting: SettingRows, state: int) -> float:
-    """Return the weight of the record for a state: 1 until it diverges, then halving; 0 without a record."""
-    now, diverged_on = world.now[0], world.governments[state].diverged_on
-    if now.crises_mode == kinds.DRAWN or now.day > setting.history[0].record_until:
-        return 0.0
-    if diverged_on >= now.day:
-        return 1.0
-    return exp(-LN_2 * float(now.day - diverged_on) / (DAYS_IN_YEAR * setting.parameters[0].fidelity_half_life))
-
-
-@rule
-def joint_fidelity(world: WorldRows, setting: SettingRows, first: int, second: int) -> float:
-    """Return the lower fidelity of two states. `second` may be -1."""
-    own = fidelity(world, setting, first)
-    return own if second < 0 else min(own, fidelity(world, setting, second))
-
-
-@rule
-def unrecorded_chance(world: WorldRows, weight: float, chance: float, reference: float) -> float:
-    """Return the chance of an event that is not in the record, given the record's `weight` and the `reference` chance.
+def unrecorded_chance(world: WorldRows, setting: SettingRows, chance: float, reference: float) -> float:
+    """Return the chance of an event that is not in the record, given its `reference` chance.
 
     With `--crises both`, the record does not suppress generated events.
     """
-    if world.now[0].crises_mode == kinds.BOTH:
+    if world.now[0].crises_mode == kinds.BOTH or not has_record(world, setting):
         return chance
-    return weight * max(0.0, ratio(chance - reference, 1.0 - reference)) + (1.0 - weight) * chance
+    return max(0.0, ratio(chance - reference, 1.0 - reference))
 
 
 @rule
-def reference_year(world: WorldRows, setting: SettingRows) -> int:
-    """Return this year's index in the reference tables. Beyond them the fidelity is 0, so the last row does no harm."""
-    return min(setting.state_reference.shape[1] - 1, max(0, year_of(world.now[0].day) - setting.history[0].first_year))
+def reference_year(setting: SettingRows, day: int) -> int:
+    """Return the index of a day's year in the reference tables. Beyond them there is no record, so the last row does no harm."""
+    return min(setting.state_reference.shape[1] - 1, max(0, year_of(day) - setting.history[0].first_year))
 
 
 @rule
-def diverge(world: WorldRows, state: int) -> None:
-    """Note that a state has left the record, unless it has already. `state` may be -1."""
-    if state >= 0:
-        world.governments[state].diverged_on = min(world.governments[state].diverged_on, world.now[0].day)
+def reference_at_home(setting: SettingRows, state: int, risk: int, year: int) -> float:
+    """Return a state's reference chance of a `FALL`, `RISING` or `COUP`. `year` is an index from `reference_year`."""
+    row = setting.state_reference[state, year]
+    return row.fall if risk == history.FALL else row.rising if risk == history.RISING else row.coup
+
+
+@rule
+def recorded_frequency(world: WorldRows, setting: SettingRows, state: int, risk: int) -> float:
+    """Return the recorded crises that a state had ahead when it left its course, over the number that the model expected."""
+    since, recorded, expected = world.governments[state].left_course_on, 0.0, 0.0
+    for event in range(setting.script.shape[0]):
+        if setting.recorded[event].risk == risk and setting.recorded[event].first == state and setting.script[event].at > since:
+            recorded += 1.0
+    for year in range(reference_year(setting, since), reference_year(setting, setting.history[0].record_until) + 1):
+        expected += reference_at_home(setting, state, risk, year)
+    return ratio(recorded, expected)
+
+
+@rule
+def unrecorded_at_home(world: WorldRows, setting: SettingRows, state: int, risk: int) -> float:
+    """Return a state's chance of a `FALL`, `RISING` or `COUP` this year that the record does not have."""
+    chance = chance_at_home(world, setting, state, risk)
+    reference = reference_at_home(setting, state, risk, reference_year(setting, world.now[0].day))
+    unrecorded = unrecorded_chance(world, setting, chance, reference)
+    if world.governments[state].on_course == 0 and has_record(world, setting):
+        unrecorded += min(chance, reference) * recorded_frequency(world, setting, state, risk)
+    return share(unrecorded)
 
 
 @rule
@@ -81,16 +85,18 @@ def chance_of_recorded(world: WorldRows, setting: SettingRows, event: int) -> fl
 @rule
 def chance_of_repeating(world: WorldRows, setting: SettingRows, event: int) -> float:
     """Return the chance that a conditioned event happens on its date."""
-    recorded, is_free = setting.recorded[event], world.now[0].crises_mode == kinds.DRAWN
-    is_replayed = setting.history[0].mode == history.REPLAYED
+    recorded = setting.recorded[event]
+    if world.now[0].crises_mode == kinds.DRAWN:
+        return 0.0
+    is_on_course = world.governments[recorded.first].on_course == 1
     if recorded.risk == history.SUCCESSION:
-        return 1.0 if is_replayed or (world.governments[recorded.first].on_record == 1 and not is_free) else 0.0
-    if is_free:
+        return 1.0 if is_on_course else 0.0
+    if recorded.risk > history.WAR and not is_on_course and has_record(world, setting):
         return 0.0
     chance = chance_of_recorded(world, setting, event)
-    if is_replayed or recorded.chance == 0.0:
+    if setting.history[0].mode == history.REPLAYED or recorded.chance == 0.0:
         return 1.0
-    return joint_fidelity(world, setting, recorded.first, recorded.second) * min(1.0, chance / recorded.chance)
+    return min(1.0, chance / recorded.chance) if has_record(world, setting) else 0.0
 
 
 @rule
@@ -109,16 +115,26 @@ def drop_consequences(world: WorldRows, setting: SettingRows, event: int) -> Non
 
 
 @rule
+def compare_leader(world: WorldRows, setting: SettingRows, event: int) -> None:
+    """Compare a state's government with the one that a recorded change of leader, due today, brings in the record."""
+    recorded, has_fired = setting.recorded[event], world.events[event].fired > 0
+    state = recorded.leader_of
+    if not has_fired:
+        world.governments[state].on_record = 0
+    if not has_record(world, setting):
+        return
+    if recorded.regime != history.NO_REGIME:
+        world.governments[state].recorded_regime = recorded.regime
+    if recorded.is_fall == 1 and not has_fired:
+        leave_course(world, setting, state, history.MISSED_FALL, patron=-1)
+    review_course(world, setting, state)
+
+
+@rule
 def note_missing(world: WorldRows, setting: SettingRows, begin: int, end: int) -> None:
-    """Apply the consequences of those dated events, with indices from `begin` up to `end`, that were due and did not happen."""
+    """Compare the dated events that were due today, with indices from `begin` up to `end`, with what has happened."""
     for event in range(begin, end):
-        if world.events[event].fired > 0:
-            continue
-        recorded = setting.recorded[event]
-        drop_consequences(world, setting, event)
-        if recorded.leader_of >= 0 and recorded.risk != history.NO_RISK:
-            world.governments[recorded.leader_of].on_record = 0
-            diverge(world, recorded.leader_of)
-        if recorded.risk == history.WAR or recorded.risk == history.FALL:
-            diverge(world, recorded.first)
-            diverge(world, recorded.second)
+        if world.events[event].fired == 0:
+            drop_consequences(world, setting, event)
+        if setting.recorded[event].leader_of >= 0 and setting.recorded[event].risk != history.NO_RISK:
+            compare_leader(world, setting, event)

@@ -6,22 +6,23 @@ and on that day the event happens if its chance, in the world as it then is, exc
 
 from sim.compiler import rule
 from sim.living import coefficients
+from sim.living.course import follow_patron, has_record, review_course
 from sim.living.governments import income_of, price_level
-from sim.living.outbreaks import consider_opening
-from sim.living.record import joint_fidelity
-from sim.vocab import history, kinds
+from sim.living.new_governments import follow_democracy_index
+from sim.living.outbreaks import consider_attack, consider_upheaval
+from sim.living.settlements import consider_settlement
+from sim.living.successions import consider_exit
+from sim.vocab import history
 from sim.vocab.calendar import NEVER, ordinal, year_of
-from sim.world.chronicle import log_event
+from sim.world.alignment import habituate
 from sim.world.disputes import dispute_between
-from sim.world.rng import L_DISPUTE, L_OPENING, derive_key, partial_key, random_uniform, uniform_for_key
+from sim.world.rng import L_OPENING, derive_key, partial_key, uniform_for_key
 from sim.world.row_types import OpeningRow, SettingRows, WorldRows
 from sim.world.tables.setting import T_GDP
 
-SETTLEMENT = 7
-"""The RNG step of a dispute's end."""
 DAYS = 365
 LOW_DIGITS = 1099511627776.0
-CEILINGS = (0.0, 0.15, 0.0, 0.0, 0.5, 0.3, 0.3, 0.45, 0.3)
+CEILINGS = (0.0, 0.15, 0.0, 0.0, 0.5, 0.3, 0.3, 0.45, 0.3, 0.25)
 """The highest yearly chance of each risk, which few states or pairs in the data reach. An opening with a higher number is not
 listed, which saves most of the work. Attacks between two states with a dispute have no ceiling."""
 
@@ -59,7 +60,7 @@ def add_disputed(world: WorldRows, setting: SettingRows, key: int, first: int, s
 
 @rule
 def draw_openings(world: WorldRows, setting: SettingRows, year: int) -> None:
-    """List the year's openings: five for each state, and one for each direction of each border or open dispute."""
+    """List the year's openings: five for each state, an attack each way at each border or open dispute, and its end."""
     now = world.now[0]
     now.openings_used, now.history_seed = 0, now.seed
     for risk in range(history.FALL, history.DEATH + 1):
@@ -76,6 +77,9 @@ def draw_openings(world: WorldRows, setting: SettingRows, year: int) -> None:
         if record.first >= 0 and dispute_between(world, record.first, record.second) == dispute:
             add_disputed(world, setting, key, record.first, record.second)
             add_disputed(world, setting, key, record.second, record.first)
+            peace = partial_key(now.seed, L_OPENING, derive_key(year, history.SETTLEMENT, 0))
+            ceiling = CEILINGS[history.SETTLEMENT]
+            add_opening(world, peace, history.SETTLEMENT, first=record.first, second=record.second, ceiling=ceiling)
 
 
 @rule
@@ -97,30 +101,33 @@ def update_states(world: WorldRows, year: int, retention: float) -> None:
 
 
 @rule
-def settle_disputes(world: WorldRows, setting: SettingRows, year: int) -> None:
-    """Settle some disputes whose parties are at peace, as far as the record no longer governs them."""
-    now = world.now[0]
-    for dispute in range(world.disputes.shape[0]):
-        record = world.disputes[dispute]
-        if record.first < 0 or not record.since <= now.day < record.until:
+def review_governments(world: WorldRows, setting: SettingRows, year: int) -> None:
+    """Let others get used to each state, and check whether it is still on its recorded course."""
+    for state in range(world.states.shape[0]):
+        if world.states[state].present == 0:
             continue
-        u, rate = random_uniform(now.seed, L_DISPUTE, year, record.number, SETTLEMENT), setting.parameters[0].dispute_end_rate
-        if u < rate and u < rate * (1.0 - joint_fidelity(world, setting, record.first, record.second)):
-            last = max(world.feuds[record.first, record.second].last_attack, world.feuds[record.second, record.first].last_attack)
-            if now.day - last > DAYS and not has_open_crisis(world, record.first, record.second):
-                record.until, record.rivals = now.day, 0
-                log_event(world, kinds.E_DISPUTE_SETTLED, who=record.first, whom=record.second, subject=-1)
+        habituate(world, setting, state)
+        if not has_record(world, setting):
+            follow_democracy_index(world, state)
+        elif world.governments[state].on_course == 1:
+            follow_patron(world, setting, state, setting.history[0].first_patron, year)
+            follow_patron(world, setting, state, setting.history[0].second_patron, year)
+        review_course(world, setting, state)
 
 
 @rule
-def has_open_crisis(world: WorldRows, first: int, second: int) -> bool:
-    """Return whether either of two states is behind an open crisis of the other."""
-    for crisis in range(world.now[0].crises_used):
-        record = world.crises[crisis]
-        if record.stage == kinds.CRISIS_OPEN and record.target + record.aggressor == first + second:
-            if record.target == first or record.target == second:
-                return True
-    return False
+def consider_opening(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
+    """Weigh one risk in today's world."""
+    if world.states[opening.first].present == 0:
+        return
+    if opening.risk == history.FORCE:
+        consider_attack(world, setting, opening)
+    elif opening.risk == history.SETTLEMENT:
+        consider_settlement(world, setting, opening)
+    elif opening.risk >= history.SUCCESSION:
+        consider_exit(world, setting, opening)
+    else:
+        consider_upheaval(world, setting, opening)
 
 
 @rule
@@ -132,8 +139,7 @@ def weigh_due(world: WorldRows, setting: SettingRows) -> bool:
         is_first, year = now.history_year == 0, year_of(now.day)
         now.history_year = ordinal(year, 1, 1)
         update_states(world, year, 1.0 if is_first else coefficients.HEAT_RETENTION)
-        if setting.history[0].mode == history.LIVING and not is_first:
-            settle_disputes(world, setting, year)
+        review_governments(world, setting, year)
         draw_openings(world, setting, year)
     elif now.history_seed != now.seed:  # a forecast must not know what this year holds for the run that it was copied from
         draw_openings(world, setting, year_of(now.day))

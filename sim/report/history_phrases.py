@@ -31,19 +31,43 @@ OF_LIVING_HISTORY = {
     "risk": {
         "en": (
             "", "a use of force", "a deadly clash", "a war", "the fall of the government", "an armed rising", "a coup attempt",
-            "a regular succession", "the leader's death",
+            "a regular succession", "the leader's death", "a settlement",
         ),
         "ru": (
             "", "применение силы", "столкновение с жертвами", "война", "падение правительства", "вооружённое восстание",
-            "попытка переворота", "обычная смена власти", "смерть главы",
+            "попытка переворота", "обычная смена власти", "смерть главы", "урегулирование",
         ),
     },
     "motive": {
         "en": history.ATTACK_MOTIVES,
         "ru": (
             "привычка", "досягаемость", "статус", "вражда", "предмет спора", "шансы на успех", "прошлые нападения", "годы мира",
-            "сдержанность", "война дома", "слабость противника", "сдерживание",
+            "сдержанность", "война дома", "слабость противника", "сдерживание", "отчуждение",
         ),
+    },
+    "cause": {
+        "en": (
+            "", "its type of regime", "half-free politics", "poverty", "a recession", "an armed conflict", "earlier upheavals",
+            "the government's lost standing", "recent disorder",
+        ),
+        "ru": (
+            "", "тип режима", "половинчатая демократия", "бедность", "спад в экономике", "вооружённый конфликт",
+            "прежние потрясения", "утрата доверия к власти", "недавние беспорядки",
+        ),
+    },
+    "course": {
+        "en": (
+            "", "it has another kind of regime", "its government has fallen", "its government has not fallen",
+            "it has turned between the patrons", "its patron has changed course",
+        ),
+        "ru": (
+            "", "здесь другой режим", "правительство пало", "правительство устояло", "внешняя политика изменилась",
+            "покровитель сменил курс",
+        ),
+    },
+    "alienation": {
+        "en": ("", "its turn from the leading power", "the leading power's decline"),
+        "ru": ("", "отход от ведущей державы", "упадок ведущей державы"),
     },
     "regime": {
         "en": (

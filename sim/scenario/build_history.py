@@ -6,12 +6,14 @@ from sim.scenario.build_law import LONG_AGO, NOBODY
 from sim.scenario.models.effects.crises import bounds_of
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.scenario.recorded_changes import changes_of, sequels_of
 from sim.scenario.validation.risks import (
     PAIR_SERIES,
     STATE_SERIES,
     explained,
     has_usable_reference,
     is_known,
+    is_outdated,
     leader_change,
     risk_of,
 )
@@ -33,45 +35,86 @@ def birthday(year: int) -> int:
 def fill_governments(world: World, scenario: Scenario, names: Names) -> None:
     """Fill each state's government and, for living history, the feuds."""
     first_day, table = scenario.span.first.toordinal(), world.governments
-    table["diverged_on"], table["on_record"] = NEVER, 1
+    table["on_record"], table["on_course"], table["left_course_on"] = 1, 1, NEVER
+    regimes = scenario.reference.regimes if scenario.reference is not None and has_usable_reference(scenario) else {}
     table["last_fall"] = table["last_conflict"] = LONG_AGO
-    for index, state in enumerate(scenario.states.values()):
+    for index, (name, state) in enumerate(scenario.states.items()):
         given, row = state.government, table[index]
         usual = "democracy" if world.states["democracy"][index] >= DEMOCRATIC else "personal"
         row.regime, row.orientation = history.REGIMES.index(given.regime or usual), given.orientation
         row.leader_born = birthday(given.born) if given.born else max(1, first_day - int(AGE_AT_ACCESSION * DAYS_IN_YEAR))
+        row.recorded_regime = history.REGIMES.index(regimes.get(name, history.REGIMES[row.regime]))
+        row.named_until = first_day if given.leader is not None or is_outdated(scenario) else NEVER
+        calendar = given.elections
+        row.term_years, row.term_limit, row.term = calendar.years, calendar.term_limit, calendar.term
+        row.next_election = calendar.next.toordinal() if calendar.next else first_day + int(0.5 * calendar.years * DAYS_IN_YEAR)
     world.openings["first"] = world.openings["second"] = NOBODY
-    world.now["history_due"] = first_day if scenario.history == "living" else NEVER
+    world.now["history_due"] = world.now["election_due"] = first_day if scenario.history == "living" else NEVER
     if scenario.history == "living":
-        world.feuds["last_attack"] = max(LONG_AGO, first_day - int(history.PEACE_BEFORE * DAYS_IN_YEAR))
-        for dispute in scenario.disputes.values():
-            if dispute.since is None or dispute.since <= scenario.span.first:
-                world.feuds["last_attack"][tuple(map(names.state, dispute.between))] = first_day
+        _fill_named_rulers(world, scenario, names)
+        _fill_disputes(world, scenario, names)
+
+
+def _fill_named_rulers(world: World, scenario: Scenario, names: Names) -> None:
+    """A state whose changes of leader the scenario scripts has named rulers."""
+    for event in scenario.events.values():
+        if (change := leader_change(event)) is not None and change.state in scenario.states:
+            row, day = world.governments[names.state(change.state)], (event.at or scenario.span.first).toordinal()
+            row.named_until = day if row.named_until == NEVER else max(day, row.named_until)
+
+
+def _fill_disputes(world: World, scenario: Scenario, names: Names) -> None:
+    """Start the parties to a serious dispute without years of peace. Open a dispute only after the event that explains it."""
+    first_day, is_current = scenario.span.first.toordinal(), not is_outdated(scenario)
+    world.feuds["last_attack"] = max(LONG_AGO, first_day - int(history.PEACE_BEFORE * DAYS_IN_YEAR))
+    for dispute in scenario.disputes.values():
+        if (dispute.since is None or dispute.since <= scenario.span.first) and (dispute.severity >= 1.0 or not is_current):
+            world.feuds["last_attack"][tuple(map(names.state, dispute.between))] = first_day
+    for event in scenario.events.values() if is_current else ():
+        for name in event.explains.disputes if event.explains is not None and event.at is not None else ():
+            if name in scenario.disputes and event.at is not None:
+                row = world.disputes[names.place("disputes", name)]
+                row.since = max(row.since, event.at.toordinal() + 1)
 
 
 def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
     """Fill the static tables. The series of pairs must be filled already."""
     row, recorded, patrons = setting.history[0], setting.recorded, scenario.patrons or (None, None)
     row.first_patron, row.second_patron = (names.state(name if name in scenario.states else None) for name in patrons)
-    recorded["first"] = recorded["second"] = recorded["leader_of"] = setting.consequences["event"] = NOBODY
+    recorded["first"] = recorded["second"] = recorded["leader_of"] = recorded["sequel_of"] = NOBODY
+    setting.consequences["event"] = NOBODY
     if scenario.history != "living":
         return
-    row.mode, row.first_year = history.LIVING, scenario.span.first.year
+    row.mode, row.first_year, row.is_outdated = history.LIVING, scenario.span.first.year, is_outdated(scenario)
     reference = scenario.reference
     chances = reference.events if reference is not None and has_usable_reference(scenario) else {}
     for name, event in scenario.events.items():
         entry = recorded[names.event(name)]
         if (change := leader_change(event)) is not None:
-            entry.leader_of = names.state(change.state)
+            entry.leader_of, entry.is_fall = names.state(change.state), change.how in ("ousted", "deposed")
         if event.occurs == "conditioned" and event.at is not None and (risk := risk_of(scenario, event)) is not None:
             entry.risk, entry.first, entry.second = risk.kind, names.state(risk.first), names.state(risk.second)
-            entry.chance = chances.get(name, 0.0)
+            entry.chance, entry.is_fall = chances.get(name, 0.0), entry.is_fall or risk.kind == history.FALL
             entry.on_territory = event.crisis is not None and event.crisis.treaty_territory
             if event.crisis is not None and event.crisis.target == risk.second:
                 entry.intensity, entry.clarity = bounds_of(event.crisis.intensity)[1], event.crisis.clarity
                 entry.delimited = event.crisis.delimited
+    for name, earlier in sequels_of(scenario).items():
+        recorded["sequel_of"][names.event(name)] = names.event(earlier)
+    _fill_record(setting, scenario, names)
     _fill_reference(setting, scenario, names)
     _fill_consequences(setting, scenario, names)
+
+
+def _fill_record(setting: Setting, scenario: Scenario, names: Names) -> None:
+    """Mark the events that change governments as the record does. Without a list of those, every event is taken as recorded."""
+    own, reference = changes_of(setting, names), scenario.reference
+    listed = own if reference is None or is_outdated(scenario) else reference.changes
+    for name in own.keys() & listed.keys():
+        row = setting.recorded[names.event(name)]
+        row.in_record, row.regime = own[name] == listed[name], history.REGIMES.index(listed[name].regime or "none")
+    for follower in range(len(names.events), len(setting.script)):  # such as the successor after a vacancy
+        setting.recorded["in_record"][follower] = setting.recorded["in_record"][setting.script["after"][follower]]
 
 
 def _fill_reference(setting: Setting, scenario: Scenario, names: Names) -> None:

@@ -16,6 +16,7 @@ from sim.script.opcodes import (
     DEAL,
     DISSOLVE,
     END,
+    LEADER,
     MORE,
     RENAME,
     RENEWAL,
@@ -50,7 +51,11 @@ def apply_effects(world, setting, first, event):
         elif names_ended_state(world, setting, line):
             pass
         elif step.op == SHIFT or step.op == SET:
-            change_quantity(world, setting, step)
+            change_quantity(world, setting, step, is_recorded=event >= 0 and setting.recorded[event].in_record == 1)
+        elif step.op == LEADER:
+            apply_diplomatic_effect(world, setting, step, event)
+            if setting.instructions[line + 1].op == MORE:
+                world.governments[step.a].term = setting.instructions[line + 1].a
         elif step.op == DEAL:
             make_deal(world, setting, line)
         elif step.op == SET_GARRISON:

@@ -118,7 +118,7 @@ def begin_crisis(world, setting, line, event):
         clarity=more.y,
         on_territory=territory,
         delimited=delimited,
-        until=more.a,
+        until=more.a + world.events[event].moved_by if event >= 0 and more.a < NEVER else more.a,
         decay=step.y,
         event=event,
         dispute=-1,

@@ -59,6 +59,7 @@ def change_leader(world, step, event):
         install_leader(world, step.a, event=event, how=kinds.NO_EXIT, backer=-1, stability=step.x)
         government = world.governments[step.a]
         government.regime = step.c if step.c > 0 else government.regime
+        government.regime_set_on = world.now[0].day if step.c > 0 else government.regime_set_on
         government.leader_born = int(step.y) if step.y > 0.0 else government.leader_born
     else:
         log_event(world, kinds.E_LEADER_LEFT, who=step.a, subject=event, detail=step.b, value=step.x)

@@ -326,6 +326,7 @@ LEADER = effect(
         "a: state",
         "b: how the predecessor left (`kinds.EXITS`)",
         "c: regime, 0 as before",
+        "more a: term, if not the first",
         "x: shift of stability",
         "y: day of birth",
     ),

@@ -1,6 +1,7 @@
 """Read registered quantities for conditions, and write them for the `shift` and `set` effects."""
 
 from sim.compiler import rule
+from sim.living.course import note_recorded_shift
 from sim.script import opcodes
 from sim.vocab.arithmetic import clamp
 from sim.world.lasting import AFFINITY, DEPENDENCE, shift_baseline
@@ -20,8 +21,8 @@ def quantity(world, setting, op, a, b):
 
 
 @rule
-def change_quantity(world, setting, step):
-    """Apply `shift` or `set` to a quantity, clamping it to its range."""
+def change_quantity(world, setting, step, is_recorded):
+    """Apply `shift` or `set` to a quantity, clamping it to its range. A recorded shift is no change of course."""
     known = setting.quantities[step.c - opcodes.FIRST_QUANTITY]
     wanted = step.x if step.op == opcodes.SET else quantity(world, setting, step.c, step.a, step.b) + step.x
     held = clamp(wanted, known.low, known.high)
@@ -31,5 +32,8 @@ def change_quantity(world, setting, step):
     if step.y > 0.0:  # `lasting`, which only affinity (mirrored) and dependence allow
         which = AFFINITY if known.is_mirrored == 1 else DEPENDENCE
         shift_baseline(world, setting, step.a, step.b, which=which, amount=step.x)
+        if is_recorded and which == AFFINITY:
+            note_recorded_shift(world, setting, step.a, step.b, step.x)
+            note_recorded_shift(world, setting, step.b, step.a, step.x)
     if known.is_of_pair == 1:
         register_for_decay(world, step.a, step.b)

@@ -2,14 +2,19 @@
 
 from sim.compiler import rule
 from sim.living.attack import note_attack_motives
-from sim.living.record import chance_of_repeating
+from sim.living.course import has_record
+from sim.living.record import chance_of_recorded, chance_of_repeating
 from sim.script.interpreter import truth
+from sim.script.moved_wars import draw_of, is_pending, move_event, reaches_threshold
 from sim.script.opcodes import BY_DATE
 from sim.vocab import history, kinds
+from sim.vocab.calendar import is_week_start, week_of
 from sim.world.chronicle import log_event
 from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance
-from sim.world.rng import L_RECORD, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
+
+HALF_YEAR = 26
+"""Weeks between two looks at the recorded wars that have not happened."""
 
 
 @rule
@@ -29,17 +34,46 @@ def agents_answer(world: WorldRows, setting: SettingRows, event: int, chance: fl
 
 
 @rule
+def weigh_event(world: WorldRows, setting: SettingRows, event: int) -> None:
+    """Decide whether a conditioned event that is due today is averted."""
+    recorded = setting.recorded[event]
+    if recorded.risk == history.NO_RISK or world.events[event].cancelled == 1:
+        return
+    if truth(world, setting, setting.script[event].requires):
+        chance = chance_of_repeating(world, setting, event)
+        given = agents_answer(world, setting, event, chance)
+        if given == history.NO_RISK or (given < 0 and draw_of(world, setting, event) >= chance):
+            world.events[event].averted = 1
+            if recorded.risk != history.SUCCESSION and world.now[0].crises_mode != kinds.DRAWN:
+                log_event(world, kinds.E_AVERTED, who=recorded.first, whom=recorded.second, subject=event, value=chance)
+
+
+@rule
+def weigh_pending_wars(world: WorldRows, setting: SettingRows) -> None:
+    """Begin the first recorded war whose causes suffice today, although today is not its date."""
+    for event in range(setting.script.shape[0]):
+        entry = setting.script[event]
+        if entry.trigger != BY_DATE:
+            return
+        if is_pending(world, setting, event) and reaches_threshold(world, setting, event):
+            if truth(world, setting, entry.requires) and agents_answer(world, setting, event, 1.0) != history.NO_RISK:
+                chance_of_recorded(world, setting, event)  # logs the motives
+                move_event(world, setting, event, world.now[0].day - entry.at)
+                return
+
+
+@rule
 def weigh_recorded(world: WorldRows, setting: SettingRows) -> None:
     """Decide which of today's conditioned events do not happen. The script then skips them. `requires` stays a hard condition."""
     now = world.now[0]
+    for event in range(setting.script.shape[0] if now.events_moved > 0 else 0):
+        if world.events[event].moved_by != 0 and world.due_days[event].day <= now.day:
+            weigh_event(world, setting, event)
+    if is_week_start(now.day) and week_of(now.day) % HALF_YEAR == 0:
+        if setting.history[0].mode == history.LIVING and has_record(world, setting):
+            weigh_pending_wars(world, setting)
     for event in range(now.next_dated, setting.script.shape[0]):
-        entry, recorded = setting.script[event], setting.recorded[event]
-        if entry.trigger != BY_DATE or entry.at > now.day:
+        if setting.script[event].trigger != BY_DATE or setting.script[event].at > now.day:
             return
-        if recorded.risk != history.NO_RISK and world.events[event].cancelled == 0 and truth(world, setting, entry.requires):
-            chance = chance_of_repeating(world, setting, event)
-            given = agents_answer(world, setting, event, chance)
-            if given == history.NO_RISK or (given < 0 and random_uniform(now.seed, L_RECORD, entry.number, 0, 0) >= chance):
-                world.events[event].averted = 1
-                if recorded.risk != history.SUCCESSION and now.crises_mode != kinds.DRAWN:
-                    log_event(world, kinds.E_AVERTED, who=recorded.first, whom=recorded.second, subject=event, value=chance)
+        if world.events[event].moved_by == 0:
+            weigh_event(world, setting, event)

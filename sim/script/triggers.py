@@ -9,6 +9,7 @@ import numpy as np
 
 from sim.compiler import rule
 from sim.script.choices import offer_choice, settle_choice
+from sim.script.due_days import make_due
 from sim.script.effects import apply_effects
 from sim.script.effects_crises import has_its_crisis
 from sim.script.effects_diplomacy import apply_base_dates, next_date_of_base
@@ -16,13 +17,14 @@ from sim.script.effects_seats import take_signature
 from sim.script.ended_states import is_obsolete
 from sim.script.hooks import matches_hook
 from sim.script.interpreter import truth, value
+from sim.script.moved_wars import move_sequels
 from sim.script.opcodes import BY_CONDITION, BY_DATE, BY_EVENT, BY_HAZARD, BY_HOOK, CRISIS, TRIGGERS
 from sim.script.readings import take_dated, take_weekly
 from sim.script.watch import find_due_checks
 from sim.vocab import kinds
 from sim.vocab.arithmetic import hazard_probability, log, logistic
 from sim.vocab.calendar import HIGHEST_RATE, NEVER, YEARS_IN_WEEK, is_week_start, week_of
-from sim.world.chronicle import fail, log_event, schedule_wakeup
+from sim.world.chronicle import fail, log_event
 from sim.world.layout import Setting
 from sim.world.queries import appeal_organisation
 from sim.world.rng import L_ESCALATION, L_SCRIPT, derive_key, partial_key, random_uniform, splitmix64, uniform_for_key
@@ -44,11 +46,10 @@ def fire_due(world, setting):
         mark_weekly(world, setting)
     if begin == come and world.now[0].events_due > today:
         return False
-    waiting = first_of(setting, BY_CONDITION)
     found = False
     for _ in range(setting.script.shape[0] + 1):
         dated = process_due_events(world, setting, begin, come)
-        others = world.now[0].events_due <= today and process_undated_events(world, setting, waiting)
+        others = world.now[0].events_due <= today and process_undated_events(world, setting, first_undated(world, setting))
         if not dated and not others:
             return found
         found = True
@@ -94,7 +95,7 @@ def next_due(world, setting):
     if coming < setting.script.shape[0] and setting.script[coming].trigger == BY_DATE:
         earliest = setting.script[coming].at
     if world.now[0].events_due < today:
-        world.now[0].events_due = earliest_due(world, first_of(setting, BY_CONDITION))
+        world.now[0].events_due = earliest_due(world, first_undated(world, setting))
     earliest = min(earliest, min(world.now[0].events_due, min(world.now[0].reading_due, next_date_of_base(world))))
     return max(today, earliest)
 
@@ -112,6 +113,12 @@ def earliest_due(world, begin):
 def first_of(setting, trigger):
     """Return the index of the first event with this trigger, or with a later one if there is none."""
     return setting.script_parts[trigger].first
+
+
+@rule
+def first_undated(world, setting):
+    """Return the index of the first event that can be due on another day than its date."""
+    return 0 if world.now[0].events_moved > 0 else first_of(setting, BY_CONDITION)
 
 
 def cut(setting: Setting) -> None:
@@ -166,16 +173,6 @@ def first_listener(setting, kind):
 
 
 @rule
-def make_due(world, number, day):
-    """Schedule an event for a day, unless it is already due earlier."""
-    if day < world.due_days[number].day:
-        world.due_days[number].day = day
-        world.now[0].events_due = min(world.now[0].events_due, day)
-        world.now[0].script_due = min(world.now[0].script_due, day)
-        schedule_wakeup(world, day)
-
-
-@rule
 def mark_dated(world, setting):
     """Mark the events whose date has come as due. Each date is processed once."""
     now = world.now[0]
@@ -183,7 +180,8 @@ def mark_dated(world, setting):
         entry = setting.script[now.next_dated]
         if entry.trigger != BY_DATE or entry.at > now.day:
             return
-        world.due_days[now.next_dated].day = now.day
+        if world.events[now.next_dated].moved_by == 0:
+            world.due_days[now.next_dated].day = now.day
         now.next_dated += 1
 
 
@@ -289,12 +287,15 @@ def consider(world, setting, number):
     )
     if is_possible and event.averted == 0 and (entry.decided == 0 or is_decided_upon(world, setting, number)):
         event.last_day = world.now[0].day
-        log_event(world, kinds.E_HAPPENED, subject=number)
+        is_plain = not truth(world, setting, entry.presumes)
+        log_event(world, kinds.E_HAPPENED, subject=number, detail=1 if is_plain else 0, value=float(event.moved_by))
         apply_effects(world, setting, entry.effects, number)
         offer_choice(world, setting, number)
         event.fired += 1
         if entry.followed == 1:
             mark_followers(world, setting, number)
+        if event.moved_by != 0:
+            move_sequels(world, setting, number)
     else:
         event.fell_away = 1
 

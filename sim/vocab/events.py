@@ -794,6 +794,31 @@ E_ATTACKER_HELD = event(
     "{who} не меняет планов, узнав, какой ответ союзников получает {whom|противник}",
     Hook("attacker_held", "an attacker keeps to its plan after a council's answer", ATTACKER, TARGET),
 )
+E_RISK_CAUSE = event(
+    "cause of a risk", "home",
+    "The strongest cause of this risk in {who} is {detail|chance}",
+    "Главная причина этого риска ({who}): {detail|случай}",
+    detail="cause", is_quiet=True,
+)
+E_COURSE_LEFT = event(
+    "left the recorded course", "offices",
+    "{who} leaves the course of recorded history[, because {detail}]",
+    "{who} сходит с пути реальной истории[: {detail}]",
+    Hook("course_left", "a state's government is no longer of the kind that the record has", "the state", "its patron"),
+    detail="course", is_quiet=True,
+)
+E_REELECTED = event(
+    "government re-elected", "offices",
+    "The government of {who} is re-elected",
+    "{who}: правительство переизбрано",
+    is_quiet=True,
+)
+E_ALIENATED = event(
+    "membership motive", "membership",
+    "Motive of {who} against membership in {organisation}: {detail|none} {value:+.2f}",
+    "Мотив против членства ({who}, {organisation}): {detail|нет} {value:+.2f}",
+    detail="alienation", is_quiet=True,
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -4,11 +4,11 @@ REGIMES = ("none", "democracy", "personal", "party", "military", "monarchy", "in
 """Regime types after Geddes, Wright and Frantz. `none` stands for "unchanged" in an effect."""
 NO_REGIME, DEMOCRACY, PERSONAL, PARTY, MILITARY, MONARCHY, INTERIM = range(7)
 
-RISKS = ("none", "force", "clash", "war", "fall", "rising", "coup", "succession", "death")
+RISKS = ("none", "force", "clash", "war", "fall", "rising", "coup", "succession", "death", "settlement")
 """force: any use of force against a state; clash: one with deaths; war: one with 1,000 deaths; fall: a leader is removed
 irregularly; rising: an armed conflict begins at home; succession: a leader leaves office regularly; death: a leader dies or is
-too ill to govern."""
-NO_RISK, FORCE, CLASH, WAR, FALL, RISING, COUP, SUCCESSION, DEATH = range(9)
+too ill to govern; settlement: a dispute ends."""
+NO_RISK, FORCE, CLASH, WAR, FALL, RISING, COUP, SUCCESSION, DEATH, SETTLEMENT = range(10)
 
 LOSSES = ("none", "overthrow", "coup", "election", "defeat")
 """How a government loses office against its will: to an uprising, rebels or invaders; to the army; at the polls; or after it has
@@ -17,9 +17,28 @@ NO_LOSS, BY_OVERTHROW, BY_COUP, BY_ELECTION, BY_DEFEAT = range(5)
 
 ATTACK_MOTIVES = (
     "habit", "reach", "rank", "enmity", "stakes", "prospects", "feud", "peace", "restraint", "spillover", "opening", "deterrence",
+    "estrangement",
 )  # fmt: skip
 """The named terms whose sum is the log-odds of an attack."""
-HABIT, REACH, RANK, ENMITY, STAKES, PROSPECTS, FEUD, PEACE, RESTRAINT, SPILLOVER, OPENING, DETERRENCE = range(12)
+HABIT, REACH, RANK, ENMITY, STAKES, PROSPECTS, FEUD, PEACE, RESTRAINT, SPILLOVER, OPENING, DETERRENCE, ESTRANGEMENT = range(13)
+
+HOME_CAUSES = ("none", "regime", "half_democracy", "poverty", "recession", "conflict", "precedent", "discontent", "disorder")
+"""What raises the chance of an uprising, a rising or a coup most: the type of regime, its being half democratic, low income,
+falling income, an armed conflict, earlier such events, lost legitimacy or lost stability."""
+NO_CAUSE, OF_REGIME, OF_HALF_DEMOCRACY, OF_POVERTY, OF_RECESSION, OF_CONFLICT, OF_PRECEDENT, OF_DISCONTENT, OF_DISORDER = range(9)
+
+COURSE_CHANGES = ("none", "regime", "fall", "no_fall", "turn", "patron")
+"""Why a state leaves its recorded course: it has another kind of regime, its government falls, one that fell in the record does
+not, it turns between the patrons, or a patron on which it depends has left its own."""
+SAME_COURSE, OTHER_REGIME, UNRECORDED_FALL, MISSED_FALL, TURNED, PATRON_CHANGED = range(6)
+
+SETTLEMENT_REASONS = ("none", "government", "defeat", "mediation")
+"""Why a dispute ends: one side has a new government, a war has decided it, or a clash was ended by mediation."""
+NO_REASON, AFTER_NEW_GOVERNMENT, AFTER_DEFEAT, AFTER_MEDIATION = range(4)
+
+ALIENATIONS = ("none", "turn", "decline")
+"""What loosens a member's tie to the leading power: its own turn to the rival patron, or that power's loss of strength."""
+NO_ALIENATION, OWN_TURN, LEADERS_DECLINE = range(3)
 
 PEACE_BEFORE = 10
 """Years of peace assumed before the first day, for two states without a dispute. Those with one have had none."""
@@ -31,3 +50,6 @@ when a reference is measured or history is followed up to a bookmark."""
 EXPLAINED = ("state", "pair", "dispute")
 """What a recorded event can be the cause of: a series of a state, a series of a pair, or a dispute."""
 OF_STATE, OF_PAIR, OF_DISPUTE = range(3)
+
+REFERENCE_VERSION = 2
+"""Rises when a change of the risks makes measured references unfit. Version 1 is that of release 0.2.0."""

@@ -424,6 +424,9 @@ DETAILS = {
     "risk": history.RISKS,
     "motive": history.ATTACK_MOTIVES,
     "regime": history.REGIMES,
+    "cause": history.HOME_CAUSES,
+    "course": history.COURSE_CHANGES,
+    "alienation": history.ALIENATIONS,
     "term": deals.TERMS,
     "case": ("none", *law.CASES),
 }

@@ -5,7 +5,7 @@ MOTIVES = (
     "between_members", "closedness", "confession", "non_state_enemy", "foreign_hand", "dependence", "solidarity", "distance",
     "overstretch", "opinion", "leadership", "enemy", "interest", "case_by_case", "promises", "relations", "boldness", "strength",
     "deterrence", "dependence_on_leader", "threat", "rivalry_with_leader", "base", "reach", "rank", "enmity", "stakes",
-    "prospects", "feud", "peace", "restraint", "spillover", "opening",
+    "prospects", "feud", "peace", "restraint", "spillover", "opening", "estrangement", "turn", "decline",
 )  # fmt: skip
 """The named terms of decisions other than votes and offers, which have their own (`kinds.VOTE_TERMS`, `deals.MOTIVES`)."""
 (
@@ -14,7 +14,8 @@ MOTIVES = (
     INTEREST, CASE_BY_CASE, PROMISES, RELATIONS, BOLDNESS, STRENGTH, DETERRENCE, DEPENDENCE_ON_LEADER, THREAT,
     RIVALRY_WITH_LEADER, BASE, REACH,
 ) = range(33)  # fmt: skip
-"""The motives of an attack from `REACH` on are in the order of `history.ATTACK_MOTIVES`."""
+"""The motives of an attack from `REACH` to "opening" are in the order of `history.ATTACK_MOTIVES`."""
+ESTRANGEMENT, TURN, DECLINE = range(42, 45)
 
 ATTACKS = ("hold", "force", "clash", "war")
 """The options of an attack, numbered as `history.RISKS`."""

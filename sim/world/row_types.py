@@ -51,6 +51,8 @@ class NowRow:
     rulings_written: int
     rulings_drained: int
     history_due: int
+    election_due: int
+    events_moved: int
     history_year: int
     history_seed: int
     history_heard: int
@@ -694,6 +696,7 @@ class EventRow:
     fell_away: int
     cancelled: int
     averted: int
+    moved_by: int
     waited: float
     crisis: int
     chosen: int
@@ -832,10 +835,22 @@ class GovernmentRow:
     """A row of `world.governments`."""
 
     regime: int
+    regime_set_on: int
     leader_born: int
     orientation: float
     on_record: int
-    diverged_on: int
+    on_course: int
+    left_course_on: int
+    recorded_regime: int
+    recorded_turn: float
+    named_until: int
+    is_observed: int
+    usual_lean: float
+    usual_strength: float
+    next_election: int
+    term_years: int
+    term_limit: int
+    term: int
     fall_heat: float
     rising_heat: float
     coup_heat: float
@@ -855,6 +870,8 @@ class FeudRow:
 
     heat: float
     last_attack: int
+    ended_by: int
+    ended_on: int
 
 
 class OpeningRow:
@@ -883,6 +900,7 @@ class SituationRow:
     democracy: float
     own_conflict: float
     turmoil: float
+    estrangement: float
     allies_share: float
     belief: float
 
@@ -1803,11 +1821,20 @@ class ParameterRow:
     election_share: float
     war_lasting_affinity: float
     dispute_end_rate: float
+    estrangement_force: float
+    estrangement_war: float
+    estrangement_sanctions: float
+    full_turn: float
+    habituation_rate: float
+    course_tolerance: float
+    course_contagion: float
+    tie_turn: float
+    tie_decline: float
+    stakes_power_share: float
     attack_dispute: float
     war_dispute: float
     feud_cap: float
     great_power_reach: float
-    fidelity_half_life: float
     rivalry_after_clash: float
     protest_topples: float
     rising_topples: float
@@ -1941,6 +1968,7 @@ class ScriptRow:
     hook_detail: int
     hook_matter: int
     hook_event: int
+    presumes: int
     followed: int
 
 
@@ -2170,6 +2198,7 @@ class HistoryRow:
     second_patron: int
     record_until: int
     first_year: int
+    is_outdated: int
 
 
 class RecordedRow:
@@ -2184,6 +2213,10 @@ class RecordedRow:
     clarity: float
     delimited: int
     leader_of: int
+    is_fall: int
+    regime: int
+    in_record: int
+    sequel_of: int
 
 
 class PairReferenceRow:

@@ -24,7 +24,7 @@ def install_leader(world: WorldRows, state: int, event: int, how: int, backer: i
         stability: The change of stability to report. The caller applies it.
     """
     today = world.now[0].day
-    world.states[state].leader_since = today
+    world.states[state].leader_since, world.governments[state].term = today, 1
     if how == kinds.OUSTED or how == kinds.DEPOSED:
         world.setbacks[state].overthrown = 1
     world.governments[state].leader_born = max(1, today - int(AGE_AT_ACCESSION * DAYS_IN_YEAR))

@@ -12,7 +12,7 @@ from sim.compiler import call
 from sim.game.core.trust_ledger import TrustLedger, trust_ledger
 from sim.living import meters
 from sim.living.governments import chance_at_home, discontent, disorder, fitted_log_odds, has_conflict
-from sim.living.outbreaks import election_defeat_chance
+from sim.living.successions import election_defeat_chance
 from sim.orders.meter_readings import read_meters
 from sim.scenario.models.name_index import Names
 from sim.vocab import history, kinds

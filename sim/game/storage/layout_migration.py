@@ -14,6 +14,7 @@ from sim.game.storage.world_validation import REFERENCES
 from sim.scenario.build import Start
 from sim.script.opcodes import BY_DATE
 from sim.vocab import deals, history, kinds, law, theatre
+from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer
 from sim.world.law import CLAUSE, NUMBER
 
@@ -147,6 +148,9 @@ class LayoutMigration:
                 new[field.name] = -1
         if not self.same_events:
             self._renumber_events(name, new)
+        if name == "governments" and "diverged_on" in saved:  # the record belonged to a leader, not to a kind of government
+            new["recorded_regime"], new["on_course"] = new["regime"], new["on_record"]
+            new["left_course_on"] = np.where(new["on_course"], NEVER, old["diverged_on"])
         if name == "crises" and "first_asked" not in saved:  # a target had only one organisation to turn to
             new["first_asked"] = new["organisation"]
         if not self.same_clauses and name in ("chronicle", "proposals", "rulings"):

@@ -61,6 +61,7 @@ class ScriptRow(NamedTuple):
     hook_detail: int = -1
     hook_matter: int = -1
     hook_event: int = -1
+    presumes: int = 0
     followed: int = 0
 
 
@@ -191,6 +192,7 @@ class _ScriptCompiler:
             decided=int(event.occurs == "decided"),
             decider=self.lookup.place("state", event.decider, ("events", name, "decider")),
             is_crisis=int(encoder.crises > 0),
+            presumes=self.expression(event.presumes, ("events", name, "presumes")),
         )
         row = self.hooked(self.hazardous(row, name, event), name, event)
         place = len(self.events)

@@ -4,20 +4,36 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from sim.scenario.models.common import Day, Identifier, Share, Signed, Strict
+from sim.scenario.models.common import Day, Identifier, Share, Signed, Strict, Text
 from sim.vocab import history
 
 Regime = Literal[history.REGIMES[1:]]  # type: ignore[valid-type]
 Pair = Annotated[tuple[Identifier, Identifier], Field(strict=False)]
 Year = Annotated[int, Field(ge=1, le=9999)]
+Term = Annotated[int, Field(ge=1, le=20)]
+
+
+class ElectionsEntry(Strict):
+    """The calendar of a state while it is a democracy. A scripted leader, a fall or a new democracy restarts it."""
+
+    years: Annotated[int, Field(ge=1, le=20)] = Field(4, description="the length of a term")
+    term_limit: Annotated[int, Field(ge=0, le=20)] = Field(
+        2, description="the most terms of one leader; 0 for a parliamentary system, whose leaders also change within a term"
+    )
+    next: Day | None = Field(None, description="when the next term begins; by default half a term after the first day")
+    term: Term = Field(1, description="which term the first leader is serving")
 
 
 class GovernmentEntry(Strict):
     """A state's government on the first day. Only scenarios with `history: living` use it."""
 
     regime: Regime | None = Field(None, description="defaults to democracy from a democracy index of 0.5, else personal")
+    leader: Text | None = Field(
+        None, description="the leader's name; a named one stays until a scripted change, the record's end or the age of 90"
+    )
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
     orientation: Signed = Field(0.0, description="alignment with the first of `patrons` (-1) or the second (1)")
+    elections: ElectionsEntry = Field(default_factory=ElectionsEntry, description="its calendar while it is a democracy")
     source: str | None = None
 
 
@@ -43,11 +59,25 @@ class ExplainsEntry(Strict):
     disputes: list[Identifier] = Field(default_factory=list, description="disputes that then do not exist")
 
 
+class RecordedChangeEntry(Strict):
+    """What an event of the record does to governments. An event of a variant that does something else is a change of history."""
+
+    regime: Regime | None = Field(None, description="the regime that its new leader brings")
+    shifts: float = Field(0.0, description="the sum of its lasting shifts")
+
+
 class ReferenceEntry(Strict):
     """The model's yearly chances in the unchanged scenario. `article4 reference` writes it; variants inherit it."""
 
+    version: Annotated[int, Field(ge=1, le=history.REFERENCE_VERSION)] = Field(
+        1, description="the version of the risks that were measured; with an older one, their newer terms are left out"
+    )
     since: Day = Field(description="the first day of the scenario that was measured; lists begin with its year")
     until: Day = Field(description="the last day of the record; after it history runs free")
+    regimes: dict[Identifier, Regime] = Field(default_factory=dict, description="each state's regime on the first day")
+    changes: dict[Identifier, RecordedChangeEntry] = Field(
+        default_factory=dict, description="the events that change a leader, or shift an affinity or a dependence for good"
+    )
     events: dict[Identifier, Share] = Field(default_factory=dict, description="the chance of each conditioned event's risk")
     force: dict[str, list[Share]] = Field(default_factory=dict, description="for `A-B`, the chance that A uses force against B")
     war: dict[str, list[Share]] = Field(default_factory=dict, description="for `A-B`, the chance that A starts a war against B")

@@ -208,6 +208,10 @@ class EventEntry(Strict):
     """A scripted event, triggered by a date, another event, a hook, a condition or a hazard."""
 
     title: Text | None = None
+    presumes: str | None = Field(
+        None, description="what the title takes for granted, such as `recorded_leader(UKR)`; the event happens either way"
+    )
+    plain_title: Text | None = Field(None, description="the title if `presumes` does not hold; without it, none is shown")
     at: Day | None = None
     beyond_span: bool = Field(False, description="the event belongs after the span, and happens only if the span is extended")
     after: Identifier | None = None

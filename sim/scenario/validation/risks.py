@@ -67,6 +67,11 @@ def has_usable_reference(scenario: Scenario) -> bool:
     return scenario.reference is not None and scenario.reference.since == scenario.span.first
 
 
+def is_outdated(scenario: Scenario) -> bool:
+    """Return whether the scenario has a reference that was measured with an earlier version of the risks."""
+    return scenario.reference is not None and scenario.reference.version < history.REFERENCE_VERSION
+
+
 def check_history(review: ValidationContext) -> None:
     """Check conditioned events and the reference.
 
@@ -101,6 +106,9 @@ def check_history(review: ValidationContext) -> None:
     if reference is not None and not has_usable_reference(scenario):
         message = f"the reference was measured from {reference.since}, so recorded events happen regardless of their chance"
         review.warn("no-reference", ("span", "from"), message, "measure it with `article4 reference`, or set `history: scripted`")
+    elif is_outdated(scenario):
+        message = "the reference was measured by an earlier release, so estrangement and the other newer causes are left out"
+        review.warn("no-reference", ("reference",), message, "measure it again with `article4 reference`")
     elif unmeasured:
         message = f"the reference has no chance for {', '.join(unmeasured[:3])}, so it happens regardless of its chance"
         review.warn("no-reference", ("events", unmeasured[0], "occurs"), message, "run `article4 reference` on this scenario")

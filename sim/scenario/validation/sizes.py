@@ -76,7 +76,7 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "Z": len(scenario.map.pieces),
         "f": len(scenario.states) * is_living,
         "y": (scenario.span.last.year - scenario.span.first.year + 1) * is_living,
-        "o": (RISKS_AT_HOME * len(scenario.states) + 2 * (borders + disputes)) * is_living,
+        "o": (RISKS_AT_HOME * len(scenario.states) + 2 * borders + 3 * disputes) * is_living,
         "x": sum(len([*explained(event.explains)]) for event in scenario.events.values() if event.explains) * is_living,
         "goal_slots": goal_slots(scenario),
         "named_places": len(named_places(scenario)),

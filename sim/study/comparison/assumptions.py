@@ -1,6 +1,6 @@
 """Find out whether a difference between two scenarios passes through a link that living history assumes.
 
-The assumed links (`HISTORY_ASSUMPTIONS`, and the fading of the record) act only through certain events. A difference is
+The assumed links (`HISTORY_ASSUMPTIONS`) act only through certain events. A difference is
 attributed to a link if it passes two checks. The path: in enough of the pairs that differ, such an event occurs in one run only.
 The test: with the link switched off in both scenarios, a clear part of the difference is gone.
 """
@@ -41,8 +41,6 @@ class Link(NamedTuple):
     """The value of its first parameter that switches it off."""
 
 
-FADING = Link(("fidelity_half_life",), (*ATTACKS, *AT_HOME), off=1e9)
-"""Once a state has left the record, its recorded events become less likely, and generated ones more, whatever their causes."""
 LINKS = (
     Link(("deterrence_weight", "deterrence_usual_belief"), (history.WAR,)),
     Link(("attack_tension",), ATTACKS),
@@ -53,7 +51,6 @@ LINKS = (
     Link(("orientation_after_succession",), kinds=(kinds.E_REALIGNED,)),
     Link(("war_lasting_affinity",), (history.WAR,)),
     Link(("dispute_end_rate",), kinds=(kinds.E_DISPUTE_SETTLED,)),
-    FADING,
 )
 KINDS = sorted({kind for link in LINKS for kind in link.kinds})
 
@@ -141,11 +138,7 @@ class AssumptionCheck:
             weighings = first[events[0]], second[events[1]]
             sides = zip(self._starts, events, weighings, strict=True)
             without = [_weighing_without(link, *side, seed) for side in sides]
-            if link == FADING:  # it leaves the logged chance alone
-                is_behind = all(one.happened for one in without)
-            else:
-                is_behind = _log_gap(*without) < (1.0 - LEAST_PART) * _log_gap(*weighings)
-            if is_behind:
+            if _log_gap(*without) < (1.0 - LEAST_PART) * _log_gap(*weighings):
                 return True
         return False
 

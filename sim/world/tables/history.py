@@ -11,10 +11,22 @@ GOVERNMENTS = Table(
     "The government of a state, and its recent past.",
     (
         integer("regime", "0..6", "`history.REGIMES`"),
+        integer("regime_set_on", "0..", "last day on which a scripted leader came with a stated regime; 0 for never", "day"),
         day("leader_born", "the leader's date of birth"),
         real("orientation", "index", "-1..1", "alignment with the first patron (-1) or the second (1)"),
-        flag("on_record", "whether the leader is the recorded one, so that the scenario names the successor"),
-        day("diverged_on", "day on which the state first left the record in its leader or the outcome of a war; NEVER before"),
+        flag("on_record", "whether the state's leader is the one that the record has today"),
+        flag("on_course", "whether the state's governments have all been of the recorded kind, whatever their names"),
+        day("left_course_on", "day on which that ceased to be so; NEVER before"),
+        integer("recorded_regime", "0..6", "the regime that the record has today"),
+        real("recorded_turn", "index", "", "the record's lasting shifts of its affinity with the second patron less the first"),
+        day("named_until", "day of its last recorded change of leader; the first day if only its ruler is named; else NEVER"),
+        flag("is_observed", "whether the next two are set"),
+        real("usual_lean", "index", "", "the position between the patrons that others are used to"),
+        real("usual_strength", "persons", "0..", "the available strength that others are used to"),
+        day("next_election", "day on which its next elected term would begin, if it is a democracy"),
+        integer("term_years", "1..", "the length of that term", "years"),
+        integer("term_limit", "0..", "the most terms that a leader may serve; 0 for a parliamentary system without a limit"),
+        integer("term", "1..", "which term the leader is serving"),
         real("fall_heat", "years", "0..", HEAT.format("the fall of a government")),
         real("rising_heat", "years", "0..", HEAT.format("a new armed conflict at home")),
         real("coup_heat", "years", "0..", HEAT.format("a coup attempt")),
@@ -34,7 +46,12 @@ FEUDS = Table(
     "feuds",
     ("f", "f"),
     "The first state's past attacks on the second.",
-    (real("heat", "years", "0..", HEAT.format("an attack")), day("last_attack", "day of the latest")),
+    (
+        real("heat", "years", "0..", HEAT.format("an attack")),
+        day("last_attack", "day of the latest"),
+        integer("ended_by", "0..3", "whether the latest ended in a defeat or by mediation (`history.SETTLEMENT_REASONS`)"),
+        integer("ended_on", "0..", "day on which it did", "day"),
+    ),
 )
 
 OPENINGS = Table(
@@ -43,7 +60,7 @@ OPENINGS = Table(
     "This year's occasions on which a risk is weighed: the first `now.openings_used` rows.",
     (
         day("day", "when it is weighed; the row is then removed"),
-        integer("risk", "0..8", "`history.RISKS`"),
+        integer("risk", "0..9", "`history.RISKS`"),
         index("first", "the possible attacker, or the state at risk"),
         index("second", "the possible target"),
         real("draw", "", UNIT, "its random number: the event happens if its chance is higher"),
@@ -59,7 +76,7 @@ SITUATION = Table(
         real("sea_border", "", UNIT, "whether they are neighbours across water only"),
         real("great_powers", "states", "0..2", "great powers among the two"),
         real("rivals", "", UNIT, "whether they are rivals"),
-        real("disputed", "", UNIT, "whether they have an open dispute"),
+        real("disputed", "", UNIT, "whether they have an open dispute; a minor one counts in part"),
         real("gravity", "share", UNIT, "that dispute's severity s, as s / (1 + s); 0 without one"),
         real("tension", "index", "-1..1", "that dispute's tension above its usual level"),
         real("power_share", "share", UNIT, "the attacker's share of both strengths"),
@@ -68,6 +85,7 @@ SITUATION = Table(
         real("democracy", "index", UNIT, "the lower democracy index of the two"),
         real("own_conflict", "", UNIT, "whether the attacker has an armed conflict at home"),
         real("turmoil", "", UNIT, "whether the target has one, or its government fell within two years"),
+        real("estrangement", "index", UNIT, "how much the attacker, if it is a patron, resents the target's turn to its rival"),
         real("allies_share", "share", UNIT, "the share of the target's allies in the strength of all involved"),
         real("belief", "probability", UNIT, "the attacker's belief that those allies would send troops"),
     ),
@@ -83,6 +101,7 @@ HISTORY = Table(
         index("second_patron", "the patron at orientation 1"),
         day("record_until", "last day that the reference covers; before the first day if there is none"),
         integer("first_year", "0..", "the year of the first row of the reference"),
+        flag("is_outdated", "whether the reference lacks terms of today's risks, which must then be left out"),
     ),
 )
 
@@ -91,7 +110,7 @@ RECORDED = Table(
     ("E",),
     "The risk that an event with `occurs: conditioned` is an instance of.",
     (
-        integer("risk", "0..8", "`history.RISKS`; none for any other event"),
+        integer("risk", "0..9", "`history.RISKS`; none for any other event"),
         index("first", "the attacker, or the state at risk"),
         index("second", "the target of an attack"),
         real("chance", "probability", UNIT, "the model's chance of it in the unchanged scenario; 0 if not measured"),
@@ -100,6 +119,10 @@ RECORDED = Table(
         real("clarity", "index", UNIT, "its clarity, likewise"),
         flag("delimited", "whether it crosses an agreed border, likewise"),
         index("leader_of", "the state whose leader the event replaces, whether it is conditioned or not"),
+        flag("is_fall", "whether that leader is overthrown"),
+        integer("regime", "0..6", "the regime that the event brings in the record; 0 for no change"),
+        flag("in_record", "whether its changes of leader and its lasting shifts are those of the record"),
+        index("sequel_of", "the recorded war, or sequel of one, with which it moves to another date"),
     ),
 )
 

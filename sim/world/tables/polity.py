@@ -38,6 +38,8 @@ NOW = Table(
         integer("rulings_written", "0..", "rulings written since the first day"),
         integer("rulings_drained", "0..", "rulings that the caller has read"),
         day("history_due", "next day on which living history weighs a risk or begins a year"),
+        day("election_due", "next day on which a democracy's term may end"),
+        integer("events_moved", "0..", "how often a dated event has been moved to another day"),
         day("history_year", "1 January of the year for which `openings` were drawn; 0 before the first"),
         identity("history_seed", "the seed with which they were drawn"),
         integer("history_heard", "0..", "chronicle rows whose consequences living history has applied"),

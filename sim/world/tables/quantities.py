@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from sim.vocab import kinds
 from sim.world.fields import Field, Table
+from sim.world.tables.history import GOVERNMENTS
 from sim.world.tables.polity import NOW, ORGANISATIONS, PAIRS, PIECES, SEATS, STATES
 from sim.world.tables.resources import BUDGET_SHARES, BUDGETS, GARRISONS, RESOURCES, ROUTES, STOCKS, SUPPLIES
 from sim.world.tables.script import EVENTS, GRANTS, VARIABLES
@@ -138,6 +139,8 @@ REGISTER = (
     Quantity("threat", PAIRS, PAIR),
     Quantity("recognised", PAIRS, PAIR, field="recognition", gives=A_TRUTH),
     Quantity("democracy", STATES, (STATE,)),
+    Quantity("on_course", GOVERNMENTS, (STATE,), gives=A_TRUTH),
+    Quantity("recorded_leader", GOVERNMENTS, (STATE,), field="on_record", gives=A_TRUTH),
     Quantity("population", STATES, (STATE,)),
     Quantity("gdp", STATES, (STATE,)),
     Quantity("active_military", STATES, (STATE,)),

@@ -16,6 +16,7 @@ EVENTS = Table(
         flag("fell_away", "whether it was due and its requirement was not met"),
         flag("cancelled", "whether another event has cancelled it"),
         flag("averted", "whether it is conditioned and its chance did not suffice on its date"),
+        integer("moved_by", "", "days by which a recorded war or its sequel comes after its date; negative if early", "days"),
         real("waited", "", "0..", "hazard accumulated since it last happened (for a hazard with a waiting time)"),
         integer("crisis", "0..", "serial of the latest crisis that it opened"),
         integer("chosen", "-1..", "option last chosen in its choice; -1 for none"),
@@ -116,6 +117,7 @@ SCRIPT = Table(
         index("hook_detail", "the detail it must have; -1 for any"),
         index("hook_matter", "the matter of the motion; -1 for any"),
         index("hook_event", "the scripted event of the crisis; -1 for any"),
+        integer("presumes", "0..", "first instruction of the condition that its title takes for granted; 0 for none"),
         flag("followed", "whether another event follows it"),
     ),
 )

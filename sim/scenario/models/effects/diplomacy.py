@@ -9,7 +9,7 @@ from sim.scenario.models.common import Identifier, Share, Signed, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.wording import EffectDescription, Reader, amount_of, of_organisation, untold
 from sim.scenario.models.encoder import Instruction
-from sim.scenario.models.history_entries import Pair, Regime, Year
+from sim.scenario.models.history_entries import Pair, Regime, Term, Year
 from sim.script import opcodes
 from sim.vocab import history, kinds
 
@@ -130,12 +130,16 @@ class Leader(EffectBody):
     )
     regime: Regime | None = Field(None, description="the new type of regime, if it changes")
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
+    name: Text | None = Field(None, description="the leader's name; by default the chronicle invents one where it needs it")
+    term: Term = Field(1, description="which term of the leader begins, for a democracy's term limit")
 
     def encode(self, encoder: Encoder) -> None:
-        """Emit one row."""
+        """Emit one row, and another for a later term."""
         how, regime = kinds.EXITS.index(self.how or "none"), history.REGIMES.index(self.regime or "none")
         born = date(self.born, 7, 1).toordinal() if self.born else 0
         encoder.add(self.op, encoder.state(self.state, "state"), how, regime, self.stability, born)
+        if self.term > 1:
+            encoder.add(opcodes.MORE, self.term)
 
 
 def describe_settle(reader: Reader, row: Instruction, more: Instruction) -> str:

@@ -1,0 +1,161 @@
+"""What a change of leader brings: a regime, an orientation, a calendar, and the answer of a patron that has been left."""
+
+from sim.compiler import rule
+from sim.living import coefficients
+from sim.living.course import follows_record, hold_democracy, leave_course, review_course
+from sim.living.governments import establishment
+from sim.living.successions import schedule_election
+from sim.vocab import history, kinds
+from sim.vocab.arithmetic import clamp, share
+from sim.vocab.calendar import year_of
+from sim.world.alignment import estrangement, is_patron
+from sim.world.chronicle import log_event
+from sim.world.lasting import shift_affinity_for_good
+from sim.world.pools import open_decision
+from sim.world.rng import L_LEADER, derive_key, normal, random_uniform
+from sim.world.row_types import ChronicleRow, SettingRows, WorldRows
+from sim.world.succession import count_fall
+
+REGIME, ORIENTATION, SANCTION = 1, 2, 4
+"""RNG steps."""
+NOTICEABLE_TURN = 0.1
+"""The smallest change of orientation that the chronicle reports."""
+LEAST_DEMOCRACY, MOST_AUTOCRACY = 0.35, 0.6
+"""The democracy index below which a democracy has become personal rule, and above which any other regime is a democracy."""
+
+
+@rule
+def change_regime(world: WorldRows, state: int, regime: int) -> None:
+    """Give a state another regime, and log it."""
+    if world.governments[state].regime != regime:
+        world.governments[state].regime = regime
+        schedule_election(world, state, world.now[0].day)
+        log_event(world, kinds.E_REGIME, who=state, detail=regime)
+
+
+@rule
+def found_regime(world: WorldRows, state: int, regime: int) -> None:
+    """Change a state's regime. Its democracy index takes the new regime's typical value."""
+    if world.governments[state].regime != regime:
+        change_regime(world, state, regime)
+        hold_democracy(world, state, coefficients.USUAL_DEMOCRACY[regime])
+
+
+@rule
+def follow_democracy_index(world: WorldRows, state: int) -> None:
+    """Without recorded leaders, let the regime follow the democracy index, which is then what the record says of it."""
+    government, index = world.governments[state], world.states[state].democracy
+    is_democracy = government.regime == history.DEMOCRACY
+    if (is_democracy and index < LEAST_DEMOCRACY) or (not is_democracy and index > MOST_AUTOCRACY):
+        change_regime(world, state, history.PERSONAL if is_democracy else history.DEMOCRACY)
+        government.recorded_regime = government.regime
+
+
+@rule
+def regime_after_fall(u: float) -> int:
+    """Return the regime that follows a fall, for a uniform number."""
+    rest = u * float(coefficients.FALLS)
+    for regime in range(history.INTERIM):
+        rest -= float(coefficients.REGIME_AFTER_FALL[regime])
+        if rest < 0.0:
+            return regime
+    return history.INTERIM
+
+
+@rule
+def reorient(world: WorldRows, setting: SettingRows, state: int, turn: float) -> None:
+    """Move a state towards the second patron (`turn` above 0) or the first, which changes its affinity with both for good."""
+    first, second, government = setting.history[0].first_patron, setting.history[0].second_patron, world.governments[state]
+    if first < 0 or state in (first, second) or setting.traits[state].great_power == 1:
+        return
+    turn = clamp(government.orientation + turn, -1.0, 1.0) - government.orientation
+    government.orientation += turn
+    shift_affinity_for_good(world, setting, state, first, -turn)
+    shift_affinity_for_good(world, setting, state, second, turn)
+    if abs(turn) >= NOTICEABLE_TURN:
+        log_event(world, kinds.E_REALIGNED, who=state, whom=second if turn > 0.0 else first, value=abs(turn))
+
+
+@rule
+def end_appeals(world: WorldRows, setting: SettingRows, state: int) -> None:
+    """Keep a fallen government's successors from repeating its appeals in the crises at home."""
+    for crisis in range(world.now[0].crises_used):
+        record = world.crises[crisis]
+        if record.stage == kinds.CRISIS_OPEN and record.target == state and record.aggressor < 0:
+            record.appeals = max(record.appeals, int(setting.parameters[0].appeals_most))
+
+
+@rule
+def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer: int) -> None:
+    """Draw the regime and orientation of a leader whom the scenario did not script."""
+    p, now, government = setting.parameters[0], world.now[0], world.governments[state]
+    occasion = derive_key(world.states[state].number, year_of(now.day), how)
+    has_fallen = how == kinds.OUSTED or how == kinds.DEPOSED
+    if has_fallen:
+        leave_course(world, setting, state, history.UNRECORDED_FALL, patron=-1)
+        count_fall(world, state)
+        end_appeals(world, setting, state)
+        schedule_election(world, state, now.day)
+        world.states[state].stability = share(world.states[state].stability - p.fall_stability)
+    if follows_record(world, setting, state):
+        return  # the record says that the course was kept
+    if how == kinds.DEPOSED:
+        found_regime(world, state, history.MILITARY)
+    elif how == kinds.OUSTED or government.regime == history.INTERIM:
+        found_regime(world, state, regime_after_fall(random_uniform(now.seed, L_LEADER, occasion, REGIME, 0)))
+    turn = normal(random_uniform(now.seed, L_LEADER, occasion, ORIENTATION, 0))
+    if is_patron(setting, backer):
+        turn = -abs(turn) if backer == setting.history[0].first_patron else abs(turn)
+    spread = p.orientation_after_fall if has_fallen else p.orientation_after_succession
+    if how == kinds.VOTED_OUT:  # an opposition breaks with the past, except where both parties share a foreign policy
+        spread += (p.orientation_after_fall - spread) * (1.0 - establishment(world.states[state], government, year_of(now.day)))
+    reorient(world, setting, state, turn * spread)
+
+
+@rule
+def answer_defection(world: WorldRows, setting: SettingRows, patron: int, state: int) -> None:
+    """Let a patron ban trade with a new government that has turned from it. Force is weighed with all other attacks."""
+    now, resented = world.now[0], estrangement(world, setting, patron, state)
+    if resented == 0.0 or world.states[patron].played == 1 or world.states[patron].present == 0:
+        return
+    u = random_uniform(now.seed, L_LEADER, derive_key(world.states[state].number, year_of(now.day), 0), SANCTION, 0)
+    if u < setting.parameters[0].estrangement_sanctions * resented:
+        legal = 1 << kinds.TRADE_BAN
+        question = open_decision(world, patron, kind=kinds.PRESS, subject=0, organisation=-1, deadline=now.day + 1, legal=legal)
+        if question >= 0:
+            decision = world.decisions[question]
+            decision.whom, decision.option, decision.value = state, kinds.TRADE_BAN, resented
+            decision.chosen_by = kinds.BY_JUDGEMENT
+
+
+@rule
+def note_scripted_change(world: WorldRows, setting: SettingRows, state: int, event: int) -> None:
+    """Note whether a scripted arrival or exit of a leader is the recorded one. `event` is -1 for a card's effect."""
+    government = world.governments[state]
+    if event >= 0 and setting.recorded[event].in_record == 1:
+        government.on_record = 1
+        if government.on_course == 1 and setting.recorded[event].regime != history.NO_REGIME:
+            government.recorded_regime = government.regime
+        return
+    government.on_record = 0
+    if government.last_fall == world.now[0].day:
+        leave_course(world, setting, state, history.UNRECORDED_FALL, patron=-1)
+
+
+@rule
+def note_leader(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> None:
+    """Apply what follows from a new leader. Off the recorded course, a patron that it has turned from may answer."""
+    state, government = row.who, world.governments[row.who]
+    if row.detail == kinds.NO_EXIT:
+        note_scripted_change(world, setting, state, row.subject)
+        schedule_election(world, state, world.now[0].day)
+    else:
+        government.on_record = 0
+        succeed(world, setting, state, row.detail, row.whom)
+    review_course(world, setting, state)
+    if government.on_course == 1:
+        return
+    if row.detail == kinds.NO_EXIT and government.regime_set_on == world.now[0].day:
+        hold_democracy(world, state, coefficients.USUAL_DEMOCRACY[government.regime])
+    answer_defection(world, setting, setting.history[0].first_patron, state)
+    answer_defection(world, setting, setting.history[0].second_patron, state)

@@ -1,0 +1,52 @@
+"""Read from a scenario which events change governments, and which are the sequels of a recorded war."""
+
+import re
+from collections.abc import Iterator
+
+from sim.scenario.models.encoder import Instruction
+from sim.scenario.models.history_entries import RecordedChangeEntry
+from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import Scenario
+from sim.scenario.validation.risks import risk_of
+from sim.script import opcodes
+from sim.vocab import history
+from sim.world.layout import Setting
+
+WORD = re.compile(r"[\w-]+")
+
+
+def _effects(steps: list[Instruction], line: int) -> Iterator[Instruction]:
+    """Yield the effects that begin at a line, with those of the options of their choices."""
+    while line > 0 and steps[line].op != opcodes.END:
+        yield steps[line]
+        for option in steps[line + 1 : line + 1 + steps[line].c] if steps[line].op == opcodes.CHOICE else ():
+            yield from _effects(steps, option.c)
+        line += 1
+
+
+def changes_of(setting: Setting, names: Names) -> dict[str, RecordedChangeEntry]:
+    """Return the events that change a leader or shift a quantity for good."""
+    steps, changes = [Instruction(*row) for row in setting.instructions.tolist()], {}
+    for name, line in zip(names.events, setting.script["effects"].tolist(), strict=False):
+        effects = list(_effects(steps, line))
+        regimes = [step.c for step in effects if step.op in (opcodes.LEADER, opcodes.LEADER_EXIT)]
+        shifts = [step.x for step in effects if step.op == opcodes.SHIFT and step.y > 0.0]
+        if regimes or shifts:
+            regime = next((history.REGIMES[regime] for regime in regimes if regime), None)
+            changes[name] = RecordedChangeEntry.model_validate({"regime": regime, "shifts": round(sum(shifts, 0.0), 6)})
+    return changes
+
+
+def sequels_of(scenario: Scenario) -> dict[str, str]:
+    """Return, for each dated event that requires a recorded war or a sequel of one, the latest such event that it names."""
+    dated = {name: (event.at, event) for name, event in scenario.events.items() if event.at is not None}
+    order = {name: place for place, name in enumerate(sorted(dated, key=lambda name: dated[name][0]))}
+    movable, sequels = set(), {}
+    for name in order:
+        event = dated[name][1]
+        if earlier := movable.intersection(WORD.findall(event.requires or "")):
+            sequels[name] = max(earlier, key=order.__getitem__)
+        risk = risk_of(scenario, event) if event.occurs == "conditioned" else None
+        if earlier or (risk is not None and risk.kind == history.WAR):
+            movable.add(name)
+    return sequels
