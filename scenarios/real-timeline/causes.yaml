@@ -5,6 +5,9 @@
 # After any change here, or of the crises, disputes or series, run: article4 reference real-timeline --out scenarios/real-timeline/reference.yaml
 
 patrons: [RUS, USA]
+parameters:
+  attack_dispute: {value: 2.9, source: "calibrated on the region's uses of force from 1992 to 2024"}
+  war_dispute: {value: 0.5, source: "calibrated on the region's wars, beside estrangement"}
 
 states:
   RUS: {government: {regime: democracy, born: 1931, orientation: -1}}

@@ -22,13 +22,16 @@ DEADLY = 0.3
 
 
 @rule
-def estrange_by_war(world: WorldRows, setting: SettingRows, attacker: int, target: int, intensity: float) -> None:
+def estrange_by_war(world: WorldRows, setting: SettingRows, row: ChronicleRow, is_generated: bool) -> None:
     """Lower two states' affinity for good, after a war that their series does not contain."""
+    attacker, target, intensity = row.whom, row.who, row.value
     before, before_attacker = lean(world, setting, target), lean(world, setting, attacker)
     shift_affinity_for_good(world, setting, attacker, target, -setting.parameters[0].war_lasting_affinity * intensity)
     # A war is no defection. If it counted as one, it would be the cause of the next.
     world.governments[target].usual_lean += lean(world, setting, target) - before
     world.governments[attacker].usual_lean += lean(world, setting, attacker) - before_attacker
+    if is_generated and turn_from(world, setting, target, attacker) > 0.0:  # the patron has answered this turn
+        world.governments[target].usual_lean = lean(world, setting, target)
 
 
 @rule
@@ -43,7 +46,7 @@ def note_attack(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> No
     crisis = crisis_slot(world, row.subject)
     event = world.crises[crisis].event if crisis >= 0 else -1
     if crisis >= 0 and row.detail == kinds.AGGRESSION and (event < 0 or world.events[event].moved_by != 0):
-        estrange_by_war(world, setting, attacker, target, row.value)
+        estrange_by_war(world, setting, row, is_generated=event < 0)
     if crisis < 0 or event >= 0 or row.value < DEADLY:
         return
     becomes_rival = (

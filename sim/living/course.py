@@ -5,6 +5,7 @@ name, and end with one of another kind. Time alone changes nothing.
 """
 
 from sim.compiler import rule
+from sim.living.governments import establishment
 from sim.vocab import history, kinds
 from sim.world.alignment import is_patron
 from sim.world.chronicle import log_event
@@ -100,10 +101,14 @@ def review_course(world: WorldRows, setting: SettingRows, state: int) -> None:
 
 @rule
 def follow_patron(world: WorldRows, setting: SettingRows, state: int, patron: int, year: int) -> None:
-    """Let a state lose its course this year, as far as it depends on a patron that has lost its own. `patron` may be -1."""
-    if patron < 0 or patron == state or world.governments[patron].on_course == 1:
+    """Let a state lose its course this year, as far as it depends on a patron that has lost its own. `patron` may be -1.
+
+    Great powers and established democracies are nobody's dependants, whatever they buy.
+    """
+    if patron < 0 or world.governments[patron].on_course == 1 or setting.traits[state].great_power == 1:
         return
     occasion = derive_key(world.states[state].number, world.states[patron].number, year)
     chance = setting.parameters[0].course_contagion * world.pairs[state, patron].dependence
+    chance *= 1.0 - establishment(world.states[state], world.governments[state], year)
     if random_uniform(world.now[0].seed, L_RECORD, occasion, CONTAGION, 0) < chance:
         leave_course(world, setting, state, history.PATRON_CHANGED, patron=patron)

@@ -18,7 +18,7 @@ from sim.world.queries import at_war_with, can_attack
 from sim.world.rng import L_OUTBREAK, derive_key, random_uniform
 from sim.world.row_types import OpeningRow, SettingRows, WorldRows
 
-LOWEST = (0.0, 0.1, 0.3, 0.55, 0.5, 0.25, 0.4)
+LOWEST = (0.0, 0.1, 0.3, 0.55, 0.5, 0.4, 0.4)
 HIGHEST = (0.0, 0.2, 0.5, 0.85, 0.8, 0.7, 0.7)
 """The range of a generated crisis's intensity, by risk. Assumed from the recorded crises of the real timeline."""
 FOREIGN_HAND = (0.0, 1.0, 1.0, 1.0, 0.1, FOREIGN_HAND_IN_RISING, 0.0)

@@ -5,6 +5,7 @@ from sim.theatre.insurgency import can_hide
 from sim.theatre.marches import UNARMED
 from sim.theatre.protests import call_out
 from sim.theatre.resolve import resolve_from_politics
+from sim.theatre.rising_size import rising_scale
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, ratio, share
@@ -191,7 +192,8 @@ def set_holder(world, setting, theatre, crisis):
             men = min(men, IN_THE_CAPITAL) * (1.0 + coup_tilt(world, setting, target))
         set_side(side, men, cause, flow=p.war_recruits, reserve=men, state=target)
         return skill
-    fighters = FIGHTERS * size_of(contest.level) * (RAIDERS if contest.aim == words.RAID else 1.0)
+    scale = RAIDERS if contest.aim == words.RAID else rising_scale(world, setting, contest)
+    fighters = FIGHTERS * size_of(contest.level) * scale
     sent, cause = p.army_at_home * loyal, p.order_cause + p.cause_of_stability * record.stability
     set_side(side, min(sent, p.soldiers_a_fighter * fighters), cause, flow=p.war_recruits, reserve=sent, state=target)
     return p.skill_at_home * skill if can_hide(world, theatre) else skill
@@ -218,7 +220,7 @@ def set_challenger(world, setting, theatre, crisis):
     """Initialise the challenger according to the kind of crisis, and return its troops' skill."""
     p, contest, side = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, 1]
     army = army_at_home(world, setting, crisis.target)
-    fighters = min(FIGHTERS * size_of(contest.level), p.rebels_to_soldiers * army)
+    fighters = min(FIGHTERS * size_of(contest.level) * rising_scale(world, setting, contest), p.rebels_to_soldiers * army)
     if contest.aim == words.PROTEST:
         set_side(side, CROWD * contest.level, p.crowd_cause + p.crowd_anger * (0.5 - world.states[crisis.target].stability))
         return words.SKILLS[0]

@@ -1838,6 +1838,7 @@ class ParameterRow:
     rivalry_after_clash: float
     protest_topples: float
     rising_topples: float
+    smallest_rising: float
     coup_holds: float
     coup_succeeds: float
     resolve_personal_rule: float

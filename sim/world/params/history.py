@@ -55,6 +55,8 @@ HISTORY_PARAMETERS: tuple[Parameter, ...] = (
            "judgement: measured in free runs of the real timeline"),
     assumed("rising_topples", 0.08, 0.0, 1.0, "share", "share of generated armed risings in which the government falls",
            "judgement: measured in free runs of the real timeline"),
+    assumed("smallest_rising", 0.01, 0.001, 1.0, "share", "fighters of the smallest generated rising, against the largest",
+           "judgement: calibrated on the battle deaths of 113 episodes of armed conflict since 1991 (UCDP)"),
     assumed("coup_holds", 0.29, 0.05, 1.0, "share", "share of generated seizures of power that are not reversed",
            "judgement: measured in free runs of the real timeline"),
     assumed("coup_succeeds", 0.52, 0.0, 1.0, "share", "share of coup attempts that succeed",
