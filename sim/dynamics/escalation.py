@@ -7,7 +7,7 @@ from sim.vocab.calendar import WEEK, next_week_start
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.crises.standoff import widen
 from sim.world.pools import close_decision, crisis_slot, open_decision
-from sim.world.queries import can_attack
+from sim.world.queries import may_escalate
 
 OPTIONS = (1 << kinds.STAND_DOWN) | (1 << kinds.HOLD) | (1 << kinds.DO_ESCALATE)
 
@@ -42,7 +42,7 @@ def ask_attacker(world, setting, crisis):
             subject=record.serial,
             organisation=-1,
             deadline=next_week_start(today),
-            legal=OPTIONS,
+            legal=OPTIONS if may_escalate(world, setting, record) else OPTIONS & ~(1 << kinds.DO_ESCALATE),
         )
 
 
@@ -61,7 +61,7 @@ def change_course(world, setting, crisis, option, organisation=-1):
         record.intensity *= p.stand_down_keeps
         record.until = min(record.until, world.now[0].day + int(p.stand_down_days))
         schedule_wakeup(world, record.until)
-    elif option == kinds.DO_ESCALATE and can_attack(world, setting, record.aggressor, record.kind, widened):
+    elif option == kinds.DO_ESCALATE and may_escalate(world, setting, record):
         event = kinds.E_ESCALATED
         record.intensity = widened
         record.peak = max(record.peak, record.intensity)

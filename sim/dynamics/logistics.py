@@ -10,6 +10,7 @@ from sim.dynamics.memory import remember_senders
 from sim.dynamics.voyages import embark, has_waiting, is_waiting
 from sim.vocab import contingents, kinds
 from sim.vocab.calendar import NEVER, WEEK
+from sim.vocab.theatre import GOVERNMENT_FALLEN
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.forces import order_home, release_force
 from sim.world.journeys import days_to_first_echelon, journey, origin_of
@@ -138,6 +139,14 @@ def begin_withdrawal(world, setting, force):
 
 
 @rule
+def has_lost_invitation(world: WorldRows, force: int) -> bool:
+    """Return True for a force that is still on its way when the government that it was to help is overthrown."""
+    deployment = world.deployments[force]
+    crisis = crisis_slot(world, deployment.crisis) if deployment.stage == kinds.MOVING else -1
+    return crisis >= 0 and world.crises[crisis].outcome == GOVERNMENT_FALLEN and world.crises[crisis].against == 0
+
+
+@rule
 def move_force(world, setting, force):
     """Advance one force through departure, arrival, withdrawal and return, as far as is due today."""
     deployment = world.deployments[force]
@@ -146,6 +155,8 @@ def move_force(world, setting, force):
         dispatch_waiting(world, setting, force)
     elif deployment.stage == kinds.MOVING and deployment.arrives == NEVER:
         set_out(world, setting, force)
+    if has_lost_invitation(world, force):
+        order_home(world, force)
     if deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE:
         receive(world, setting, force)
     if deployment.stage == kinds.IN_PLACE and deployment.leaves <= today:

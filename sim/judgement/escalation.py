@@ -5,7 +5,7 @@ from sim.vocab import kinds, questions
 from sim.vocab.arithmetic import clamp, log, logistic, ratio, share
 from sim.world.consultation import note_chance, noted
 from sim.world.crises.standoff import reaction_at
-from sim.world.queries import appeal_organisation, strength
+from sim.world.queries import appeal_organisation, may_escalate, strength
 from sim.world.rng import L_ESCALATION, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -58,8 +58,8 @@ def escalation_utility(world: WorldRows, setting: SettingRows, crisis: int, fear
 def judge_escalation(world: WorldRows, setting: SettingRows, crisis: int, step: int) -> tuple[int, float]:
     """Return (option, probability of escalating) from an ordered logit over escalate, hold and stand down."""
     utility = escalation_utility(world, setting, crisis, feared_backing(world, setting, crisis))
-    probability = logistic(utility)
     record = world.crises[crisis]
+    probability = logistic(utility) if may_escalate(world, setting, record) else 0.0
     u = random_uniform(
         world.now[0].seed, L_ESCALATION, derive_key(record.occasion, 1, step), world.states[record.aggressor].number, 0
     )

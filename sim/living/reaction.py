@@ -14,13 +14,12 @@ from sim.theatre.commitment import backing_of, belief_in_announcement
 from sim.theatre.standoff import first_relief
 from sim.vocab import history, kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
 from sim.world.crises.appeals import is_before_council, next_alliance
 from sim.world.crises.standoff import withdraw
 from sim.world.pools import close_decision, crisis_slot, end_crisis, open_decision
-from sim.world.queries import can_attack
+from sim.world.queries import may_escalate
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 
@@ -55,9 +54,8 @@ def is_bound_to_script(setting: SettingRows, crisis: CrisisRow) -> bool:
 @rule
 def may_press_on(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> bool:
     """Return True if an attacker has something left to take, and may wage the wider war."""
-    widened = share(crisis.intensity + setting.parameters[0].escalation_step)
     has_everything = world.theatres[crisis.theatre].standoff == words.TERRITORY_LOST
-    return not has_everything and can_attack(world, setting, crisis.aggressor, crisis.kind, widened)
+    return not has_everything and may_escalate(world, setting, crisis)
 
 
 @rarely_called

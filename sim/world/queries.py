@@ -2,7 +2,7 @@
 
 from sim.compiler import rule
 from sim.vocab import kinds
-from sim.world.row_types import ProposalRow, WorldRows
+from sim.world.row_types import CrisisRow, ProposalRow, SettingRows, WorldRows
 
 ALL_MEMBERS = 9
 """Organ number that selects the full council where another organ would otherwise decide."""
@@ -171,6 +171,12 @@ def can_attack(world, setting, state, kind, intensity):
     if kind == kinds.BORDER_CLASH and intensity < setting.parameters[0].clash_to_war:
         return world.states[state].active_military > 0.0
     return not keeps_troops_home(world, setting, state)
+
+
+@rule
+def may_escalate(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> bool:
+    """Return whether the attacker in a crisis can make its attack one step graver."""
+    return can_attack(world, setting, crisis.aggressor, crisis.kind, crisis.intensity + setting.parameters[0].escalation_step)
 
 
 @rule

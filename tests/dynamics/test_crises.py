@@ -105,6 +105,14 @@ def test_who_keeps_his_troops_at_home_makes_no_war_of_a_clash(intensity, widens)
     assert small.world.crises["kind"][0] == kinds.BORDER_CLASH and (kinds.E_ESCALATED in told(small)) == widens
 
 
+def test_a_state_that_may_not_wage_war_is_not_offered_escalation():
+    small = with_crisis(kinds.AGGRESSION)
+    small.setting.traits["at_home_since"][FOE] = MONDAY
+    after(small, 3)
+    (decision,) = asked(small, kinds.ESCALATE)
+    assert decision.legal == (1 << kinds.STAND_DOWN) | (1 << kinds.HOLD)
+
+
 def test_standing_down_ends_it_soon():
     small, before = chosen(kinds.STAND_DOWN)
     assert small.world.crises["intensity"][0] < 0.5 * before

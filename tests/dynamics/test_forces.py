@@ -8,7 +8,7 @@ from sim.compiler import call
 from sim.dynamics import logistics, operations, statistics
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER, ordinal
-from sim.vocab.theatre import HELD_OUT, SETTLED
+from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, SETTLED
 from sim.world import journeys
 
 
@@ -86,6 +86,16 @@ def test_a_force_sets_out_arrives_leaves_and_is_gone():
     assert world.years["deployments"].sum() == 1
     assert world.years["troops_peak"].max() == 2_000.0
     assert world.years["deployment_days"].sum() > 5.0
+
+
+@pytest.mark.parametrize(("outcome", "lands"), [(GOVERNMENT_FALLEN, False), (HELD_OUT, True)])
+def test_a_force_turns_back_if_its_host_is_overthrown_before_it_lands(outcome, lands):
+    small = with_force(with_crisis(kinds.UNREST, aggressor=-1), kinds.GUARD, senders=(LEADER, FAR), in_place=False)
+    call(logistics.move, small.world, small.setting)
+    small.world.crises[0].stage, small.world.crises[0].outcome = kinds.CRISIS_ENDED, outcome
+    live(small, 80)
+    assert (kinds.E_ARRIVED in told(small)) == lands and told(small)[-1] == kinds.E_GONE
+    assert (small.world.states["troops_abroad"] == 0.0).all()
 
 
 def test_a_task_done_sends_the_force_home_before_its_mandate_ends():
