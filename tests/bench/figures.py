@@ -75,6 +75,7 @@ GROUPS = {
     ),
     "fights": Group("fights:measure_fights", {"fights": VALIDATION}),
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
+    "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", dict.fromkeys(("september-2022", "forced-rulings"), RULINGS)),
     "guarantees": Group("guarantees:measure_guarantees", {"guarantees": RULINGS}),
     "majority-study": Group(

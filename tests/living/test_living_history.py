@@ -4,7 +4,7 @@ from datetime import date
 
 import numpy as np
 import pytest
-from living.what_ifs import WHAT_IFS, on, share_of_runs, variant
+from living.what_ifs import NO_MAIDAN, WHAT_IFS, on, share_of_runs, variant
 
 from sim.engine.run import Run
 from sim.hindcast.reference import measure_reference
@@ -15,7 +15,6 @@ from sim.scenario.load import load, load_text
 from sim.vocab import history, kinds, theatre
 
 RUNS = 40
-NO_MAIDAN = on("2013-11-01", "cancel: {event: maidan_2014}")
 
 
 def chronicle(start, seed):
@@ -191,3 +190,34 @@ def test_a_world_without_a_reference_runs_free():
 def test_a_reference_needs_living_history():
     with pytest.raises(ValueError, match="add `history: living`"):
         measure_reference(build(load("tutorial")))
+
+
+def test_a_president_leaves_on_the_calendar_or_dies(free):
+    start, runs = free
+    for rows in runs:
+        exits = rows[(rows["kind"] == kinds.E_LEADER) & (rows["who"] == start.names.state("USA"))]
+        if not np.isin(exits["detail"], (kinds.DIED, kinds.OUSTED, kinds.DEPOSED)).any():
+            days = [date.fromordinal(day) for day in exits["day"]]
+            assert {(day.month, day.day, day.year % 4) for day in days} == {(1, 20, 1)}
+            assert np.diff([day.year for day in days]).max() <= 8
+
+
+def test_generated_violence_is_plausible(free):
+    start, rows = free[0], np.concatenate(free[1])
+    russia, georgia, america = map(start.names.state, ("RUS", "GEO", "USA"))
+    weighed = rows[rows["kind"] == kinds.E_RISK_WEIGHED]
+    assert ((weighed["who"] == america) & (weighed["detail"] == history.RISING)).sum() <= 0.2 * RUNS
+    weak, strong = (((weighed["who"] == a) & (weighed["whom"] == b)).sum() for a, b in ((georgia, russia), (russia, georgia)))
+    assert weak < strong / 2
+    deaths = []
+    for rows in free[1]:
+        risings = rows["subject"][(rows["kind"] == kinds.E_CRISIS_OPENED) & (rows["detail"] == kinds.INSURGENCY)]
+        deaths += rows["value"][(rows["kind"] == kinds.E_OUTCOME) & np.isin(rows["subject"], risings)].tolist()
+    assert 0.03 < np.mean(np.array(deaths) > 10_000) < 0.18
+
+
+def test_disputes_end_for_a_reason_on_any_day(free):
+    rows = np.concatenate(free[1])
+    settled = rows[(rows["kind"] == kinds.E_DISPUTE_SETTLED) & (rows["subject"] < 0)]
+    assert (settled["detail"] != history.NO_REASON).all()
+    assert {date.fromordinal(day).month for day in settled["day"]} == set(range(1, 13))
