@@ -11,7 +11,7 @@ events:
     title: {en: "Armenia and the United States sign a charter of strategic partnership", ru: "Армения и США подписывают хартию о стратегическом партнёрстве"}
     at: 2025-01-14
     beyond_span: true
-    requires: "status(ARM, CSTO) != \"member\""
+    requires: "status(ARM, CSTO) != \"member\" and on_course(ARM)"
     do:
       - shift: {affinity: [ARM, USA], by: 0.10, lasting: true}
       - shift: {affinity: [ARM, RUS], by: -0.25, lasting: true}
@@ -22,7 +22,7 @@ events:
     title: {en: "Armenia's parliament passes a law on starting accession to the European Union", ru: "Парламент Армении принимает закон о начале вступления в Европейский союз"}
     at: 2025-03-26
     beyond_span: true
-    requires: "fired(armenia_us_charter_2025) and present(EU)"
+    requires: "fired(armenia_us_charter_2025) and present(EU) and on_course(ARM)"
     do:
       - shift: {affinity: [ARM, RUS], by: -0.15, lasting: true}
     source: "Politico, 2025-03-26, https://www.politico.eu/article/armenia-adopts-law-launch-european-union-accession-process/"
@@ -31,7 +31,7 @@ events:
     title: {en: "Armenia and Azerbaijan initial a peace agreement in Washington", ru: "Армения и Азербайджан парафируют в Вашингтоне мирное соглашение"}
     at: 2025-08-08
     beyond_span: true
-    requires: "fired(karabakh_2023) and not at_war(ARM, AZE)"
+    requires: "fired(karabakh_2023) and not at_war(ARM, AZE) and on_course(ARM) and on_course(AZE)"
     do:
       - shift: {affinity: [ARM, AZE], by: 0.45, lasting: true}
       - shift: {affinity: [ARM, USA], by: 0.05, lasting: true}
@@ -41,6 +41,8 @@ events:
 
   armenia_absent_2025:
     title: {en: "Armenia stays away from the Bishkek summit; its government has said that it will not return", ru: "Армения не приезжает на саммит в Бишкеке; её правительство заявило, что не вернётся"}
+    presumes: "member(KGZ, CSTO)"
+    plain_title: {en: "Armenia stays away from the summit; its government has said that it will not return", ru: "Армения не приезжает на саммит; её правительство заявило, что не вернётся"}
     at: 2025-11-27
     beyond_span: true
     requires: "status(ARM, CSTO) == \"frozen\""
@@ -75,7 +77,7 @@ events:
     title: {en: "Russia recognises the Taliban government of Afghanistan", ru: "Россия признаёт правительство талибов в Афганистане"}
     at: 2025-07-03
     beyond_span: true
-    requires: "fired(akhundzada_2021)"
+    requires: "fired(akhundzada_2021) and on_course(RUS) and on_course(AFG)"
     do:
       - shift: {affinity: [RUS, AFG], by: 0.15, lasting: true}
     source: "AFP by LBCI, 2025-07-03, https://www.lbcgroup.tv/news/world-news/865308/russia-becomes-first-country-to-recognize-taliban-government-in-afghan/en"
@@ -113,19 +115,21 @@ events:
 
   trump_2025:
     title: {en: "Donald Trump becomes president of the United States again", ru: "Дональд Трамп снова становится президентом США"}
+    presumes: "fired(trump_2017)"
+    plain_title: {en: "Donald Trump becomes president of the United States", ru: "Дональд Трамп становится президентом США"}
     occurs: conditioned
     at: 2025-01-20
     beyond_span: true
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1946, term: 2}
+      - leader: {state: USA, stability: 0, born: 1946, term: 2, name: {en: Donald Trump, ru: Дональд Трамп}}
     source: "The Week, 2025-01-20, https://theweek.com/politics/donald-trump-inauguration"
 
   moldova_quits_cis_2026:
     title: {en: "Moldova, which has stopped taking part in the Commonwealth, begins to withdraw from it", ru: "Молдова, уже не участвующая в работе СНГ, начинает выход из него"}
     at: 2026-01-19
     beyond_span: true
-    requires: "fired(sandu_2020) and member(MDA, CIS)"
+    requires: "fired(sandu_2020) and member(MDA, CIS) and on_course(MDA)"
     do:
       - suspend: {organisation: CIS, state: MDA}
     source: "TASS, 2026-01-19, https://tass.com/world/2073381"
@@ -135,6 +139,7 @@ events:
     title: {en: "The United States and Israel strike Iran and kill its supreme leader", ru: "США и Израиль наносят удары по Ирану; верховный лидер убит"}
     at: 2026-02-28
     beyond_span: true
+    requires: "on_course(USA) and on_course(IRN)"
     do:
       - shift: {stability: IRN, by: -0.15}
       - shift: {affinity: [IRN, USA], by: -0.20, lasting: true}
@@ -145,6 +150,7 @@ events:
     title: {en: "Drones hit Nakhchivan; Azerbaijan blames Iran, which denies it", ru: "Беспилотники бьют по Нахичевани; Азербайджан обвиняет Иран, тот отрицает"}
     at: 2026-03-05
     beyond_span: true
+    requires: "fired(iran_strikes_2026)"
     do:
       - shift: {affinity: [AZE, IRN], by: -0.10}
     source: "UNN, 2026-03-05, https://unn.ua/en/news/iran-denies-involvement-in-drone-attack-on-nakhchivan-airport"
@@ -177,6 +183,8 @@ events:
 
   bishkek_summit_2025:
     title: {en: "The CSTO meets in Bishkek, and Russia sets out its plans as the next chair", ru: "ОДКБ собирается в Бишкеке; Россия представляет планы своего председательства"}
+    presumes: "member(KGZ, CSTO)"
+    plain_title: {en: "The CSTO meets, and Russia sets out its plans as the next chair", ru: "ОДКБ собирается на сессию; Россия представляет планы своего председательства"}
     at: 2025-11-27
     beyond_span: true
     requires: "fired(chair_2024) and status(RUS, CSTO) == \"member\""

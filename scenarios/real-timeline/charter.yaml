@@ -19,6 +19,8 @@ events:
 
   minsk_memorandum_2000:
     title: {en: "The members agree at Minsk on a procedure for the use of force", ru: "В Минске члены договариваются о порядке применения сил"}
+    presumes: "member(BLR, CSTO)"
+    plain_title: {en: "The members agree on a procedure for the use of force", ru: "Члены договариваются о порядке применения сил"}
     at: 2000-05-24
     requires: "in_force(CSTO)"
     do:
@@ -49,7 +51,7 @@ events:
   charter_in_force_2003:
     title: {en: "The Charter of the CSTO takes effect, with rules on dues, suspension, observers and withdrawal", ru: "Вступает в силу Устав ОДКБ с правилами о взносах, приостановке, наблюдателях и выходе"}
     at: 2003-09-18
-    requires: "fired(csto_created_2002)"
+    requires: "fired(csto_created_2002) and in_force(CSTO)"
     do:
       - amend: {organisation: CSTO, set: {in_case_of: {breach: [suspension, expulsion]}, friends: {observer: mission}, exit_months: 6, arrears_years: 2}}
     source: "charter.yaml Articles 19, 20, 21, 25; no text names a number of breaches after which a motion comes by itself"
@@ -64,8 +66,10 @@ events:
 
   procedures_2004:
     title: {en: "The CSTO adopts rules of procedure at Astana: urgent requests are considered within three days", ru: "В Астане ОДКБ принимает правила процедуры: срочные просьбы рассматриваются в течение трёх дней"}
+    presumes: "member(KAZ, CSTO)"
+    plain_title: {en: "The CSTO adopts rules of procedure: urgent requests are considered within three days", ru: "ОДКБ принимает правила процедуры: срочные просьбы рассматриваются в течение трёх дней"}
     at: 2004-06-18
-    requires: "fired(charter_in_force_2003)"
+    requires: "fired(charter_in_force_2003) and in_force(CSTO)"
     do:
       - amend: {organisation: CSTO, set: {days: 3, session_month: 6}}
     source: "decisions.yaml procedures_2004; charter.yaml time limit: a request is considered within three days; sessions of 2004 to 2009 fell from June to October"
@@ -73,7 +77,7 @@ events:
   arms_prices_2004:
     title: {en: "Russia sells arms to its allies at home prices", ru: "Россия продаёт союзникам оружие по внутренним ценам"}
     at: 2004-06-07
-    requires: "in_force(CSTO)"
+    requires: "in_force(CSTO) and member(RUS, CSTO)"
     do:
       - set: {arms_discount: CSTO, to: 0.3}
       - pressure: {kind: price_discount, from: RUS, on: ARM, strength: 0.15, days: 365}
@@ -93,17 +97,18 @@ events:
   ksor_signed_2009:
     title: {en: "The CSTO founds a rapid reaction force", ru: "ОДКБ создаёт силы оперативного реагирования"}
     at: 2009-06-14
-    requires: "in_force(CSTO)"
+    requires: "in_force(CSTO) and members(CSTO) >= 5 and member(RUS, CSTO) and active_military(RUS) * (1 - engaged(RUS)) > 550000"
     do:
       - force: {organisation: CSTO, kind: rapid_reaction_force, signed_by: [ARM, KAZ, KGZ, RUS, TJK], case_by_case: [UZB]}
       - shift: {interoperability: CSTO, by: 0.05}
       - shift: {grievance_with: [UZB, CSTO], by: 0.10}
     source: "decisions.yaml ksor_decided_2009, ksor_signed_2009: Uzbekistan wanted external threats only, and no use between members; amounts are judgements"
+    note: "Five members signed, and Russia gave an airborne division, a brigade and the airlift. That it needs over half of its recorded army free for this is a judgement."
 
   blr_signs_ksor_2009:
     title: {en: "Belarus joins the rapid reaction force, each use to be decided by its president", ru: "Беларусь присоединяется к силам оперативного реагирования: каждое применение решает её президент"}
     at: 2009-10-20
-    requires: "fired(ksor_signed_2009) and member(BLR, CSTO)"
+    requires: "fired(ksor_signed_2009) and member(BLR, CSTO) and in_force(CSTO)"
     do:
       - sign_force: {organisation: CSTO, state: BLR, case_by_case: true}
     source: "decisions.yaml blr_signs_ksor_2009; ksor.yaml belarus_reservation"
@@ -135,7 +140,7 @@ events:
   ksor_arms_2013:
     title: {en: "An arms programme of 33 billion rubles for the rapid reaction force begins", ru: "Начинается программа вооружения сил оперативного реагирования на 33 миллиарда рублей"}
     at: 2014-01-01
-    requires: "fired(ksor_signed_2009)"
+    requires: "fired(ksor_signed_2009) and in_force(CSTO) and member(RUS, CSTO)"
     do:
       - shift: {interoperability: CSTO, by: 0.04}
       - shift: {credibility: CSTO, by: 0.01}

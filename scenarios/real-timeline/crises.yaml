@@ -78,6 +78,8 @@ events:
 
   karabakh_1992_94:
     title: {en: "Azerbaijani summer offensive in the war over Nagorno-Karabakh", ru: "Летнее наступление Азербайджана в войне за Нагорный Карабах"}
+    presumes: "month >= 6 and month <= 8"
+    plain_title: {en: "Azerbaijani offensive in the war over Nagorno-Karabakh", ru: "Наступление Азербайджана в войне за Нагорный Карабах"}
     at: 1992-06-12
     requires: "affinity(ARM, AZE) < 0.2"
     crisis:
@@ -216,7 +218,7 @@ events:
   troika_1998:
     title: {en: "Taliban on the border of Uzbekistan", ru: "Талибы у границы Узбекистана"}
     at: 1998-10-11
-    requires: "affinity(UZB, AFG) < 0.4"
+    requires: "affinity(UZB, AFG) < 0.4 and fired(taliban_1998)"
     crisis: {kind: insurgency, target: UZB, aggressor: AFG, intensity: {value: 0.25, range: [0.15, 0.4]}, external: 0.9, clarity: 0.7, decay: 0.1, fire: 0.0}
     source: "decisions.yaml troika_1998: declaration of three at Tashkent about 1998-10-12. Nobody crossed the border"
 
@@ -535,7 +537,7 @@ events:
     source: "decisions.yaml karabakh_2020: statement of 2020-11-09/10, protests that night (regimes.yaml); amounts are judgements. Few civilians were near the fighting: some 170 of about 7,000 dead"
 
   karabakh_2020_ends_otherwise:
-    when: 'today > "2020-11-10" and fired(karabakh_2020) and not crisis_open(karabakh_2020) and not fired(karabakh_2020_ends)'
+    when: 'fired(karabakh_2020) and days_since(karabakh_2020) > 44 and not crisis_open(karabakh_2020) and not fired(karabakh_2020_ends)'
     do:
       - war_effort: {state: ARM, engaged: 0.25}
       - war_effort: {state: AZE, engaged: 0.15}
@@ -586,7 +588,7 @@ events:
   tajik_afghan_2021:
     title: {en: "Taliban on the border of Tajikistan", ru: "Талибы у границы Таджикистана"}
     at: 2021-07-06
-    requires: "affinity(TJK, AFG) < 0.6"
+    requires: "affinity(TJK, AFG) < 0.6 and fired(taliban_fall_2001)"
     crisis: {kind: insurgency, target: TJK, aggressor: AFG, intensity: {value: 0.35, range: [0.25, 0.5]}, external: 0.8, clarity: 0.75, fire: 0.0, until: 2021-12-31, ends: held}
     source: "decisions.yaml tajik_afghan_2021: asked on 2021-07-07; Afghan soldiers fled over the border, 20,000 reservists called, and nobody was attacked; exercises on the border went on until the end of the year (background)"
 
@@ -699,6 +701,8 @@ events:
 
   yerevan_declaration_2022:
     title: {en: "A declaration that names no attacker is put before the council at Yerevan", ru: "В Ереване совету предложена декларация, которая не называет нападавшего"}
+    presumes: "chairs(ARM, CSTO)"
+    plain_title: {en: "A declaration that names no attacker is put before the council", ru: "Совету предложена декларация, которая не называет нападавшего"}
     at: 2022-11-22
     requires: "fired(armenia_sept_2022) and member(ARM, CSTO) and in_force(CSTO)"
     do:

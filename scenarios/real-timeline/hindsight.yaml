@@ -8,7 +8,7 @@ events:
   moscow_yerevan_2018:
     title: {en: "Moscow distrusts the Armenian government that came from the street", ru: "Москва не доверяет армянскому правительству, пришедшему с улицы"}
     at: 2018-08-01
-    requires: "fired(pashinyan_2018)"
+    requires: "fired(pashinyan_2018) and on_course(RUS)"
     do:
       - shift: {affinity: [RUS, ARM], by: -0.25, lasting: true}
     source: "background: Moscow objected to the charges against Kocharyan and Khachaturov on 2018-07-31; corrected with hindsight"
@@ -16,7 +16,7 @@ events:
   minsk_baku_2018:
     title: {en: "Belarus sells Azerbaijan rocket launchers, and the two presidents draw close", ru: "Беларусь продаёт Азербайджану реактивные системы, и президенты сближаются"}
     at: 2018-06-11
-    requires: "affinity(BLR, AZE) > -0.2"
+    requires: "affinity(BLR, AZE) > -0.2 and on_course(BLR) and on_course(AZE)"
     do:
       - shift: {affinity: [BLR, AZE], by: 0.35, lasting: true}
     source: "background: Polonez launchers shown on 2018-06-11, state visit in November; corrected with hindsight"
@@ -24,7 +24,7 @@ events:
   minsk_yerevan_2018:
     title: {en: "Belarus and Armenia quarrel over the post of Secretary General", ru: "Беларусь и Армения ссорятся из-за поста генерального секретаря"}
     at: 2018-11-08
-    requires: "fired(secgen_crisis_2018) and member(BLR, CSTO)"
+    requires: "fired(secgen_crisis_2018) and member(BLR, CSTO) and on_course(BLR)"
     do:
       - shift: {affinity: [ARM, BLR], by: -0.25, lasting: true}
     source: "decisions.yaml secgen_crisis_2018; corrected with hindsight"
@@ -32,7 +32,7 @@ events:
   moscow_baku_2022:
     title: {en: "Russia and Azerbaijan declare themselves allies", ru: "Россия и Азербайджан объявляют о союзническом взаимодействии"}
     at: 2022-02-22
-    requires: "affinity(RUS, AZE) > -0.2"
+    requires: "affinity(RUS, AZE) > -0.2 and on_course(RUS) and on_course(AZE)"
     do:
       - shift: {affinity: [RUS, AZE], by: 0.25, lasting: true}
     source: "background: declaration on allied interaction of 2022-02-22; corrected with hindsight"

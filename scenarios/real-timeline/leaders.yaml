@@ -3,9 +3,9 @@
 # street or the gun decided, -0.02 or nothing for an orderly succession. What a new leader changes abroad is a judgement, made before tuning, and
 # fades back to the coded course. Nothing here touches Armenia's ties to Russia after 2018 (but see hindsight.yaml).
 #
-# Persons are named only where they would have come. So each of them requires that the one whom the record has before is still in office: the days
-# for which the present leader has governed are those since that event (for the first, since the first day). Where history took another way, the leader who
-# is in office stays, and nobody is named.
+# A recorded leader comes while the state is on its recorded course (`on_course`), whoever the predecessor is. A title that names the predecessor
+# `presumes` the recorded one, and has a `plain_title` for any other. Once a state has left its course, the model finds its leaders.
+# Years of birth that Archigos lacks, and the Russian spellings, are by background.
 
 events:
 
@@ -15,18 +15,20 @@ events:
     at: 1992-06-16
     requires: "on_course(AZE)"
     do:
-      - leader: {state: AZE, stability: -0.05, regime: democracy, born: 1938}
+      - leader: {state: AZE, stability: -0.05, regime: democracy, born: 1938, name: {en: Abulfaz Elchibey, ru: Абульфаз Эльчибей}}
       - shift: {affinity: [AZE, RUS], by: -0.15}
       - shift: {affinity: [AZE, TUR], by: 0.15}
     source: "regimes.yaml AZE Archigos; amounts are judgements"
 
   nabiyev_1992:
     title: {en: "Rahmon Nabiyev resigns at gunpoint; Akbarsho Iskandarov stands in as head of Tajikistan", ru: "Рахмон Набиев уходит под дулом автомата; Таджикистан временно возглавляет Акбаршо Искандаров"}
+    presumes: "recorded_leader(TJK)"
+    plain_title: {en: "The president of Tajikistan resigns at gunpoint; Akbarsho Iskandarov stands in", ru: "Президент Таджикистана уходит под дулом автомата; страну временно возглавляет Акбаршо Искандаров"}
     occurs: conditioned
     at: 1992-09-07
     requires: "on_course(TJK)"
     do:
-      - leader: {state: TJK, stability: -0.1, how: ousted}
+      - leader: {state: TJK, stability: -0.1, how: ousted, born: 1951, name: {en: Akbarsho Iskandarov, ru: Акбаршо Искандаров}}
     source: "regimes.yaml TJK events 1992-09-07; amounts are judgements"
 
   rahmon_1992:
@@ -35,7 +37,7 @@ events:
     at: 1992-11-20
     requires: "on_course(TJK)"
     do:
-      - leader: {state: TJK, stability: -0.02, born: 1952}
+      - leader: {state: TJK, stability: -0.02, born: 1952, name: {en: Emomali Rahmon, ru: Эмомали Рахмон}}
       - shift: {affinity: [TJK, RUS], by: 0.1}
       - shift: {affinity: [TJK, UZB], by: 0.1}
     source: "regimes.yaml TJK leaders; he has called himself Rahmon since 2007; amounts are judgements"
@@ -46,22 +48,25 @@ events:
     at: 1993-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0}
+      - leader: {state: USA, stability: 0, born: 1946, name: {en: Bill Clinton, ru: Билл Клинтон}}
     source: "regimes.yaml USA Archigos"
 
   aliyev_1993:
     title: {en: "Heydar Aliyev takes power in Azerbaijan after a revolt has driven out Elchibey", ru: "Гейдар Алиев приходит к власти в Азербайджане: мятеж изгнал Эльчибея"}
+    presumes: "recorded_leader(AZE)"
+    plain_title: {en: "Heydar Aliyev takes power in Azerbaijan after a revolt has driven out the president", ru: "Гейдар Алиев приходит к власти в Азербайджане: мятеж изгнал президента"}
     occurs: conditioned
     at: 1993-06-24
     requires: "on_course(AZE)"
     do:
-      - leader: {state: AZE, stability: -0.1, how: ousted, regime: personal, born: 1923}
+      - leader: {state: AZE, stability: -0.1, how: ousted, regime: personal, born: 1923, name: {en: Heydar Aliyev, ru: Гейдар Алиев}}
       - shift: {affinity: [AZE, RUS], by: 0.2}
     source: "regimes.yaml AZE events 1993-06-04; amounts are judgements"
 
   moscow_1993:
     title: {en: "President and parliament fight each other in the streets of Moscow", ru: "Президент и парламент ведут бои на улицах Москвы"}
     at: 1993-10-03
+    requires: "on_course(RUS)"
     do:
       - shift: {stability: RUS, by: -0.1}
     source: "regimes.yaml RUS events 1993-10-03; amounts are judgements"
@@ -72,7 +77,7 @@ events:
     at: 1994-07-19
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: -0.02, born: 1938}
+      - leader: {state: UKR, stability: -0.02, born: 1938, name: {en: Leonid Kuchma, ru: Леонид Кучма}}
     source: "regimes.yaml UKR Archigos; amounts are judgements"
 
   lukashenko_1994:
@@ -81,7 +86,7 @@ events:
     at: 1994-07-20
     requires: "on_course(BLR)"
     do:
-      - leader: {state: BLR, stability: -0.02, regime: personal, born: 1954}
+      - leader: {state: BLR, stability: -0.02, regime: personal, born: 1954, name: {en: Alexander Lukashenko, ru: Александр Лукашенко}}
       - shift: {affinity: [BLR, RUS], by: 0.2}
     source: "regimes.yaml BLR Archigos; amounts are judgements"
 
@@ -91,7 +96,7 @@ events:
     at: 1997-01-15
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: -0.02, born: 1940}
+      - leader: {state: MDA, stability: -0.02, born: 1940, name: {en: Petru Lucinschi, ru: Петру Лучинский}}
     source: "regimes.yaml MDA Archigos; amounts are judgements"
 
   khatami_1997:
@@ -100,22 +105,25 @@ events:
     at: 1997-08-03
     requires: "on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0}
+      - leader: {state: IRN, stability: 0, born: 1943, name: {en: Mohammad Khatami, ru: Мохаммад Хатами}}
     source: "regimes.yaml IRN Archigos"
 
   kocharian_1998:
     title: {en: "Levon Ter-Petrosyan is pressed out by his ministers; Robert Kocharian follows as president of Armenia", ru: "Министры вынуждают Левона Тер-Петросяна уйти; президентом Армении становится Роберт Кочарян"}
+    presumes: "recorded_leader(ARM)"
+    plain_title: {en: "The president of Armenia is pressed out by the ministers; Robert Kocharian follows", ru: "Министры вынуждают президента Армении уйти; президентом становится Роберт Кочарян"}
     occurs: conditioned
     at: 1998-02-04
     requires: "on_course(ARM)"
     do:
-      - leader: {state: ARM, stability: -0.06, born: 1954}
+      - leader: {state: ARM, stability: -0.06, born: 1954, name: {en: Robert Kocharian, ru: Роберт Кочарян}}
       - shift: {affinity: [ARM, RUS], by: 0.05}
     source: "regimes.yaml ARM events 1998-02-03; amounts are judgements"
 
   tashkent_1999:
     title: {en: "Bombs explode in Tashkent", ru: "Взрывы в Ташкенте"}
     at: 1999-02-16
+    requires: "on_course(UZB)"
     do:
       - shift: {stability: UZB, by: -0.05}
     source: "regimes.yaml UZB events 1999-02-16; amounts are judgements"
@@ -123,17 +131,20 @@ events:
   yerevan_1999:
     title: {en: "Gunmen kill the prime minister and the speaker in the Armenian parliament", ru: "Террористы убивают премьер-министра и спикера в парламенте Армении"}
     at: 1999-10-27
+    requires: "on_course(ARM)"
     do:
       - shift: {stability: ARM, by: -0.08}
     source: "regimes.yaml ARM events 1999-10-27; amounts are judgements"
 
   putin_2000:
     title: {en: "Boris Yeltsin resigns; Vladimir Putin becomes president of Russia", ru: "Борис Ельцин уходит в отставку; президентом России становится Владимир Путин"}
+    presumes: "recorded_leader(RUS)"
+    plain_title: {en: "Vladimir Putin becomes president of Russia", ru: "Владимир Путин становится президентом России"}
     occurs: conditioned
     at: 1999-12-31
     requires: "on_course(RUS)"
     do:
-      - leader: {state: RUS, stability: 0.02, regime: personal, born: 1952}
+      - leader: {state: RUS, stability: 0.02, regime: personal, born: 1952, name: {en: Vladimir Putin, ru: Владимир Путин}}
       - shift: {cohesion: CSTO, by: 0.04}
     source: "regimes.yaml RUS leaders: acting from 1999-12-31; amounts are judgements"
 
@@ -143,7 +154,7 @@ events:
     at: 2001-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0}
+      - leader: {state: USA, stability: 0, born: 1946, name: {en: George W. Bush, ru: Джордж Буш-младший}}
     source: "regimes.yaml USA Archigos"
 
   voronin_2001:
@@ -152,18 +163,16 @@ events:
     at: 2001-04-07
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: -0.02, born: 1941}
+      - leader: {state: MDA, stability: -0.02, born: 1941, name: {en: Vladimir Voronin, ru: Владимир Воронин}}
       - shift: {affinity: [MDA, RUS], by: 0.1}
     source: "regimes.yaml MDA, where Archigos names the prime minister; the president by background; amounts are judgements"
 
   karzai_2001:
     title: {en: "Hamid Karzai heads an interim government in Afghanistan", ru: "Хамид Карзай возглавляет временное правительство Афганистана"}
-    occurs: conditioned
-    risk: {kind: succession, target: AFG}
     at: 2001-12-22
-    requires: "fired(taliban_fall_2001) and on_course(AFG)"
+    requires: "fired(taliban_fall_2001)"
     do:
-      - leader: {state: AFG, stability: -0.05, how: ousted, regime: personal}
+      - leader: {state: AFG, stability: -0.05, how: ousted, regime: personal, born: 1957, name: {en: Hamid Karzai, ru: Хамид Карзай}}
     source: "regimes.yaml AFG Archigos; amounts are judgements"
 
   erdogan_2003:
@@ -172,7 +181,7 @@ events:
     at: 2003-03-14
     requires: "on_course(TUR)"
     do:
-      - leader: {state: TUR, stability: 0, born: 1954}
+      - leader: {state: TUR, stability: 0, born: 1954, name: {en: Recep Tayyip Erdogan, ru: Реджеп Тайип Эрдоган}}
     source: "regimes.yaml TUR Archigos"
 
   hu_2003:
@@ -181,25 +190,29 @@ events:
     at: 2003-03-15
     requires: "on_course(CHN)"
     do:
-      - leader: {state: CHN, stability: 0}
+      - leader: {state: CHN, stability: 0, born: 1942, name: {en: Hu Jintao, ru: Ху Цзиньтао}}
     source: "regimes.yaml CHN Archigos"
 
   ilham_aliyev_2003:
     title: {en: "Ilham Aliyev follows his father as president of Azerbaijan", ru: "Ильхам Алиев сменяет отца на посту президента Азербайджана"}
+    presumes: "recorded_leader(AZE)"
+    plain_title: {en: "Ilham Aliyev becomes president of Azerbaijan", ru: "Ильхам Алиев становится президентом Азербайджана"}
     occurs: conditioned
     at: 2003-10-31
     requires: "on_course(AZE)"
     do:
-      - leader: {state: AZE, stability: -0.03, born: 1961}
+      - leader: {state: AZE, stability: -0.03, born: 1961, name: {en: Ilham Aliyev, ru: Ильхам Алиев}}
     source: "regimes.yaml AZE leaders; amounts are judgements"
 
   rose_2003:
     title: {en: "Eduard Shevardnadze resigns in the Rose Revolution; Nino Burjanadze stands in as president of Georgia", ru: "Эдуард Шеварднадзе уходит в ходе «революции роз»; обязанности президента Грузии исполняет Нино Бурджанадзе"}
+    presumes: "recorded_leader(GEO)"
+    plain_title: {en: "The president of Georgia resigns in the Rose Revolution; Nino Burjanadze stands in", ru: "Президент Грузии уходит в ходе «революции роз»; его обязанности исполняет Нино Бурджанадзе"}
     occurs: conditioned
     at: 2003-11-23
     requires: "on_course(GEO)"
     do:
-      - leader: {state: GEO, stability: -0.1, how: ousted, regime: interim, born: 1964}
+      - leader: {state: GEO, stability: -0.1, how: ousted, regime: interim, born: 1964, name: {en: Nino Burjanadze, ru: Нино Бурджанадзе}}
       - shift: {affinity: [GEO, USA], by: 0.15}
       - shift: {affinity: [GEO, RUS], by: -0.1}
       - shift: {affinity: [GEO, UKR], by: 0.05}
@@ -211,7 +224,7 @@ events:
     at: 2004-01-25
     requires: "on_course(GEO)"
     do:
-      - leader: {state: GEO, stability: 0, regime: democracy, born: 1967}
+      - leader: {state: GEO, stability: 0, regime: democracy, born: 1967, name: {en: Mikheil Saakashvili, ru: Михаил Саакашвили}}
     source: "regimes.yaml GEO Archigos"
 
   orange_2005:
@@ -220,7 +233,7 @@ events:
     at: 2005-01-23
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: -0.08, born: 1954}
+      - leader: {state: UKR, stability: -0.08, born: 1954, name: {en: Viktor Yushchenko, ru: Виктор Ющенко}}
       - shift: {affinity: [UKR, USA], by: 0.15}
       - shift: {affinity: [UKR, RUS], by: -0.2}
       - shift: {affinity: [UKR, GEO], by: 0.1}
@@ -228,11 +241,13 @@ events:
 
   tulip_2005:
     title: {en: "Askar Akayev flees from a revolution; Kurmanbek Bakiyev takes over in Kyrgyzstan", ru: "Аскар Акаев бежит от революции; власть в Кыргызстане переходит к Курманбеку Бакиеву"}
+    presumes: "recorded_leader(KGZ)"
+    plain_title: {en: "The president of Kyrgyzstan flees from a revolution; Kurmanbek Bakiyev takes over", ru: "Президент Кыргызстана бежит от революции; власть переходит к Курманбеку Бакиеву"}
     occurs: conditioned
     at: 2005-03-24
     requires: "on_course(KGZ)"
     do:
-      - leader: {state: KGZ, stability: -0.12, how: ousted, born: 1949}
+      - leader: {state: KGZ, stability: -0.12, how: ousted, born: 1949, name: {en: Kurmanbek Bakiyev, ru: Курманбек Бакиев}}
     source: "regimes.yaml KGZ events 2005-03-24; amounts are judgements"
 
   ahmadinejad_2005:
@@ -241,16 +256,18 @@ events:
     at: 2005-08-03
     requires: "on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0}
+      - leader: {state: IRN, stability: 0, born: 1956, name: {en: Mahmoud Ahmadinejad, ru: Махмуд Ахмадинежад}}
     source: "regimes.yaml IRN Archigos"
 
   niyazov_2006:
     title: {en: "Saparmurat Niyazov dies; Gurbanguly Berdimuhamedow takes over in Turkmenistan", ru: "Умирает Сапармурат Ниязов; власть в Туркменистане переходит к Гурбангулы Бердымухамедову"}
+    presumes: "recorded_leader(TKM)"
+    plain_title: {en: "Gurbanguly Berdimuhamedow takes over in Turkmenistan", ru: "Власть в Туркменистане переходит к Гурбангулы Бердымухамедову"}
     occurs: conditioned
     at: 2006-12-21
     requires: "on_course(TKM)"
     do:
-      - leader: {state: TKM, stability: -0.03, born: 1957}
+      - leader: {state: TKM, stability: -0.03, born: 1957, name: {en: Gurbanguly Berdimuhamedow, ru: Гурбангулы Бердымухамедов}}
     source: "regimes.yaml TKM Archigos; amounts are judgements"
 
   sargsyan_2008:
@@ -259,16 +276,18 @@ events:
     at: 2008-04-09
     requires: "on_course(ARM)"
     do:
-      - leader: {state: ARM, stability: -0.06, born: 1954}
+      - leader: {state: ARM, stability: -0.06, born: 1954, name: {en: Serzh Sargsyan, ru: Серж Саргсян}}
     source: "regimes.yaml ARM events 2008-03-01; amounts are judgements"
 
   medvedev_2008:
     title: {en: "Dmitry Medvedev becomes president of Russia, Vladimir Putin prime minister", ru: "Дмитрий Медведев становится президентом России, Владимир Путин премьер-министром"}
+    presumes: "recorded_leader(RUS)"
+    plain_title: {en: "Dmitry Medvedev becomes president of Russia", ru: "Дмитрий Медведев становится президентом России"}
     occurs: conditioned
     at: 2008-05-07
     requires: "on_course(RUS)"
     do:
-      - leader: {state: RUS, stability: 0}
+      - leader: {state: RUS, stability: 0, born: 1965, name: {en: Dmitry Medvedev, ru: Дмитрий Медведев}}
     source: "regimes.yaml RUS leaders"
 
   obama_2009:
@@ -277,7 +296,7 @@ events:
     at: 2009-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0}
+      - leader: {state: USA, stability: 0, born: 1961, name: {en: Barack Obama, ru: Барак Обама}}
     source: "regimes.yaml USA leaders"
 
   filat_2009:
@@ -286,7 +305,7 @@ events:
     at: 2009-09-25
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: -0.05}
+      - leader: {state: MDA, stability: -0.05, born: 1969, name: {en: Vlad Filat, ru: Влад Филат}}
       - shift: {affinity: [MDA, RUS], by: -0.1}
       - shift: {affinity: [MDA, USA], by: 0.05}
     source: "regimes.yaml MDA Archigos; amounts are judgements"
@@ -297,18 +316,20 @@ events:
     at: 2010-02-25
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: 0, born: 1950}
+      - leader: {state: UKR, stability: 0, born: 1950, name: {en: Viktor Yanukovych, ru: Виктор Янукович}}
       - shift: {affinity: [UKR, RUS], by: 0.25}
     source: "regimes.yaml UKR Archigos; amounts are judgements"
 
   otunbayeva_2010:
     title: {en: "Kurmanbek Bakiyev flees; Roza Otunbayeva leads an interim government in Kyrgyzstan", ru: "Курманбек Бакиев бежит; временное правительство Кыргызстана возглавляет Роза Отунбаева"}
+    presumes: "recorded_leader(KGZ)"
+    plain_title: {en: "The president of Kyrgyzstan flees; Roza Otunbayeva leads an interim government", ru: "Президент Кыргызстана бежит; временное правительство возглавляет Роза Отунбаева"}
     occurs: conditioned
     risk: {kind: succession, target: KGZ}
     at: 2010-04-08  # the day on which the uprising is decided; he fled on the evening before
     requires: 'outcome(kyrgyz_april_2010) == "government_fallen" and on_course(KGZ)'
     do:
-      - leader: {state: KGZ, stability: -0.12, how: ousted, regime: interim, born: 1950}
+      - leader: {state: KGZ, stability: -0.12, how: ousted, regime: interim, born: 1950, name: {en: Roza Otunbayeva, ru: Роза Отунбаева}}
       - shift: {affinity: [KGZ, BLR], by: -0.2}
       - shift: {affinity: [KGZ, RUS], by: 0.05}
     source: "regimes.yaml KGZ events 2010-04-07; amounts are judgements"
@@ -319,17 +340,19 @@ events:
     at: 2011-12-01
     requires: "on_course(KGZ)"
     do:
-      - leader: {state: KGZ, stability: 0.02, regime: party, born: 1956}
+      - leader: {state: KGZ, stability: 0.02, regime: party, born: 1956, name: {en: Almazbek Atambayev, ru: Алмазбек Атамбаев}}
       - shift: {affinity: [KGZ, RUS], by: 0.05}
     source: "regimes.yaml KGZ leaders; amounts are judgements"
 
   putin_2012:
     title: {en: "Vladimir Putin becomes president of Russia again, after an election and a winter of protests", ru: "Владимир Путин снова становится президентом России после выборов и зимы протестов"}
+    presumes: "recorded_leader(RUS)"
+    plain_title: {en: "Vladimir Putin begins a term as president of Russia, after an election and a winter of protests", ru: "Владимир Путин вступает в должность президента России после выборов и зимы протестов"}
     occurs: conditioned
     at: 2012-05-07
     requires: "on_course(RUS)"
     do:
-      - leader: {state: RUS, stability: -0.02, born: 1952}
+      - leader: {state: RUS, stability: -0.02, born: 1952, name: {en: Vladimir Putin, ru: Владимир Путин}}
       - shift: {affinity: [RUS, USA], by: -0.05}
     source: "regimes.yaml RUS leaders; amounts are judgements"
 
@@ -339,7 +362,7 @@ events:
     at: 2013-03-14
     requires: "on_course(CHN)"
     do:
-      - leader: {state: CHN, stability: 0, born: 1953}
+      - leader: {state: CHN, stability: 0, born: 1953, name: {en: Xi Jinping, ru: Си Цзиньпин}}
       - shift: {affinity: [RUS, CHN], by: 0.05}
     source: "regimes.yaml CHN leaders: head of the party from 2012-11-15; amounts are judgements"
 
@@ -349,7 +372,7 @@ events:
     at: 2013-08-03
     requires: "on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0}
+      - leader: {state: IRN, stability: 0, born: 1948, name: {en: Hassan Rouhani, ru: Хасан Рухани}}
     source: "regimes.yaml IRN leaders"
 
   georgian_dream_2013:
@@ -358,17 +381,19 @@ events:
     at: 2013-11-20
     requires: "on_course(GEO)"
     do:
-      - leader: {state: GEO, stability: 0}
+      - leader: {state: GEO, stability: 0, born: 1982, name: {en: Irakli Garibashvili, ru: Ираклий Гарибашвили}}
       - shift: {affinity: [GEO, RUS], by: 0.1}
     source: "regimes.yaml GEO leaders: the main office since 2013; amounts are judgements"
 
   maidan_2014:
     title: {en: "Viktor Yanukovych flees after the Maidan; Oleksandr Turchynov stands in as president of Ukraine", ru: "Виктор Янукович бежит после Майдана; обязанности президента Украины исполняет Александр Турчинов"}
+    presumes: "recorded_leader(UKR)"
+    plain_title: {en: "The president of Ukraine flees after the Maidan; Oleksandr Turchynov stands in", ru: "Президент Украины бежит после Майдана; его обязанности исполняет Александр Турчинов"}
     occurs: conditioned
     at: 2014-02-22
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: -0.15, how: ousted}
+      - leader: {state: UKR, stability: -0.15, how: ousted, born: 1964, name: {en: Oleksandr Turchynov, ru: Александр Турчинов}}
       - shift: {affinity: [UKR, RUS], by: -0.3}
       - shift: {affinity: [UKR, USA], by: 0.2}
     source: "regimes.yaml UKR events 2014-02-22; Turchynov from the 23rd; amounts are judgements"
@@ -379,7 +404,7 @@ events:
     at: 2014-06-07
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: 0, born: 1965}
+      - leader: {state: UKR, stability: 0, born: 1965, name: {en: Petro Poroshenko, ru: Пётр Порошенко}}
     source: "regimes.yaml UKR leaders"
 
   ghani_2014:
@@ -388,16 +413,18 @@ events:
     at: 2014-09-29
     requires: "on_course(AFG)"
     do:
-      - leader: {state: AFG, stability: -0.02}
+      - leader: {state: AFG, stability: -0.02, born: 1949, name: {en: Ashraf Ghani, ru: Ашраф Гани}}
     source: "regimes.yaml AFG leaders; amounts are judgements"
 
   mirziyoyev_2016:
     title: {en: "Islam Karimov has died; Shavkat Mirziyoyev takes over in Uzbekistan and opens it to its neighbours", ru: "Умер Ислам Каримов; Шавкат Мирзиёев приходит к власти в Узбекистане и открывает его соседям"}
+    presumes: "recorded_leader(UZB)"
+    plain_title: {en: "Shavkat Mirziyoyev takes over in Uzbekistan and opens it to its neighbours", ru: "Шавкат Мирзиёев приходит к власти в Узбекистане и открывает его соседям"}
     occurs: conditioned
     at: 2016-09-08
     requires: "on_course(UZB)"
     do:
-      - leader: {state: UZB, stability: -0.02, born: 1957}
+      - leader: {state: UZB, stability: -0.02, born: 1957, name: {en: Shavkat Mirziyoyev, ru: Шавкат Мирзиёев}}
       - shift: {affinity: [UZB, KGZ], by: 0.15}
       - shift: {affinity: [UZB, TJK], by: 0.2}
       - shift: {affinity: [UZB, KAZ], by: 0.1}
@@ -410,7 +437,7 @@ events:
     at: 2016-12-23
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: 0}
+      - leader: {state: MDA, stability: 0, born: 1975, name: {en: Igor Dodon, ru: Игорь Додон}}
       - shift: {affinity: [MDA, RUS], by: 0.1}
     source: "regimes.yaml MDA leaders; amounts are judgements"
 
@@ -420,7 +447,7 @@ events:
     at: 2017-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0}
+      - leader: {state: USA, stability: 0, born: 1946, name: {en: Donald Trump, ru: Дональд Трамп}}
     source: "regimes.yaml USA leaders"
 
   jeenbekov_2017:
@@ -429,11 +456,13 @@ events:
     at: 2017-11-24
     requires: "on_course(KGZ)"
     do:
-      - leader: {state: KGZ, stability: 0}
+      - leader: {state: KGZ, stability: 0, born: 1958, name: {en: Sooronbay Jeenbekov, ru: Сооронбай Жээнбеков}}
     source: "regimes.yaml KGZ leaders"
 
   velvet_2018:
     title: {en: "Serzh Sargsyan resigns before the crowds of the Velvet Revolution", ru: "Серж Саргсян уходит в отставку под напором «бархатной революции»"}
+    presumes: "recorded_leader(ARM)"
+    plain_title: {en: "The leader of Armenia resigns before the crowds of the Velvet Revolution", ru: "Глава Армении уходит в отставку под напором «бархатной революции»"}
     occurs: conditioned
     risk: {kind: fall, target: ARM}
     at: 2018-04-23
@@ -448,16 +477,27 @@ events:
     at: 2018-05-08
     requires: "fired(velvet_2018) and on_course(ARM)"
     do:
-      - leader: {state: ARM, stability: 0, regime: democracy, born: 1975}
+      - leader: {state: ARM, stability: 0, regime: democracy, born: 1975, name: {en: Nikol Pashinyan, ru: Никол Пашинян}}
     source: "regimes.yaml ARM leaders"
+
+  erdogan_2018:
+    title: {en: "Turkey abolishes the office of prime minister; Recep Tayyip Erdogan rules as president with full powers", ru: "Турция упраздняет пост премьер-министра; Реджеп Тайип Эрдоган правит как президент со всей полнотой власти"}
+    occurs: conditioned
+    at: 2018-07-09
+    requires: "on_course(TUR)"
+    do:
+      - leader: {state: TUR, stability: 0, regime: personal, born: 1954, name: {en: Recep Tayyip Erdogan, ru: Реджеп Тайип Эрдоган}}
+    source: "background, confidence high; that the slide into personal rule ends on this day is a judgement"
 
   tokayev_2019:
     title: {en: "Nursultan Nazarbayev hands the presidency of Kazakhstan to Kassym-Jomart Tokayev and keeps the Security Council", ru: "Нурсултан Назарбаев передаёт пост президента Казахстана Касым-Жомарту Токаеву и сохраняет за собой Совет безопасности"}
+    presumes: "recorded_leader(KAZ)"
+    plain_title: {en: "Kassym-Jomart Tokayev becomes president of Kazakhstan", ru: "Касым-Жомарт Токаев становится президентом Казахстана"}
     occurs: conditioned
     at: 2019-03-20
     requires: "on_course(KAZ)"
     do:
-      - leader: {state: KAZ, stability: -0.02, born: 1953}
+      - leader: {state: KAZ, stability: -0.02, born: 1953, name: {en: Kassym-Jomart Tokayev, ru: Касым-Жомарт Токаев}}
     source: "regimes.yaml KAZ events 2019-03-20; amounts are judgements"
 
   zelensky_2019:
@@ -466,12 +506,15 @@ events:
     at: 2019-05-20
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: 0, born: 1978}
+      - leader: {state: UKR, stability: 0, born: 1978, name: {en: Volodymyr Zelensky, ru: Владимир Зеленский}}
     source: "regimes.yaml UKR leaders"
 
   minsk_2020:
     title: {en: "Belarus sees its largest protests, against an election that Lukashenko says he has won", ru: "Крупнейшие протесты в истории Беларуси против объявленных итогов выборов"}
+    presumes: "recorded_leader(BLR)"
+    plain_title: {en: "Belarus sees its largest protests, against the official result of an election", ru: "Крупнейшие протесты в истории Беларуси против объявленных итогов выборов"}
     at: 2020-08-09
+    requires: "on_course(BLR)"
     do:
       - shift: {stability: BLR, by: -0.12}
       - shift: {affinity: [BLR, USA], by: -0.15}
@@ -484,7 +527,7 @@ events:
     at: 2020-10-16
     requires: "on_course(KGZ)"
     do:
-      - leader: {state: KGZ, stability: -0.12, how: ousted, regime: personal, born: 1968}
+      - leader: {state: KGZ, stability: -0.12, how: ousted, regime: personal, born: 1968, name: {en: Sadyr Japarov, ru: Садыр Жапаров}}
     source: "regimes.yaml KGZ events 2020-10-05: acting, elected 2021-01-10; amounts are judgements"
 
   sandu_2020:
@@ -493,7 +536,7 @@ events:
     at: 2020-12-24
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: 0, born: 1972}
+      - leader: {state: MDA, stability: 0, born: 1972, name: {en: Maia Sandu, ru: Майя Санду}}
       - shift: {affinity: [MDA, RUS], by: -0.15}
       - shift: {affinity: [MDA, USA], by: 0.1}
     source: "regimes.yaml MDA leaders; amounts are judgements"
@@ -504,7 +547,7 @@ events:
     at: 2021-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1942}
+      - leader: {state: USA, stability: 0, born: 1942, name: {en: Joe Biden, ru: Джо Байден}}
     source: "regimes.yaml USA leaders"
 
   raisi_2021:
@@ -513,31 +556,34 @@ events:
     at: 2021-08-03
     requires: "on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0}
+      - leader: {state: IRN, stability: 0, born: 1960, name: {en: Ebrahim Raisi, ru: Эбрахим Раиси}}
     source: "regimes.yaml IRN leaders"
 
   akhundzada_2021:
     title: {en: "Ashraf Ghani flees; Hibatullah Akhundzada rules Afghanistan for the Taliban", ru: "Ашраф Гани бежит; Афганистаном от имени талибов правит Хайбатулла Ахундзада"}
-    occurs: conditioned
-    risk: {kind: succession, target: AFG}
+    presumes: "recorded_leader(AFG)"
+    plain_title: {en: "The government of Afghanistan flees; Hibatullah Akhundzada rules for the Taliban", ru: "Правительство Афганистана бежит; от имени талибов правит Хайбатулла Ахундзада"}
     at: 2021-08-15
-    requires: "fired(taliban_2021) and on_course(AFG)"
+    requires: "fired(taliban_2021)"
     do:
-      - leader: {state: AFG, stability: -0.05, how: ousted, regime: party}
+      - leader: {state: AFG, stability: -0.05, how: ousted, regime: party, born: 1967, name: {en: Hibatullah Akhundzada, ru: Хайбатулла Ахундзада}}
     source: "regimes.yaml AFG leaders; amounts are judgements"
 
   turkmen_son_2022:
     title: {en: "Serdar Berdimuhamedow follows his father as president of Turkmenistan", ru: "Сердар Бердымухамедов сменяет отца на посту президента Туркменистана"}
+    presumes: "recorded_leader(TKM)"
+    plain_title: {en: "Serdar Berdimuhamedow becomes president of Turkmenistan", ru: "Сердар Бердымухамедов становится президентом Туркменистана"}
     occurs: conditioned
     at: 2022-03-19
     requires: "on_course(TKM)"
     do:
-      - leader: {state: TKM, stability: -0.01, born: 1981}
+      - leader: {state: TKM, stability: -0.01, born: 1981, name: {en: Serdar Berdimuhamedow, ru: Сердар Бердымухамедов}}
     source: "regimes.yaml TKM events 2022-03-19; amounts are judgements"
 
   khorog_2022:
     title: {en: "Tajik forces put down protests in Gorno-Badakhshan", ru: "Таджикские силовики подавляют протесты в Горном Бадахшане"}
     at: 2022-05-18
+    requires: "on_course(TJK)"
     do:
       - shift: {stability: TJK, by: -0.05}
     source: "regimes.yaml TJK events 2022-05-18; amounts are judgements"
@@ -545,6 +591,7 @@ events:
   nukus_2022:
     title: {en: "Protests against a new constitution are put down in Nukus, Uzbekistan", ru: "В Нукусе, Узбекистан, подавлены протесты против новой конституции"}
     at: 2022-07-01
+    requires: "on_course(UZB)"
     do:
       - shift: {stability: UZB, by: -0.05}
     source: "regimes.yaml UZB events 2022-07-01; amounts are judgements"
@@ -552,6 +599,7 @@ events:
   crocus_2024:
     title: {en: "Gunmen kill concert-goers at the Crocus hall near Moscow", ru: "Террористы расстреливают зрителей в «Крокус Сити Холле» под Москвой"}
     at: 2024-03-22
+    requires: "on_course(RUS)"
     do:
       - shift: {stability: RUS, by: -0.03}
       - shift: {affinity: [RUS, TJK], by: -0.1}
@@ -561,7 +609,7 @@ events:
     title: {en: "Ebrahim Raisi dies in a helicopter crash", ru: "Эбрахим Раиси погибает при крушении вертолёта"}
     occurs: conditioned
     at: 2024-05-19
-    requires: "on_course(IRN)"
+    requires: "on_course(IRN) and recorded_leader(IRN)"
     do:
       - leader_exit: {state: IRN, how: died}
     source: "regimes.yaml IRN leaders; the day by background, confidence high"
@@ -572,8 +620,27 @@ events:
     at: 2024-07-28
     requires: "fired(raisi_dies_2024) and on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0}
+      - leader: {state: IRN, stability: 0, born: 1954, name: {en: Masoud Pezeshkian, ru: Масуд Пезешкиан}}
     source: "regimes.yaml IRN leaders"
+
+  # --- changes of leader that need no title
+
+  gambar_1992: {at: 1992-05-19, occurs: conditioned, do: [{leader: {state: AZE, stability: 0, born: 1957, name: {en: Isa Gambar, ru: Иса Гамбар}}}], source: "regimes.yaml AZE Archigos"}
+  rabbani_1992: {at: 1992-06-28, occurs: conditioned, do: [{leader: {state: AFG, stability: 0, born: 1940, name: {en: Burhanuddin Rabbani, ru: Бурхануддин Раббани}}}], source: "regimes.yaml AFG Archigos"}
+  hryb_1994: {at: 1994-01-28, occurs: conditioned, do: [{leader: {state: BLR, stability: 0, born: 1938, name: {en: Myechyslaw Hryb, ru: Мечислав Гриб}}}], source: "regimes.yaml BLR Archigos"}
+  ciller_1993: {at: 1993-06-25, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1946, name: {en: Tansu Ciller, ru: Тансу Чиллер}}}], source: "regimes.yaml TUR Archigos"}
+  yilmaz_1996: {at: 1996-03-06, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1947, name: {en: Mesut Yilmaz, ru: Месут Йылмаз}}}], source: "regimes.yaml TUR Archigos"}
+  erbakan_1996: {at: 1996-06-28, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1926, name: {en: Necmettin Erbakan, ru: Неджметтин Эрбакан}}}], source: "regimes.yaml TUR Archigos"}
+  yilmaz_1997: {at: 1997-06-30, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1947, name: {en: Mesut Yilmaz, ru: Месут Йылмаз}}}], source: "regimes.yaml TUR Archigos"}
+  ecevit_1999: {at: 1999-01-11, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1925, name: {en: Bulent Ecevit, ru: Бюлент Эджевит}}}], source: "regimes.yaml TUR Archigos"}
+  gul_2002: {at: 2002-11-19, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1950, name: {en: Abdullah Gul, ru: Абдуллах Гюль}}}], source: "regimes.yaml TUR Archigos"}
+  leanca_2013: {at: 2013-04-25, occurs: conditioned, do: [{leader: {state: MDA, stability: 0, born: 1963, name: {en: Iurie Leanca, ru: Юрие Лянкэ}}}], source: "regimes.yaml MDA Archigos; the three brief premiers of 2015 are left out"}
+  filip_2016: {at: 2016-01-20, occurs: conditioned, do: [{leader: {state: MDA, stability: 0, born: 1966, name: {en: Pavel Filip, ru: Павел Филип}}}], source: "background, confidence high"}
+  kvirikashvili_2015: {at: 2015-12-30, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1967, name: {en: Giorgi Kvirikashvili, ru: Георгий Квирикашвили}}}], source: "regimes.yaml GEO leaders"}
+  bakhtadze_2018: {at: 2018-06-20, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1982, name: {en: Mamuka Bakhtadze, ru: Мамука Бахтадзе}}}], source: "regimes.yaml GEO leaders"}
+  gakharia_2019: {at: 2019-09-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1975, name: {en: Giorgi Gakharia, ru: Георгий Гахария}}}], source: "regimes.yaml GEO leaders"}
+  garibashvili_2021: {at: 2021-02-22, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1982, name: {en: Irakli Garibashvili, ru: Ираклий Гарибашвили}}}], source: "regimes.yaml GEO leaders"}
+  kobakhidze_2024: {at: 2024-02-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1978, name: {en: Irakli Kobakhidze, ru: Ираклий Кобахидзе}}}], source: "regimes.yaml GEO leaders"}
 
   # --- offices of the alliance. Where the state of an office holder is no full member, the law's own turn goes on and nobody is named.
 
@@ -636,6 +703,8 @@ events:
 
   chair_2021:
     title: {en: "Armenia takes the chair of the CSTO at Dushanbe", ru: "Армения принимает председательство в ОДКБ в Душанбе"}
+    presumes: "fired(chair_2020)"
+    plain_title: {en: "Armenia takes the chair of the CSTO", ru: "Армения принимает председательство в ОДКБ"}
     at: 2021-09-16
     requires: "in_force(CSTO) and status(ARM, CSTO) == \"member\""
     do:
@@ -645,6 +714,8 @@ events:
 
   chair_2022:
     title: {en: "Belarus takes the chair of the CSTO at Yerevan", ru: "Беларусь принимает председательство в ОДКБ в Ереване"}
+    presumes: "member(ARM, CSTO)"
+    plain_title: {en: "Belarus takes the chair of the CSTO", ru: "Беларусь принимает председательство в ОДКБ"}
     at: 2022-11-23
     requires: "fired(chair_2021) and status(BLR, CSTO) == \"member\""
     do:

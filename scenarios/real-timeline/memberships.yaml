@@ -22,6 +22,8 @@ events:
 
   geo_invited_1993:
     title: {en: "After the fall of Sukhumi Moscow presses Georgia to accede to the Collective Security Treaty", ru: "После падения Сухуми Москва подталкивает Грузию к присоединению к Договору о коллективной безопасности"}
+    presumes: "fired(sukhumi_1993)"
+    plain_title: {en: "Moscow presses Georgia to accede to the Collective Security Treaty", ru: "Москва подталкивает Грузию к присоединению к Договору о коллективной безопасности"}
     at: 1993-12-06
     requires: "not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6"
     do:
@@ -54,8 +56,10 @@ events:
 
   uzb_invited_2006:
     title: {en: "At Minsk Moscow asks Uzbekistan back into the CSTO", ru: "В Минске Москва зовёт Узбекистан обратно в ОДКБ"}
+    presumes: "member(BLR, CSTO)"
+    plain_title: {en: "Moscow asks Uzbekistan back into the CSTO", ru: "Москва зовёт Узбекистан обратно в ОДКБ"}
     at: 2006-06-23
-    requires: "not member(UZB, CSTO) and affinity(UZB, RUS) > 0.2"
+    requires: "not member(UZB, CSTO) and affinity(UZB, RUS) > 0.2 and in_force(CSTO) and member(RUS, CSTO)"
     do:
       - invite: {organisation: CSTO, state: UZB}
     source: "decisions.yaml uzb_return_2006: announced at Minsk 2006-06-23"
@@ -71,7 +75,7 @@ events:
   new_law_2012:
     title: {en: "The members have to ratify the amendments of 2010", ru: "Членам предстоит ратифицировать поправки 2010 года"}
     at: 2012-06-20
-    requires: "fired(amendments_2010)"
+    requires: "fired(amendments_2010) and in_force(CSTO)"
     do:
       - renewal: {organisation: CSTO}
     source: "charter.yaml: the protocol of December 2010 took effect on 2012-12-19, when all had ratified; decisions.yaml: Uzbekistan did not sign it and left on 2012-06-28. Who does not take the new law is out"
@@ -96,7 +100,7 @@ events:
   un_observer_2004:
     title: {en: "The CSTO becomes an observer in the General Assembly of the United Nations", ru: "ОДКБ получает статус наблюдателя в Генеральной Ассамблее ООН"}
     at: 2004-12-02
-    requires: "fired(csto_created_2002)"
+    requires: "fired(csto_created_2002) and in_force(CSTO)"
     do:
       - shift: {credibility: CSTO, by: 0.01}
     source: "decisions.yaml un_observer_2004; the amount is a judgement"
@@ -122,6 +126,7 @@ events:
   aze_in_cis_1993:
     title: {en: "Azerbaijan joins the Commonwealth of Independent States", ru: "Азербайджан вступает в Содружество Независимых Государств"}
     at: 1993-09-24
+    requires: "on_course(AZE)"
     do:
       - join: {organisation: CIS, state: AZE}
     source: "states.yaml AZE"
@@ -129,6 +134,7 @@ events:
   geo_in_cis_1993:
     title: {en: "Georgia joins the Commonwealth of Independent States", ru: "Грузия вступает в Содружество Независимых Государств"}
     at: 1993-12-03
+    requires: "on_course(GEO)"
     do:
       - join: {organisation: CIS, state: GEO}
     source: "states.yaml GEO (December 1993); day by background"
@@ -152,7 +158,7 @@ events:
   union_state_1999:
     title: {en: "Russia and Belarus found a Union State", ru: "Россия и Беларусь создают Союзное государство"}
     at: 1999-12-08
-    requires: "affinity(RUS, BLR) > 0.2"
+    requires: "affinity(RUS, BLR) > 0.2 and on_course(RUS) and on_course(BLR)"
     do:
       - create: {organisation: UNION_STATE}
       - join: {organisation: UNION_STATE, state: RUS}
@@ -183,7 +189,7 @@ events:
   uzb_leaves_guam_2005:
     title: {en: "Uzbekistan leaves GUAM", ru: "Узбекистан выходит из ГУАМ"}
     at: 2005-05-05
-    requires: "member(UZB, GUAM)"
+    requires: "member(UZB, GUAM) and on_course(UZB)"
     do:
       - leave: {organisation: GUAM, state: UZB}
     source: "states.yaml UZB (May 2005); day by background"
@@ -224,7 +230,7 @@ events:
   iran_in_sco_2023:
     title: {en: "Iran joins the Shanghai Cooperation Organisation", ru: "Иран вступает в Шанхайскую организацию сотрудничества"}
     at: 2023-07-04
-    requires: "present(SCO)"
+    requires: "present(SCO) and on_course(IRN)"
     do:
       - join: {organisation: SCO, state: IRN}
     source: "states.yaml IRN"
@@ -232,7 +238,7 @@ events:
   belarus_in_sco_2024:
     title: {en: "Belarus joins the Shanghai Cooperation Organisation", ru: "Беларусь вступает в Шанхайскую организацию сотрудничества"}
     at: 2024-07-04
-    requires: "present(SCO)"
+    requires: "present(SCO) and on_course(BLR)"
     do:
       - join: {organisation: SCO, state: BLR}
     source: "states.yaml BLR"
@@ -333,8 +339,10 @@ events:
 
   bucharest_2008:
     title: {en: "NATO promises Georgia and Ukraine at Bucharest that they will be members, some day", ru: "НАТО обещает в Бухаресте, что Грузия и Украина когда-нибудь станут её членами"}
+    presumes: "not member(UKR, NATO)"
+    plain_title: {en: "NATO promises Georgia at Bucharest that it will be a member, some day", ru: "НАТО обещает в Бухаресте, что Грузия когда-нибудь станет её членом"}
     at: 2008-04-03
-    requires: "affinity(GEO, USA) > 0 and not member(GEO, NATO)"
+    requires: "affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA)"
     do:
       - shift: {grievance: [RUS, GEO], by: 0.10}
       - shift: {grievance: [RUS, UKR], by: 0.10}

@@ -17,7 +17,7 @@ states:
     stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
     readiness: {value: 0.28, range: [0.18, 0.38], source: "the coding rule for a military burden of 2.5 % of GDP (background)"}
     opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
-    government: {regime: democracy, born: 1943, orientation: 1}
+    government: {regime: democracy, born: 1943, orientation: 1, leader: {en: John Major, ru: Джон Мейджор}, elections: {years: 5, term_limit: 0, next: 1997-05-02}}
     towns:
       birmingham: {name: {en: Birmingham, ru: Бирмингем}, at: [-1.9, 52.5]}
       belfast: {name: {en: Belfast, ru: Белфаст}, at: [-5.9, 54.6], restive: true}
@@ -34,7 +34,7 @@ states:
     stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
     readiness: {value: 0.25, range: [0.15, 0.35], source: "the coding rule for a military burden of 2 % of GDP (background)"}
     opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
-    government: {regime: democracy, born: 1916, orientation: 0.7}
+    government: {regime: democracy, born: 1916, orientation: 0.7, leader: {en: Francois Mitterrand, ru: Франсуа Миттеран}, elections: {years: 5, term: 2, next: 1995-05-17}}
     towns:
       marseille: {name: {en: Marseille, ru: Марсель}, at: [5.4, 43.3]}
       lyon: {name: {en: Lyon, ru: Лион}, at: [4.8, 45.8]}
@@ -50,7 +50,7 @@ states:
     stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
     readiness: {value: 0.22, range: [0.12, 0.32], source: "the coding rule for a military burden of 1.3 % of GDP (background)"}
     opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
-    government: {regime: democracy, born: 1930, orientation: 0.8}
+    government: {regime: democracy, born: 1930, orientation: 0.8, leader: {en: Helmut Kohl, ru: Гельмут Коль}, elections: {term_limit: 0, next: 1994-11-15}}
     towns:
       hamburg: {name: {en: Hamburg, ru: Гамбург}, at: [10.0, 53.6]}
       munich: {name: {en: Munich, ru: Мюнхен}, at: [11.6, 48.1]}
@@ -78,15 +78,29 @@ pairs:
   GEO-FRA: {affinity: 0.10, source: "judgement: as coded for the United States"}
   GEO-DEU: {affinity: 0.10, source: "judgement: as coded for the United States"}
 
-# Only the leaders in office at the end of the record are named, so that the years after it begin with their ages.
+# Only the leaders in office at the end of the record have titles.
 events:
+
+  blair_1997: {at: 1997-05-02, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1953, name: {en: Tony Blair, ru: Тони Блэр}}}], source: "background, confidence high"}
+  brown_2007: {at: 2007-06-27, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1951, name: {en: Gordon Brown, ru: Гордон Браун}}}], source: "background, confidence high"}
+  cameron_2010: {at: 2010-05-11, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1966, name: {en: David Cameron, ru: Дэвид Кэмерон}}}], source: "background, confidence high"}
+  may_2016: {at: 2016-07-13, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1956, name: {en: Theresa May, ru: Тереза Мэй}}}], source: "background, confidence high"}
+  johnson_2019: {at: 2019-07-24, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1964, name: {en: Boris Johnson, ru: Борис Джонсон}}}], source: "background, confidence high"}
+  truss_2022: {at: 2022-09-06, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1975, name: {en: Liz Truss, ru: Лиз Трасс}}}], source: "background, confidence high"}
+  sunak_2022: {at: 2022-10-25, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1980, name: {en: Rishi Sunak, ru: Риши Сунак}}}], source: "background, confidence high"}
+  chirac_1995: {at: 1995-05-17, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1932, name: {en: Jacques Chirac, ru: Жак Ширак}}}], source: "background, confidence high"}
+  sarkozy_2007: {at: 2007-05-16, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1955, name: {en: Nicolas Sarkozy, ru: Николя Саркози}}}], source: "background, confidence high"}
+  hollande_2012: {at: 2012-05-15, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1954, name: {en: Francois Hollande, ru: Франсуа Олланд}}}], source: "background, confidence high"}
+  schroeder_1998: {at: 1998-10-27, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1944, name: {en: Gerhard Schroeder, ru: Герхард Шрёдер}}}], source: "background, confidence high"}
+  merkel_2005: {at: 2005-11-22, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1954, name: {en: Angela Merkel, ru: Ангела Меркель}}}], source: "background, confidence high"}
+  scholz_2021: {at: 2021-12-08, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1958, name: {en: Olaf Scholz, ru: Олаф Шольц}}}], source: "background, confidence high"}
 
   macron_2017:
     title: {en: "Emmanuel Macron becomes president of France", ru: "Эмманюэль Макрон становится президентом Франции"}
     occurs: conditioned
     at: 2017-05-14
     do:
-      - leader: {state: FRA, stability: 0, born: 1977}
+      - leader: {state: FRA, stability: 0, born: 1977, name: {en: Emmanuel Macron, ru: Эмманюэль Макрон}}
     source: "background, confidence high"
 
   starmer_2024:
@@ -94,7 +108,7 @@ events:
     occurs: conditioned
     at: 2024-07-05
     do:
-      - leader: {state: GBR, stability: 0, born: 1962}
+      - leader: {state: GBR, stability: 0, born: 1962, name: {en: Keir Starmer, ru: Кир Стармер}}
     source: "background, confidence high"
 
   merz_2025:
@@ -103,5 +117,5 @@ events:
     at: 2025-05-06
     beyond_span: true
     do:
-      - leader: {state: DEU, stability: 0, born: 1955}
+      - leader: {state: DEU, stability: 0, born: 1955, name: {en: Friedrich Merz, ru: Фридрих Мерц}}
     source: "background, confidence high"

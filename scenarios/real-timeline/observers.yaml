@@ -20,6 +20,7 @@ states:
       2002-01-01: {value: 0.48, range: [0.35, 0.60], source: "judgement: two years after October 2000"}
       2010-01-01: {value: 0.60, range: [0.48, 0.72], source: "judgement: the base of the coding rule"}
     opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join (CODING.md)"}
+    government: {regime: personal, leader: {en: Slobodan Milosevic, ru: Слободан Милошевич}, born: 1941, elections: {years: 5}}
     source: "model-labelled, see the head of the file"
 
 pairs:
@@ -28,6 +29,21 @@ pairs:
   BLR-SRB: {affinity: {value: 0.25, range: [0.05, 0.45], source: "judgement"}}
 
 events:
+
+  kostunica_2000:
+    title: {en: "Slobodan Milosevic is overthrown in Belgrade; Vojislav Kostunica takes office", ru: "В Белграде свергнут Слободан Милошевич; в должность вступает Воислав Коштуница"}
+    presumes: "recorded_leader(SRB)"
+    plain_title: {en: "The government in Belgrade is overthrown; Vojislav Kostunica takes office", ru: "Власть в Белграде свергнута; в должность вступает Воислав Коштуница"}
+    occurs: conditioned
+    risk: {kind: succession, target: SRB}  # its causes, the wars in the Balkans, are outside the scenario
+    at: 2000-10-07
+    do:
+      - leader: {state: SRB, stability: 0, how: ousted, regime: democracy, born: 1944, name: {en: Vojislav Kostunica, ru: Воислав Коштуница}}
+    source: "background, confidence high"
+
+  tadic_2004: {at: 2004-07-11, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, born: 1958, name: {en: Boris Tadic, ru: Борис Тадич}}}], source: "background, confidence high"}
+  nikolic_2012: {at: 2012-05-31, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, born: 1952, name: {en: Tomislav Nikolic, ru: Томислав Николич}}}], source: "background, confidence high"}
+  vucic_2017: {at: 2017-05-31, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, regime: personal, born: 1970, name: {en: Aleksandar Vucic, ru: Александр Вучич}}}], source: "background, confidence high; the regime is a judgement after V-Dem"}
 
   union_state_observes_2010:
     title: {en: "The assembly of the Union State becomes an observer in the Parliamentary Assembly of the CSTO", ru: "Парламентское собрание Союзного государства становится наблюдателем в Парламентской ассамблее ОДКБ"}
@@ -40,7 +56,7 @@ events:
   serbia_observes_2013:
     title: {en: "The parliament of Serbia becomes an observer in the Parliamentary Assembly of the CSTO", ru: "Парламент Сербии становится наблюдателем в Парламентской ассамблее ОДКБ"}
     at: 2013-04-11
-    requires: "in_force(CSTO) and affinity(SRB, RUS) > 0"
+    requires: "in_force(CSTO) and affinity(SRB, RUS) > 0 and on_course(SRB)"
     do:
       - shift: {affinity: [SRB, RUS], by: 0.02}
     source: "decisions.yaml pa_observers_2013: of the Assembly only; the amount is a judgement"
@@ -48,7 +64,7 @@ events:
   slavic_brotherhood_2015:
     title: {en: "Serbian paratroopers train with Russians and Belarusians", ru: "Сербские десантники тренируются с россиянами и белорусами"}
     at: 2015-09-02
-    requires: "fired(serbia_observes_2013)"
+    requires: "fired(serbia_observes_2013) and on_course(RUS) and on_course(BLR) and on_course(SRB)"
     do:
       - shift: {affinity: [SRB, BLR], by: 0.02}
       - shift: {affinity: [SRB, RUS], by: 0.02}
@@ -57,7 +73,7 @@ events:
   belgrade_stops_exercises_2020:
     title: {en: "Serbia stops exercises with everybody", ru: "Сербия приостанавливает учения со всеми"}
     at: 2020-09-09
-    requires: "fired(serbia_observes_2013)"
+    requires: "fired(serbia_observes_2013) and fired(minsk_2020)"
     do:
       - shift: {affinity: [SRB, BLR], by: -0.04}
     source: "background, confidence high: moratorium of September 2020; the amount is a judgement"

@@ -2,6 +2,8 @@
 # What else moved states: trade and gas quarrels, aid, wars elsewhere, shocks of diplomacy, bases. Facts with their days; strengths and
 # amounts are judgements unless a figure is named. Strength 1 is a full stop of what the other depends on. A shift of affinity or
 # stability fades back to the coded course in the years after.
+#
+# A government's deed requires `on_course` of those whose deed it is, so that a like successor does the same and another kind of government does not.
 
 events:
 
@@ -10,7 +12,7 @@ events:
   blr_energy_2007:
     title: {en: "Russia and Belarus quarrel over oil and gas", ru: "Россия и Беларусь спорят из-за нефти и газа"}
     at: 2007-01-08
-    requires: "dependence(BLR, RUS) > 0.3"
+    requires: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: BLR, strength: 0.4, days: 4}
       - shift: {grievance: [BLR, RUS], by: 0.05}
@@ -19,7 +21,7 @@ events:
   milk_war_2009:
     title: {en: "Russia bans Belarusian milk", ru: "Россия запрещает белорусское молоко"}
     at: 2009-06-06
-    requires: "dependence(BLR, RUS) > 0.3 and affinity(BLR, RUS) < 0.98"
+    requires: "dependence(BLR, RUS) > 0.3 and affinity(BLR, RUS) < 0.98 and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: trade_ban, from: RUS, on: BLR, strength: 0.5, days: 12}
       - shift: {grievance: [BLR, RUS], by: 0.10}
@@ -28,7 +30,7 @@ events:
   gas_cut_2010:
     title: {en: "Gazprom cuts its supplies to Belarus", ru: "Газпром сокращает поставки в Беларусь"}
     at: 2010-06-21
-    requires: "dependence(BLR, RUS) > 0.3"
+    requires: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: BLR, strength: 0.6, days: 4}
       - shift: {grievance: [BLR, RUS], by: 0.08}
@@ -37,6 +39,7 @@ events:
   moldova_gas_2006:
     title: {en: "Gazprom stops its supplies to Moldova", ru: "Газпром прекращает поставки Молдове"}
     at: 2006-01-01
+    requires: "on_course(RUS) and on_course(MDA)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: MDA, strength: 0.8, days: 16}
       - shift: {grievance: [MDA, RUS], by: 0.08}
@@ -45,6 +48,7 @@ events:
   ukraine_gas_2006:
     title: {en: "Gazprom stops its supplies to Ukraine", ru: "Газпром прекращает поставки Украине"}
     at: 2006-01-01
+    requires: "on_course(RUS) and on_course(UKR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.7, days: 4}
       - shift: {grievance: [UKR, RUS], by: 0.05}
@@ -52,7 +56,10 @@ events:
 
   ukraine_gas_2009:
     title: {en: "Gazprom stops its supplies to Ukraine for the second time", ru: "Газпром во второй раз прекращает поставки Украине"}
+    presumes: "fired(ukraine_gas_2006)"
+    plain_title: {en: "Gazprom stops its supplies to Ukraine", ru: "Газпром прекращает поставки Украине"}
     at: 2009-01-06
+    requires: "on_course(RUS) and on_course(UKR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.8, days: 14}
       - shift: {grievance: [UKR, RUS], by: 0.05}
@@ -61,7 +68,7 @@ events:
   georgia_embargo_2006:
     title: {en: "Russia bans wine and water from Georgia", ru: "Россия запрещает вино и воду из Грузии"}
     at: 2006-03-27
-    requires: "affinity(RUS, GEO) < 0.3"
+    requires: "affinity(RUS, GEO) < 0.3 and on_course(RUS) and on_course(GEO)"
     do:
       - pressure: {kind: trade_ban, from: RUS, on: GEO, strength: 0.5, days: 2500}
       - shift: {grievance: [GEO, RUS], by: 0.10}
@@ -70,6 +77,7 @@ events:
   turkey_jet_2015:
     title: {en: "Turkey shoots down a Russian aircraft", ru: "Турция сбивает российский самолёт"}
     at: 2015-11-24
+    requires: "fired(syria_2015) and on_course(TUR)"
     do:
       - pressure: {kind: trade_ban, from: RUS, on: TUR, strength: 0.5, days: 210}
       - shift: {affinity: [RUS, TUR], by: -0.3}
@@ -106,7 +114,7 @@ events:
   kyrgyz_loan_2009:
     title: {en: "Russia promises Kyrgyzstan loans and grants of two billion dollars", ru: "Россия обещает Кыргызстану кредиты и гранты на два миллиарда долларов"}
     at: 2009-02-03
-    requires: "member(KGZ, CSTO)"
+    requires: "member(KGZ, CSTO) and on_course(RUS)"
     do:
       - pressure: {kind: aid, from: RUS, on: KGZ, strength: 0.35, days: 365}
     source: "background, confidence high"
@@ -114,15 +122,17 @@ events:
   belarus_loans_2009:
     title: {en: "Russia lends Belarus two billion dollars", ru: "Россия даёт Беларуси два миллиарда долларов в долг"}
     at: 2008-11-12
-    requires: "affinity(BLR, RUS) > 0.2"
+    requires: "affinity(BLR, RUS) > 0.2 and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: aid, from: RUS, on: BLR, strength: 0.35, days: 200}
     source: "dyads.yaml RUS-BLR: half of the state's external loans (2009); day by background"
 
   belarus_loans_2020:
     title: {en: "Russia stands by Lukashenko and lends Belarus 1.5 billion dollars", ru: "Россия поддерживает Лукашенко и даёт Беларуси полтора миллиарда долларов в долг"}
+    presumes: "recorded_leader(BLR)"
+    plain_title: {en: "Russia stands by the government of Belarus and lends it 1.5 billion dollars", ru: "Россия поддерживает власти Беларуси и даёт им полтора миллиарда долларов в долг"}
     at: 2020-09-14
-    requires: "affinity(BLR, RUS) > 0.2"
+    requires: "affinity(BLR, RUS) > 0.2 and fired(minsk_2020) and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: aid, from: RUS, on: BLR, strength: 0.45, days: 730}
       - shift: {debt: [BLR, RUS], by: 0.2}
@@ -131,7 +141,7 @@ events:
   armenian_gas_price_2013:
     title: {en: "Armenia turns to the Customs Union and gets cheaper gas", ru: "Армения выбирает Таможенный союз и получает дешёвый газ"}
     at: 2013-12-02
-    requires: "affinity(ARM, RUS) > 0.3"
+    requires: "affinity(ARM, RUS) > 0.3 and on_course(RUS) and on_course(ARM)"
     do:
       - pressure: {kind: price_discount, from: RUS, on: ARM, strength: 0.3, days: 1825}
     source: "dyads.yaml RUS-ARM gas price; the agreement by background, confidence high"
@@ -139,7 +149,7 @@ events:
   us_aid_to_uzbekistan_2001:
     title: {en: "The United States give Uzbekistan aid for its help against the Taliban", ru: "США оказывают Узбекистану помощь за содействие против талибов"}
     at: 2001-10-12
-    requires: "affinity(UZB, USA) > -0.4"
+    requires: "affinity(UZB, USA) > -0.4 and fired(september_11_2001)"
     do:
       - pressure: {kind: aid, from: USA, on: UZB, strength: 0.4, days: 1000}
       - shift: {affinity: [UZB, USA], by: 0.15}
@@ -148,7 +158,7 @@ events:
   us_aid_to_uzbekistan_2012:
     title: {en: "The United States need Uzbekistan for their way out of Afghanistan and resume military aid", ru: "Для вывода войск из Афганистана США нужен Узбекистан: военная помощь возобновлена"}
     at: 2012-01-18
-    requires: "not fired(taliban_2021)"
+    requires: "not fired(taliban_2021) and fired(september_11_2001) and on_course(USA)"
     do:
       - pressure: {kind: aid, from: USA, on: UZB, strength: 0.4, days: 1000}
       - shift: {affinity: [UZB, USA], by: 0.20}
@@ -157,6 +167,7 @@ events:
   rogun_2011:
     title: {en: "Uzbekistan closes a railway to Tajikistan, which builds the Rogun dam", ru: "Узбекистан закрывает железную дорогу в Таджикистан, который строит Рогунскую плотину"}
     at: 2011-11-17
+    requires: "on_course(UZB) and disputed(TJK, UZB)"
     do:
       - pressure: {kind: trade_ban, from: UZB, on: TJK, strength: 0.4, days: 900}
       - shift: {grievance: [UZB, TJK], by: 0.10}
@@ -166,6 +177,7 @@ events:
   chinese_loans_2013:
     title: {en: "China lends to Kyrgyzstan and Tajikistan", ru: "Китай даёт в долг Кыргызстану и Таджикистану"}
     at: 2013-09-11
+    requires: "on_course(CHN)"
     do:
       - pressure: {kind: aid, from: CHN, on: KGZ, strength: 0.3, days: 1500}
       - pressure: {kind: aid, from: CHN, on: TJK, strength: 0.3, days: 1500}
@@ -176,6 +188,7 @@ events:
   russian_arms_for_armenia_1997:
     title: {en: "It comes to light that Russia has given Armenia arms for a billion dollars", ru: "Раскрыты поставки российского оружия Армении на миллиард долларов"}
     at: 1997-04-02
+    requires: "disputed(ARM, AZE) and affinity(ARM, RUS) > 0"
     do:
       - shift: {grievance: [AZE, RUS], by: 0.35}
       - shift: {affinity: [AZE, RUS], by: -0.20}
@@ -184,6 +197,7 @@ events:
   dniester_1992:
     title: {en: "Russia and Moldova sign a ceasefire for the war on the Dniester", ru: "Россия и Молдова подписывают перемирие в войне на Днестре"}
     at: 1992-07-21
+    requires: "disputed(RUS, MDA)"
     do:
       - shift: {grievance: [MDA, RUS], by: 0.02}
     source: "background, confidence high; the amount is a judgement"
@@ -191,6 +205,7 @@ events:
   abkhazia_1992:
     title: {en: "Georgian troops march on Sukhumi: war in Abkhazia", ru: "Грузинские войска идут на Сухуми: война в Абхазии"}
     at: 1992-08-14
+    requires: "on_course(GEO)"
     do:
       - shift: {grievance: [GEO, RUS], by: 0.02}
     source: "regimes.yaml GEO 1992-08-14; the amount is a judgement"
@@ -198,6 +213,7 @@ events:
   sukhumi_1993:
     title: {en: "Sukhumi falls to the Abkhaz, whom Russians have helped", ru: "Сухуми взят абхазами, которым помогали россияне"}
     at: 1993-09-27
+    requires: "fired(abkhazia_1992)"
     do:
       - shift: {grievance: [GEO, RUS], by: 0.15}
       - shift: {stability: GEO, by: -0.05}
@@ -206,6 +222,7 @@ events:
   khujand_1998:
     title: {en: "A rebel colonel enters Khujand in Tajikistan from Uzbekistan", ru: "Мятежный полковник входит в таджикский Худжанд из Узбекистана"}
     at: 1998-11-04
+    requires: "on_course(TJK) and on_course(UZB)"
     do:
       - shift: {grievance: [TJK, UZB], by: 0.15}
       - shift: {affinity: [TJK, UZB], by: -0.15}
@@ -214,6 +231,7 @@ events:
   september_11_2001:
     title: {en: "After the attacks of 11 September the United States go to war in Afghanistan", ru: "После терактов 11 сентября США начинают войну в Афганистане"}
     at: 2001-10-07
+    requires: "fired(taliban_1996)"
     do:
       - war_effort: {state: USA, engaged: 0.15}
       - shift: {affinity: [RUS, USA], by: 0.20}
@@ -240,6 +258,7 @@ events:
   iraq_2003:
     title: {en: "The United States invade Iraq", ru: "США вторгаются в Ирак"}
     at: 2003-03-20
+    requires: "on_course(USA)"
     do:
       - war_effort: {state: USA, engaged: 0.30}
       - shift: {affinity: [RUS, USA], by: -0.10}
@@ -248,6 +267,7 @@ events:
   iraq_ends_2011:
     title: {en: "The last American troops leave Iraq", ru: "Последние американские войска покидают Ирак"}
     at: 2011-12-18
+    requires: "fired(iraq_2003)"
     do:
       - war_effort: {state: USA, engaged: 0.15}
     source: "background, confidence high"
@@ -255,6 +275,7 @@ events:
   andijan_2005:
     title: {en: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry, Moscow and Beijing do not", ru: "Узбекские войска стреляют в толпу в Андижане; Запад требует расследования, Москва и Пекин нет"}
     at: 2005-05-13
+    requires: "on_course(UZB)"
     do:
       - shift: {stability: UZB, by: -0.10}
       - shift: {affinity: [UZB, USA], by: -0.40}
@@ -308,40 +329,45 @@ events:
   us_looks_for_a_base_2021:
     title: {en: "The United States ask about a base in Tajikistan", ru: "США спрашивают о базе в Таджикистане"}
     at: 2021-05-10
-    requires: "in_force(CSTO)"
+    requires: "in_force(CSTO) and fired(september_11_2001)"
     do:
       - ask_base: {base: transit-2021}
     source: "background, confidence medium: reports of spring 2021; host and, by the rule of 2011, every member decide in the run"
 
-  # --- wars elsewhere: how much of a state's forces is bound
+  # --- wars elsewhere: how much of a state's forces is bound. `war_effort` sets that share, so these require that no greater war binds Russia.
 
   chechnya_1994:
     title: {en: "Russian troops march into Chechnya", ru: "Российские войска входят в Чечню"}
     at: 1994-12-11
+    requires: "on_course(RUS) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.25}}]
     source: "regimes.yaml RUS; the share is a judgement"
 
   chechnya_1996:
     title: {en: "The first war in Chechnya ends at Khasavyurt; Russia withdraws", ru: "Первая война в Чечне заканчивается в Хасавюрте; Россия уходит"}
     at: 1996-08-31
+    requires: "fired(chechnya_1994) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.05}}]
     source: "regimes.yaml RUS (to August 1996)"
 
   chechnya_1999:
     title: {en: "Fighters from Chechnya raid Dagestan: Russia's second war there begins", ru: "Боевики из Чечни вторгаются в Дагестан: начинается вторая чеченская война"}
     at: 1999-08-07
+    requires: "fired(chechnya_1996) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.30}}]
     source: "regimes.yaml RUS; the share is a judgement"
 
   chechnya_2002:
     title: {en: "The war in Chechnya becomes one of ambushes", ru: "Война в Чечне становится партизанской"}
     at: 2002-04-18
+    requires: "fired(chechnya_1999) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.15}}]
     source: "regimes.yaml RUS: war years to 2004; the share is a judgement"
 
   chechnya_2009:
     title: {en: "Russia ends its operation in Chechnya", ru: "Россия прекращает операцию в Чечне"}
     at: 2009-04-16
+    requires: "fired(chechnya_1999) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.05}}]
     source: "background, confidence high"
 
@@ -381,6 +407,7 @@ events:
     title: {en: "Turkey backs Azerbaijan with drones and advisers", ru: "Турция помогает Азербайджану беспилотниками и советниками"}
     after: karabakh_2020
     delay: 1
+    requires: "on_course(TUR)"
     do:
       - shift: {grievance: [ARM, TUR], by: 0.02}
     source: "dyads.yaml, war of 2020: UCDP lists Turkey as second party on the Azerbaijani side; drones and advisers by background. Their weight in the fight is in the troops of karabakh_2020; the day and the amount are judgements"
@@ -446,12 +473,14 @@ events:
   syria_2015:
     title: {en: "Russia sends its air force to Syria", ru: "Россия посылает авиацию в Сирию"}
     at: 2015-09-30
+    requires: "on_course(RUS) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.20}}]
     source: "decisions.yaml syria_2017; the share is a judgement"
 
   syria_2018:
     title: {en: "Russia withdraws a part of its troops from Syria", ru: "Россия выводит часть войск из Сирии"}
     at: 2017-12-11
+    requires: "fired(syria_2015) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.12}}]
     source: "background, confidence medium; the share is a judgement"
 
@@ -494,7 +523,7 @@ events:
   belarus_staging_2022:
     title: {en: "Russian forces gather in Belarus", ru: "Российские войска сосредотачиваются в Беларуси"}
     at: 2022-02-10
-    requires: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR)"
+    requires: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and on_course(RUS) and on_course(BLR)"
     do:
       - base: {base: belarus-staging, state: open}
     source: "decisions.yaml ukraine_2022: Belarus let Russian forces use its land"
@@ -507,12 +536,13 @@ events:
       - base: {base: belarus-staging, state: close}
     source: "states.yaml BLR foreign presence (to 2023); day by background"
 
-  # --- Afghanistan
+  # --- Afghanistan. Its wars and the rulers whom they bring are background: they also happen where history runs free.
 
   taliban_1996:
     title: {en: "The Taliban take Kabul", ru: "Талибы берут Кабул"}
     at: 1996-09-27
     do:
+      - leader: {state: AFG, stability: 0, how: ousted, regime: party, born: 1960, name: {en: Mullah Omar, ru: Мулла Омар}}
       - shift: {affinity: [AFG, RUS], by: -0.40}
       - shift: {affinity: [AFG, TJK], by: -0.50}
       - shift: {affinity: [AFG, UZB], by: -0.40}
@@ -536,7 +566,10 @@ events:
 
   taliban_fall_2001:
     title: {en: "The Taliban lose Kabul", ru: "Талибы теряют Кабул"}
+    presumes: "on_course(AFG)"
+    plain_title: {en: "Kabul falls to the Afghan allies of the United States", ru: "Афганские союзники США берут Кабул"}
     at: 2001-11-13
+    requires: "fired(september_11_2001)"
     do:
       - shift: {affinity: [AFG, RUS], by: 0.30}
       - shift: {affinity: [AFG, TJK], by: 0.40}
@@ -549,6 +582,7 @@ events:
   taliban_2021:
     title: {en: "The Taliban take Kabul again", ru: "Талибы снова берут Кабул"}
     at: 2021-08-15
+    requires: "fired(taliban_fall_2001)"
     do:
       - intensify: {of: tajik_afghan_2021, by: 0.10}
       - shift: {affinity: [AFG, TJK], by: -0.50}
@@ -580,7 +614,7 @@ events:
   kant_2003:
     title: {en: "Russia opens an air base at Kant in Kyrgyzstan", ru: "Россия открывает авиабазу Кант в Кыргызстане"}
     at: 2003-10-23
-    requires: "member(KGZ, CSTO)"
+    requires: "member(KGZ, CSTO) and member(RUS, CSTO) and on_course(RUS)"
     do:
       - base: {base: kant, state: open}
     source: "ksor.yaml kant; agreement of 2003-09-22"
