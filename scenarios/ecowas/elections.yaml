@@ -56,6 +56,8 @@ events:
 
   banjul-2016:
     title: {en: "Yahya Jammeh has lost, and has said so on television", ru: "Яйя Джамме проиграл и сам сказал это по телевизору"}
+    presumes: "recorded_leader(GMB)"
+    plain_title: {en: "The president of The Gambia has lost, and has said so on television", ru: "Президент Гамбии проиграл и сказал об этом по телевидению"}
     at: 2016-12-09
     do:
       - choice:
@@ -87,13 +89,13 @@ events:
         yundum: {kind: airport, name: {en: "Yundum airport", ru: "Аэропорт Юндум"}, at: [-16.65, 13.34]}
     source: "alliances.yaml gambia_2016: asked for troops; 7,000 men after 14 days"
   jammeh-stays:   # nobody has come: what is settled then leaves him where he is
-    title: {en: "Jammeh keeps State House, and the winner gets three ministries", ru: "Джамме оставляет себе дворец, победителю достаются три министерства"}
+    title: {en: "The loser keeps State House, and the winner gets three ministries", ru: "Проигравший оставляет себе дворец, победителю достаются три министерства"}
     on: {what: crisis_settled, state: GMB, crisis: banjul-siege}
     requires: "granted(banjul-siege) < 'peacekeepers'"
     do: [shift: {affinity: [GMB, SEN], by: -0.1}]
     source: "judgement: as in Nairobi and Harare in 2008"
   jammeh-leaves:   # he went by a deal, with troops in the country: to stay, even in his village, was refused him
-    title: {en: "Jammeh flies out, and his cars follow", ru: "Джамме улетает, его машины следом"}
+    title: {en: "The loser flies out, and his cars follow", ru: "Проигравший улетает, его машины следом"}
     on: {what: crisis_decided, state: GMB, crisis: banjul-siege}
     requires: "not fired(jammeh-stays) and outcome(banjul-siege) != 'held'"
     do:
@@ -123,7 +125,7 @@ events:
         agadez: {kind: town, name: {en: "Agadez", ru: "Агадес"}, at: [7.98, 16.97], inhabitants: 120000}
     do:
       - set: {flag: soldiers-in-niamey, to: true}
-      - leader_exit: {state: NER, how: ousted, stability: -0.05, vacancy: 2}
+      - leader: {state: NER, how: ousted, stability: -0.05, regime: military, born: 1964, name: {en: Abdourahamane Tchiani, ru: Абдурахман Тчиани}}
       - propose: {organisation: ECOWAS, by: NGA, measure: trade_ban, about: NER}
     source: "background: an ultimatum of a week on 30 July, a force activated on 10 August and never sent"
   niger-neighbours:

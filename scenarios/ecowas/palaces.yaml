@@ -6,27 +6,29 @@ templates:
   coup:
     requires: "stability(it) < hold"
     crisis: {kind: coup, target: it, intensity: {value: 0.25, range: [0.15, 0.35]}, clarity: 0.9, until: over, ends: held}
-    do: [leader_exit: {state: it, how: ousted, stability: -0.06, vacancy: 2}]
+    do: [leader: {state: it, how: ousted, stability: -0.06, regime: ruling, born: birth, name: {en: english, ru: russian}}]
     source: "alliances.yaml, the coup of that state and year"
   back:
     requires: "status(it, ECOWAS) == 'suspended'"
-    do: [return: {organisation: ECOWAS, state: it}, leader: {state: it, stability: 0.08}]
+    presumes: "recorded_leader(it) and on_course(it)"
+    plain_title: {en: "{it} takes its seat in the Community again", ru: "{it} снова занимает своё место в Сообществе"}
+    do: [return: {organisation: ECOWAS, state: it}, shift: {stability: it, by: 0.08}]
     source: "background"
 
 events:
-  mali-1991: {like: coup, with: {it: MLI, hold: 0.6, over: 1991-04-25}, at: 1991-03-26, title: {en: "A colonel arrests the president of Mali, and means to give power back", ru: "Полковник арестовывает президента Мали и намерен вернуть власть"}, source: background}
-  freetown-1992: {like: coup, with: {it: SLE, hold: 0.6, over: 1992-05-28}, at: 1992-04-29, title: {en: "Captains come to Freetown to ask for their pay, and stay", ru: "Капитаны приезжают во Фритаун за жалованьем и остаются"}}
-  nigeria-1993: {like: coup, with: {it: NGA, hold: 0.7, over: 1993-12-16}, at: 1993-11-17, title: {en: "A general ends what was left of Nigeria's election", ru: "Генерал кладёт конец тому, что осталось от выборов в Нигерии"}}
-  gambia-1994: {like: coup, with: {it: GMB, hold: 0.7, over: 1994-08-21}, at: 1994-07-22, title: {en: "Lieutenants take Banjul; the president leaves on an American ship", ru: "Лейтенанты берут Банжул; президент отплывает на американском корабле"}}
-  niger-1996: {like: coup, with: {it: NER, hold: 0.6, over: 1996-02-26}, at: 1996-01-27, title: {en: "A colonel settles the quarrel of two politicians in Niamey", ru: "Полковник решает в Ниамее спор двух политиков"}}
-  niger-1999: {like: coup, with: {it: NER, hold: 0.6, over: 1999-05-09}, at: 1999-04-09, title: {en: "The president of Niger is shot by his guard at the airport", ru: "Президента Нигера застрелила в аэропорту его охрана"}}
-  abidjan-1999: {like: coup, with: {it: CIV, hold: 0.7, over: 2000-01-23}, at: 1999-12-24, title: {en: "Father Christmas in uniform: the first coup of Côte d'Ivoire", ru: "Дед Мороз в мундире: первый переворот в Кот-д’Ивуаре"}}
+  mali-1991: {like: coup, with: {it: MLI, hold: 0.6, over: 1991-04-25, ruling: military, birth: 1948, english: Amadou Toumani Touré, russian: Амаду Тумани Туре}, at: 1991-03-26, title: {en: "A colonel arrests the president of Mali, and means to give power back", ru: "Полковник арестовывает президента Мали и намерен вернуть власть"}, source: background}
+  freetown-1992: {like: coup, with: {it: SLE, hold: 0.6, over: 1992-05-28, ruling: military, birth: 1967, english: Valentine Strasser, russian: Валентин Страссер}, at: 1992-04-29, title: {en: "Captains come to Freetown to ask for their pay, and stay", ru: "Капитаны приезжают во Фритаун за жалованьем и остаются"}}
+  nigeria-1993: {like: coup, with: {it: NGA, hold: 0.7, over: 1993-12-16, ruling: military, birth: 1943, english: Sani Abacha, russian: Сани Абача}, at: 1993-11-17, title: {en: "A general ends what was left of Nigeria's election", ru: "Генерал кладёт конец тому, что осталось от выборов в Нигерии"}}
+  gambia-1994: {like: coup, with: {it: GMB, hold: 0.7, over: 1994-08-21, ruling: personal, birth: 1965, english: Yahya Jammeh, russian: Яйя Джамме}, at: 1994-07-22, title: {en: "Lieutenants take Banjul; the president leaves on an American ship", ru: "Лейтенанты берут Банжул; президент отплывает на американском корабле"}}
+  niger-1996: {like: coup, with: {it: NER, hold: 0.6, over: 1996-02-26, ruling: military, birth: 1949, english: Ibrahim Baré Maïnassara, russian: Ибрагим Баре Маинассара}, at: 1996-01-27, title: {en: "A colonel settles the quarrel of two politicians in Niamey", ru: "Полковник решает в Ниамее спор двух политиков"}}
+  niger-1999: {like: coup, with: {it: NER, hold: 0.6, over: 1999-05-09, ruling: military, birth: 1946, english: Daouda Malam Wanké, russian: Дауда Малам Ванке}, at: 1999-04-09, title: {en: "The president of Niger is shot by his guard at the airport", ru: "Президента Нигера застрелила в аэропорту его охрана"}}
+  abidjan-1999: {like: coup, with: {it: CIV, hold: 0.7, over: 2000-01-23, ruling: military, birth: 1941, english: Robert Guéï, russian: Робер Геи}, at: 1999-12-24, title: {en: "Father Christmas in uniform: the first coup of Côte d'Ivoire", ru: "Дед Мороз в мундире: первый переворот в Кот-д’Ивуаре"}}
   abidjan-1999-back: {like: back, with: {it: CIV}, at: 2000-10-26, title: {en: "An elected president in Abidjan, more or less", ru: "Избранный президент в Абиджане, более или менее"}}
-  bissau-2003: {like: coup, with: {it: GNB, hold: 0.6, over: 2003-10-13}, at: 2003-09-14, title: {en: "The army of Bissau retires a president who had stopped paying it", ru: "Армия отправляет на покой президента Бисау, который перестал ей платить"}}
+  bissau-2003: {like: coup, with: {it: GNB, hold: 0.6, over: 2003-10-13, ruling: military, birth: 1947, english: Veríssimo Correia Seabra, russian: Вериссиму Коррея Сеабра}, at: 2003-09-14, title: {en: "The army of Bissau retires a president who had stopped paying it", ru: "Армия отправляет на покой президента Бисау, который перестал ей платить"}}
   bissau-2003-back: {like: back, with: {it: GNB}, at: 2004-05-12, title: {en: "An elected government in Bissau", ru: "Избранное правительство в Бисау"}}
-  togo-2005: {like: coup, with: {it: TGO, hold: 0.75, over: 2005-02-25}, at: 2005-02-05, title: {en: "Eyadéma is dead, and his son is president by nightfall", ru: "Эйадема умер, и к вечеру президентом стал его сын"}, source: background}
+  togo-2005: {like: coup, with: {it: TGO, hold: 0.75, over: 2005-02-25, ruling: personal, birth: 1966, english: Faure Gnassingbé, russian: Фор Гнассингбе}, at: 2005-02-05, title: {en: "Eyadéma is dead, and his son is president by nightfall", ru: "Эйадема умер, и к вечеру президентом стал его сын"}, presumes: "recorded_leader(TGO)", plain_title: {en: "The army of Togo installs a president by nightfall", ru: "К вечеру армия Того ставит своего президента"}, source: background}
   togo-2005-back: {like: back, with: {it: TGO}, at: 2005-05-04, title: {en: "The son steps down, stands, and wins", ru: "Сын уходит, выдвигается и побеждает"}}
-  guinea-2008: {like: coup, with: {it: GIN, hold: 0.6, over: 2009-01-22}, at: 2008-12-23, title: {en: "Conté is dead; a captain in sunglasses governs Guinea", ru: "Конте умер; Гвинеей правит капитан в тёмных очках"}, source: background}
+  guinea-2008: {like: coup, with: {it: GIN, hold: 0.6, over: 2009-01-22, ruling: military, birth: 1964, english: Moussa Dadis Camara, russian: Мусса Дадис Камара}, at: 2008-12-23, title: {en: "Conté is dead; a captain in sunglasses governs Guinea", ru: "Конте умер; Гвинеей правит капитан в тёмных очках"}, presumes: "recorded_leader(GIN)", plain_title: {en: "A captain in sunglasses governs Guinea", ru: "Гвинеей правит капитан в тёмных очках"}, source: background}
   conakry-stadium:
     title: {en: "Soldiers close the gates of a stadium in Conakry", ru: "Солдаты закрывают ворота стадиона в Конакри"}
     at: 2009-09-28
@@ -45,9 +47,9 @@ events:
         kaloum: {kind: government_quarter, name: {en: Kaloum, ru: Калум}, at: [-13.71, 9.51], people: 0.3, kept: true}
     source: "alliances.yaml guinea_2009; places from general knowledge"
   guinea-2008-back: {like: back, with: {it: GIN}, at: 2010-12-21, title: {en: "An elected president in Conakry", ru: "Избранный президент в Конакри"}}
-  niger-2010: {like: coup, with: {it: NER, hold: 0.65, over: 2010-03-20}, at: 2010-02-18, title: {en: "Soldiers oust a president who had abolished the end of his term", ru: "Солдаты свергают президента, который отменил конец своего срока"}, source: background}
+  niger-2010: {like: coup, with: {it: NER, hold: 0.65, over: 2010-03-20, ruling: military, birth: 1965, english: Salou Djibo, russian: Салу Джибо}, at: 2010-02-18, title: {en: "Soldiers oust a president who had abolished the end of his term", ru: "Солдаты свергают президента, который отменил конец своего срока"}, source: background}
   niger-2010-back: {like: back, with: {it: NER}, at: 2011-04-07, title: {en: "An elected president in Niamey", ru: "Избранный президент в Ниамее"}}
-  mali-2012: {like: coup, with: {it: MLI, hold: 0.65, over: 2012-04-12}, at: 2012-03-22, title: {en: "A captain takes Bamako a month before the election", ru: "За месяц до выборов капитан берёт Бамако"}}
+  mali-2012: {like: coup, with: {it: MLI, hold: 0.65, over: 2012-04-12, ruling: military, birth: 1972, english: Amadou Sanogo, russian: Амаду Саного}, at: 2012-03-22, title: {en: "A captain takes Bamako a month before the election", ru: "За месяц до выборов капитан берёт Бамако"}}
   mali-2012-borders:
     title: {en: "The neighbours close their borders to Mali", ru: "Соседи закрывают границы с Мали"}
     after: mali-2012
@@ -55,7 +57,7 @@ events:
     do: [propose: {organisation: ECOWAS, by: CIV, measure: trade_ban, about: MLI}]
     source: "alliances.yaml mali_2012_coup: sanctions after 11 days"
   mali-2012-back: {like: back, with: {it: MLI}, at: 2012-04-13, title: {en: "Bamako hands over to a civilian, and the chair is warm again", ru: "Бамако передаёт власть гражданскому, и стул снова тёплый"}}
-  bissau-2012: {like: coup, with: {it: GNB, hold: 0.6, over: 2012-05-11}, at: 2012-04-12, title: {en: "Between two rounds of an election the army takes Bissau", ru: "Между двумя турами выборов армия берёт Бисау"}}
+  bissau-2012: {like: coup, with: {it: GNB, hold: 0.6, over: 2012-05-11, ruling: military, birth: 1947, english: Mamadu Ture Kuruma, russian: Мамаду Туре Курума}, at: 2012-04-12, title: {en: "Between two rounds of an election the army takes Bissau", ru: "Между двумя турами выборов армия берёт Бисау"}}
   bissau-2012-back: {like: back, with: {it: GNB}, at: 2014-06-23, title: {en: "An elected president in Bissau", ru: "Избранный президент в Бисау"}}
   burkina-2015:
     title: {en: "The palace guard arrests the government of Burkina Faso", ru: "Дворцовая гвардия арестовывает правительство Буркина-Фасо"}
@@ -64,15 +66,15 @@ events:
     crisis: {kind: coup, target: BFA, intensity: 0.35, clarity: 0.9, until: 2015-09-23, ends: government_fallen}
     source: "alliances.yaml burkina_2015: mediators came within two days, and the rest of the army within a week"
   burkina-2015-back: {like: back, with: {it: BFA}, at: 2015-09-24, title: {en: "The guard of Ouagadougou gives up, and is dissolved", ru: "Гвардия Уагадугу сдаётся и распущена"}}
-  mali-2020: {like: coup, with: {it: MLI, hold: 0.6, over: 2020-09-17}, at: 2020-08-18, title: {en: "Colonels take Bamako", ru: "Полковники берут Бамако"}, do: [{set: {flag: soldiers-in-bamako, to: true}}]}
+  mali-2020: {like: coup, with: {it: MLI, hold: 0.6, over: 2020-09-17, ruling: military, birth: 1983, english: Assimi Goïta, russian: Ассими Гоита}, at: 2020-08-18, title: {en: "Colonels take Bamako", ru: "Полковники берут Бамако"}, do: [{set: {flag: soldiers-in-bamako, to: true}}]}
   mali-2020-back: {like: back, with: {it: MLI}, at: 2020-10-06, title: {en: "The colonels find a civilian; sanctions end", ru: "Полковники находят гражданского; санкции кончаются"}}
-  mali-2021: {like: coup, with: {it: MLI, hold: 0.6, over: 2021-06-23}, at: 2021-05-24, title: {en: "The colonels lose their civilian", ru: "Полковники теряют своего гражданского"}, source: background, do: [{set: {flag: soldiers-in-bamako, to: true}}]}
+  mali-2021: {like: coup, with: {it: MLI, hold: 0.6, over: 2021-06-23, ruling: military, birth: 1983, english: Assimi Goïta, russian: Ассими Гоита}, at: 2021-05-24, title: {en: "The colonels lose their civilian", ru: "Полковники теряют своего гражданского"}, source: background, do: [{set: {flag: soldiers-in-bamako, to: true}}]}
   mali-2022-borders:
     title: {en: "Bamako wants five years more, and the neighbours close the borders", ru: "Бамако хочет ещё пять лет, и соседи закрывают границы"}
     at: 2022-01-09
     requires: "flag(soldiers-in-bamako) and member(NGA, ECOWAS)"
     do: [propose: {organisation: ECOWAS, by: NGA, measure: trade_ban, about: MLI}]
     source: "background: lifted on 3 July 2022"
-  guinea-2021: {like: coup, with: {it: GIN, hold: 0.65, over: 2021-10-05}, at: 2021-09-05, title: {en: "The president of Guinea is filmed on a sofa, barefoot, between his special forces", ru: "Президента Гвинеи снимают на диване, босиком, среди его же спецназа"}}
-  burkina-2022: {like: coup, with: {it: BFA, hold: 0.6, over: 2022-02-22}, at: 2022-01-23, title: {en: "Soldiers take Ouagadougou", ru: "Солдаты берут Уагадугу"}, do: [{set: {flag: soldiers-in-ouagadougou, to: true}}]}
-  burkina-2022-again: {like: coup, with: {it: BFA, hold: 0.6, over: 2022-10-30}, at: 2022-09-30, title: {en: "Younger soldiers take Ouagadougou from the soldiers", ru: "Солдаты помоложе отбирают Уагадугу у солдат"}, do: [{set: {flag: soldiers-in-ouagadougou, to: true}}]}
+  guinea-2021: {like: coup, with: {it: GIN, hold: 0.65, over: 2021-10-05, ruling: military, birth: 1980, english: Mamady Doumbouya, russian: Мамади Думбуя}, at: 2021-09-05, title: {en: "The president of Guinea is filmed on a sofa, barefoot, between his special forces", ru: "Президента Гвинеи снимают на диване, босиком, среди его же спецназа"}}
+  burkina-2022: {like: coup, with: {it: BFA, hold: 0.6, over: 2022-02-22, ruling: military, birth: 1981, english: Paul-Henri Damiba, russian: Поль-Анри Дамиба}, at: 2022-01-23, title: {en: "Soldiers take Ouagadougou", ru: "Солдаты берут Уагадугу"}, do: [{set: {flag: soldiers-in-ouagadougou, to: true}}]}
+  burkina-2022-again: {like: coup, with: {it: BFA, hold: 0.6, over: 2022-10-30, ruling: military, birth: 1988, english: Ibrahim Traoré, russian: Ибрагим Траоре}, at: 2022-09-30, title: {en: "Younger soldiers take Ouagadougou from the soldiers", ru: "Солдаты помоложе отбирают Уагадугу у солдат"}, do: [{set: {flag: soldiers-in-ouagadougou, to: true}}]}

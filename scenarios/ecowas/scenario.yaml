@@ -13,7 +13,7 @@ briefing:
   ru: "Шестнадцать государств подписали договор о пошлинах, а к нему протокол об обороне, который никто не собирался перечитывать. В июле 1990 года мятежники стоят у Монровии, и президент Либерии пишет соседям. Солдаты есть у Нигерии. Половина остальных боится Нигерии больше, чем мятежников, а Франция всегда рядом. Что ответят теперь, о том будут спрашивать снова, при каждом перевороте и каждых проигранных выборах, тридцать четыре года: приходят ли соседи и по какому праву?"
 span: {from: 1990-01-01, to: 2024-12-31}
 focus: ECOWAS
-include: [states.yaml, pairs.yaml, organisations.yaml, law.yaml, forces.yaml, wars.yaml, palaces.yaml, elections.yaml, alliance-of-three.yaml, chances.yaml, map.yaml, story.yaml, cards.yaml, causes.yaml, reference.yaml]
+include: [states.yaml, pairs.yaml, organisations.yaml, law.yaml, forces.yaml, wars.yaml, palaces.yaml, elections.yaml, leaders.yaml, alliance-of-three.yaml, chances.yaml, map.yaml, story.yaml, cards.yaml, causes.yaml, reference.yaml]
 history: living
 flags: {soldiers-in-bamako: false, soldiers-in-ouagadougou: false, soldiers-in-niamey: false}
 variables: {early-suspensions: 0, late-suspensions: 0}

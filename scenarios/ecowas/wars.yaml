@@ -42,10 +42,11 @@ events:
     at: 1990-09-09
     requires: "crisis_open(liberia-1990)"
     do:
-      - leader_exit: {state: LBR, how: ousted, stability: -0.03, vacancy: 74}
+      - leader_exit: {state: LBR, how: ousted, stability: -0.03}
       - message: {text: {en: "He had driven to the port to complain. The other side had been told.", ru: "Он поехал в порт жаловаться. Другую сторону предупредили."}}
     source: "background"
   taylor-in-the-mansion:
+    # article4: ignore[unguarded-leader] here he is the rebels' chief, and not yet the president
     title: {en: "Charles Taylor moves in without an election", ru: "Чарльз Тейлор въезжает без выборов"}
     on: {what: government_fallen, state: LBR, crisis: liberia-1990}
     do:
@@ -96,7 +97,7 @@ events:
         state-house: {kind: capital, name: {en: "State House", ru: "Президентский дворец"}, inhabitants: 700000}
         lungi: {kind: airport, name: {en: "Lungi airport", ru: "Аэропорт Лунги"}, at: [-13.2, 8.62], status: contested}
         kenema: {kind: city, name: Kenema, at: [-11.19, 7.88], inhabitants: 80000}
-    do: [leader_exit: {state: SLE, how: ousted, stability: -0.08, vacancy: 2}]
+    do: [leader: {state: SLE, how: ousted, stability: -0.08, regime: military, born: 1960, name: {en: Johnny Paul Koroma, ru: Джонни Пол Корома}}]
     source: "background: the target is the elected government, which asks from exile; the side that holds the places is the junta"
   kabbah-returns:
     title: {en: "The president is back in State House", ru: "Президент снова во дворце"}
@@ -184,10 +185,12 @@ events:
     source: "alliances.yaml liberia_2003: decided after 17 days, 3,600 men; peace of Accra on 18 August (background)"
   taylor-leaves:
     title: {en: "Charles Taylor boards a Nigerian aeroplane", ru: "Чарльз Тейлор садится в нигерийский самолёт"}
+    presumes: "fired(taylor-1997) and recorded_leader(LBR)"
+    plain_title: {en: "The president of Liberia boards a Nigerian aeroplane", ru: "Президент Либерии садится в нигерийский самолёт"}
     on: {what: deployment_arrived, state: NGA, other: LBR}
     requires: 'days_since(monrovia-2003) < 400 and (crisis_open(monrovia-2003) or outcome(monrovia-2003) == "settled")'
     do:
-      - leader_exit: {state: LBR, how: resigned, vacancy: 60, recovery: 0.1}
+      - leader_exit: {state: LBR, how: resigned}
       - message: {text: {en: "'God willing, I will be back.' He came back once, in handcuffs.", ru: "«Даст Бог, я вернусь». Вернулся он один раз, в наручниках."}}
     source: "background: 11 August 2003"
 

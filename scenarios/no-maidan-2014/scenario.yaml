@@ -14,6 +14,8 @@ briefing:
 events:
   protests_fade_2013:
     title: {en: "The protests in Kyiv die down; Viktor Yanukovych stays in office", ru: "Протесты в Киеве стихают; Виктор Янукович остаётся у власти"}
+    presumes: "recorded_leader(UKR)"
+    plain_title: {en: "The protests in Kyiv die down; the president stays in office", ru: "Протесты в Киеве стихают; президент остаётся у власти"}
     at: 2013-11-30
     do:
       - cancel: {event: maidan_2014}

@@ -11,6 +11,12 @@ include: [reference.yaml]
 remove: [disputes.black-sea]
 span: {from: 1991-08-20, to: 2024-12-31}
 
+# Who led these in August 1991, by background.
+states:
+  BLR: {government: {born: 1930, leader: {en: Mikalai Dzemyantsei, ru: Николай Дементей}}}
+  TJK: {government: {born: 1932, leader: {en: Qahhor Mahkamov, ru: Кахар Махкамов}}}
+  TUR: {government: {born: 1947, leader: {en: Mesut Yilmaz, ru: Месут Йылмаз}, elections: {next: 1991-11-20}}}
+
 organisations:
   USS:
     name: {en: "Union of Soviet Sovereign Republics", ru: "Союз Советских Суверенных Республик"}

@@ -47,6 +47,7 @@ remove:
   - bases.gabala.until
 include:
   - union.yaml
+  - leaders.yaml
   - founding.yaml
   - clauses.yaml
   - turning_points.yaml

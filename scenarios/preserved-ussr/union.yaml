@@ -16,7 +16,7 @@ states:
     active_military: 0
     democracy: 0.45
     stability: 0.50
-    government: {regime: party, born: 1931, orientation: -0.3}
+    government: {regime: party, born: 1931, orientation: -0.3, leader: {en: Mikhail Gorbachev, ru: Михаил Горбачёв}}
   TAT:
     name: {en: "Tatarstan", ru: "Татарстан"}
     capital: {name: {en: "Kazan", ru: "Казань"}, latitude: 55.79, longitude: 49.12}
@@ -39,7 +39,7 @@ states:
       taraz: {name: {en: "Dzhambul", ru: "Джамбул"}}
       kyzylorda: {name: {en: "Kzyl-Orda", ru: "Кзыл-Орда"}}
   KGZ: {active_military: 4000}
-  TJK: {active_military: 4000, government: {regime: party, born: 1930}}
+  TJK: {active_military: 4000, government: {regime: party, born: 1930, successors: generated}}
   UZB: {active_military: 15000}
   TKM:
     active_military: 5000

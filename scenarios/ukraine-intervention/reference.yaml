@@ -6,7 +6,15 @@ reference:
   since: 2022-02-10
   until: 2025-12-31
   regimes: {"RUS": "personal", "ARM": "democracy", "BLR": "personal", "KAZ": "personal", "KGZ": "personal", "TJK": "personal", "UZB": "party", "AZE": "personal", "GEO": "democracy", "TKM": "party", "UKR": "democracy", "MDA": "democracy", "AFG": "party", "TUR": "personal", "CHN": "party", "IRN": "party", "USA": "democracy", "SRB": "personal", "GBR": "democracy", "FRA": "democracy", "DEU": "democracy"}
-  changes: {}
+  changes:
+    "turkmen_son_2022": {}
+    "truss_2022": {}
+    "sunak_2022": {}
+    "kobakhidze_2024": {}
+    "starmer_2024": {}
+    "pezeshkian_2024": {}
+    "trump_2025": {}
+    "merz_2025": {}
   events:
     "armenia_attacked_2022": 0.0224
     "batken_2022": 0.033

@@ -63,6 +63,8 @@ events:
 
   armenia_attacked_2022:
     title: {en: "Azerbaijan attacks Armenia while Moscow looks west", ru: "Азербайджан нападает на Армению, пока Москва смотрит на запад"}
+    presumes: "crisis_open(invasion_2022)"
+    plain_title: {en: "Azerbaijan attacks Armenia", ru: "Азербайджан нападает на Армению"}
     at: 2022-09-12
     crisis: {kind: aggression, target: ARM, aggressor: AZE, intensity: {value: 0.65, range: [0.55, 0.75]}, external: 1.0, clarity: 0.6, treaty_territory: true, delimited: false, decay: 0.25}
     source: "decisions.yaml armenia_sept_2022"

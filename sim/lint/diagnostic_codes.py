@@ -359,6 +359,24 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "open a crisis whose place names the `piece`; for a treaty, use `cede` or add `settle`",
     ),
     CodeInfo(
+        "unguarded-leader",
+        "meaning",
+        "in living history, an event's title or a card names a leader, and nothing asks whether that leader is in office",
+        "add `presumes: recorded_leader(STATE)` and a `plain_title`, or put that condition into `requires` or `when`",
+    ),
+    CodeInfo(
+        "unused-title",
+        "meaning",
+        "an event has `plain_title` without `presumes`, or `presumes` without `title`",
+        "add the missing key, or remove the other",
+    ),
+    CodeInfo(
+        "no-successor",
+        "meaning",
+        "a democracy's named leader has no scripted successor, so the record keeps that leader beyond the term limit",
+        "script the successor, or set `successors: generated` in the `government`",
+    ),
+    CodeInfo(
         "wrong-unit",
         "meaning",
         "a GDP in billions or a population in millions, where plain USD and persons are needed; or a budget in plain USD",

@@ -56,11 +56,12 @@ def fill_governments(world: World, scenario: Scenario, names: Names) -> None:
 
 
 def _fill_named_rulers(world: World, scenario: Scenario, names: Names) -> None:
-    """A state whose changes of leader the scenario scripts has named rulers."""
+    """A state whose changes of leader the scenario scripts has named rulers, unless their successors are generated."""
     for event in scenario.events.values():
         if (change := leader_change(event)) is not None and change.state in scenario.states:
             row, day = world.governments[names.state(change.state)], (event.at or scenario.span.first).toordinal()
             row.named_until = day if row.named_until == NEVER else max(day, row.named_until)
+    world.governments["named_until"][[state.government.successors == "generated" for state in scenario.states.values()]] = NEVER
 
 
 def _fill_disputes(world: World, scenario: Scenario, names: Names) -> None:

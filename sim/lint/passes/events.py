@@ -10,7 +10,9 @@ from sim.scenario.bytecode.satisfiability import is_possible, negated
 from sim.scenario.merging.removals import names_in
 from sim.scenario.validation.pydantic_errors import dotted
 
-EXPRESSIONS = ("when", "requires", "if", "times", "condition", "weight", "expression", "score", "share", "mean", "given")
+EXPRESSIONS = (
+    "when", "requires", "presumes", "if", "times", "condition", "weight", "expression", "score", "share", "mean", "given",
+)  # fmt: skip
 """Keys whose texts are expressions."""
 _OPERANDS = re.compile(r"\b(?!(?:and|or|not)\b)[a-z_]+\s*\(\s*[A-Za-z][\w-]*(?:\s*,\s*[A-Za-z][\w-]*)*\s*\)")
 """A call whose operands are ids. An event or a state named there may have the same name as a flag."""

@@ -12,7 +12,7 @@ MOST = 0.5
 PLAYED = ("bookmarks", "cards")
 """Sections whose translation coverage is measured separately, because they hold the game's many texts."""
 SHOWN = 3
-READ = ("title", "text", "name", "summary", "briefing", "credit", "definition", "over", "of", *LANGUAGES)
+READ = ("title", "plain_title", "text", "name", "leader", "summary", "briefing", "credit", "definition", "over", "of", *LANGUAGES)
 """Keys that hold display text, and the language codes."""
 NOT_SHOWN = ("note", "source")
 """Keys of remarks for authors, where braces are common: a source may be pasted from BibTeX."""

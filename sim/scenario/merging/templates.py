@@ -14,7 +14,7 @@ from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_y
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 
-PROSE = ("title", "text", "note", "source", "briefing", "summary", "credit")
+PROSE = ("title", "plain_title", "text", "note", "source", "briefing", "summary", "credit")
 """Keys that hold display text, in which only `{it}` is substituted (by a name) and a bare "it" is left alone."""
 TRIGGERS = ("at", "after", "on", "when", "hazard")
 OWN = ("like", "with", "then", "for")

@@ -31,6 +31,9 @@ class GovernmentEntry(Strict):
     leader: Text | None = Field(
         None, description="the leader's name; a named one stays until a scripted change, the record's end or the age of 90"
     )
+    successors: Literal["recorded", "generated"] = Field(
+        "recorded", description="`generated`: even a named leader leaves office as the model decides, as in an invented world"
+    )
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
     orientation: Signed = Field(0.0, description="alignment with the first of `patrons` (-1) or the second (1)")
     elections: ElectionsEntry = Field(default_factory=ElectionsEntry, description="its calendar while it is a democracy")

@@ -1,0 +1,177 @@
+"""Detect texts that name a leader who may have gone, titles whose alternatives do nothing, and leaders who never leave."""
+
+import calendar
+import re
+from collections.abc import Iterator
+from datetime import date
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from sim.lint.context import LintContext, conditions_of
+from sim.lint.finding import CERTAIN
+from sim.scenario.models.effects import bodies
+from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
+from sim.scenario.models.schema import EventEntry, Scenario
+from sim.scenario.reader.document import KeyPath
+from sim.scenario.validation.risks import has_usable_reference
+
+CODE = "unguarded-leader"
+WORD = re.compile(r"[^\W\d_]+")
+GUARD = re.compile(r"(?<!not )\b(?:recorded_leader|leader_days)\s*\(\s*([\w-]+)\s*\)")
+"""A condition on who leads a state."""
+ENDINGS = {"ru": ("а", "у", "е", "ым", "ом", "ем")}
+"""The case endings that a surname can take, by language."""
+SHORTEST_SURNAME = 3
+NOT_SHOWN = ("source", "note", "when", "do")
+"""Keys of a card whose texts the player does not read on it."""
+
+
+class NamedLeader(NamedTuple):
+    """A leader whom the scenario names, with the first day on which that leader can be in office."""
+
+    state: str
+    name: dict[str, str]
+    since: date
+
+
+class LeaderIndex:
+    """Finds the scenario's leaders in a text, by surname."""
+
+    def __init__(self, view: LintContext) -> None:
+        self.view = view
+        self.by_word: dict[tuple[str, str], list[NamedLeader]] = {}
+        for leader in _named_leaders(view.scenario):
+            for language, name in leader.name.items():
+                surname = _surname(name)
+                for ending in ("", *ENDINGS.get(language, ())) if surname else ():
+                    self.by_word.setdefault((language, surname + ending), []).append(leader)
+
+    @cached_property
+    def common_words(self) -> set[str]:
+        """The capitalised words that need not be names: months, and words that the events' titles also have in lower case."""
+        titles = (text for event in self.view.scenario.events.values() for text in (event.title or {}).values())
+        return {*calendar.month_name, *(word.capitalize() for text in titles for word in WORD.findall(text) if word.islower())}
+
+    def find(self, language: str, text: str, day: date) -> Iterator[NamedLeader]:
+        """Yield the leaders up to a day whom a text names. A surname that is also a common word needs the first name."""
+        for word in WORD.findall(text):
+            for leader in self.by_word.get((language, word), ()):
+                if leader.since <= day and (leader.name[language] in text or word not in self.common_words):
+                    yield leader
+
+
+def _surname(name: str) -> str:
+    """Return the last capitalised word of a name, passing over numerals and initials; "" if there is none."""
+    words = [word for word in WORD.findall(name) if word.istitle() and len(word) >= SHORTEST_SURNAME]
+    return words[-1] if words else ""
+
+
+def _named_leaders(scenario: Scenario) -> Iterator[NamedLeader]:
+    """Yield the first leaders that have a name, and those that events install."""
+    for state, entry in scenario.states.items():
+        if entry.government.leader is not None:
+            yield NamedLeader(state, entry.government.leader, scenario.span.first)
+    for event in scenario.events.values():
+        for body in bodies(event.do):
+            if isinstance(body, Leader) and body.name is not None:
+                yield NamedLeader(body.state, body.name, event.at or scenario.span.first)
+
+
+def unguarded_leaders(view: LintContext) -> None:
+    """Report titles of events and texts of cards that name a leader, with no condition on who is in office."""
+    if view.scenario.history != "living":
+        return
+    index = LeaderIndex(view)
+    if not index.by_word:
+        return
+    for name, event in view.scenario.events.items():
+        if event.at != view.scenario.span.first:  # nobody has gone by the first day
+            _check_event(view, index, name, event)
+    for name, card in view.written.data.get("cards", {}).items():
+        entry = view.scenario.cards[name]
+        day = entry.comes or entry.until or view.scenario.span.last
+        for path, leader in _named_on_card(index, ("cards", name), card, frozenset(), day):
+            hint = f"add `recorded_leader({leader.state})` to its `when`, or write the office instead of the name"
+            view.tell(CODE, path, _describe(leader), hint)
+            break
+
+
+def _describe(leader: NamedLeader) -> str:
+    name = leader.name.get("en") or next(iter(leader.name.values()))
+    return f"it names {name}, but {leader.state} may have another leader by then"
+
+
+def _check_event(view: LintContext, index: LeaderIndex, name: str, event: EventEntry) -> None:
+    """Report the first unguarded leader of each of an event's two titles. It may name the leader whom it installs."""
+    installed = [body.name for body in bodies(event.do) if isinstance(body, Leader) and body.name is not None]
+    required = {state for _, text in conditions_of(event) for state in GUARD.findall(text or "")}
+    for key, guarded in (("title", required.union(GUARD.findall(event.presumes or ""))), ("plain_title", required)):
+        named = (
+            leader
+            for language, text in (getattr(event, key) or {}).items()
+            for leader in index.find(language, text, event.at or date.max)
+            if leader.state not in guarded and not _is_successor(leader, language, text, installed)
+        )
+        if (leader := next(named, None)) is not None:
+            hint = "write the office instead of the name"
+            if key == "title":
+                guard = f"recorded_leader({leader.state})"
+                hint = f"add `presumes: {guard}` and a `plain_title` without the name, or `requires: {guard}`"
+            view.tell(CODE, ("events", name, key), _describe(leader), hint, at_key=True)
+
+
+def _is_successor(leader: NamedLeader, language: str, text: str, installed: list[dict[str, str]]) -> bool:
+    """Return whether the name in a text is that of a leader whom the event installs, who may share a predecessor's surname."""
+    own = leader.name[language]
+    successors = [name[language] for name in installed if language in name]
+    return own in successors or (own not in text and _surname(own) in map(_surname, successors))
+
+
+def _named_on_card(
+    index: LeaderIndex, path: KeyPath, node: Any, guarded: frozenset[str], day: date
+) -> Iterator[tuple[KeyPath, NamedLeader]]:
+    """Yield the leaders whom a part of a card names, unless its own `when` or that of an enclosing part guards them."""
+    if isinstance(node, str):
+        language = str(path[-1]) if len(str(path[-1])) == 2 else "en"
+        yield from ((path, leader) for leader in index.find(language, node, day) if leader.state not in guarded)
+    elif isinstance(node, dict | list):
+        if isinstance(node, dict) and isinstance(node.get("when"), str):
+            guarded = guarded.union(GUARD.findall(node["when"]))
+        for key, child in node.items() if isinstance(node, dict) else enumerate(node):
+            if key not in NOT_SHOWN:
+                yield from _named_on_card(index, (*path, key), child, guarded, day)
+
+
+def titles_without_effect(view: LintContext) -> None:
+    """Report a `plain_title` that is never shown, and a `presumes` that has no title to replace."""
+    for name, event in view.scenario.events.items():
+        if event.plain_title is not None and event.presumes is None:
+            message = "it is never shown, because the event has no `presumes`"
+            hint = "add the condition that `title` takes for granted, such as `presumes: recorded_leader(STATE)`"
+            view.tell("unused-title", ("events", name, "plain_title"), message, hint, confidence=CERTAIN, at_key=True)
+        elif event.presumes is not None and event.title is None:
+            message = "it only chooses the title, and the event has no `title`"
+            hint = "add a `title`, or write `requires` if the event is to depend on the condition"
+            view.tell("unused-title", ("events", name, "presumes"), message, hint, confidence=CERTAIN, at_key=True)
+
+
+def leaders_without_successor(view: LintContext) -> None:
+    """Report a democracy's named leader whom the record keeps in office beyond the term limit, because it has no successor."""
+    scenario = view.scenario
+    if scenario.history != "living" or scenario.reference is None or not has_usable_reference(scenario):
+        return
+    scripted = {
+        body.state for event in scenario.events.values() for body in bodies(event.do) if isinstance(body, Leader | LeaderExit)
+    }
+    last_year = min(scenario.reference.until, scenario.span.last).year
+    for state, entry in scenario.states.items():
+        government, elections = entry.government, entry.government.elections
+        is_kept = government.leader is not None and government.successors == "recorded" and state not in scripted
+        if not is_kept or scenario.reference.regimes.get(state) != "democracy" or elections.term_limit == 0:
+            continue
+        next_year = elections.next.year if elections.next else scenario.span.first.year + elections.years // 2
+        due = next_year + elections.years * max(0, elections.term_limit - elections.term)
+        if due < last_year:
+            message = f"the leader's last term ends in {due}, but the record runs to {last_year} and names no successor"
+            hint = "script the successor with a `leader` effect, or set `successors: generated`"
+            view.tell("no-successor", ("states", state, "government", "leader"), message, hint, at_key=True)
