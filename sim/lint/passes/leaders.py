@@ -19,7 +19,7 @@ CODE = "unguarded-leader"
 WORD = re.compile(r"[^\W\d_]+")
 GUARD = re.compile(r"(?<!not )\b(?:recorded_leader|leader_days)\s*\(\s*([\w-]+)\s*\)")
 """A condition on who leads a state."""
-ENDINGS = {"ru": ("а", "у", "е", "ым", "ом", "ем")}
+ENDINGS = {"ru": ("а", "у", "е", "ым", "ом", "ем")}  # noqa: RUF001
 """The case endings that a surname can take, by language."""
 SHORTEST_SURNAME = 3
 NOT_SHOWN = ("source", "note", "when", "do")
