@@ -38,6 +38,7 @@ from sim.history.recorded_decisions import RecordError
 from sim.model import AgentError, AllianceModel, OrderRefused
 from sim.report.events import event_from_row
 from sim.report.motions import motion_descriptions
+from sim.report.narrator import Narrator
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
@@ -82,10 +83,11 @@ def run(
         start = batches.follow_record(start, os.fspath(world), str(as_date(as_recorded_until, "--from")))
     start, _ = with_agents(start, agents)
     rows, names = [], start.names
+    narrator = Narrator(start.scenario, names, seed, start.space.world)
     for part in Run(start, seed).live(None if until is None else as_date(until, "--until").toordinal() + 1):
         names = names.with_renames(part.events)
         motions = motion_descriptions(part.rulings, names)
-        rows += [event_from_row(row, names, motions) for row in part.events]
+        rows += [event_from_row(row, names, motions, narrator=narrator) for row in part.events]
     return pl.DataFrame(
         {
             "date": [row.date for row in rows],

@@ -29,6 +29,7 @@ from sim.experiments.options import day_within
 if TYPE_CHECKING:
     from sim.engine.run import Drained, Run
     from sim.scenario.build import Start
+    from sim.scenario.models.name_index import Names
 
 INDENT = 12
 """Width of the date column, used as the indent of wrapped lines."""
@@ -57,7 +58,7 @@ def command(
     uncertain: UncertainOption = None,
     as_json: JsonOption = False,
     everything: Annotated[
-        bool, typer.Option("--all", help="Print every step, including votes, polls, sessions and lobbying.")
+        bool, typer.Option("--all", help="Print every step: the routine that is otherwise folded, votes, sessions and lobbying.")
     ] = False,
     language: Annotated[Language, typer.Option(help="The language of the chronicle.")] = Language.en,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print the digest alone, and errors.")] = False,
@@ -73,9 +74,9 @@ def command(
         for _ in parts:
             pass
     elif as_json or everything:
-        show_steps(parts, start, as_json, everything)
+        show_steps(parts, start, seed, as_json, everything, "en" if as_json else language.value)
     else:
-        show_chronicle(parts, start, language.value)
+        show_chronicle(parts, start, seed, last, language.value)
     if run.fault is not None:
         print_notice(f"error: the run failed: {run.fault}; increase the limit under `capacity:` in the scenario, or report it")
         return FAULT
@@ -105,16 +106,20 @@ def show_ending(start: "Start", name: str, language: str) -> None:
     show_folded(f"{start.scenario.span.last}  {ENDING[language]}: {title}{'. ' + text if text else ''}", INDENT)
 
 
-def show_chronicle(parts: "Iterable[Drained]", start: "Start", language: str) -> None:
-    """Print the readable chronicle, with related events on one line."""
-    from sim.report.chronicle import Chronicler
+def translated_names(start: "Start", language: str) -> "Names":
+    """Return the scenario's names in a language."""
+    if language == "en":
+        return start.names
+    from sim.gui.i18n import names_in
 
-    names = start.names
-    if language != "en":
-        from sim.gui.i18n import names_in
+    return start.names.in_language(language, names_in(language))
 
-        names = names.in_language(language, names_in(language))
-    chronicler = Chronicler(start.scenario, names, language)
+
+def show_chronicle(parts: "Iterable[Drained]", start: "Start", seed: int, last_day: int, language: str) -> None:
+    """Print the readable chronicle, with related events on one line and each year's routine on another."""
+    from sim.report.short_chronicle import ShortChronicler
+
+    chronicler = ShortChronicler(start, translated_names(start, language), language, seed, last_day)
     for part in parts:
         for line in chronicler.tell(part.events, part.rulings):
             show_folded(str(line), INDENT)
@@ -122,21 +127,25 @@ def show_chronicle(parts: "Iterable[Drained]", start: "Start", language: str) ->
         show_folded(str(line), INDENT)
 
 
-def show_steps(parts: "Iterable[Drained]", start: "Start", as_json: bool, everything: bool) -> None:
+def show_steps(parts: "Iterable[Drained]", start: "Start", seed: int, as_json: bool, everything: bool, language: str) -> None:
     """Print each step as a line or as JSON, omitting events without an id, which only end other events."""
     from sim.report.motions import motion_descriptions
-    from sim.report.sentences import as_values, line
+    from sim.report.narrator import Narrator
+    from sim.report.sentences import as_values
     from sim.vocab.events import E_HAPPENED, EVENTS
 
-    names = start.names
+    names = translated_names(start, language)
+    narrator = Narrator(start.scenario, names, seed, start.space.world)
     for part in parts:
         names = names.with_renames(part.events)
         motions = motion_descriptions(part.rulings, names)
         for event in part.events:
+            text = narrator.follow(event, names)
             if event.kind == E_HAPPENED and event.subject >= len(start.names.events):
                 continue
             if everything or not EVENTS[event.kind].is_quiet:
-                write_json(as_values(event, names, motions)) if as_json else show_line(line(event, names, motions))
+                values = as_values(event, names, motions) | ({"text": text} if text else {})
+                write_json(values) if as_json else show_line(f"{values['date']}  {values['text']}")
 
 
 def parts_until(run: "Run", end: int) -> "Iterator[Drained]":

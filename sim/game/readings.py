@@ -27,6 +27,7 @@ from sim.orders.meter_readings import Meters, read_meters
 from sim.orders.troop_orders import theatre_of
 from sim.report.events import ChronicleEvent
 from sim.report.motions import describe_motion
+from sim.report.narrator import Narrator
 from sim.report.ruling_view import RulingView, decided
 from sim.report.theatres import TheatreView, dated_place_names, place_names, seen_theatre
 from sim.scenario.models.name_index import Names
@@ -41,6 +42,8 @@ class GameReadings(Bargaining, GameClock):
         """Start with empty caches. The arguments are those of `GameClock`."""
         self._snapshot: Snapshot | None = None
         self._told: dict[int, list[ChronicleEvent]] = {}
+        self._narrator: tuple[Narrator, int, int] | None = None
+        """The narrator, the branch that it follows, and how many of its rows it has read."""
         self._ruled: dict[int, list[RulingView]] = {}
         super().__init__(beginning, is_blank)
 
@@ -61,11 +64,23 @@ class GameReadings(Bargaining, GameClock):
         motions = self.space.world.proposals
         ruled = {int(row.serial): self.motion_title(row) for row in motions[motions["stage"] == kinds.PROPOSAL_OPEN]}
         ruled |= {one.serial: one.motion for one in self.rulings}
+        narrator = self._narrator_after(len(told))
         for one in event_details.events_with_context(
-            self.course.events[len(told) : self.seen_events], self.names, ruled, self.rulings, told
+            self.course.events[len(told) : self.seen_events], self.names, ruled, self.rulings, told, narrator
         ):
             told.append(one)
+        self._narrator = narrator, self.course.number, len(told)
         return told
+
+    def _narrator_after(self, count: int) -> Narrator:
+        """Return a narrator that has followed the first `count` rows of this branch."""
+        cached, self._narrator = self._narrator, None
+        if cached is not None and cached[1:] == (self.course.number, count):
+            return cached[0]
+        narrator = Narrator(self.scenario, self.names, self.beginning.setup.seed, self.beginning.start.space.world)
+        for row in self.course.events[:count]:
+            narrator.follow(row, self.names)
+        return narrator
 
     @property
     def rulings(self) -> list[RulingView]:

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 import pygame
 
-from sim.gui.kit.asset_paths import asset
+from sim.utils.asset_paths import asset
 
 TITLE = "Article 4"
 SMALLEST = (800, 600)

@@ -45,7 +45,7 @@ def choice_words(chosen: ChronicleEvent, names: Names) -> str:
     event = names.events[chosen.subject]
     return translate(
         "{occasion}. {state} decides: “{option}”",
-        occasion=names.words("events", event) or names.words("choices", event),
+        occasion=names.title(chosen.subject) or names.words("choices", event),
         state=names.on(chosen.day).text("states", names.state(chosen.who)),
         option=names.words("options", f"{event}/{chosen.detail}"),
     )

@@ -25,10 +25,10 @@ from babel.messages.mofile import write_mo
 from babel.messages.pofile import read_po, write_po
 from babel.numbers import get_group_symbol
 
-from sim.gui.kit.asset_paths import asset, asset_folder
 from sim.orders.citations import citation
 from sim.report import names
 from sim.scenario.models.effects import deals, diplomacy, organisations, world
+from sim.utils.asset_paths import asset, asset_folder
 from sim.utils.atomic_files import open_atomically
 from sim.utils.fast_yaml import LOADER
 from sim.utils.messages import Message, message_id

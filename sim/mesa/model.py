@@ -57,7 +57,6 @@ from sim.report.motions import motion_descriptions
 from sim.scenario.build import Start
 from sim.scenario.models.name_index import Names
 from sim.scenario.portable_start import Opening
-from sim.vocab import kinds
 
 Policy = Callable[["AllianceModel", OpenDecision], str | None]
 
@@ -369,7 +368,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
             return
         events, rulings = self._run.drain()
         known = len(self.chronicle) if self.on_event is not None else 0
-        self.names = self.names.with_renames(events[events["kind"] == kinds.E_RENAMED])
+        self.names = self.names.with_renames(events)
         self._parts.append((Drained(events, rulings, TO_BE_DRAINED), self.names))
         self._rulings += [CouncilRuling.of(ruling, self.names) for ruling in rulings]
         if self._consultation is not None:

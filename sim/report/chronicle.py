@@ -17,16 +17,18 @@ import numpy as np
 from sim.engine.run import Ruling
 from sim.report.appeals import AppealSummary, vote_words
 from sim.report.events import VOTE_RESULTS
-from sim.report.history_phrases import FALL_AFTER_DEFEAT
+from sim.report.history_phrases import ALIENATED
 from sim.report.names import date_text, sentence_case
+from sim.report.narrator import Narrator, with_new_course
 from sim.report.phrases import BETWEEN, FOLDED, NOBODY_WENT, OWN_TALKS, RATIFIED, TOPPLED, listed, with_article
-from sim.report.script import BRINGS, NAMES_ITSELF, crises_off_land, effects_of, ending_of, recognitions
+from sim.report.script import BRINGS, NAMES_ITSELF, WITHOUT_FIGHT, crises_off_land, effects_of, ending_of, recognitions
 from sim.report.sentences import EventContext, fill_first_complete, format_event, script_text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
-from sim.vocab.theatre import GOVERNMENT_FALLEN, TERRITORY_LOST
+from sim.vocab.theatre import GOVERNMENT_FALLEN
+from sim.world.layout import World
 
 VOTED = (
     kinds.E_SIGNED, kinds.E_SUSPENDED, kinds.E_EXPELLED, kinds.E_OBSERVER, kinds.E_PARTNER, kinds.E_STATUS_LAPSED,
@@ -36,7 +38,7 @@ VOTED = (
 IN, OUT = (kinds.E_JOINED, kinds.E_SEAT_INHERITED), (kinds.E_LEFT, kinds.E_EXPELLED)
 SMALL = frozenset({
     kinds.E_CHAIR, kinds.E_SEIZED, kinds.E_PROTEST, kinds.E_RATIFIED, kinds.E_CASUS_FOEDERIS, kinds.E_CONTRIBUTION_REFUSED,
-    kinds.E_PROPOSAL_OPENED, kinds.E_AID, kinds.E_APPLIED, kinds.E_LEADER,
+    kinds.E_PROPOSAL_OPENED, kinds.E_AID, kinds.E_APPLIED,
 })  # fmt: skip
 """Event kinds that are routine or covered by another line. Only `run --all` shows them."""
 TOGETHER = frozenset({
@@ -49,6 +51,8 @@ OF_AN_APPEAL = frozenset({
     kinds.E_HOST_REFUSED, kinds.E_MANDATE_GRANTED, kinds.E_MANDATE_REFUSED, kinds.E_WITHDRAWN, kinds.E_INSISTED, kinds.E_TABLED,
     kinds.E_UPHELD, kinds.E_REJECTED,
 })  # fmt: skip
+SEQUELS = (kinds.E_REGIME, kinds.E_REALIGNED, kinds.E_ALIENATED)
+"""Event kinds that complete the line on a change of leader or on an exit."""
 COMMA = re.compile(r"(?<=\d),(?=\d{3})")
 """The English thousands separator, which is replaced by a space in Russian."""
 REMEMBERED = 100.0
@@ -56,6 +60,8 @@ REMEMBERED = 100.0
 A_MAN = 0.5
 """Minimum size of a reported contingent. Shares of a small force can be less than one soldier."""
 A_WEEK = 7
+LEAST_ALIENATION = 0.25
+"""Logits below which a motive does not explain why a member goes."""
 PATIENCE = 180
 """Days after which an open matter is closed: by then a force has arrived or an appeal has lapsed."""
 
@@ -86,6 +92,10 @@ class Matter:
     """States to be listed after the event's title."""
     unions: dict[int, int] = field(default_factory=dict)
     """For a force: maps each state to the union whose single army it belonged to when the force set out."""
+    sentence: str = ""
+    """The narrator's words for its first row, if it has any."""
+    motives: list[np.record] = field(default_factory=list)
+    """For members that go: the `E_ALIENATED` rows that say why."""
 
 
 def closed_on(matter: Matter) -> int | None:
@@ -96,9 +106,13 @@ def closed_on(matter: Matter) -> int | None:
 class Chronicler:
     """Builds the chronicle of one run incrementally. Call `tell` with each batch of new events and `rest` at the end."""
 
-    def __init__(self, scenario: Scenario, names: Names, language: str = "en") -> None:
-        """Prepare the chronicle of a scenario in English ("en") or Russian ("ru")."""
+    def __init__(self, scenario: Scenario, names: Names, language: str = "en", seed: int = 0, world: World | None = None) -> None:
+        """Prepare the chronicle of a scenario in English ("en") or Russian ("ru").
+
+        The run's `seed` decides invented names. `world` has the tables of its first day, if that is not the scenario's.
+        """
         self.names, self.language = names, language
+        self.narrator = Narrator(scenario, names, seed, world)
         self.effects = effects_of(scenario, names)
         self.matters: list[Matter] = []
         self.rulings: dict[int, Ruling] = {}
@@ -109,8 +123,6 @@ class Chronicler:
         self.wanted = recognitions(scenario, names, language)
         self.gone: dict[int, int] = {}
         """The day on which a state last changed its leader."""
-        self.defeated: dict[int, int] = {}
-        """The day on which a state last lost territory."""
         self.fallen: set[int] = set()
         """Crises whose outcome is already reported, because the government's fall was reported with its successor."""
         self.fought_over: set[int] = set()
@@ -158,7 +170,7 @@ class Chronicler:
         """Yield a line for each matter that has any text."""
         for matter in matters:
             self.names = self.names.on(matter.day, matter.rows[0]["serial"])
-            text = self.words(matter)
+            text = self.words(matter) + self.motive_words(matter)
             if text:
                 yield Line(matter.day, sentence_case(COMMA.sub("\u00a0", text) if self.language == "ru" else text))
 
@@ -175,17 +187,19 @@ class Chronicler:
             members.add(int(row.who)) if kind in IN else members.discard(int(row.who))
         if kind in (kinds.E_LEADER, kinds.E_LEADER_LEFT):
             self.gone[int(row.who)] = int(row.day)
-        if kind == kinds.E_OUTCOME and row.detail == TERRITORY_LOST:
-            self.defeated[int(row.who)] = int(row.day)
+        sentence = self.narrator.follow(row, self.names, self.language)
         if kind == kinds.E_HAPPENED:
-            self.take_event(row)
-        elif kind == kinds.E_LEADER and row.detail == kinds.OUSTED and self.defeated.get(int(row.who)) == row.day:
-            self.add(row, FALL_AFTER_DEFEAT[self.language].format(who=self.state(row.who)))
-        elif kind == kinds.E_CHOSEN and self.take_choice(row):
+            self.take_event(row, sentence)
+        elif kind in (kinds.E_LEADER, kinds.E_LEADER_LEFT, kinds.E_COUP_FAILED):
+            is_scripted = row.detail == kinds.NO_EXIT if kind == kinds.E_LEADER else row.subject >= 0
+            is_named = kind == kinds.E_LEADER and self.narrator.leaders.has_left(row)
+            if sentence and not is_named and not (is_scripted and (self.is_said(row) or self.is_unannounced(row))):
+                self.add(row).sentence = sentence
+        elif (kind in SEQUELS and self.take_sequel(row)) or (kind == kinds.E_CHOSEN and self.take_choice(row)):
             return
         elif kind == kinds.E_CRISIS_OPENED and not self.is_said(row):
             self.crises[int(row.subject)] = row
-            self.add(row)
+            self.add(row).sentence = sentence
         elif self.is_said(row) or self.is_small(row) or (kind in OF_AN_APPEAL and self.take_appeal(row)):
             return
         elif kind in (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_LEAVING, kinds.E_GONE):
@@ -248,6 +262,7 @@ class Chronicler:
             return False
         both = {int(ended.who), int(ended.whom)}
         others = [one for serial, one in self.crises.items() if serial not in self.over and {int(one.who), int(one.whom)} == both]
+        others = [one for one in others if one.detail not in WITHOUT_FIGHT]
         if row.kind == kinds.E_OUTCOME and row.value >= REMEMBERED and any(one.day == row.day for one in others):
             swallowed = [one for one in self.today(row, kinds.E_OUTCOME) if one.is_folded]
             if swallowed:
@@ -267,11 +282,26 @@ class Chronicler:
                 found.append(matter)
         return found
 
-    def take_event(self, row: np.record) -> None:
-        """Process a scripted event: add its title, and note which of the following rows the title covers."""
+    def is_unannounced(self, row: np.record) -> bool:
+        """Return whether a row installs a leader by an event that its author left without a title, as too minor to report."""
+        is_arrival = row.kind == kinds.E_LEADER and row.detail == kinds.NO_EXIT and 0 <= row.subject == self.place
+        return bool(is_arrival) and not self.names.title(self.place, is_plain=False)
+
+    def take_sequel(self, row: np.record) -> bool:
+        """Add a new regime or a turn to the day's change of leader, or a motive to a member's exit. Return False without one."""
+        is_motive = row.kind == kinds.E_ALIENATED
+        causes = (kinds.E_NOTICE, kinds.E_NOT_RENEWED, kinds.E_SUSPENDED) if is_motive else (kinds.E_LEADER, kinds.E_LEADER_LEFT)
+        for matter in (one for one in reversed(self.matters) if one.day >= row.day - 1 and not one.text):
+            if any(one.kind in causes and one.who == row.who for one in matter.rows):
+                (matter.motives if is_motive else matter.rows).append(row)
+                return True
+        return False
+
+    def take_event(self, row: np.record, sentence: str = "") -> None:
+        """Process a scripted event: add its title or `sentence`, and note which of the following rows that covers."""
         place = int(row.subject)
         effects = self.effects[place] if place < len(self.effects) else frozenset()
-        title = self.names.words("events", self.names.events[place], self.language) if place < len(self.effects) else ""
+        title = sentence or self.names.title(place, self.language, bool(row.detail))
         self.event, self.brought, self.place = None, frozenset(), place
         if title and not effects & set(NAMES_ITSELF):
             self.event = self.add(row, title)
@@ -367,6 +397,8 @@ class Chronicler:
             states = [self.state(place) for place in matter.states]
             unnamed = len(states) > 1 and not all(name.casefold() in matter.text.casefold() for name in states)
             return f"{matter.text}: {listed(states, self.language)}" if unnamed else matter.text
+        if matter.sentence:
+            return with_new_course(matter.sentence, matter.rows[1:], EventContext(first, self.names, language=self.language))
         if first.kind == kinds.E_MOBILISED:
             return self.force_words(matter)
         if first.kind == kinds.E_EXERCISE_BOYCOTTED:
@@ -397,6 +429,15 @@ class Chronicler:
             if begun.detail not in (kinds.AGGRESSION, kinds.BORDER_CLASH):
                 first.whom = -1  # an internal conflict, even if it had a foreign sponsor
         return format_event(EventContext(first, self.names, "", False, self.language, group))
+
+    def motive_words(self, matter: Matter) -> str:
+        """Return the clauses that give the strongest motive of each member that goes."""
+        weighty = sorted((row for row in matter.motives if -row.value >= LEAST_ALIENATION), key=lambda row: -row.value)
+        clauses = (
+            ALIENATED[self.language][int(row.detail)].format(who=self.state(row.who), whom=self.state(row.whom))
+            for row in {int(row.who): row for row in weighty}.values()
+        )
+        return "".join(f"; {clause}" for clause in dict.fromkeys(clauses))
 
     def state(self, place: int) -> str:
         """Return the display name of a state."""

@@ -6,7 +6,8 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.report.names import sentence_case
-from sim.report.sentences import NOTHING_KNOWN, Asked, script_text, sentence
+from sim.report.narrator import Narrator
+from sim.report.sentences import NOTHING_KNOWN, Asked, sentence
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
@@ -45,12 +46,17 @@ class ChronicleEvent(NamedTuple):
         return tuple(dict.fromkeys(state for state in (self.who, self.whom) if state is not None))
 
 
-def event_from_row(row: np.record, names: Names, asked: Asked = NOTHING_KNOWN, motion: str = "") -> ChronicleEvent:
-    """Convert a chronicle row to a `ChronicleEvent`. For `asked` and `motion`, see `sim.report.sentences.sentence`."""
+def event_from_row(
+    row: np.record, names: Names, asked: Asked = NOTHING_KNOWN, motion: str = "", narrator: Narrator | None = None
+) -> ChronicleEvent:
+    """Convert a chronicle row to a `ChronicleEvent`. For `asked` and `motion`, see `sim.report.sentences.sentence`.
+
+    A `narrator` that has followed all earlier rows adds the names of leaders, and the places and motives of crises.
+    """
     serial, day, kind, who, whom, organisation, subject, detail, value = row.item()
-    is_nameless = kind == kinds.E_HAPPENED and not script_text(names, "events", subject)  # an internal event
+    is_nameless = kind == kinds.E_HAPPENED and not names.title(subject, is_plain=bool(detail))  # an internal event
     # The line about the exit already says that there is a successor.
-    is_successor = kind == kinds.E_LEADER and detail in (kinds.DIED, kinds.TERM_ENDED, kinds.VOTED_OUT)
+    is_successor = kind == kinds.E_LEADER and detail in (kinds.DIED, kinds.RESIGNED, kinds.TERM_ENDED, kinds.VOTED_OUT)
     return ChronicleEvent(
         serial,
         day,
@@ -62,6 +68,6 @@ def event_from_row(row: np.record, names: Names, asked: Asked = NOTHING_KNOWN, m
         subject,
         detail,
         value,
-        sentence_case(sentence(row, names, asked, of_hundred=True, motion=motion)),
+        (narrator and narrator.follow(row, names)) or sentence_case(sentence(row, names, asked, of_hundred=True, motion=motion)),
         EVENTS[kind].is_quiet or is_nameless or is_successor,
     )

@@ -95,7 +95,7 @@ def _under_way(start: World, names: Names, seen: Counter[Key]) -> Iterator[tuple
         parties = (names.states[state] if state >= 0 else "" for state in (row["target"], row["aggressor"]))
         day, cause = int(row["opened"]), names.events[row["event"]]
         key = _numbered(seen, (FIGHT, kinds.CRISIS_KINDS[row["kind"]], *parties), day)
-        yield int(row["serial"]), (key, Fact(theatre.OUTCOMES[theatre.RUNNING], names.words("events", cause), day, event=cause))
+        yield int(row["serial"]), (key, Fact(theatre.OUTCOMES[theatre.RUNNING], names.title(int(row["event"])), day, event=cause))
 
 
 def _fights(rows: list[np.record], names: Names, start: World | None) -> Iterator[tuple[Key, Fact]]:
@@ -107,7 +107,7 @@ def _fights(rows: list[np.record], names: Names, start: World | None) -> Iterato
             event = event_from_row(row, names)
             key = _numbered(seen, (FIGHT, kinds.CRISIS_KINDS[event.detail], event.who or "", event.whom or ""), event.day)
             cause = _scripted_cause(before, event.day, names)
-            title = names.words("events", cause) if cause else ""
+            title = names.title(names.event(cause), is_plain=bool(before["detail"])) if cause and before is not None else ""
             found[serial] = key, Fact(theatre.OUTCOMES[theatre.RUNNING], title or event.text, event.day, event=cause)
         elif kind == kinds.E_OUTCOME and serial in found:
             key, fact = found[serial]

@@ -7,11 +7,93 @@ SUCCESSION = {
     "ru": "{who}: глава государства {exit|покидает пост}, власть переходит к преемнику",
 }
 """Templates for a generated change of leader. A scripted exit may leave the office vacant."""
-FALL_AFTER_DEFEAT = {
-    "en": "the government of {who} falls after the defeat",
-    "ru": "{who}: после поражения правительство свергнуто",
+LEADER_CHANGE = {
+    "en": {
+        "leader": "the leader of {who}, {name},", "nameless leader": "the leader of {who}",
+        "none": "leaves office", "died": "dies in office", "resigned": "resigns", "ousted": "is overthrown",
+        "term_ended": "leaves office", "deposed": "is deposed in the coup", "voted_out": "is voted out",
+        "defeated": "falls after the defeat",
+        "succeeds": "{name} takes over", "nameless successor": "a successor takes over",
+        "arrives": "the new leader of {who} is {name}", "restored": "the leader of {who}, {name}, returns to office",
+        "regime": ", bringing {regime}", "turn": ", and turns towards {patron}",
+    },
+    "ru": {
+        "leader": "{who}: {name}", "nameless leader": "{who}: глава государства",
+        "none": "покидает пост", "died": "умирает", "resigned": "уходит в отставку", "ousted": "теряет власть",
+        "term_ended": "покидает пост", "deposed": "теряет власть в результате переворота", "voted_out": "проигрывает выборы",
+        "defeated": "теряет власть после поражения",
+        "succeeds": "к власти приходит {name}", "nameless successor": "власть переходит к преемнику",
+        "arrives": "{who}: к власти приходит {name}", "restored": "{who}: {name} возвращается к власти",
+        "regime": "; в стране теперь {regime}", "turn": "; новый ориентир - {patron}",
+    },
+}  # fmt: skip
+"""The parts of a sentence on a change of leader. The Russian ones are in the present tense, which has no gender."""
+PLACED = {
+    "en": {
+        "aggression": "{whom} attacks {who} near {place}", "border_clash": "a clash begins between {whom} and {who} near {place}",
+        "unrest": "unrest breaks out in {place}, the capital of {who}", "insurgency": "armed groups rise in {who} near {place}",
+        "terror": "terrorists strike in {who} near {place}", "coup": "power is seized in {place}, the capital of {who}",
+        "failed coup": "a coup attempt fails in {place}, the capital of {who}",
+    },
+    "ru": {
+        "aggression": "{whom} и {who}: {whom} начинает войну, бои идут в районе города {place}",
+        "border_clash": "{whom} и {who}: вооружённое столкновение в районе города {place}",
+        "unrest": "{who}: в столице ({place}) начинаются беспорядки",
+        "insurgency": "{who}: мятеж вооружённых групп в районе города {place}",
+        "terror": "{who}: теракты в районе города {place}",
+        "coup": "{who}: захват власти в столице ({place})",
+        "failed coup": "{who}: попытка переворота в столице ({place}) провалилась",
+    },
+}  # fmt: skip
+"""Templates for the start of a generated crisis at a known place."""
+PROMPTED = {
+    "en": ("{text}, against a background of {reasons}", "{text}, prompted by {reasons}"),
+    "ru": ("{text} (причина - {reasons})", "{text} (мотив - {reasons})"),
 }
-"""Templates for a leader who is ousted after losing territory."""
+"""Templates that add the cause of a crisis at home, and the motives of an attack."""
+MOTIVES = {
+    "en": {
+        history.REACH: "friction between neighbours", history.RANK: "great-power politics", history.ENMITY: "their old rivalry",
+        history.STAKES: "their unsettled dispute", history.PROSPECTS: "the weakness of {target}",
+        history.FEUD: "their earlier clashes", history.SPILLOVER: "the fighting inside {attacker}",
+        history.OPENING: "the turmoil in {target}", history.ESTRANGEMENT: "the turn of {target} towards a rival power",
+    },
+    "ru": {
+        history.REACH: "трения между соседями", history.RANK: "великодержавная политика", history.ENMITY: "давняя вражда",
+        history.STAKES: "неурегулированный спор", history.PROSPECTS: "слабость противника",
+        history.FEUD: "прежние столкновения", history.SPILLOVER: "война на собственной территории",
+        history.OPENING: "смута у противника", history.ESTRANGEMENT: "поворот соседа к державе-сопернице",
+    },
+}  # fmt: skip
+"""The motives that can explain an attack, in plain words."""
+MOVED = {"en": "{title} (in history this came on {date})", "ru": "{title} (в реальной истории - {date})"}
+"""Templates for a recorded war on another day than its own."""
+POSTPONED = {
+    "en": "averted for now, unlike in history: {event|a crisis}",
+    "ru": "в этой истории пока не происходит: {event|кризис}",
+}
+"""Templates for a recorded attack that does not come on its date. A war may still come later."""
+SETTLEMENTS = {
+    "en": {
+        history.AFTER_NEW_GOVERNMENT: "{who}, under a new government, settles its dispute with {whom}",
+        history.AFTER_DEFEAT: "{who} and {whom} settle their dispute, which their war has decided",
+        history.AFTER_MEDIATION: "{who} and {whom} settle their dispute after mediation",
+    },
+    "ru": {
+        history.AFTER_NEW_GOVERNMENT: "{who} и {whom} завершают спор после смены правительства ({who})",
+        history.AFTER_DEFEAT: "{who} и {whom} завершают спор, исход которого решила война",
+        history.AFTER_MEDIATION: "{who} и {whom} завершают спор при помощи посредников",
+    },
+}
+"""Templates for a generated settlement, by its reason."""
+ALIENATED = {
+    "en": {
+        history.OWN_TURN: "{who} has turned away from {whom}",
+        history.LEADERS_DECLINE: "{whom} has grown weak",
+    },
+    "ru": {history.OWN_TURN: "{who} отдаляется от ведущей державы", history.LEADERS_DECLINE: "{whom} теряет прежнюю силу"},
+}
+"""Templates for the motive of a member that goes."""
 REWORDED = {
     "en": {
         kinds.E_LEADER_LEFT: ("the leader of {who} {exit|leaves office}",),
@@ -47,11 +129,11 @@ OF_LIVING_HISTORY = {
     },
     "cause": {
         "en": (
-            "", "its type of regime", "half-free politics", "poverty", "a recession", "an armed conflict", "earlier upheavals",
-            "the government's lost standing", "recent disorder",
+            "", "undemocratic rule", "half-free politics", "poverty", "a recession", "armed conflict", "earlier upheavals",
+            "lost trust in the government", "recent disorder",
         ),
         "ru": (
-            "", "тип режима", "половинчатая демократия", "бедность", "спад в экономике", "вооружённый конфликт",
+            "", "недемократическое правление", "половинчатая демократия", "бедность", "спад в экономике", "вооружённый конфликт",
             "прежние потрясения", "утрата доверия к власти", "недавние беспорядки",
         ),
     },

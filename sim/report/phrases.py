@@ -157,8 +157,8 @@ OVER = {
 }
 """Templates for the end of a crisis, by kind."""
 
-CALM, PASSED, STAND_OFF, REPELLED, PREVAILED, TRUCE, PUT_DOWN, QUIET, KEPT, LOST_AGAIN, IN_POWER, TOPPLED = range(
-    len(theatre.OUTCOMES), len(theatre.OUTCOMES) + 12
+CALM, PASSED, STAND_OFF, REPELLED, PREVAILED, TRUCE, PUT_DOWN, QUIET, KEPT, LOST_AGAIN, IN_POWER, TOPPLED, COMPROMISE = range(
+    len(theatre.OUTCOMES), len(theatre.OUTCOMES) + 13
 )
 """Additional endings, used where the wording of a theatre outcome would be misleading.
 
@@ -171,6 +171,7 @@ ENDINGS = {
     "en": {
         theatre.HELD_OUT: ("{who} holds its ground",),
         CALM: ("order returns in {who}",),
+        COMPROMISE: ("a compromise ends the unrest in {who}",),
         PASSED: ("the danger to {who} passes",),
         STAND_OFF: ("the stand-off between {whom} and {who} calms down",),
         REPELLED: ("the attack by {whom} fails", "{who} holds its ground"),
@@ -193,6 +194,7 @@ ENDINGS = {
     "ru": {
         theatre.HELD_OUT: ("{who} удерживает позиции",),
         CALM: ("{who}: порядок восстановлен",),
+        COMPROMISE: ("{who}: беспорядки заканчиваются компромиссом",),
         PASSED: ("{who}: опасность миновала",),
         STAND_OFF: ("{whom} и {who}: противостояние стихает",),
         REPELLED: ("{whom}: наступление проваливается", "{who} удерживает позиции"),

@@ -2,7 +2,20 @@
 
 import numpy as np
 
-from sim.report.phrases import CALM, IN_POWER, KEPT, LOST_AGAIN, PASSED, PREVAILED, PUT_DOWN, QUIET, REPELLED, STAND_OFF, TRUCE
+from sim.report.phrases import (
+    CALM,
+    COMPROMISE,
+    IN_POWER,
+    KEPT,
+    LOST_AGAIN,
+    PASSED,
+    PREVAILED,
+    PUT_DOWN,
+    QUIET,
+    REPELLED,
+    STAND_OFF,
+    TRUCE,
+)
 from sim.scenario.models.effects import EFFECTS, bodies
 from sim.scenario.models.effects.diplomacy import Recognition
 from sim.scenario.models.name_index import Names
@@ -14,6 +27,8 @@ BRINGS = {body.key: body.brings for body in EFFECTS if body.brings}
 """For each scripted effect, the event kinds that it emits and that the event's title already covers."""
 NAMES_ITSELF = tuple(body.key for body in EFFECTS if body.names_itself)
 """Effects that get their own line, with the event's title serving as a name or heading."""
+WITHOUT_FIGHT = (kinds.DISASTER, kinds.TRAFFICKING)
+"""Kinds of crisis that set no state against another, even if they come from one."""
 
 
 def effects_of(scenario: Scenario, names: Names) -> list[frozenset[str]]:
@@ -58,6 +73,8 @@ def ending_of(begun: np.record, ended: np.record, is_open_land: bool = False) ->
         return PASSED if kind == kinds.INSURGENCY and ended.value < 1.0 else HELD.get(kind, HELD_OUT)
     if outcome == SETTLED and kind == kinds.BORDER_CLASH:
         return STAND_OFF if ended.value < 1.0 else TRUCE
+    if outcome == SETTLED and kind == kinds.UNREST:
+        return COMPROMISE
     if outcome == GOVERNMENT_FALLEN and kind == kinds.COUP:
         return LOST_AGAIN
     return PREVAILED if outcome == TERRITORY_LOST and is_open_land else outcome

@@ -11,7 +11,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.report.deals import payment_words, term_words
-from sim.report.history_phrases import OF_LIVING_HISTORY, REWORDED, SUCCESSION
+from sim.report.history_phrases import OF_LIVING_HISTORY, POSTPONED, REWORDED, SETTLEMENTS, SUCCESSION
 from sim.report.motions import finding_words, motion_phrase
 from sim.report.names import date_text, describe_clause, display_name, sentence_case, state_or
 from sim.report.phrases import (
@@ -116,11 +116,18 @@ def strength_words(told: EventContext) -> str:
 
 
 def script_text(names: Names, sort: str, event: int, number: int | None = None, language: str = "en") -> str:
-    """Return a text of a scripted event (its title, a message, its choice or an option), or "" if there is none."""
+    """Return a text of a scripted event (a message, its choice or an option), or "". `Names.title` gives its title."""
     if not 0 <= event < len(names.events):
         return ""
     name = names.events[event]
     return names.words(sort, name if number is None else f"{name}/{number}", language)
+
+
+def title_words(told: EventContext) -> str:
+    """Return the title of the scripted event that a row is about. An averted one has the title that it had in history."""
+    row = told.row
+    is_plain = bool(row.detail) if row.kind == kinds.E_HAPPENED else False if row.kind == kinds.E_AVERTED else None
+    return told.names.title(int(row.subject), told.language, is_plain)
 
 
 def name_of(sort: str) -> Callable[[EventContext], str]:
@@ -176,7 +183,7 @@ WORDS: dict[str, Callable[[EventContext], str]] = {
     "stock": name_of("stocks"),
     "budget": name_of("budgets"),
     "garrison": name_of("garrisons"),
-    "event": lambda told: script_text(told.names, "events", int(told.row.subject), None, told.language),
+    "event": title_words,
     "message": lambda told: told.names.message(int(told.row.subject), int(told.row.detail), told.language) or "",
     "choice": lambda told: script_text(told.names, "choices", int(told.row.subject), None, told.language),
     "option": lambda told: (
@@ -279,6 +286,10 @@ def format_event(told: EventContext) -> str:
     templates = REWORDED[told.language].get(int(told.row.kind)) or EVENTS[told.row.kind].sentences[told.language]
     if told.row.kind == kinds.E_LEADER_LEFT and told.row.subject < 0:
         templates = (SUCCESSION[told.language],)
+    if told.row.kind == kinds.E_AVERTED and told.row.whom >= 0:
+        templates = (POSTPONED[told.language],)
+    if told.row.kind == kinds.E_DISPUTE_SETTLED and told.row.subject < 0 and told.row.detail > 0:
+        templates = (SETTLEMENTS[told.language][int(told.row.detail)],)
     if told.language == "en" and told.row.kind == kinds.E_PASSED and told.row.detail == kinds.STATEMENT:
         templates = (STATEMENT_ISSUED,)
     if told.row.kind == kinds.E_CASUS_FOEDERIS and told.names.is_arbiter(int(told.row.organisation)):

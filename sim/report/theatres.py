@@ -121,7 +121,7 @@ def seen_theatre(
     called = [place_name(places, int(row.number), language, names.known) for row in world.theatre_places[slot]]
     return TheatreView(
         crisis=int(theatre.crisis),
-        title=names.text("events", event, language) if event >= 0 else "",
+        title=names.title(event, language) or ("" if event in names.plain_events else names.text("events", event, language)),
         aim=POGROM if call(theatre_is_pogrom, world, slot) else words.AIMS[int(theatre.aim)],
         day=today - int(theatre.opened),
         turn=turn,

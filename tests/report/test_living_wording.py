@@ -9,6 +9,7 @@ import pytest
 
 from sim.report.chronicle import Chronicler
 from sim.report.events import event_from_row
+from sim.report.invented_names import NameInventor
 from sim.report.sentences import Row
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -38,19 +39,21 @@ def chronicle(*rows, language="en"):
 @pytest.mark.parametrize(
     ("how", "language", "expected"),
     [
-        (kinds.TERM_ENDED, "en", "The leader of the United States leaves office, and a successor takes over"),
-        (kinds.DIED, "en", "The leader of the United States dies in office, and a successor takes over"),
-        (kinds.TERM_ENDED, "ru", "Соединённые Штаты: глава государства покидает пост, власть переходит к преемнику"),
+        (kinds.TERM_ENDED, "en", "The leader of the United States, George H. W. Bush, leaves office; {} takes over"),
+        (kinds.DIED, "en", "The leader of the United States, George H. W. Bush, dies in office; {} takes over"),
+        (kinds.RESIGNED, "en", "The leader of the United States, George H. W. Bush, resigns; {} takes over"),
+        (kinds.TERM_ENDED, "ru", "Соединённые Штаты: Джордж Буш-старший покидает пост; к власти приходит {}"),
     ],
 )
 def test_a_generated_succession_is_one_line_with_the_successor(how, language, expected):
     rows = row(kinds.E_LEADER_LEFT, "USA", detail=how), row(kinds.E_LEADER, "USA", detail=how)
-    assert chronicle(*rows, language=language) == [expected]
+    assert chronicle(*rows, language=language) == [expected.format(NameInventor(0).invent("USA", DAY)[language])]
     assert [event_from_row(one, start().names).is_quiet for one in rows] == [False, True]
 
 
 def test_a_scripted_exit_promises_no_successor():
-    assert chronicle(row(kinds.E_LEADER_LEFT, "UKR", subject=3, detail=kinds.RESIGNED)) == ["The leader of Ukraine resigns"]
+    lines = chronicle(row(kinds.E_LEADER_LEFT, "UKR", subject=3, detail=kinds.RESIGNED))
+    assert lines == ["The leader of Ukraine, Leonid Kravchuk, resigns"]
 
 
 @pytest.mark.parametrize(("language", "border"), [("en", "border"), ("ru", "границ")])
@@ -61,19 +64,20 @@ def test_a_clash_between_states_claims_no_common_border(language, border):
 
 
 @pytest.mark.parametrize(
-    ("outcome", "expected"),
+    ("outcome", "ending", "how"),
     [
-        (theatre.TERRITORY_LOST, ["Georgia loses territory to Russia", "The government of Georgia falls after the defeat"]),
-        (theatre.GOVERNMENT_FALLEN, ["The government of Georgia falls"]),
+        (theatre.TERRITORY_LOST, "Georgia loses territory to Russia", "falls after the defeat"),
+        (theatre.GOVERNMENT_FALLEN, "The government of Georgia falls", "is overthrown"),
     ],
 )
-def test_a_fall_after_a_lost_war_is_reported_once(outcome, expected):
+def test_a_fall_after_a_lost_war_has_one_line_on_the_leader(outcome, ending, how):
     lines = chronicle(
         row(kinds.E_CRISIS_OPENED, "GEO", "RUS", subject=1, detail=kinds.AGGRESSION),
         row(kinds.E_OUTCOME, "GEO", "RUS", day=9, subject=1, detail=outcome),
         row(kinds.E_LEADER, "GEO", day=9, detail=kinds.OUSTED),
     )
-    assert lines[1:] == expected
+    successor = NameInventor(0).invent("GEO", DAY + 9, is_peaceful=False)["en"]
+    assert lines[1:] == [ending, f"The leader of Georgia, Eduard Shevardnadze, {how}; {successor} takes over"]
 
 
 def test_a_fight_ends_once_if_its_outcome_comes_a_day_later():
@@ -82,7 +86,7 @@ def test_a_fight_ends_once_if_its_outcome_comes_a_day_later():
         row(kinds.E_CRISIS_ENDED, "UKR", "RUS", day=9, subject=1, detail=kinds.AGGRESSION),
         row(kinds.E_OUTCOME, "UKR", "RUS", day=10, subject=1, detail=theatre.FROZEN_LINE),
     )
-    assert lines == ["Russia attacks Ukraine", "The fighting between Russia and Ukraine stops where the troops stand"]
+    assert lines == ["Russia attacks Ukraine near Sumy", "The fighting between Russia and Ukraine stops where the troops stand"]
 
 
 def test_two_exercises_on_one_day_have_a_line_each():

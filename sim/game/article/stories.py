@@ -120,7 +120,7 @@ class Collector(Chronicler):
 
     def __init__(self, timeline: Timeline) -> None:
         """Read the whole timeline into `items`."""
-        super().__init__(timeline.scenario, timeline.names, timeline.language)
+        super().__init__(timeline.scenario, timeline.names, timeline.language, timeline.seed, timeline.first_world)
         self.items: list[Item] = []
         self.choices: dict[int, np.record] = {}
         self.tell((), timeline.rulings)
@@ -340,7 +340,7 @@ class Stories:
         if item.kind == kinds.E_DEAL:  # trades of votes, and promises that ask for nothing
             return int(row["detail"]) % deals.TERM_BASE in (0, deals.YES, deals.NO, deals.SUPPORT)
         if item.kind == kinds.E_LEADER_LEFT:
-            return row["detail"] == kinds.TERM_ENDED
+            return row["detail"] == kinds.TERM_ENDED and len(item.rows) == 1
         return item.kind in OF_A_CRISIS or (item.kind == kinds.E_RENEWED and row["who"] < 0)
 
     def _file_authored(self, item: Item) -> None:

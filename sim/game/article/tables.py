@@ -13,7 +13,6 @@ from sim.game.article.words import number, say, table_date, year_of
 from sim.report.appeals import ADOPTED
 from sim.report.names import describe_clause, sentence_case
 from sim.report.phrases import NAMED
-from sim.report.sentences import script_text
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.organisations import Office
 from sim.vocab import kinds
@@ -71,7 +70,7 @@ def _occasion(stories: Stories, row: np.record) -> Claim:
     cause = next((one for one in reversed(before) if one["kind"] in (kinds.E_HAPPENED, kinds.E_PASSED)), None)
     if cause is None or cause["kind"] == kinds.E_PASSED or cause["subject"] >= len(effects):
         return NOTHING
-    title = script_text(timeline.names, "events", int(cause["subject"]), None, timeline.language)
+    title = timeline.names.title(int(cause["subject"]), is_plain=bool(cause["detail"]))
     return Claim(title, serials([cause])) if "amend" in effects[cause["subject"]] else NOTHING
 
 
@@ -151,7 +150,7 @@ def secretaries(timeline: Timeline) -> Section:
         if row["kind"] == kinds.E_HAPPENED and (state := appointee(timeline, int(row["subject"]))) is not None:
             # The engine logs no appointment if the office stays with the same state.
             if state == holder or any(one["day"] == day and one["who"] == state for one in timeline.own(kinds.E_SECRETARY)):
-                by_day[day] = row, state, script_text(timeline.names, "events", int(row["subject"]), None, timeline.language)
+                by_day[day] = row, state, timeline.names.title(int(row["subject"]), is_plain=bool(row["detail"]))
         elif row["kind"] == kinds.E_SECRETARY and row["organisation"] == timeline.focus and row["who"] >= 0:
             is_new, holder = row["who"] != holder or not by_day, int(row["who"])
             if is_new and not (day in by_day and by_day[day][1] == holder):

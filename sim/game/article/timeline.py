@@ -46,6 +46,8 @@ class Timeline:
     """The named ending, if the history is complete and the scenario has one for it."""
     about: str | None = None
     """The id of the organisation to describe. By default the union that the map draws as a country, or else the one in focus."""
+    first_world: World | None = None
+    """The tables on `first_day`, which tell who is in office if that is not the scenario's first day."""
 
     @property
     def world(self) -> World:
@@ -126,7 +128,7 @@ def timeline_of_game(game: Game) -> Timeline:
     last = game.day - 1 if game.day > game.last_day else game.day
     played = Timeline(
         game.scenario, game.beginning.names, rows, rulings, game.space.fork(), game.first_day, last, game.setup.seed,
-        players=tuple(game.seats.people), ending=game.named_ending,
+        players=tuple(game.seats.people), ending=game.named_ending, first_world=game.beginning.start.space.world,
     )  # fmt: skip
     first = game.scenario.span.first.toordinal()
     if game.first_day <= first:
@@ -143,7 +145,7 @@ def timeline_of_game(game: Game) -> Timeline:
     known = [one for one in past.rulings if one.ruling.verdict in ADOPTED or one.ruling.reason > 0]
     return replace(
         played, names=start.names, rows=[*past.events, *rows], rulings=[*known, *rulings], first_day=first,
-        replayed_until=game.first_day,
+        replayed_until=game.first_day, first_world=None,
     )  # fmt: skip
 
 

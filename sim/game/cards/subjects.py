@@ -83,7 +83,7 @@ def worst_crisis_title(cabinet: AdvisersView, state: str) -> str:
         return localised_text(generic_crisis_titles()["none"], "", cabinet.language)
     worst = max(rows, key=lambda row: float(row["intensity"]))
     event = int(worst["event"])
-    title = game.names.words("events", game.names.events[event], cabinet.language) if event >= 0 else ""
+    title = game.names.title(event, cabinet.language)
     return title or localised_text(generic_crisis_titles()[kinds.CRISIS_KINDS[int(worst["kind"])]], "", cabinet.language)
 
 

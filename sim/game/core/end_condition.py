@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.report.sentences import EventContext, Row, format_event, script_text
+from sim.report.sentences import EventContext, Row, format_event
 from sim.scenario.models.name_index import Names
 from sim.script.opcodes import DISSOLVE, END_GAME, MERGE, SPLIT
 from sim.vocab import kinds
@@ -39,7 +39,7 @@ def ending_of(world: World, names: Names) -> Ending | None:
         return None
     state, event = int(now.outcome_state), int(now.outcome_event)
     outcome = kinds.OUTCOMES[int(now.outcome)]
-    words = script_text(names, "events", event)
+    words = names.title(event)
     return Ending(
         date.fromordinal(int(now.over_on)), outcome, names.states[state] if state >= 0 else None,
         names.events[event] if 0 <= event < len(names.events) else None, words,

@@ -10,7 +10,9 @@ import numpy as np
 
 from sim.report.events import ChronicleEvent, event_from_row
 from sim.report.motions import asked_words
+from sim.report.narrator import Narrator
 from sim.report.ruling_view import RulingView
+from sim.report.script import WITHOUT_FIGHT
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
@@ -26,6 +28,7 @@ def events_with_context(
     asked: Mapping[int, str],
     rulings: Sequence[RulingView],
     before: Sequence[ChronicleEvent],
+    narrator: Narrator | None = None,
 ) -> Iterator[ChronicleEvent]:
     """Yield the events of whole days that follow `before`, naming the measure in each inadmissible request."""
     seen: dict[tuple[int, int], int] = {}
@@ -36,7 +39,7 @@ def events_with_context(
             rung = rung_of(row, names, rulings, seen.get(key, 0))
             seen[key] = seen.get(key, 0) + 1
             motion = asked_words(kinds.AID, kinds.INSTRUMENTS.index(rung), int(row.who), names) if rung else ""
-        one = event_from_row(row, names, asked, motion)
+        one = event_from_row(row, names, asked, motion, narrator)
         ends = row.kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME)
         yield one._replace(is_quiet=True) if ends and one.whom is not None and fights_on(one, before) else one
 
@@ -53,7 +56,8 @@ def fights_on(ended: ChronicleEvent, before: Sequence[ChronicleEvent]) -> bool:
         if one.kind == CRISIS_ENDED:
             over.add(one.subject)
         elif one.kind == CRISIS_OPENED and one.subject not in over and {one.who, one.whom} == both:
-            return True
+            if one.detail not in WITHOUT_FIGHT:
+                return True
     return False
 
 

@@ -9,9 +9,9 @@ from functools import lru_cache
 
 import pygame
 
-from sim.gui.kit.asset_paths import asset
 from sim.gui.kit.graphemes import clean_line, is_right_to_left, split_graphemes
 from sim.gui.kit.theme import Colour
+from sim.utils.asset_paths import asset
 
 WEIGHTS = {"regular": "Regular", "medium": "Medium", "bold": "SemiBold"}
 FALLBACK = "DejaVuSans.ttf"

@@ -7,11 +7,11 @@ from functools import lru_cache
 import pygame
 
 from sim.gui.kit import shapes
-from sim.gui.kit.asset_paths import asset
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
 from sim.scenario.reader.pictures import EMBEDDED, content_of
+from sim.utils.asset_paths import asset
 
 NIGHT = (9, 16, 25)
 

@@ -12,10 +12,10 @@ from functools import lru_cache
 
 import pygame
 
-from sim.gui.kit.asset_paths import asset
 from sim.gui.kit.fonts import font
 from sim.gui.kit.theme import Tint
 from sim.scenario.reader.pictures import EMBEDDED, content_of
+from sim.utils.asset_paths import asset
 
 FINER = 4
 """Supersampling factor."""

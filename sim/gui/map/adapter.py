@@ -198,7 +198,7 @@ def _crises(snapshot: Snapshot, territory: Territory, capitals: dict, placed: fr
             continue
         kind = kinds.CRISIS_KINDS[int(row["kind"])]
         event = int(row["event"])
-        title = names.text("events", event) if event >= 0 and ("events", names.events[event]) in names.texts else ""
+        title = names.title(event)
         words = title or f"{sentence_case(kind.replace('_', ' '))}, {names.text('states', int(row['target']))}"
         other = names.states[int(row["aggressor"])] if row["aggressor"] >= 0 and row["kind"] in FIGHTS else ""
         has_places = row["theatre"] >= 0 and (names.events[event] in placed if event >= 0 else not other)

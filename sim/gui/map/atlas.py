@@ -2,13 +2,13 @@
 
 from pathlib import Path
 
-from sim.gui.kit.asset_paths import asset
 from sim.scenario.atlas import SEA as SEA
 from sim.scenario.atlas import Atlas as Atlas
 from sim.scenario.atlas import AtlasError as AtlasError
 from sim.scenario.atlas import load as load
 from sim.scenario.atlas import shipped_atlas
 from sim.scenario.models.maps import Regions
+from sim.utils.asset_paths import asset
 
 
 def atlas(regions: Regions = ()) -> Atlas:

@@ -12,10 +12,10 @@ from functools import cache, lru_cache
 
 import numpy as np
 
-from sim.gui.kit.asset_paths import asset
 from sim.gui.map.atlas import atlas
 from sim.gui.map.marker_data import Place
 from sim.scenario.models.maps import Regions
+from sim.utils.asset_paths import asset
 
 SLOTS = ((1.4, -1.0), (-1.5, -0.9), (1.7, 0.9), (-1.7, 1.0), (0.2, -1.6), (2.6, -0.2), (-2.7, 0.1), (0.9, -0.5), (-0.9, -0.5))
 """Offsets from a capital for base markers, in degrees."""

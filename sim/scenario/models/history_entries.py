@@ -34,6 +34,9 @@ class GovernmentEntry(Strict):
     successors: Literal["recorded", "generated"] = Field(
         "recorded", description="`generated`: even a named leader leaves office as the model decides, as in an invented world"
     )
+    invented_names: list[Text] = Field(
+        default_factory=list, description="names for generated leaders, used before those that ship for the state's id"
+    )
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
     orientation: Signed = Field(0.0, description="alignment with the first of `patrons` (-1) or the second (1)")
     elections: ElectionsEntry = Field(default_factory=ElectionsEntry, description="its calendar while it is a democracy")

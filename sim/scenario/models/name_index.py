@@ -66,6 +66,8 @@ class Names:
     garrisons: tuple[str, ...] = ()
     known: Mapping[str, str] = field(default_factory=dict)
     """Translations into `language`, by English text, for names that the scenario gives only in English."""
+    plain_events: frozenset[int] = frozenset()
+    """The events whose `presumes` did not hold when they last happened in a run."""
 
     @property
     def has_renames(self) -> bool:
@@ -73,15 +75,43 @@ class Names:
         return ("renames", "0") in self.texts
 
     def with_renames(self, rows: Iterable[Any]) -> "Names":
-        """Return the names after further chronicle rows, which have to be passed once and in order. `on` gives earlier ones."""
-        if not self.has_renames:
+        """Return the names and titles after further chronicle rows, which have to be passed once and in order.
+
+        `on` gives earlier names of states.
+        """
+        if not self.has_renames and not self._has_plain_titles:
             return self
+        if hasattr(rows, "dtype"):  # an array is filtered much faster as a whole
+            kind = rows["kind"]  # type: ignore[bad-index]
+            rows = rows[(kind == kinds.E_RENAMED) | (kind == kinds.E_HAPPENED)]  # type: ignore[bad-index]
+        rows = [row for row in rows if row["kind"] in (kinds.E_RENAMED, kinds.E_HAPPENED)]
+        latest = {int(row["subject"]): bool(row["detail"]) for row in rows if row["kind"] == kinds.E_HAPPENED}
+        plain = self.plain_events.difference(latest).union(event for event, is_plain in latest.items() if is_plain)
+        names = self if plain == self.plain_events else replace(self, plain_events=plain)
         found = [
             Renaming(int(row["day"]), int(row["serial"]), self.states[row["who"]], str(row["detail"]))
             for row in rows
             if row["kind"] == kinds.E_RENAMED
         ]
-        return replace(self, renames=(*self.renames, *found)).on(NEVER) if found else self.on(NEVER)
+        return (replace(names, renames=(*self.renames, *found)) if found else names).on(NEVER)
+
+    @cached_property
+    def _has_plain_titles(self) -> bool:
+        return any(sort == "plain_titles" for sort, _ in self.texts)
+
+    def title(self, event: int, language: str | None = None, is_plain: bool | None = None) -> str:
+        """Return the title to show for a scripted event that has happened, or "" if it has none.
+
+        Args:
+            event: The event's index. One out of range has no title.
+            language: By default that of these names.
+            is_plain: Whether its `presumes` failed, which the `detail` of its chronicle row says. By default as when it last
+                happened in the rows passed to `with_renames`.
+        """
+        if not 0 <= event < len(self.events):
+            return ""
+        is_plain = event in self.plain_events if is_plain is None else is_plain
+        return self.words("plain_titles" if is_plain else "events", self.events[event], language)
 
     def starting_from(self, states: Any) -> "Names":
         """Return the names for a chronicle that begins in the middle of a run, given that day's table of states."""
@@ -97,7 +127,7 @@ class Names:
 
     def without_renames(self) -> "Names":
         """Return the names as the scenario declares them, for following another run or branch."""
-        return replace(self.on(0), renames=()) if self.renames else self
+        return replace(self.on(0), renames=(), plain_events=frozenset()) if self.renames or self.plain_events else self
 
     def on(self, day: int, serial: int = 0) -> "Names":
         """Return the names of states as they were at the start of a day, or at the chronicle row of that day with `serial`."""
@@ -303,6 +333,8 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
     for name, event in scenario.events.items():
         if event.title:
             yield ("events", name), event.title
+        if event.presumes:
+            yield ("plain_titles", name), event.plain_title or {}
         for number, text in enumerate(messages(event.do)):
             yield ("messages", f"{name}/{number}"), text
         yield from _choice_texts(name, event)

@@ -10,7 +10,6 @@ from sim.charter.articles import ARTICLES, Article, text_of
 from sim.game.cards.dealing import HAND
 from sim.game.cards.ledger import season_price
 from sim.gui.i18n import chosen, translate
-from sim.gui.kit.asset_paths import asset
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
 from sim.gui.kit.lists import virtual_list
@@ -21,6 +20,7 @@ from sim.gui.screens.common.panel import body, head
 from sim.gui.view_state import View
 from sim.living.meters import MIDDLE_RISK
 from sim.report.names import sentence_case
+from sim.utils.asset_paths import asset
 from sim.utils.fast_yaml import LOADER
 from sim.utils.placeholders import fill_placeholders
 from sim.vocab.number_format import percent

@@ -130,7 +130,7 @@ class Leader(EffectBody):
     )
     regime: Regime | None = Field(None, description="the new type of regime, if it changes")
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
-    name: Text | None = Field(None, description="the leader's name; by default the chronicle invents one where it needs it")
+    name: Text | None = Field(None, description="the leader's name, for the chronicle's line on a generated exit")
     term: Term = Field(1, description="which term of the leader begins, for a democracy's term limit")
 
     def encode(self, encoder: Encoder) -> None:

@@ -1,0 +1,123 @@
+"""Follow who leads each state in a run, and word the changes that no title reports."""
+
+import numpy as np
+
+from sim.report.history_phrases import LEADER_CHANGE
+from sim.report.invented_names import Name, NameInventor
+from sim.report.sentences import EventContext
+from sim.scenario.models.effects import EffectEntry, bodies, choice_in
+from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
+from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import Scenario
+from sim.vocab import kinds, theatre
+from sim.world.layout import World
+
+FORCED = (kinds.OUSTED, kinds.DEPOSED)
+
+
+class Leaders:
+    """The leader of each state. One whom the scenario installs without a name stays nameless: a title may have named them."""
+
+    def __init__(self, scenario: Scenario, names: Names, seed: int, world: World | None = None) -> None:
+        """Begin on the scenario's first day, or with the tables `world` of a later one."""
+        self.scenario, self.names, self.inventor = scenario, names, NameInventor(seed)
+        self.governments = [entry.government for entry in scenario.states.values()]
+        self.current: list[Name | None] = [entry.leader if entry else None for entry in self.governments]
+        self.before_coup: dict[int, Name | None] = {}
+        """Who returns if a state's junta is defeated."""
+        self.left_on: dict[int, int] = {}
+        self.defeated_on: dict[int, int] = {}
+        self.script: np.record | None = None
+        """The latest row of a scripted event or of a choice in one."""
+        if world is not None:
+            self._catch_up(world)
+
+    def _catch_up(self, world: World) -> None:
+        """Apply the scripted changes that came before the chronicle's first row."""
+        fired = np.flatnonzero(world.events["fired"][: len(self.names.events)]).tolist()
+        since = dict.fromkeys(range(len(self.current)), self.scenario.span.first.toordinal())
+        for event in sorted(fired, key=lambda event: int(world.events["last_day"][event])):
+            for body in (effect.body() for effect in self.scenario.events[self.names.events[event]].do):
+                if isinstance(body, Leader | LeaderExit):
+                    state = self.names.state(body.state)
+                    self.current[state] = body.name if isinstance(body, Leader) else None
+                    since[state] = int(world.events["last_day"][event])
+        for state, day in since.items():
+            if world.states["leader_since"][state] > day:
+                self.current[state] = None
+
+    def follow(self, told: EventContext) -> str:
+        """Note a row of the chronicle. Return its sentence if it is a change of leader, or else ""."""
+        row = told.row
+        kind, state = int(row.kind), int(row.who)
+        if kind in (kinds.E_HAPPENED, kinds.E_CHOSEN):
+            self.script = row  # type: ignore[bad-assignment]
+        elif kind == kinds.E_CRISIS_OPENED and row.detail == kinds.COUP:
+            self.before_coup[state] = self.current[state]
+        elif kind == kinds.E_OUTCOME and row.detail == theatre.TERRITORY_LOST:
+            self.defeated_on[state] = int(row.day)
+        elif kind == kinds.E_LEADER_LEFT:
+            return self._leave(told)
+        elif kind == kinds.E_LEADER:
+            return self._arrive(told)
+        return ""
+
+    def has_left(self, row: np.record) -> bool:
+        """Return whether the sentence on a predecessor's exit has already named the successor of this row."""
+        return row.detail not in (kinds.NO_EXIT, *FORCED) and self.left_on.get(int(row.who)) == row.day
+
+    def _leave(self, told: EventContext) -> str:
+        row, state = told.row, int(told.row.who)
+        if row.subject < 0 and row.value == 0.0 and row.detail not in (kinds.NO_EXIT, *FORCED):
+            self.left_on[state] = int(row.day)
+            return self._succeed(told, kinds.EXITS[row.detail])
+        text = self._exit_words(told, kinds.EXITS[row.detail])
+        self.current[state] = None
+        return text
+
+    def _arrive(self, told: EventContext) -> str:
+        row, state = told.row, int(told.row.who)
+        if row.detail in FORCED:
+            self.before_coup.pop(state, None)
+            is_defeated = row.detail == kinds.OUSTED and self.defeated_on.get(state) == row.day
+            return self._succeed(told, "defeated" if is_defeated else kinds.EXITS[row.detail])
+        if row.detail == kinds.NO_EXIT:
+            effect = self._effect_of(told)
+            if effect is None and state in self.before_coup:
+                self.current[state] = self.before_coup.pop(state)
+                return self._format(told, "restored")
+            self.current[state] = effect.name if effect else None
+        return self._format(told, "arrives")
+
+    def _effect_of(self, told: EventContext) -> Leader | None:
+        """Return the scripted effect that has installed a leader, or None if the model or a card has."""
+        row, script = told.row, self.script
+        if script is None or (script.day, script.subject) != (row.day, row.subject) or row.subject >= len(self.names.events):
+            return None
+        effects: list[EffectEntry] = list(self.scenario.events[self.names.events[row.subject]].do)
+        if script.kind == kinds.E_CHOSEN and (choice := choice_in(effects)) is not None:
+            effects = list(list(choice.options.values())[script.detail].do)
+        state = self.names.states[row.who]
+        return next((body for body in bodies(effects) if isinstance(body, Leader) and body.state == state), None)
+
+    def _succeed(self, told: EventContext, how: str) -> str:
+        row, state = told.row, int(told.row.who)
+        leaving, government = self._exit_words(told, how), self.governments[state]
+        own = government.invented_names if government is not None else ()
+        self.current[state] = self.inventor.invent(self.names.states[state], int(row.day), own, row.detail not in FORCED)
+        words = LEADER_CHANGE[told.language]
+        return f"{leaving}; {self._format(told, 'succeeds') or words['nameless successor']}"
+
+    def _exit_words(self, told: EventContext, how: str) -> str:
+        words = LEADER_CHANGE[told.language]
+        return f"{self._format(told, 'leader') or words['nameless leader'].format(who=told.state(told.row.who))} {words[how]}"
+
+    def _format(self, told: EventContext, key: str) -> str:
+        """Fill in a template with the state and its present leader. Return "" if the leader has no name."""
+        name = self.name_of(int(told.row.who), told.language)
+        return name and LEADER_CHANGE[told.language][key].format(who=told.state(told.row.who), name=name)
+
+    def name_of(self, state: int, language: str) -> str:
+        """Return the name of a state's present leader, or "" if it is not known."""
+        name = self.current[state] or {}
+        return name.get(language) or next(iter(name.values()), "")

@@ -1,0 +1,143 @@
+"""Word the events whose sentence depends on earlier rows: who goes and comes, and where and why a crisis breaks out."""
+
+from datetime import date
+
+import numpy as np
+
+from sim.living import coefficients
+from sim.report.history_phrases import LEADER_CHANGE, MOTIVES, MOVED, OF_LIVING_HISTORY, PLACED, PROMPTED
+from sim.report.leaders import Leaders
+from sim.report.names import date_text, sentence_case
+from sim.report.phrases import listed
+from sim.report.script import effects_of
+from sim.report.sentences import EventContext, format_event
+from sim.scenario.models.battlefields import CAPITAL, LAYOUTS, scene_in
+from sim.scenario.models.capitals import capital_on
+from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import Scenario
+from sim.vocab import history, kinds, theatre
+from sim.world.layout import World
+
+FOLLOWED = frozenset({
+    kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_CRISIS_OPENED, kinds.E_OUTCOME, kinds.E_LEADER, kinds.E_LEADER_LEFT,
+    kinds.E_RISK_WEIGHED, kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE, kinds.E_COUP_FAILED,
+})  # fmt: skip
+"""The kinds of event that the narrator needs or words."""
+STANDING = (history.RANK, history.REACH)
+"""Motives that hold in every year, and so explain an attack only if nothing else does."""
+LEAST_MOTIVE = 0.1
+"""Logits below which a motive explains nothing."""
+
+
+class Narrator:
+    """Follows one run row by row. The same rows and seed always give the same sentences."""
+
+    def __init__(self, scenario: Scenario, names: Names, seed: int, world: World | None = None) -> None:
+        """Begin on the scenario's first day, or with the tables `world` of a later one."""
+        self.scenario, self.effects = scenario, effects_of(scenario, names)
+        self.leaders = Leaders(scenario, names, seed, world)
+        self.weighed: list[np.record] = []
+        """The latest risk that was weighed, followed by its motives or its cause."""
+        self.wars: set[int] = set()
+        """The scripted events that were weighed as wars."""
+        self.scripted_on = 0
+        """The last day on which a scripted event could open a crisis."""
+
+    def follow(self, row: np.record, names: Names, language: str | None = None) -> str:
+        """Note the next row, and return its sentence, or "" if that of `sim.report.sentences` says all.
+
+        Args:
+            row: A row of the chronicle. Every row has to be passed once, in order.
+            names: The scenario's names, with the run's renamings.
+            language: By default that of `names`.
+        """
+        kind = int(row["kind"])
+        if kind not in FOLLOWED:
+            return ""
+        told = EventContext(row, names.on(row.day, row.serial), language=language or names.language)
+        text = self.leaders.follow(told)
+        if kind == kinds.E_RISK_WEIGHED:
+            self.weighed = [row]
+            self.wars |= {int(row.subject)} if row.detail == history.WAR else set()
+        elif kind in (kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE):
+            self.weighed.append(row)
+        elif kind in (kinds.E_HAPPENED, kinds.E_CHOSEN) and 0 <= row.subject < len(self.effects):
+            self.scripted_on = int(row.day) if "crisis" in self.effects[row.subject] else self.scripted_on
+            text = self._moved_war(told) if kind == kinds.E_HAPPENED else ""
+        elif kind in (kinds.E_CRISIS_OPENED, kinds.E_COUP_FAILED):
+            text = self._outbreak(told)
+        return sentence_case(text)
+
+    def _moved_war(self, told: EventContext) -> str:
+        """Return the title of a recorded war with its date in history if it has moved, or "" for any other event."""
+        row, words = told.row, MOVED[told.language]
+        title = told.names.title(int(row.subject), told.language, bool(row.detail))
+        if not title or row.value == 0.0 or int(row.subject) not in self.wars:
+            return ""
+        return words.format(title=title, date=date_text(int(row.day - row.value)))
+
+    def _outbreak(self, told: EventContext) -> str:
+        """Return the sentence of a generated crisis or failed coup, with its place and its reason."""
+        row, first = told.row, self.weighed[0] if self.weighed else None
+        is_weighed = (
+            first is not None and first.day == row.day and first.subject < 0 and {first.who, first.whom} == {row.who, row.whom}
+        )
+        if not is_weighed and self.scripted_on == row.day:
+            return ""  # it may have places of its own
+        text = self._placed(told) or format_event(told)
+        if not is_weighed:
+            return text
+        (risk, *terms), self.weighed = self.weighed, []
+        if row.whom >= 0:
+            reasons = [self._motive_words(told, motive) for motive in strongest_motives(int(risk.detail), terms)]
+        else:
+            reasons = [OF_LIVING_HISTORY["cause"][told.language][term.detail] for term in terms if term.detail > 0]
+        if not reasons:
+            return text
+        return PROMPTED[told.language][int(row.whom >= 0)].format(text=text, reasons=listed(reasons, told.language))
+
+    def _placed(self, told: EventContext) -> str:
+        """Return the sentence with the place where the crisis's own map has it begin, or "" if the map names none."""
+        row, language = told.row, told.language
+        is_failed = row.kind == kinds.E_COUP_FAILED
+        kind = kinds.COUP if is_failed else int(row.detail)
+        template = PLACED[language].get("failed coup" if is_failed else kinds.CRISIS_KINDS[kind])
+        if template is None or (row.whom >= 0) != ("{whom}" in template):
+            return ""
+        target, day = told.names.states[row.who], date.fromordinal(int(row.day))
+        towns = list(self.scenario.states[target].towns.values())
+        if LAYOUTS[theatre.LAYOUT_OF[kind]][0].where == CAPITAL:
+            name = capital_on(self.scenario, target, day).name
+        elif towns:
+            scene = scene_in(self.scenario.states, target, told.names.states[row.whom] if row.whom >= 0 else None)
+            name = self.scenario.map.name_on(towns[scene.town].name, day)
+        else:
+            return ""  # the map falls back on the capital, which is no place for a border clash
+        english = name.get("en") or next(iter(name.values()))
+        place = name.get(language) or told.names.known.get(english, english)
+        return template.format(who=told.state(row.who), whom=told.state(row.whom), place=place)
+
+    def _motive_words(self, told: EventContext, motive: int) -> str:
+        return MOTIVES[told.language][motive].format(attacker=told.state(told.row.whom), target=told.state(told.row.who))
+
+
+def strongest_motives(risk: int, terms: list[np.record]) -> list[int]:
+    """Return the motive that best explains an attack, and for a war the second best. `terms` are its `E_ATTACK_MOTIVE` rows."""
+    values = {int(term.detail): float(term.value) for term in terms if term.detail in MOTIVES["en"]}
+    # Prospects are never negative. They are a motive only as far as the attacker is the stronger side.
+    rows = {0, risk - history.FORCE}
+    even = 0.5 * sum(coefficients.ATTACK_WEIGHTS[row * coefficients.MOTIVES + history.PROSPECTS] for row in rows)
+    values[history.PROSPECTS] = values.get(history.PROSPECTS, 0.0) - even
+    ranked = sorted((motive for motive in values if values[motive] >= LEAST_MOTIVE), key=lambda motive: -values[motive])
+    return [motive for motive in ranked if motive not in STANDING][: 2 if risk == history.WAR else 1] or ranked[:1]
+
+
+def with_new_course(text: str, rows: list[np.record], told: EventContext) -> str:
+    """Add to the sentence on a change of leader the new regime and the turn among `rows`."""
+    words = LEADER_CHANGE[told.language]
+    for row in rows:
+        if row.kind == kinds.E_REGIME:
+            text += words["regime"].format(regime=OF_LIVING_HISTORY["regime"][told.language][row.detail])
+        elif row.kind == kinds.E_REALIGNED:
+            text += words["turn"].format(patron=told.state(row.whom))
+    return text
