@@ -138,11 +138,11 @@ def _explain_home(world: World, setting: Setting, place: int, reading: float) ->
     for term, chance in others:
         before, so_far = so_far, 1.0 - (1.0 - so_far) * (1.0 - float(chance))
         terms[term] = terms.get(term, 0.0) + _log_odds(so_far) - _log_odds(before)
-    fitted = float(call(fitted_log_odds, world, place, history.FALL, float(call(has_conflict, world, place))))
+    fitted = float(call(fitted_log_odds, world, setting, place, history.FALL, float(call(has_conflict, world, place))))
     for sort, field in (("conflict", ""), ("growth", "growth"), ("falls", "fall_heat")):
         if field:
             world.governments[field][place] = 0.0
-        before, fitted = fitted, float(call(fitted_log_odds, world, place, history.FALL, 0.0))
+        before, fitted = fitted, float(call(fitted_log_odds, world, setting, place, history.FALL, 0.0))
         terms[sort, ""] = before - fitted
     terms["regime", ""] = fitted - _log_odds(meters.MIDDLE_RISK)
     return Explanation("home", reading, terms, Cause("home", "middle", "", meters.FULL / 2))
