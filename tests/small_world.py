@@ -82,7 +82,7 @@ def _clock(world: World, today: date, seed: int) -> None:
     world.now["last_day"] = LAST_DAY.toordinal()
     world.now["seed"] = np.uint64(seed)
     world.now["next_serial"] = 1
-    world.now["wake"] = NEVER
+    world.now["wake"] = world.now["election_due"] = NEVER
     world.now["focus"] = 0
 
 

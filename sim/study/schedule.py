@@ -12,6 +12,7 @@ WHEN = {
     "is_living and (now.history_due <= today or now.history_seed != now.seed)": "with living history, when a risk is due",
     "is_scripted and is_living": "with living history, when a scripted event is due",
     "is_living and now.next_dated > dated": "with living history, after dated events",
+    "now.election_due <= today": "with living history, when an elected term ends",
     "is_living and now.history_heard < now.chronicle_written": "with living history, when anything has happened",
     "is_week": "on Mondays",
     "is_month": "on the first of a month",
