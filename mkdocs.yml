@@ -52,6 +52,7 @@ nav:
       - scenarios/README.md
       - reference/game.md
       - reference/cli.md
+      - reference/chronicle.md
       - reference/python-api.md
       - reference/scenario-format.md
       - reference/record-format.md

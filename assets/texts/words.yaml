@@ -9,6 +9,14 @@
   ru: {word: Угроза, means: "Риск вторжения или восстания в течение года, с учётом идущих боёв. Значение 50 — это риск {middle_risk}."}
 - en: {word: Home, means: "Your hold on power. It falls as the risk of being overthrown or voted out within a year grows. At 50 that risk is {middle_risk}."}
   ru: {word: Дом, means: "Прочность вашей власти. Чем выше риск свержения или поражения на выборах в течение года, тем она ниже. При 50 этот риск {middle_risk}."}
+- en: {word: Election, means: "A democracy votes at the end of each term, and earlier if discontent is deep. On its recorded course it can lose only an early vote."}
+  ru: {word: Выборы, means: "В демократии проходят в конце срока, а при сильном недовольстве — досрочно. На пути реальной истории проиграть можно только досрочные."}
+- en: {word: Recorded course, means: "A state repeats its real leaders and upheavals until its regime, a fall or a turn between the powers differs. Time alone changes nothing."}
+  ru: {word: Путь реальной истории, means: "Страна повторяет реальные смены власти, пока её не собьют с пути другой режим, иной исход восстания или смена курса. Само время ничего не меняет."}
+- en: {word: Recorded war, means: "A real war comes if its causes are there. It may come earlier or later than it did, or never."}
+  ru: {word: Война из истории, means: "Реальная война начинается, если есть её причины. Она может начаться раньше или позже, чем в истории, или не начаться вовсе."}
+- en: {word: Estrangement, means: "A state's turn from a great power to its rival. An autocratic power may answer with a trade ban or with force."}
+  ru: {word: Отчуждение, means: "Поворот страны от великой державы к её сопернику. Авторитарная держава может ответить запретом торговли или силой."}
 - en: {word: Trust, means: "The chance, in per cent, that any of your alliances sends troops if you are attacked, after any ruling that this needs."}
   ru: {word: Доверие, means: "Вероятность в процентах, что хоть один ваш союз пришлёт войска при нападении, если нужно — после признания."}
 - en: {word: Influence, means: "Pays for answers, lobbying and deals. It grows by about {influence_income} a month up to a limit, and carries over, fading slowly."}

@@ -16,6 +16,7 @@ import numpy as np
 
 from sim.engine.run import Ruling
 from sim.report.appeals import AppealSummary, vote_words
+from sim.report.course_notes import GOES
 from sim.report.events import VOTE_RESULTS
 from sim.report.history_phrases import ALIENATED
 from sim.report.names import date_text, sentence_case
@@ -284,13 +285,12 @@ class Chronicler:
 
     def is_unannounced(self, row: np.record) -> bool:
         """Return whether a row installs a leader by an event that its author left without a title, as too minor to report."""
-        is_arrival = row.kind == kinds.E_LEADER and row.detail == kinds.NO_EXIT and 0 <= row.subject == self.place
-        return bool(is_arrival) and not self.names.title(self.place, is_plain=False)
+        return bool(row.kind == kinds.E_LEADER and row.serial == self.narrator.leaders.unannounced)
 
     def take_sequel(self, row: np.record) -> bool:
         """Add a new regime or a turn to the day's change of leader, or a motive to a member's exit. Return False without one."""
         is_motive = row.kind == kinds.E_ALIENATED
-        causes = (kinds.E_NOTICE, kinds.E_NOT_RENEWED, kinds.E_SUSPENDED) if is_motive else (kinds.E_LEADER, kinds.E_LEADER_LEFT)
+        causes = GOES if is_motive else (kinds.E_LEADER, kinds.E_LEADER_LEFT)
         for matter in (one for one in reversed(self.matters) if one.day >= row.day - 1 and not one.text):
             if any(one.kind in causes and one.who == row.who for one in matter.rows):
                 (matter.motives if is_motive else matter.rows).append(row)

@@ -11,7 +11,7 @@ LEADER_CHANGE = {
     "en": {
         "leader": "the leader of {who}, {name},", "nameless leader": "the leader of {who}",
         "none": "leaves office", "died": "dies in office", "resigned": "resigns", "ousted": "is overthrown",
-        "term_ended": "leaves office", "deposed": "is deposed in the coup", "voted_out": "is voted out",
+        "term_ended": "leaves office", "deposed": "is deposed in a coup", "voted_out": "is voted out",
         "defeated": "falls after the defeat",
         "succeeds": "{name} takes over", "nameless successor": "a successor takes over",
         "arrives": "the new leader of {who} is {name}", "restored": "the leader of {who}, {name}, returns to office",
@@ -36,7 +36,7 @@ PLACED = {
         "failed coup": "a coup attempt fails in {place}, the capital of {who}",
     },
     "ru": {
-        "aggression": "{whom} и {who}: {whom} начинает войну, бои идут в районе города {place}",
+        "aggression": "{whom} начинает войну: {who} подвергается нападению в районе города {place}",
         "border_clash": "{whom} и {who}: вооружённое столкновение в районе города {place}",
         "unrest": "{who}: в столице ({place}) начинаются беспорядки",
         "insurgency": "{who}: мятеж вооружённых групп в районе города {place}",
@@ -48,7 +48,7 @@ PLACED = {
 """Templates for the start of a generated crisis at a known place."""
 PROMPTED = {
     "en": ("{text}, against a background of {reasons}", "{text}, prompted by {reasons}"),
-    "ru": ("{text} (причина - {reasons})", "{text} (мотив - {reasons})"),
+    "ru": ("{text}; причина - {reasons}", "{text}; в числе мотивов - {reasons}"),
 }
 """Templates that add the cause of a crisis at home, and the motives of an attack."""
 MOTIVES = {
@@ -139,7 +139,8 @@ OF_LIVING_HISTORY = {
     },
     "course": {
         "en": (
-            "", "it has another kind of regime", "its government has fallen", "its government has not fallen",
+            "", "it has another kind of regime", "its government has fallen, unlike in history",
+            "a government that fell in history has not fallen",
             "it has turned between the patrons", "its patron has changed course",
         ),
         "ru": (

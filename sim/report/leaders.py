@@ -2,21 +2,21 @@
 
 import numpy as np
 
-from sim.report.history_phrases import LEADER_CHANGE
+from sim.report.history_phrases import LEADER_CHANGE, OF_LIVING_HISTORY
 from sim.report.invented_names import Name, NameInventor
 from sim.report.sentences import EventContext
 from sim.scenario.models.effects import EffectEntry, bodies, choice_in
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import kinds, theatre
+from sim.vocab import history, kinds, theatre
 from sim.world.layout import World
 
 FORCED = (kinds.OUSTED, kinds.DEPOSED)
 
 
 class Leaders:
-    """The leader of each state. One whom the scenario installs without a name stays nameless: a title may have named them."""
+    """The leader of each state. One whom a titled event installs without a `name` stays nameless: the title may have one."""
 
     def __init__(self, scenario: Scenario, names: Names, seed: int, world: World | None = None) -> None:
         """Begin on the scenario's first day, or with the tables `world` of a later one."""
@@ -27,6 +27,8 @@ class Leaders:
         """Who returns if a state's junta is defeated."""
         self.left_on: dict[int, int] = {}
         self.defeated_on: dict[int, int] = {}
+        self.unannounced = -1
+        """The serial of the latest orderly arrival of a named leader whose event has no title, and so is minor."""
         self.script: np.record | None = None
         """The latest row of a scripted event or of a choice in one."""
         if world is not None:
@@ -86,7 +88,30 @@ class Leaders:
             if effect is None and state in self.before_coup:
                 self.current[state] = self.before_coup.pop(state)
                 return self._format(told, "restored")
+            if effect is not None and self._is_untitled(told):
+                return self._install(told, effect)
             self.current[state] = effect.name if effect else None
+        return self._format(told, "arrives")
+
+    def _is_untitled(self, told: EventContext) -> bool:
+        """Return whether the latest scripted event has no text that could tell of its new leader."""
+        is_chosen = self.script is not None and self.script.kind == kinds.E_CHOSEN
+        return not is_chosen and not told.names.title(int(told.row.subject), is_plain=False)
+
+    def _install(self, told: EventContext, effect: Leader) -> str:
+        """Word the change of leader in an untitled event. Only one that is not of the record gets an invented name."""
+        row, state = told.row, int(told.row.who)
+        is_recorded = self.scenario.events[self.names.events[row.subject]].occurs == "conditioned"
+        how = kinds.EXITS.index(effect.how or "none")
+        if how in FORCED or not (effect.name or is_recorded):
+            leaving = self._exit_words(told, kinds.EXITS[how]) if self.current[state] or effect.how else ""
+            self.current[state] = effect.name or (None if is_recorded else self._invent(told, how))
+            text = self._join(told, leaving) if leaving else self._format(told, "arrives")
+            if text and effect.regime:
+                regime = OF_LIVING_HISTORY["regime"][told.language][history.REGIMES.index(effect.regime)]
+                text += LEADER_CHANGE[told.language]["regime"].format(regime=regime)
+            return text
+        self.current[state], self.unannounced = effect.name, int(row.serial)
         return self._format(told, "arrives")
 
     def _effect_of(self, told: EventContext) -> Leader | None:
@@ -101,12 +126,17 @@ class Leaders:
         return next((body for body in bodies(effects) if isinstance(body, Leader) and body.state == state), None)
 
     def _succeed(self, told: EventContext, how: str) -> str:
-        row, state = told.row, int(told.row.who)
-        leaving, government = self._exit_words(told, how), self.governments[state]
+        leaving = self._exit_words(told, how)
+        self.current[told.row.who] = self._invent(told, int(told.row.detail))
+        return self._join(told, leaving)
+
+    def _invent(self, told: EventContext, how: int) -> Name | None:
+        government = self.governments[told.row.who]
         own = government.invented_names if government is not None else ()
-        self.current[state] = self.inventor.invent(self.names.states[state], int(row.day), own, row.detail not in FORCED)
-        words = LEADER_CHANGE[told.language]
-        return f"{leaving}; {self._format(told, 'succeeds') or words['nameless successor']}"
+        return self.inventor.invent(self.names.states[told.row.who], int(told.row.day), own, how not in FORCED)
+
+    def _join(self, told: EventContext, leaving: str) -> str:
+        return f"{leaving}; {self._format(told, 'succeeds') or LEADER_CHANGE[told.language]['nameless successor']}"
 
     def _exit_words(self, told: EventContext, how: str) -> str:
         words = LEADER_CHANGE[told.language]

@@ -10,7 +10,6 @@ import numpy as np
 from sim.report.appeals import format_delay
 from sim.report.chronicle import Chronicler, Line, Matter
 from sim.report.events import VOTE_RESULTS
-from sim.report.names import date_text
 from sim.report.script import WITHOUT_FIGHT
 from sim.report.year_summary import Routine, summarise_year
 from sim.scenario.build import Start
@@ -26,9 +25,9 @@ ENDS = (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME)
 WORDS_ONLY = (kinds.E_NO_APPEAL, kinds.E_SPOKE, kinds.E_MEDIATED)
 OF_A_CRISIS = (kinds.E_CRISIS_OPENED, kinds.E_CEASEFIRE, *ENDS, *WORDS_ONLY)
 """Kinds whose subject is the serial of a crisis, and which are folded with it."""
-GRAVE = (kinds.E_ESCALATED, kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD)
-"""Kinds that make a crisis more than routine, however few die."""
-BEGAN = {"en": "{text}; the fighting began on {date}", "ru": "{text}; бои начались {date}"}
+GRAVE = (kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD)
+"""Kinds that, like an escalation, make a crisis more than routine, however few die."""
+BEGAN = {"en": "{text}; the fighting began in {year}", "ru": "{text}; бои шли с {year} года"}
 """Templates for the end of a long fight, whose first line the reader has left far behind."""
 
 
@@ -63,7 +62,11 @@ class ShortChronicler(Chronicler):
     def take(self, row: np.record) -> None:
         """Process a row, and note what decides whether its crisis is routine."""
         kind, subject = int(row.kind), int(row.subject)
-        if kind == kinds.E_OUTCOME:
+        if kind == kinds.E_ESCALATED:
+            if (kind, subject) in self.said:  # a war that grows week by week is said to do so once
+                return
+            self.grave.add(subject)
+        elif kind == kinds.E_OUTCOME:
             self.outcomes[subject] = row.copy()
         elif kind in GRAVE:
             ruling = self.rulings.get(subject) if kind == kinds.E_UPHELD else None
@@ -178,7 +181,7 @@ class ShortChronicler(Chronicler):
             return text
         opened = self.crises[entry.crisis]
         if entry.first.kind in ENDS and entry.line.day - opened.day > A_YEAR:
-            text = BEGAN[self.language].format(text=text, date=date_text(opened.day))
+            text = BEGAN[self.language].format(text=text, year=_year_of(opened.day))
         elif entry.first.kind == kinds.E_CRISIS_OPENED:
             text += self._take_sequel(entry, kinds.E_DISPUTE_OPENED)
             if (end := self._take_end(entry)) is None:

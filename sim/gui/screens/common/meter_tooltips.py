@@ -6,6 +6,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.meter_causes import of_level, since
 from sim.game.core.meters import Cause, causes_of, explain_meters
 from sim.game.core.trust_ledger import AllyAccount, TrustLedger, trust_ledger
+from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.card_text import LEVEL_WORDS
@@ -77,10 +78,21 @@ def meaning(cabinet: Cabinet, level: str, trust: TrustLedger) -> str:
             "Your hold on power. The risk of being overthrown or voted out within a year is {risk}.",
             risk=risk_words(100.0 - levels.home),
         )
+        if (day := next_election(cabinet)) is not None:
+            words += " " + translate("Your term ends with an election on {date}.", date=format_day(day))
     words += " " + translate("50 points are a risk of 1 in 20, and twice the risk is about 10 points.")
     if cabinet.game.setting.history["mode"][0] == history.SCRIPTED:
         words += " " + translate("This scenario follows its script, so the risk is only an estimate.")
     return words
+
+
+def next_election(cabinet: Cabinet) -> int | None:
+    """Return the day of the next regular election in the player's state, or None if it holds none."""
+    game = cabinet.game
+    if game.setting.history["mode"][0] != history.LIVING:
+        return None
+    government = game.space.world.governments[game.names.state(cabinet.state)]
+    return int(government["next_election"]) if government["regime"] == history.DEMOCRACY else None
 
 
 def change_tip(cabinet: Cabinet, level: str, moved: int) -> Tip:
