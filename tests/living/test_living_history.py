@@ -84,7 +84,7 @@ def test_a_cancelled_war_leaves_no_traces_in_the_series():
 def test_the_motives_of_an_attack_are_explained():
     risk = risk_of("", "crimea_2014")
     assert (risk.state, risk.target, risk.risk) == ("RUS", "UKR", "war")
-    assert risk.motives["stakes"] > 0 and risk.motives["opening"] > 0 and "deterrence" not in risk.motives
+    assert risk.motives["estrangement"] > 2 and risk.motives["opening"] > 0 and "deterrence" not in risk.motives
     assert "war by RUS against UKR" in describe_risk(risk)[0]
 
 

@@ -10,7 +10,7 @@ from sim.compiler import call
 from sim.engine.run import Run
 from sim.living import meters
 from sim.living.governments import chance_at_home
-from sim.living.outbreaks import election_defeat_chance
+from sim.living.successions import election_defeat_chance
 from sim.orders.meter_effects import preview_points
 from sim.orders.meter_readings import read_meters, risk_of
 from sim.scenario.build import build
