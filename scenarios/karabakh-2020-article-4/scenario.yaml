@@ -19,6 +19,7 @@ events:
     source: "decisions.yaml karabakh_2020 with the territory changed: strikes near Vardenis in September and October 2020 are background, confidence high; that they are a war on the land of Armenia, and on a line nobody disputes, is this world's"
 measures:
   asked_for_defence: {title: {en: "Something was granted in 2020", ru: "В 2020 году что-то предоставлено"}, unit: share, expression: "granted(karabakh_2020) >= \"consultation\"", given: "fired(karabakh_2020)"}
+  attacked_by_2022: {title: {en: "Azerbaijan attacks again by the end of 2022", ru: "Азербайджан снова нападает до конца 2022 года"}, unit: share, expression: "fired(armenia_sept_2022)", when: 2022-12-31}
   aid_in_2020: {title: {en: "Material aid or more in 2020", ru: "Материальная помощь или больше в 2020 году"}, unit: share, expression: "granted(karabakh_2020) >= \"material_aid\"", given: "fired(karabakh_2020)"}
   troops_in_2020: {title: {en: "Troops in 2020", ru: "Войска в 2020 году"}, unit: share, expression: "granted(karabakh_2020) >= \"peacekeepers\"", given: "fired(karabakh_2020)"}
   armenia_2021: {title: {en: "Armenia a member, not frozen, at the end of 2021", ru: "Армения в союзе и не заморожена в конце 2021 года"}, unit: share, expression: "status(ARM, CSTO) == \"member\"", when: 2021-12-31}
@@ -35,4 +36,4 @@ expect:
   baku_less_bold: {measure: boldness_2021, at_most: 0.15}                                              # -0.06 (0.21)
   helped_is_not_bitter: {measure: armenian_bitterness_2021, at_most: 0.18, given: "granted(karabakh_2020) >= \"collective_defence\""}
   refused_is_bitter: {measure: armenian_bitterness_2021, at_least: 0.20, given: "granted(karabakh_2020) < \"peacekeepers\""}
-  attacked_again_in_2022: {share: "fired(armenia_sept_2022)", at_least: 0.40, at_most: 0.85}           # help in 2020 deters some later attacks
+  attacked_again_in_2022: {measure: attacked_by_2022, at_least: 0.40, at_most: 0.85}                    # help in 2020 deters or postpones some attacks

@@ -21,8 +21,8 @@ events:
       - cancel: {event: kocharian_1998}
     source: "this scenario's change; the plan of 1997 and the OSCE meeting in Copenhagen on this date are model-labelled from memory"
 measures:
-  war_of_2020: {title: {en: "War over Karabakh in 2020", ru: "Война за Карабах в 2020 году"}, unit: share, expression: "fired(karabakh_2020)"}
-  attack_of_2022: {title: {en: "Azerbaijan attacks Armenia in September 2022", ru: "Нападение Азербайджана на Армению в сентябре 2022 года"}, unit: share, expression: "fired(armenia_sept_2022)"}
+  war_of_2020: {title: {en: "The war of 2020 over Karabakh, on any date", ru: "Война 2020 года за Карабах, в любой срок"}, unit: share, expression: "fired(karabakh_2020)"}
+  attack_of_2022: {title: {en: "The attack of 2022 on Armenia, on any date", ru: "Нападение 2022 года на Армению, в любой срок"}, unit: share, expression: "fired(armenia_sept_2022)"}
   armenia_takes_part: {title: {en: "Armenia takes full part in the alliance at the end", ru: "Армения полноценно участвует в союзе в конце"}, unit: share, expression: "status(ARM, CSTO) == \"member\""}
 
 # Found in 400 runs: real timeline in brackets.

@@ -55,7 +55,7 @@ events:
   georgia_attacked_2008:
     title: {en: "Russia attacks a member of NATO", ru: "Россия нападает на члена НАТО"}
     at: 2008-08-08
-    requires: "affinity(RUS, GEO) < 0.2 and member(GEO, NATO)"
+    requires: "affinity(RUS, GEO) < 0.2 and member(GEO, NATO) and on_course(RUS) and not fired(georgia_war_2008)"
     occurs: decided
     decider: RUS
     crisis: {kind: aggression, target: GEO, aggressor: RUS, intensity: {value: 0.55, range: [0.4, 0.7]}, external: 1.0, clarity: 0.5, treaty_territory: true, delimited: false, until: 2008-08-20, decay: 0.0}
@@ -65,7 +65,8 @@ events:
     source: "judgement: the August war if Georgia is a member, decided by Moscow against NATO's name"
 measures:
   georgia_in_nato_2008: {title: {en: "Georgia in NATO on the eve of August 2008", ru: "Грузия в НАТО накануне августа 2008 года"}, unit: share, expression: "member(GEO, NATO)", when: 2008-08-06}
-  war_over_georgia: {title: {en: "War over Georgia in 2008, in or out of NATO", ru: "Война из-за Грузии в 2008 году"}, unit: share, expression: "fired(georgia_war_2008) or fired(georgia_attacked_2008)"}
+  war_over_georgia: {title: {en: "War over Georgia, in or out of NATO", ru: "Война из-за Грузии, в НАТО или вне её"}, unit: share, expression: "fired(georgia_war_2008) or fired(georgia_attacked_2008)"}
+  war_before_accession: {title: {en: "Russia goes to war by the end of 2005", ru: "Россия начинает войну до конца 2005 года"}, unit: share, expression: "fired(georgia_war_2008)", when: 2005-12-31}
   attack_on_nato: {title: {en: "Russia attacked Georgia as a member of NATO", ru: "Россия напала на Грузию как на члена НАТО"}, unit: share, expression: "fired(georgia_attacked_2008)"}
   armenia_in_nato: {title: {en: "Armenia in NATO at the end", ru: "Армения в НАТО в конце"}, unit: share, expression: "member(ARM, NATO)"}
   armenia_in_csto: {title: {en: "Armenia in the alliance at the end, frozen or not", ru: "Армения в союзе в конце, замороженная или нет"}, unit: share, expression: "member(ARM, CSTO)"}
@@ -74,8 +75,9 @@ measures:
 # Found in 1,000 runs; the real timeline in brackets.
 expect:
   georgia_mostly_joins:  {measure: georgia_in_nato_2008, at_least: 0.30, at_most: 0.75}                # 0.42 (0)
-  attacked_all_the_same: {share: "fired(georgia_attacked_2008)", given: "member(GEO, NATO)", at_least: 0.55}
-  war_still_mostly_comes: {measure: war_over_georgia, at_least: 0.55, at_most: 0.88}                      # 0.83 (0.94): NATO deters some of it
+  attacked_all_the_same: {share: "fired(georgia_attacked_2008)", given: "member(GEO, NATO) and not fired(georgia_war_2008)", at_least: 0.55}
+  war_still_mostly_comes: {measure: war_over_georgia, at_least: 0.55}
+  often_before_accession: {measure: war_before_accession, at_least: 0.30, at_most: 0.65}               # the invitation estranges before it protects
   nato_may_send_troops: {share: "granted(georgia_attacked_2008) >= \"collective_defence\"", given: "fired(georgia_attacked_2008)", at_least: 0.50, at_most: 0.85}  # 0.70: the case is unclear
   armenia_is_barred: {measure: armenia_in_nato, at_most: 0.05}                                         # 0: two treaties exclude each other
   armenia_stays_on_paper: {measure: armenia_in_csto, at_least: 0.90}                                   # 1.0

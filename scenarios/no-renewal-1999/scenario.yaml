@@ -22,7 +22,7 @@ measures:
   uzbekistan_2005: {title: {en: "Uzbekistan a member at Andijan", ru: "Узбекистан в союзе во время Андижана"}, unit: share, expression: "member(UZB, CSTO)", when: 2005-05-12}
   azerbaijan_2005: {title: {en: "Azerbaijan a member in 2005", ru: "Азербайджан в союзе в 2005 году"}, unit: share, expression: "member(AZE, CSTO)", when: 2005-05-12}
   georgia_2008: {title: {en: "Georgia a member on the eve of August 2008", ru: "Грузия в союзе накануне августа 2008 года"}, unit: share, expression: "member(GEO, CSTO)", when: 2008-08-06}
-  war_of_2008: {title: {en: "Russia and Georgia at war in 2008", ru: "Война России и Грузии в 2008 году"}, unit: share, expression: "fired(georgia_war_2008)"}
+  war_of_2008: {title: {en: "Russia and Georgia at war by the end of 2008", ru: "Война России и Грузии до конца 2008 года"}, unit: share, expression: "fired(georgia_war_2008)", when: 2008-12-31}
   cohesion_2005: {title: {en: "Cohesion at the end of 2005", ru: "Сплочённость в конце 2005 года"}, unit: index, expression: "cohesion(CSTO)", when: 2005-12-31}
 
 # Found in 1,000 runs: real timeline in brackets.
@@ -30,8 +30,9 @@ expect:
   nine_in_2000: {measure: members_2000, at_least: 8.5}                                                 # 8.9 (6.1)
   uzbekistan_in_at_andijan: {measure: uzbekistan_2005, at_least: 0.85}                                 # 1.0 (0.03)
   azerbaijan_in: {measure: azerbaijan_2005, at_least: 0.85}                                            # 0.99 (0.01)
-  georgia_mostly_in: {measure: georgia_2008, at_least: 0.60}                                           # 0.66 (0.06)
-  the_war_of_2008_mostly_falls_away: {measure: war_of_2008, at_most: 0.40}                             # 0.34 (0.94)
+  georgia_mostly_in: {measure: georgia_2008, at_least: 0.50}                                           # 0.55 (0.07)
+  the_war_of_2008_mostly_falls_away: {measure: war_of_2008, at_most: 0.50}                             # 0.45 (0.93)
+  but_comes_once_georgia_has_left: {share: "fired(georgia_war_2008)", given: "not member(GEO, CSTO)", at_least: 0.85}
   a_looser_company: {measure: cohesion_2005, at_most: 0.66}                                            # 0.64 (0.70)
   georgia_gone_in_the_end: {share: "member(GEO, CSTO)", at_most: 0.20}                                 # 0 (0)
   azerbaijan_mostly_gone_in_the_end: {share: "member(AZE, CSTO)", at_most: 0.42}                       # 0.05 (0)

@@ -35,6 +35,9 @@ def findings_of(text: str, tmp_path: Path) -> list[Finding]:
 
 
 CLOSED = changed("open_to: everyone", "open_to: nobody")
+LIVING = "history: living\n" + changed("format: 2", "format: 3").replace(
+    "democracy: 0.6", "democracy: 0.6\n    government: {leader: Ivan Petrov, elections: {next: 2000-06-01, term: 2}}"
+)
 AMENDED = "do:\n      - amend: {organisation: PACT, set: {peace: true}}\n      - leader:"
 CHOICE = (
     '      - choice: {{state: BET, title: Well?, options: {{yes: {{title: "{}", do: [{{leader: {{state: BET}}}}]}}, '
@@ -71,6 +74,10 @@ CASES = (
     ("presumed-outcome", changed("events:\n", "events:\n  riot: {at: 2000-02-01, crisis: {kind: unrest, target: BET}}\n"
         "  fall: {after: riot, delay: 9, do: [{leader: {state: BET}}]}\n")),
     ("seizure-without-crisis", MINIMAL + "map: {shown_as: {BET: [RU-ROS]}, pieces: {RU-ROS: {control: {2000-02-01: GAM}}}}\n"),
+    ("unguarded-leader", changed("  riots:\n", "  riots:\n    title: Riots against Petrov\n", LIVING)),
+    ("unused-title", changed("  riots:\n", "  riots:\n    plain_title: Riots\n")),
+    ("no-successor", changed("{state: BET, stab", "{state: ALF, stab", LIVING)
+        + "reference: {version: 2, since: 2000-01-01, until: 2001-12-31, regimes: {BET: democracy}}\n"),
     ("wrong-unit", re.sub(r"(?m)^    gdp: .*", "    gdp: 20", MINIMAL, count=1)),
     ("swapped-coordinates", changed("latitude: 55.0, longitude: 37.0", "latitude: 42, longitude: 47")
         + "map: {shown_as: {ALF: [RU-ROS]}}\n"),
