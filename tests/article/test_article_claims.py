@@ -45,7 +45,7 @@ def without_authors_words(text, rows, timeline):
     for row in rows:
         event, number = int(row.subject), int(row.detail)
         written = {
-            kinds.E_HAPPENED: script_text(names, "events", event),
+            kinds.E_HAPPENED: script_text(names, "plain_titles" if number else "events", event),
             kinds.E_MESSAGE: names.message(event, number),
             kinds.E_CHOSEN: script_text(names, "options", event, number),
         }.get(int(row.kind), "")

@@ -34,9 +34,12 @@ remove: [expect]
 states:
   KAZ: {government: {invented_names: [Mara Voss]}}
 events:
-  loan: {at: 1992-06-01, title: Named loan, presumes: "year > 2000", plain_title: Plain loan, do: [{shift: {stability: KAZ, by: 0.01}}]}
-  visit: {at: 1992-06-02, title: Named visit, presumes: "year > 2000", do: [{shift: {stability: KAZ, by: 0.01}}]}
-  speech: {at: 1992-06-03, title: Named speech, presumes: "year < 2000", plain_title: Plain speech, do: [{shift: {stability: KAZ, by: 0.01}}]}
+  loan: {at: 1992-06-01, title: Named loan, presumes: "year > 2000", plain_title: Plain loan,
+    do: [{shift: {stability: KAZ, by: 0.01}}]}
+  visit: {at: 1992-06-02, title: Named visit, presumes: "year > 2000",
+    do: [{shift: {stability: KAZ, by: 0.01}}]}
+  speech: {at: 1992-06-03, title: Named speech, presumes: "year < 2000", plain_title: Plain speech,
+    do: [{shift: {stability: KAZ, by: 0.01}}]}
   fall: {at: 1992-06-04, do: [{leader: {state: KAZ, how: ousted, regime: democracy}}]}
   heir: {at: 1992-06-05, title: Somebody rules, do: [{leader: {state: UZB}}]}
 """
