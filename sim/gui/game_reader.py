@@ -388,9 +388,10 @@ class GameQueries:
     def crisis_title(self, place: int) -> str:
         """Return the title of a crisis: its event's title, the two states that fight, or its kind and target."""
         row = self.snapshot.world.crises[place]
-        names, event = self.game.names, int(row["event"])
-        if names.title(event) or (event >= 0 and event not in names.plain_events):
-            return names.title(event) or sentence_case(translate_term(names.events[event]))
+        if (event := int(row["event"])) >= 0:
+            names = self.game.names
+            if names.title(event) or event not in names.plain_events:
+                return names.title(event) or sentence_case(translate_term(names.events[event]))
         if int(row["aggressor"]) >= 0 and int(row["kind"]) in (kinds.AGGRESSION, kinds.BORDER_CLASH):
             attacker, target = (self.state_name(self.code(int(row[side]))) for side in ("aggressor", "target"))
             if int(row["kind"]) == kinds.AGGRESSION:
