@@ -129,7 +129,7 @@ OF_LIVING_HISTORY = {
     },
     "cause": {
         "en": (
-            "", "undemocratic rule", "half-free politics", "poverty", "a recession", "armed conflict", "earlier upheavals",
+            "", "undemocratic rule", "half-free politics", "poverty", "recession", "armed conflict", "earlier upheavals",
             "lost trust in the government", "recent disorder",
         ),
         "ru": (

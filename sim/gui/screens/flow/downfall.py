@@ -122,7 +122,7 @@ class Downfall:
         ui.text(box.x, box.y, translate("Turning points").upper(), 14, c.gold, "bold", spacing=1.4)
         ui.icon(ICONS[name], box.right - 20 - ui.text_width(translate(LEVEL_WORDS[name]), 14), box.y + 2, 14, hue)
         ui.text(box.right, box.y, translate(LEVEL_WORDS[name]), 14, hue, "medium", "right")
-        rows = 58.0 * len(self.steps)
+        rows = 58.0 * len(self.steps) or 24.0  # without cards, one line says so
         chart = Box(box.x + 40, box.y + 32, box.w - 56, box.h - 32 - rows - 34)
         if not low and chart.h > 60:
             self.course(ui, chart, level)
