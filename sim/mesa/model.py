@@ -15,7 +15,6 @@ import datetime
 import os
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import cached_property
 from html import escape
 from typing import Any
 
@@ -54,7 +53,6 @@ from sim.orders.dispatch import OpenDecision, decision_from_row
 from sim.orders.edits import Refusal
 from sim.orders.order_log import Desk, NameLookup, OrderRefused, Orders
 from sim.report.motions import motion_descriptions
-from sim.report.narrator import Narrator
 from sim.scenario.build import Start
 from sim.scenario.models.name_index import Names
 from sim.scenario.portable_start import Opening
@@ -355,17 +353,13 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         self._take()
         for part, names in self._parts[self._worded :]:
             motions = motion_descriptions(part.rulings, names)
-            self._chronicle += [event_from_row(row, names, motions, self._narrator.follow(row, names)) for row in part.events]
+            self._chronicle += [event_from_row(row, names, motions) for row in part.events]
         self._worded = len(self._parts)
         return self._chronicle
 
     @chronicle.setter
     def chronicle(self, events: list[Event]) -> None:
         self._chronicle, self._worded = events, len(self._parts)
-
-    @cached_property
-    def _narrator(self) -> Narrator:
-        return Narrator(self.start.scenario, self.start.names, self.seed_used, self.start.space.world)
 
     def _take(self) -> None:
         """Drain the ring buffers into `chronicle` and `rulings`, queue the news for the agents, and notify `on_event`."""

@@ -75,9 +75,9 @@ class Crisis(NamedTuple):
     granted: str
 
 
-def event_from_row(row: np.record, names: Names, asked: Asked = NOTHING_KNOWN, text: str = "") -> Event:
+def event_from_row(row: np.record, names: Names, asked: Asked = NOTHING_KNOWN) -> Event:
     """Convert a chronicle row to an `Event`. `asked` describes the motions ruled on
-    (`sim.report.motions.motion_descriptions`), and `text` is the narrator's sentence if it has one."""
+    (`sim.report.motions.motion_descriptions`)."""
     serial, day, kind, who, whom, organisation, subject, detail, value = row.item()
     states, organisations = names.states, names.organisations
     return Event(
@@ -90,7 +90,7 @@ def event_from_row(row: np.record, names: Names, asked: Asked = NOTHING_KNOWN, t
         subject,
         detail,
         value,
-        text or sentence(row, names, asked),
+        sentence(row, names, asked),
     )
 
 
