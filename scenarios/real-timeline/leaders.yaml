@@ -714,7 +714,7 @@ events:
 
   chair_2022:
     title: {en: "Belarus takes the chair of the CSTO at Yerevan", ru: "Беларусь принимает председательство в ОДКБ в Ереване"}
-    presumes: "member(ARM, CSTO)"
+    presumes: "chairs(ARM, CSTO)"
     plain_title: {en: "Belarus takes the chair of the CSTO", ru: "Беларусь принимает председательство в ОДКБ"}
     at: 2022-11-23
     requires: "fired(chair_2021) and status(BLR, CSTO) == \"member\""

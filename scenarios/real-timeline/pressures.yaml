@@ -274,6 +274,8 @@ events:
 
   andijan_2005:
     title: {en: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry, Moscow and Beijing do not", ru: "Узбекские войска стреляют в толпу в Андижане; Запад требует расследования, Москва и Пекин нет"}
+    presumes: "on_course(RUS) and on_course(CHN)"
+    plain_title: {en: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry", ru: "Узбекские войска стреляют в толпу в Андижане; Запад требует расследования"}
     at: 2005-05-13
     requires: "on_course(UZB)"
     do:
