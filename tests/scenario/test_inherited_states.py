@@ -33,3 +33,10 @@ def test_a_removed_state_takes_its_pairs_along():
     removed = ", ".join(["states.GBR", *seats, "reference", "events.starmer_2024", "events.crimea_2014"])
     scenario = load_text(f"{HEAD}remove: [{removed}]").scenario
     assert "USA-FRA" in scenario.pairs and not any("GBR" in pair for pair in scenario.pairs)
+
+
+def test_a_removed_state_takes_its_changes_of_leader_along():
+    events = ("serbia_observes_2013", "slavic_brotherhood_2015", "belgrade_stops_exercises_2020")
+    removed = ", ".join(["states.SRB", "organisations.UN.members.SRB", *(f"events.{name}" for name in events)])
+    scenario = load_text(f"{HEAD}remove: [{removed}]").scenario
+    assert "vucic_2017" not in scenario.events and "macron_2017" in scenario.events

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
-from sim.scenario.merging.inherited_states import fit_to_own_states
+from sim.scenario.merging.inherited_states import fit_to_own_states, successions_of
 from sim.scenario.merging.released_keys import has_path, load_released_keys
 from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
 from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
@@ -187,6 +187,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     own.warnings += tuple(unfounded.values())
     base.origins[()] = own.origins[()]
     removed = {str(cut.path[1]) for cut in cuts if cut.by[0] == "remove" and cut.path[0] == "events" and len(cut.path) == 2}
+    removed |= successions_of(base, own, {str(cut.path[1]) for cut in cuts if cut.path[0] == "states" and len(cut.path) == 2})
     gone = with_followers(base, removed | events_outside(base, own))
     for name in gone:
         base.drop(("events", name))

@@ -1,7 +1,7 @@
-"""Drop the inherited pairs and seats that an extending scenario cannot have meant to keep.
+"""Drop the inherited pairs, seats and successions that an extending scenario cannot have meant to keep.
 
-A parent can gain states after a file that extends it was written. That file knows nothing of their pairs and seats, and must
-still load.
+A parent can gain states after a file that extends it was written. That file knows nothing of their pairs, seats and leaders,
+and must still load.
 """
 
 from typing import Any
@@ -31,6 +31,22 @@ def fit_to_own_states(base: MergedSource, own: MergedSource, removed: set[str]) 
         for organisation in _entries(base, "organisations"):
             if state in _entries(base, "organisations", organisation, "members"):
                 base.drop(("organisations", organisation, "members", state))
+
+
+def successions_of(base: MergedSource, own: MergedSource, removed: set[str]) -> set[str]:
+    """Return the inherited events that only change the leader of a state that the file removes."""
+    gone = removed - set(_entries(own, "states"))
+
+    def is_succession(effect: Any) -> bool:
+        body = effect.get("leader") or effect.get("leader_exit") if isinstance(effect, dict) else None
+        return isinstance(body, dict) and str(body.get("state")) in gone
+
+    return {
+        name
+        for name, event in (_entries(base, "events").items() if gone else ())
+        if isinstance(event, dict) and "crisis" not in event and own.value(("events", name)) is None
+        if isinstance(effects := event.get("do"), list) and effects and all(map(is_succession, effects))
+    }
 
 
 def _entries(source: MergedSource, *path: str) -> dict[str, Any]:
