@@ -6,6 +6,7 @@ The test: with the link switched off in both scenarios, a clear part of the diff
 """
 
 import math
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache
@@ -37,8 +38,10 @@ class Link(NamedTuple):
     """The risks that lead to it, or whose chances it changes."""
     kinds: tuple[int, ...] = ()
     """The kinds of unscripted events that it decides."""
-    off: float = 0.0
-    """The value of its first parameter that switches it off."""
+    off: tuple[float, ...] = (0.0,)
+    """The values of its first parameters that switch it off."""
+    detail: int | None = None
+    """The detail that such an event must have, if only some of its kind count."""
 
 
 LINKS = (
@@ -51,8 +54,19 @@ LINKS = (
     Link(("orientation_after_succession",), kinds=(kinds.E_REALIGNED,)),
     Link(("war_lasting_affinity",), (history.WAR,)),
     Link(("dispute_end_rate",), kinds=(kinds.E_DISPUTE_SETTLED,)),
+    Link(("estrangement_force", "estrangement_war", "full_turn", "habituation_rate"), ATTACKS, off=(0.0, 0.0)),
+    Link(("estrangement_sanctions",), kinds=(kinds.E_PRESSURE,), detail=kinds.TRADE_BAN),
+    Link(("course_tolerance",), kinds=(kinds.E_COURSE_LEFT,), off=(math.inf,), detail=history.TURNED),
+    Link(("course_contagion",), kinds=(kinds.E_COURSE_LEFT,), detail=history.PATRON_CHANGED),
+    Link(("tie_turn", "full_turn", "habituation_rate"), kinds=(kinds.E_ALIENATED,), detail=history.OWN_TURN),
+    Link(("tie_decline", "habituation_rate"), kinds=(kinds.E_ALIENATED,), detail=history.LEADERS_DECLINE),
+    Link(("stakes_power_share",), ATTACKS),
 )
 KINDS = sorted({kind for link in LINKS for kind in link.kinds})
+WITHOUT_SUBJECT = (kinds.E_REALIGNED, kinds.E_PRESSURE, kinds.E_COURSE_LEFT, kinds.E_ALIENATED)
+"""The kinds whose rows do not say whether they were scripted."""
+REPLAYS = 3
+"""How many replays of the record estimate what switching a link off does to its reference chances."""
 
 
 class Headline(NamedTuple):
@@ -100,7 +114,7 @@ class AssumptionCheck:
     def __init__(self, starts: Sequence[Start], controls: int) -> None:
         self._starts, self._controls = starts, controls
         self._paths = cache(lambda seed: [_path(start, seed) for start in starts])
-        self._without = cache(lambda link: [_with_own_parameters(start, link) for start in starts])
+        self._without = cache(lambda link: _without_link(starts, link))
         self._decides_recorded = cache(self._is_behind_recorded)
 
     def dependences(self, headline: Headline) -> Iterator[Dependence]:
@@ -120,7 +134,7 @@ class AssumptionCheck:
         """Return whether only one run of a pair has some generated event of a link."""
         first, second = self._paths(seed)
         return any(
-            detail in link.risks if kind == kinds.E_RISK_WEIGHED else kind in link.kinds
+            detail in link.risks if kind == kinds.E_RISK_WEIGHED else kind in link.kinds and link.detail in (None, detail)
             for kind, detail, *_ in first.generated ^ second.generated
         )
 
@@ -171,12 +185,12 @@ class AssumptionCheck:
 
 
 def _weighings(rows: np.ndarray) -> dict[int, Weighing]:
-    """Return the recorded events that were weighed in some rows of a chronicle, by index."""
-    fired = set(rows["subject"][rows["kind"] == kinds.E_HAPPENED].tolist())
+    """Return the first weighing of each recorded event in some rows of a chronicle, by index. A moved war has a second."""
+    fired = set(rows[["subject", "day"]][rows["kind"] == kinds.E_HAPPENED].tolist())
     weighed = rows[(rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["subject"] >= 0)]
     return {
-        event: Weighing(day, risk, chance, event in fired)
-        for event, day, risk, chance in weighed[["subject", "day", "detail", "value"]].tolist()
+        event: Weighing(day, risk, chance, (event, day) in fired)
+        for event, day, risk, chance in weighed[["subject", "day", "detail", "value"]].tolist()[::-1]
     }
 
 
@@ -184,18 +198,45 @@ def _path(start: Start, seed: int) -> RunPath:
     rows, _ = Run(start, seed).finish()
     is_unscripted = np.isin(rows["kind"], (kinds.E_RISK_WEIGHED, *KINDS)) & (rows["subject"] < 0)
     is_regular_exit = (rows["kind"] == kinds.E_LEADER_LEFT) & (rows["detail"] != kinds.VOTED_OUT)
-    generated = rows[(is_unscripted & ~is_regular_exit) | (rows["kind"] == kinds.E_REALIGNED)]
+    is_moved = rows["kind"] == kinds.E_RISK_WEIGHED
+    is_moved[is_moved] = rows["day"][is_moved] != start.setting.script["at"][rows["subject"][is_moved]]
+    generated = rows[(is_unscripted & ~is_regular_exit) | is_moved | np.isin(rows["kind"], WITHOUT_SUBJECT)]
     return RunPath(_weighings(rows), set(generated[["kind", "detail", "day", "who", "whom"]].tolist()))
 
 
 def _with_own_parameters(start: Start, off: Link | None = None) -> Start:
-    """Return a scenario with a private table of parameters, in which the link `off` is switched off and is not sampled."""
-    parameters = start.setting.parameters.copy()
-    if off is not None:
-        parameters[off.parameters[0]] = 0.0
-        parameters[off.parameters[0]][VALUE] = off.off
+    """Return a scenario with private parameters and reference chances, in which the link `off` is off and is not sampled."""
+    own = {name: getattr(start.setting, name).copy() for name in ("parameters", "recorded", "history")}
+    for name, value in zip(off.parameters, off.off, strict=False) if off is not None else ():
+        own["parameters"][name] = 0.0
+        own["parameters"][name][VALUE] = value
     tables = zip(start.setting._fields, start.setting, strict=True)
-    return replace(start, setting=Setting(*(parameters if name == "parameters" else table for name, table in tables)))
+    return replace(start, setting=Setting(*(own.get(name, table) for name, table in tables)))
+
+
+def _without_link(starts: Sequence[Start], link: Link) -> list[Start]:
+    """Return the scenarios without a link, in which the baseline still repeats the record.
+
+    The reference chances were measured with the link. Left as they are, they would avert every recorded event that it favours
+    in both scenarios, and any difference in those events would seem to rest on it.
+    """
+    results = [_with_own_parameters(start, link) for start in starts]
+    if link.risks:
+        usual, without = _replayed_chances(starts[0], None), _replayed_chances(starts[0], link)
+        for start in results:
+            for name in usual.keys() & without.keys() & {*start.names.events}:
+                start.setting.recorded["chance"][start.names.event(name)] *= without[name] / usual[name]
+    return results
+
+
+def _replayed_chances(start: Start, off: Link | None) -> dict[str, float]:
+    """Return the sum over some replays of the record of each recorded event's chance, by its id."""
+    replayed, sums = _with_own_parameters(start, off), defaultdict[str, float](float)
+    replayed.setting.history["mode"] = history.REPLAYED
+    for seed in range(REPLAYS) if start.scenario.history == "living" else ():
+        for event, weighing in _weighings(Run(replayed, seed).finish()[0]).items():
+            sums[start.names.events[event]] += weighing.chance
+    return {name: total for name, total in sums.items() if total > 0.0}
 
 
 def _weighing_without(link: Link, start: Start, event: int, weighing: Weighing, seed: int) -> Weighing:
@@ -203,7 +244,8 @@ def _weighing_without(link: Link, start: Start, event: int, weighing: Weighing, 
     run = Run(_with_own_parameters(start), seed)
     for _ in run.live(weighing.day):
         pass
-    run.setting.parameters[link.parameters[0]][VALUE] = link.off
+    for name, value in zip(link.parameters, link.off, strict=False):
+        run.setting.parameters[name][VALUE] = value
     return _weighings(np.concatenate([part.events for part in run.live(weighing.day + 1)])).get(event, weighing)
 
 

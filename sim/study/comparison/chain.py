@@ -1,4 +1,4 @@
-"""The chain of consequences: which milestones a change makes more or less frequent, and how in a typical pair of runs."""
+"""Find the milestones whose frequency clearly differs between two scenarios, and a pair of runs that is typical of them."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -13,7 +13,7 @@ from sim.batch.intervals import paired_difference, paired_shares
 from sim.study.comparison.milestones import CRISIS, DEFEAT, HELP, OTHER, Key, Milestone
 
 FALSE_DISCOVERIES = 0.05
-"""The expected proportion of listed consequences that are due to chance (Benjamini and Hochberg 1995)."""
+"""The expected proportion of listed differences that are due to chance (Benjamini and Hochberg 1995)."""
 SAME_TIME = 45
 """Days. A milestone that is moved by less than this counts as the same in both runs of a pair."""
 
@@ -72,7 +72,8 @@ def tallies(pairs: Sequence[Pair], stored: Iterable[Tally] | None = None) -> Ite
                 if milestone.category != OTHER and not is_stored:
                     counts[milestone.key][side, index] += 1
         for milestone, _ in unmatched(pair):
-            differing[milestone.key].append(milestone)
+            if milestone.key in counts and counts[milestone.key][0, index] != counts[milestone.key][1, index]:
+                differing[milestone.key].append(milestone)
     seeds = np.array([pair.seed for pair in pairs], np.uint64)
     for key in sorted(counts):
         day = median_low(one.day for one in differing[key]) if differing[key] else None

@@ -9,26 +9,28 @@ from typing import Any
 import numpy as np
 
 from sim.batch.agent_records import agent_options
-from sim.batch.compare import COMPARISON_TABLES, CONSEQUENCES_DATA
+from sim.batch.compare import COMPARISON_TABLES, CONSEQUENCES_DATA, MEMBER
 from sim.batch.files import write_error_message
 from sim.batch.metadata_reader import read_json, read_run_metadata, read_summary
 from sim.batch.parquet import read_table
 from sim.batch.request import FORMAT, json_text, sampled_inputs
-from sim.engine.run import Run
 from sim.scenario.build import Start
-from sim.study.changes import Change, changed_events, english, scenario_changes
+from sim.study.changes import Change, english, scenario_changes
 from sim.study.comparison.assumptions import AssumptionCheck, Headline
 from sim.study.comparison.batches import ComparedBatches
 from sim.study.comparison.chain import Consequence, Pair, Tally, consequences, tallies, typical_pair, unmatched
 from sim.study.comparison.findings import Findings, all_findings, chain_name
-from sim.study.comparison.milestones import Key, MilestoneReader
-from sim.study.comparison.reasons import RunRecord, why_missing
+from sim.study.comparison.influences import TheChange
+from sim.study.comparison.milestones import MOVED, Key, MilestoneReader
+from sim.study.comparison.paths import search_pair
 from sim.study.comparison.stored_milestones import StoredMilestones
 from sim.study.comparison.summary import comparison_summary
-from sim.study.outcome_names import NamedOutcome
+from sim.study.comparison.tracing import Question, about_expression, about_milestone, trace
+from sim.study.outcome_names import CRISES, NamedOutcome
 from sim.study.serialisation import as_data
 from sim.study.sweep_worker import PointSimulator
 from sim.utils.atomic_files import write_atomically
+from sim.vocab.calendar import NEVER
 
 MOST_CONTROLS = 100
 """The most pairs without a difference that are simulated again to test an assumed link."""
@@ -70,9 +72,14 @@ def explain_comparison(
         name, stored = other["scenario"], None
         if all(one in readers and one not in batches.without_crises for one in (first, name)):
             stored = StoredMilestones([batches.folders[first], batches.folders[name]], [readers[first], readers[name]])
-        if pairs[name] or stored is not None:
-            explanation["others"][name] |= _traced(pairs[name], stored, readers[first], readers[name])
+        if not pairs[name] and stored is None:
+            continue
+        options = _option_changes(*(read_run_metadata(batches.folders[one]) for one in (first, name)), with_overrides=False)
+        change, explained = TheChange([readers[first], readers[name]], options), explanation["others"][name]
+        explained |= _counted(pairs[name], stored, change)
         if pairs[name]:
+            questions = _questions(Findings(comparison, explanation, other), batches, pairs[name], stored)
+            explained["paths"] = {key: as_data(answer) for key, answer in trace(change, dict(questions)).items()}
             checked = _assumptions(Findings(comparison, explanation, other), batches, pairs[name], stored)
             explanation["others"][name]["assumptions"] = [*checked]
     summary = comparison_summary(comparison, all_findings(comparison, explanation))
@@ -134,35 +141,74 @@ def _option_changes(first: Data | None, second: Data | None, with_overrides: boo
     return [Change(f"Option {flag} from {before[flag] or 'none'} to {after[flag] or 'none'}", flag) for flag in different]
 
 
-def _traced(pairs: Sequence[Pair], stored: StoredMilestones | None, first: MilestoneReader, second: MilestoneReader) -> Data:
-    """Return the chain of consequences and a typical pair of runs."""
-    changed = changed_events(first.start.scenario, second.start.scenario)
+def _counted(pairs: Sequence[Pair], stored: StoredMilestones | None, change: TheChange) -> Data:
+    """Return the milestones that clearly differ, the share of runs in which each recorded war moved, and a typical pair."""
+    moved: dict[str, np.ndarray] = {}
+    for tally in (one for one in tallies(pairs, stored) if one.key[0] == MOVED):
+        moved[tally.key[1]] = moved.get(tally.key[1], 0.0) + tally.counts.mean(axis=1)
     chain, examined = consequences(pairs, stored)
     pair = typical_pair(pairs, chain)
     return {
         "pairs": len(pairs),
         "counted": len(pairs) if stored is None else len(stored.seeds),
         "examined": examined,
-        "chain": [as_data(one) | {"is_change": one.event in changed} for one in chain],
-        "typical": None if pair is None else {"seed": pair.seed, "lines": _lines(pair, chain, changed, (first, second))},
+        "chain": [as_data(one) | {"is_change": one.event in change.events and one.category != MOVED} for one in chain],
+        "moved": {event: shares.tolist() for event, shares in sorted(moved.items())},
+        "typical": None if pair is None else {"seed": pair.seed, "lines": _lines(pair, chain, change)},
     }
 
 
-def _lines(pair: Pair, chain: Sequence[Consequence], changed: frozenset[str], readers: Sequence[MilestoneReader]) -> list[Data]:
-    """Return the milestones that only one run of a pair has, in date order."""
-    usual = {one.key: one.value > 0 for one in chain}
-    records = [RunRecord(reader.start, Run(reader.start, pair.seed).finish()[0]) for reader in readers]
-    return [
-        {
-            "date": str(date.fromordinal(milestone.day)),
-            "text": milestone.text,
-            "in_second": in_second,
-            "is_change": milestone.event in changed,
-            "in_chain": usual.get(milestone.key) == in_second,
-            "why": why_missing(milestone.event, records[not in_second], records[in_second]),
-        }
-        for milestone, in_second in sorted(unmatched(pair), key=lambda line: line[0].day)
-    ]
+def _lines(pair: Pair, chain: Sequence[Consequence], change: TheChange) -> list[Data]:
+    """Return the milestones that only one run of a pair has, in date order, each with the last step of its path."""
+    usual, search, lines = {one.key: one.value > 0 for one in chain}, search_pair(change, pair.seed), []
+    for milestone, in_second in sorted(unmatched(pair), key=lambda line: line[0].day):
+        if milestone.category == MOVED:  # the war itself has a line
+            continue
+        is_change, other = milestone.event in change.events, search.runs[not in_second]
+        path = search.path_to(milestone, int(in_second))
+        notes = [] if is_change else [path[-1] if path else "No path found"]
+        if milestone.event in other.events and other.start.scenario.events[milestone.event].once:
+            notes.insert(0, f"Moved: here on {date.fromordinal(other.events[milestone.event].day)}")
+        lines.append(
+            {
+                "date": str(date.fromordinal(milestone.day)),
+                "text": milestone.text,
+                "in_second": in_second,
+                "is_change": is_change,
+                "in_chain": usual.get(milestone.key) == in_second,
+                "why": f"({'. '.join(notes)})" if notes else "",
+            }
+        )
+    return lines
+
+
+def _questions(
+    findings: Findings, batches: ComparedBatches, pairs: Sequence[Pair], stored: StoredMilestones | None
+) -> Iterator[tuple[str, Question]]:
+    """Yield what is to be traced, by name: each milestone that clearly differs, and each such outcome that is no total."""
+    signs = {outcome.name: np.sign(outcome.value) for entry, outcome in findings.chain() if not entry["is_change"]}
+    for tally in tallies(pairs, stored):
+        if sign := signs.get(chain_name(tally.key)):
+            seeds = tally.seeds[np.sign(tally.counts[1] - tally.counts[0]) == sign]
+            yield chain_name(tally.key), Question(seeds.tolist(), about_milestone(tally.key, int(sign > 0)))
+    for outcome in (one for one in findings.outcomes if one.is_clear and one.name in batches.outcomes):
+        named = batches.outcomes[outcome.name]
+        if (read := _reading(named, batches.starts[findings.name])) is not None:
+            seeds, changes, _ = _outcome_headline(batches, (findings.first, findings.name), named)
+            yield outcome.name, Question(seeds[changes * outcome.value > 0].tolist(), about_expression(*read))
+
+
+def _reading(outcome: NamedOutcome, start: Start) -> tuple[str, int] | None:
+    """Return an expression with the quantities behind an outcome, and the day on which it is read; None for a total."""
+    event, _, aspect = outcome.name.partition(".")
+    if outcome.kind == CRISES:
+        word = "fired" if not aspect else "granted" if aspect in ("upheld", "troops") else "outcome"
+        return (f"{word}({event})", NEVER) if start.names.knows("events", event) else None
+    if (measure := start.scenario.measures.get(outcome.name)) is not None:
+        return measure.expression, measure.when.toordinal() if isinstance(measure.when, date) else NEVER
+    if outcome.name.startswith(MEMBER) and (focus := int(start.space.world.now["focus"][0])) >= 0:
+        return f"member({outcome.name.removeprefix(MEMBER)}, {start.names.organisations[focus]})", NEVER
+    return None
 
 
 def _assumptions(

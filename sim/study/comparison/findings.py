@@ -4,8 +4,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from sim.batch.render import rules_warning
+from sim.presentation.numbers import percentage
 from sim.presentation.tables import Block
-from sim.study.comparison.milestones import CRISIS, GOVERNMENT
+from sim.study.comparison.milestones import CRISIS, EVENT, GOVERNMENT, MOVED
 from sim.study.comparison.outcomes import (
     COUNT,
     MISSION,
@@ -19,9 +20,12 @@ from sim.study.comparison.outcomes import (
 from sim.study.tables import is_clear
 
 Data = Mapping[str, Any]
+Entry = tuple[Data, Outcome]
+"""A milestone that clearly differs, as stored and as an outcome."""
 MAIN_RESULTS, MAIN_CRISES = 4, 2
 THE_CHANGE = " (part of the change)"
 BEFORE_AFTER = ("before", "after", "difference")
+THEN = " > "
 
 
 class Statement(NamedTuple):
@@ -90,6 +94,13 @@ class Findings:
 
     def _statement(self, outcome: Outcome) -> Statement:
         notes = [] if outcome.given is None else [condition_sentence(outcome.given, outcome.pairs, outcome.level)]
+        if shares := self.explained.get("moved", {}).get(outcome.name.removeprefix(f"{EVENT}/")):
+            before, after = map(percentage, shares)
+            notes.append(
+                f"This counts the war on any day. It is moved from its date in {before} % of runs before, {after} % after."
+            )
+        if outcome.name in self.explained.get("paths", ()):
+            notes.append(self.path_sentence(outcome.name))
         for entry in self.explained.get("assumptions", ()):
             if entry["name"] == outcome.name:
                 without = outcome._replace(value=entry["without"], low=None, high=None).difference()
@@ -103,6 +114,16 @@ class Findings:
         unclear = "" if outcome.is_clear else ", no clear difference"
         return Statement(f"{outcome.sentence()} ({outcome.difference()}{unclear})", tuple(notes))
 
+    def path_sentence(self, name: str) -> str:
+        """Return the path to a difference that was traced, or that none was found."""
+        trace = self.explained["paths"][name]
+        if not trace["steps"]:
+            found = f"only {trace['found']}" if trace["found"] else "none"
+            return f"Not counted as a consequence: a path from the change was found in {found} of {trace['examined']} pairs."
+        pairs = f"{trace['alike']} of {trace['examined']} pairs, as seed {trace['seed']}"
+        others = f"; other paths in {trace['found'] - trace['alike']}" * (trace["found"] > trace["alike"])
+        return f"Path ({pairs}{others}): {THEN.join(trace['steps'])}"
+
     def headlines(self) -> list[Outcome]:
         """Return the largest clear differences that were not asked about, and then those of `MISSION`.
 
@@ -115,13 +136,13 @@ class Findings:
             distinct.setdefault((outcome.first, outcome.second), outcome)
         notable = [outcome for values, outcome in distinct.items() if outcome.size >= NOTABLE and values not in answered]
         later = [
-            (entry, one._replace(title=f"{one.title} ({entry['date'][:4]})") if entry["event"] else one)
-            for entry, one in self.chain()
+            (entry, one._replace(title=f"{one.title} ({entry['date'][:4]})") if entry["key"][0] == EVENT else one)
+            for entry, one in (self.consequences() if "paths" in self.explained else self.chain())
             if not entry["is_change"] and one.unit == SHARE and one.size >= NOTABLE and entry["event"] not in self.question
         ]
         crises, governments = (
-            sorted((one for entry, one in later if entry["category"] == category), key=lambda one: -round(one.size, 1))
-            for category in (CRISIS, GOVERNMENT)
+            sorted((one for entry, one in later if entry["category"] in categories), key=lambda one: -round(one.size, 1))
+            for categories in ((CRISIS, MOVED), (GOVERNMENT,))
         )  # help and exits are among the outcomes already
         # A crisis that no longer happens explains why the measures about it change, so it goes before them.
         leading = [*crises[:MAIN_CRISES], *(one for one in notable if one.is_measure)]
@@ -138,27 +159,44 @@ class Findings:
             note += " An outcome with a condition counts only the pairs in which both runs meet it."
         return Block(title, note, ("outcome", *BEFORE_AFTER), [(one.label, *_cells(one)) for one in outcomes])
 
-    def chain(self) -> list[tuple[Data, Outcome]]:
-        """Return the consequences in date order, each as stored and as an outcome."""
+    def chain(self) -> list[Entry]:
+        """Return the milestones that clearly differ in date order, each as stored and as an outcome."""
         return [
             (entry, Outcome.of(entry["title"], SHARE if entry["sort"] == SHARE else COUNT, entry, name=chain_name(entry["key"])))
             for entry in self.explained.get("chain", [])
         ]
 
-    def chain_block(self, most: int | None = None) -> Block:
-        """Return the chain of consequences in date order, limited to the `most` largest."""
-        chain = self.chain()
-        kept = sorted(sorted(range(len(chain)), key=lambda index: -chain[index][1].size)[:most])
-        rows = [
-            (entry["date"][:7], self.chain_label(entry, outcome), *_cells(outcome))
-            for entry, outcome in map(chain.__getitem__, kept)
-        ]
+    def consequences(self) -> list[Entry]:
+        """Return the items of `chain` that are part of the change or have a path from it."""
+        paths = self.explained.get("paths", {})
+        return [(entry, one) for entry, one in self.chain() if entry["is_change"] or paths.get(one.name, {}).get("steps")]
+
+    def unexplained(self) -> list[Entry]:
+        """Return the other items of `chain`: no path to them was found, or none was looked for."""
+        explained = {one.name for _, one in self.consequences()}
+        return [(entry, one) for entry, one in self.chain() if one.name not in explained]
+
+    def chain_groups(self) -> list[tuple[str, list[Entry]]]:
+        """Return the consequences and the other differences, each under its heading, unless it is empty."""
+        other = "Differences whose path was not found" if "paths" in self.explained else "Differences whose path was not traced"
+        groups = (("Consequences, in date order", self.consequences()), (other, self.unexplained()))
+        return [(heading, chain) for heading, chain in groups if chain]
+
+    def path_statements(self, chain: Sequence[Entry], most: int | None = None) -> list[Statement]:
+        """Return the path to each of the `most` largest items of a chain that was traced."""
+        traced = (item for item in largest(chain, most) if item[1].name in self.explained.get("paths", ()))
+        return [Statement(f"{entry['date'][:7]} {one.sentence()}", (self.path_sentence(one.name),)) for entry, one in traced]
+
+    def chain_block(self, heading: str, chain: Sequence[Entry], most: int | None = None) -> Block:
+        """Return one of the `chain_groups` as a table, limited to the `most` largest."""
+        kept = largest(chain, most)
+        rows = [(entry["date"][:7], self.chain_label(entry, outcome), *_cells(outcome)) for entry, outcome in kept]
         note = f"Share of runs in which it happens, or times per run, over {self._counted:,} pairs of runs."
-        if any(self._is_traced_only(chain[index][0]) for index in kept):
+        if any(self._is_traced_only(entry) for entry, _ in kept):
             note += f" * Over the first {self._traced:,} only."
         if len(kept) < len(chain):
-            note += f" These are the {len(kept)} largest of {len(chain)} clear differences."
-        return Block("More or less likely, in date order", note, ("around", "event", *BEFORE_AFTER), rows, texts=(0, 1))
+            note += f" These are the {len(kept)} largest of {len(chain)}."
+        return Block(heading, note, ("around", "event", *BEFORE_AFTER), rows, texts=(0, 1))
 
     def chain_label(self, entry: Data, outcome: Outcome) -> str:
         """Return the title of a consequence, with a star if it was counted in fewer pairs than the crises."""
@@ -187,7 +225,11 @@ class Findings:
             f"{'is' if count < 2 else 'are'} clearly more or less likely in {counted:,} pairs of runs."
         )
         if not self._traced:
-            return f"{text} Governments, membership and assumed parameters are {untraced}"
+            return f"{text} Paths, governments, membership and assumed parameters are {untraced}"
+        if "paths" in self.explained and count:
+            own = sum(entry["is_change"] for entry, _ in self.chain())
+            text += f" Part of the change: {own}; with a path from it: {len(self.consequences()) - own}; without one: "
+            text += f"{len(self.unexplained())}. Totals over many events are not traced."
         if self._traced < counted:
             return f"{text} Events that are not part of a crisis (*) are counted in the first {self._traced:,} (--partings)."
         return text
@@ -203,12 +245,19 @@ class Findings:
         for line in map(lines.__getitem__, sorted(order[:most])):
             text = line["text"] + THE_CHANGE * line["is_change"]
             rows.append((line["date"], *((line["why"], text) if line["in_second"] else (text, line["why"]))))
-        note = "The pair whose differences are closest to the average. Events that occur in both runs are left out."
+        note = "The pair whose differences are closest to the average. Events that occur in both runs are left out. "
+        note += "Opposite each event is the last step of its path."
         if len(rows) < len(lines):
             note += f" {len(rows)} of {len(lines)} events are shown."
         return Block(
             f"A typical pair of runs: seed {typical['seed']}", note, ("day", "only before", "only after"), rows, (0, 1, 2)
         )
+
+
+def largest(chain: Sequence[Entry], most: int | None) -> list[Entry]:
+    """Return the `most` largest items of a chain in its order. Generated regular successions are routine, and come last."""
+    order = sorted(range(len(chain)), key=lambda index: (chain[index][0]["key"][-1] == "regular", -chain[index][1].size))
+    return [chain[index] for index in sorted(order[:most])]
 
 
 def chain_name(key: Sequence[str]) -> str:
@@ -228,16 +277,14 @@ def scenario_title(explanation: Data, name: str) -> str:
     return f"{title} ({name})" if [*titles.values()].count(title) > 1 else title
 
 
-def first_consequence(parting: Data | None) -> str:
+def first_difference(parting: Data | None) -> str:
     """Return a sentence on the commonest first difference between paired runs, given a scenario's item of `stories.json`."""
     if not parting or not parting["stories"]:
         return ""
     story = parting["stories"][0]
     line = story["lines"][0]
     seeds = f"{story['seeds']:,} of {parting['seeds']:,} seeds"
-    return (
-        f"First consequence in {seeds} (in seed {story['seed']} on {line['date']}), only in {line['only_in']}: {line['event']}."
-    )
+    return f"First difference in {seeds} (in seed {story['seed']} on {line['date']}), only in {line['only_in']}: {line['event']}."
 
 
 def _cells(outcome: Outcome) -> tuple[str, str, str]:

@@ -16,10 +16,15 @@ from sim.report.phrases import with_article
 from sim.report.script import BRINGS, NAMES_ITSELF, effects_of
 from sim.report.sentences import EventContext, Row, format_event
 from sim.scenario.build import Start
+from sim.scenario.errors import ScenarioError
+from sim.scenario.evaluate import Expression
+from sim.study.changes import english
 from sim.vocab import history, kinds
 from sim.vocab.theatre import TERRITORY_LOST
 
 CRISIS, GOVERNMENT, MEMBERSHIP, HELP, DEFEAT, OTHER = "crisis", "government", "membership", "help", "defeat", "other"
+EVENT, MOVED, COURSE, DISPUTE = "event", "moved", "course", "dispute"
+"""With the categories, the first words of keys. `MOVED` is also a category: a recorded war on another day than its date."""
 SEAT_CHANGES = {
     kinds.E_JOINED: "joins", kinds.E_LEFT: "leaves", kinds.E_NOT_RENEWED: "leaves", kinds.E_EXPELLED: "is expelled from",
     kinds.E_SUSPENDED: "is suspended from", kinds.E_FROZE: "freezes its participation in",
@@ -31,6 +36,8 @@ GRANTS = {
 PERIOD = 5
 """Years. Changes of membership are counted by period, because leaving in 1999 and in 2008 are different histories."""
 READ = (kinds.E_HAPPENED, kinds.E_CRISIS_OPENED, kinds.E_LEADER, kinds.E_ANSWERED, kinds.E_OUTCOME, *SEAT_CHANGES)
+CAUSES = {kinds.E_COURSE_LEFT: COURSE, kinds.E_DISPUTE_OPENED: DISPUTE, kinds.E_DISPUTE_SETTLED: DISPUTE}
+"""Rows that are no milestones, but lie on the paths to them."""
 Key = tuple[str, ...]
 
 
@@ -46,6 +53,8 @@ class Milestone(NamedTuple):
     """The sentence for this run."""
     event: str = ""
     """The id of the scripted event, if the milestone is that event or its direct effect."""
+    row: Row | None = None
+    """Its row of the chronicle."""
 
 
 class StoredCrisis(NamedTuple):
@@ -58,6 +67,8 @@ class StoredCrisis(NamedTuple):
     organisation: str | None
     granted: str | None
     is_defeat: bool | None
+    is_later: bool | None
+    """For the move of a recorded war, its direction."""
 
 
 class MilestoneReader:
@@ -67,12 +78,27 @@ class MilestoneReader:
         self.start, self.names = start, start.names
         self._effects = effects_of(start.scenario, start.names)
         self._brings = [frozenset(kind for effect in effects for kind in BRINGS.get(effect, ())) for effects in self._effects]
+        is_war = start.setting.recorded["risk"] == history.WAR
+        self.wars = {
+            name: int(start.setting.script["at"][index]) for index, name in enumerate(self.names.events) if is_war[index]
+        }
+        """The date of each recorded war, from which living history may move it."""
+        self._expressions: dict[str, Expression | None] = {}
 
     def milestones(self, seed: int) -> list[Milestone] | None:
         """Return the milestones of the run with this seed in date order, or None if it ends with an error."""
         run = Run(self.start, seed)
         rows, _ = run.finish()
-        return None if run.fault else [*self._read(rows)]
+        return None if run.fault else [*self.read(rows)]
+
+    def expression(self, text: str) -> Expression | None:
+        """Return a compiled expression, or None if it names something that this scenario lacks."""
+        if text not in self._expressions:
+            try:
+                self._expressions[text] = Expression(self.start.scenario, self.names, text).using(self.start.setting)
+            except ScenarioError:
+                self._expressions[text] = None
+        return self._expressions[text]
 
     def stored_milestone(self, stored: StoredCrisis, day: int) -> Milestone:
         """Return the milestone that a chronicle would give for a row of a batch's tables."""
@@ -82,6 +108,8 @@ class MilestoneReader:
             crisis = self._generated_crisis(row)
         else:
             crisis = self._scripted(row._replace(subject=self.names.event(stored.event)))._replace(category=CRISIS)
+        if stored.is_later is not None:
+            return self._move(crisis)
         if stored.organisation is not None and stored.granted is not None:
             council, measure = self.names.organisation(stored.organisation), kinds.INSTRUMENTS.index(stored.granted)
             row = row._replace(kind=kinds.E_ANSWERED, organisation=council, detail=measure)
@@ -89,17 +117,20 @@ class MilestoneReader:
             row = row._replace(kind=kinds.E_OUTCOME, detail=TERRITORY_LOST)
         return next(self._result(row, crisis), crisis)
 
-    def _read(self, rows: np.ndarray) -> Iterator[Milestone]:
+    def read(self, rows: np.ndarray, with_causes: bool = False) -> Iterator[Milestone]:
+        """Yield the milestones in a chronicle; `with_causes`, also every other scripted event and the rows of `CAUSES`."""
         script: Milestone | None = None
         brought: frozenset[int] = frozenset()
         crises: dict[int, Milestone] = {}
-        for row in map(Row._make, rows[np.isin(rows["kind"], READ)].tolist()):
+        for row in map(Row._make, rows[np.isin(rows["kind"], (*READ, *CAUSES) if with_causes else READ)].tolist()):
             cause = script if script is not None and script.day == row.day and row.kind in brought else None
             if row.kind == kinds.E_HAPPENED and row.subject < len(self._effects):  # the rest only end other events
                 script, brought = self._scripted(row), self._brings[row.subject]
                 has_title = bool(self.names.words("events", script.event)) and self._effects[row.subject].isdisjoint(NAMES_ITSELF)
-                if script.category != OTHER or (has_title and brought.isdisjoint(SEAT_CHANGES)):  # those follow as rows
-                    yield script
+                if with_causes or script.category != OTHER or (has_title and brought.isdisjoint(SEAT_CHANGES)):
+                    yield script  # changes of membership follow as rows
+                if self.wars.get(script.event, row.day) != row.day:
+                    yield self._move(script)
             elif row.kind == kinds.E_CRISIS_OPENED:
                 crises[row.subject] = cause or self._generated_crisis(row)
                 if cause is None:
@@ -110,6 +141,9 @@ class MilestoneReader:
                 yield self._seat_change(row)._replace(event=cause.event if cause else "")
             elif row.kind in (kinds.E_ANSWERED, kinds.E_OUTCOME) and row.subject in crises:
                 yield from self._result(row, crises[row.subject])
+            elif row.kind in CAUSES and (row.kind != kinds.E_DISPUTE_SETTLED or row.subject < 0):
+                text = format_event(EventContext(row, self.names))
+                yield Milestone((CAUSES[row.kind], self._id(row.who), self._id(row.whom)), row.day, OTHER, text, text, row=row)
 
     def _scripted(self, row: Row) -> Milestone:
         name, brings = self.names.events[row.subject], self._brings[row.subject]
@@ -117,15 +151,24 @@ class MilestoneReader:
         is_attack = history.NO_RISK < self.start.setting.recorded["risk"][row.subject] <= history.WAR
         is_government = not brings.isdisjoint((kinds.E_LEADER, kinds.E_LEADER_LEFT))
         category = CRISIS if is_attack or kinds.E_CRISIS_OPENED in brings else GOVERNMENT if is_government else OTHER
-        title = self.names.words("events", name) or sentence_case(humanise(name))
-        return Milestone(("event", name), row.day, category, title, title, name)
+        entry, unnamed = self.start.scenario.events[name], sentence_case(humanise(name))
+        full, plain = self.names.words("events", name), english(entry.plain_title)
+        # A table of many runs needs the title that is true in all of them.
+        text = (plain if row.detail == 1 else full) or unnamed
+        return Milestone((EVENT, name), row.day, category, plain or full or unnamed, text, name, row)
+
+    def _move(self, war: Milestone) -> Milestone:
+        recorded = self.wars[war.event]
+        direction = "later" if war.day > recorded else "earlier"
+        title = f"{war.title}: {direction} than its recorded date, {date.fromordinal(recorded)}"
+        return war._replace(key=(MOVED, war.event, direction), category=MOVED, title=title, text=title)
 
     def _generated_crisis(self, row: Row) -> Milestone:
         parties = [self._id(row.who), self._id(row.whom)]
         # The sentence for a clash does not say who began it, so both directions are one milestone.
         key = (CRISIS, kinds.CRISIS_KINDS[row.detail], *(sorted(parties) if row.detail == kinds.BORDER_CLASH else parties))
         text = format_event(EventContext(row, self.names))
-        return Milestone(key, row.day, CRISIS, f"{text} (generated)", f"{text} (generated)")
+        return Milestone(key, row.day, CRISIS, f"{text} (generated)", f"{text} (generated)", row=row)
 
     def _new_leader(self, row: Row) -> Milestone:
         # A regular succession says so. Every other unscripted change of leader is a lost fight or a coup.
@@ -134,22 +177,24 @@ class MilestoneReader:
         text = sentence_case(
             f"{state} gets a new leader (generated)" if is_regular else f"the government of {state} is overthrown"
         )
-        return Milestone((GOVERNMENT, self._id(row.who), "regular" if is_regular else "fall"), row.day, GOVERNMENT, text, text)
+        key = (GOVERNMENT, self._id(row.who), "regular" if is_regular else "fall")
+        return Milestone(key, row.day, GOVERNMENT, text, text, row=row)
 
     def _seat_change(self, row: Row) -> Milestone:
         verb, since = SEAT_CHANGES[row.kind], date.fromordinal(row.day).year // PERIOD * PERIOD
         key = (MEMBERSHIP, self._id(row.who), self.names.organisations[row.organisation], verb, str(since))
         text = sentence_case(f"{self._state(row.who)} {verb} {self.names.called(row.organisation, row.day)}")
-        return Milestone(key, row.day, MEMBERSHIP, f"{text}, {since} to {since + PERIOD - 1}", text)
+        return Milestone(key, row.day, MEMBERSHIP, f"{text}, {since} to {since + PERIOD - 1}", text, row=row)
 
     def _result(self, row: Row, crisis: Milestone) -> Iterator[Milestone]:
         if row.kind == kinds.E_ANSWERED and row.detail in GRANTS:
             council, granted = self.names.called(row.organisation, row.day), GRANTS[row.detail]
             text = sentence_case(f"{council} approves {granted} for {self._state(row.who)}: {crisis.title}")
-            yield Milestone((HELP, self.names.organisations[row.organisation], granted, *crisis.key), row.day, HELP, text, text)
+            key = (HELP, self.names.organisations[row.organisation], granted, *crisis.key)
+            yield Milestone(key, row.day, HELP, text, text, row=row)
         elif row.kind == kinds.E_OUTCOME and row.detail == TERRITORY_LOST:
             text = sentence_case(f"{self._state(row.who)} loses ground: {crisis.title}")
-            yield Milestone((DEFEAT, *crisis.key), row.day, DEFEAT, text, text)
+            yield Milestone((DEFEAT, *crisis.key), row.day, DEFEAT, text, text, row=row)
 
     def _id(self, state: int) -> str:
         return self.names.states[state] if state >= 0 else ""

@@ -6,7 +6,7 @@ from typing import Any
 
 from sim.presentation.charts import IntervalRow, Panel, forest_panels
 from sim.presentation.tables import Block
-from sim.study.comparison.findings import Findings, Statement, all_findings, first_consequence, titled_effects
+from sim.study.comparison.findings import Entry, Findings, Statement, all_findings, first_difference, largest, titled_effects
 from sim.study.comparison.outcomes import COUNT, INDEX, SHARE, Outcome
 
 Data = Mapping[str, Any]
@@ -33,7 +33,8 @@ def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: 
     findings = all_findings(comparison, explanation)
     intro = (
         f"Before: {findings[0].baseline}. Each run is paired with the run that has the same seed and the same random numbers, "
-        "so differences within a pair come from the change. Intervals cover chance, not errors in the model."
+        "so the two are identical until the change matters. A difference is called a consequence only if a path leads to it "
+        "from the change. Intervals cover chance, not errors in the model."
     )
     parts = [_paragraph("under", intro), *(_summary(one, render_table, len(findings) > 1) for one in findings)]
     if stories.get("effects"):
@@ -56,8 +57,9 @@ def comparison_figures(comparison: dict[str, Any], explanation: Data) -> dict[st
     for one in all_findings(comparison, explanation):
         stem = one.name.replace("/", "-")
         figures[f"against-{stem}"] = _outcome_plot(one)
-        if one.chain():
-            figures[f"consequences-{stem}"] = _chain_plot(one)
+        for kind, chain in (("consequences", one.consequences()), ("differences", one.unexplained())):
+            if chain:
+                figures[f"{kind}-{stem}"] = _chain_plot(one, kind.capitalize(), chain)
     return figures
 
 
@@ -75,9 +77,9 @@ def _summary(findings: Findings, render_table: RenderTable, is_one_of_many: bool
     return f"<section>{''.join(parts)}</section>"
 
 
-def _statements(statements: Iterable[Statement]) -> str:
+def _statements(statements: Iterable[Statement], css_class: str = "lead") -> str:
     items = (f"<li>{escape(one.text)}{''.join(_paragraph('note', note) for note in one.notes)}</li>" for one in statements)
-    return f'<ul class="lead">{"".join(items)}</ul>'
+    return f'<ul class="{css_class}">{"".join(items)}</ul>'
 
 
 def _outcomes(findings: Findings, render_table: RenderTable) -> str:
@@ -114,26 +116,27 @@ def _row(title: str, outcome: Outcome, factor: float) -> IntervalRow:
 
 def _chain(findings: Findings, render_table: RenderTable) -> str:
     parts = [_paragraph("note", findings.chain_sentence())]
-    if findings.chain():
-        parts.append(_figure(_chain_plot(findings), f"consequences of {findings.name}"))
-        parts.append(_details("All consequences as a table", render_table(findings.chain_block())))
+    for heading, chain in findings.chain_groups():
+        parts.append(f"<h3>{heading}</h3>{_figure(_chain_plot(findings, heading, chain), f'{heading}: {findings.name}')}")
+        parts.append(_details("All as a table", render_table(findings.chain_block(heading, chain))))
+        if paths := findings.path_statements(chain):
+            parts.append(_details("The path to each", _statements(paths, "")))
     short, whole = findings.typical_block(MOST_LINES), findings.typical_block()
     if short is not None and whole is not None:
         parts.append(_with_rest(short, whole, "The whole pair of runs", render_table))
     return "".join(parts)
 
 
-def _chain_plot(findings: Findings) -> str:
-    chain = findings.chain()
-    largest = sorted(sorted(range(len(chain)), key=lambda index: -chain[index][1].size)[:MOST_CONSEQUENCES])
-    part = f" (the {len(largest)} largest of {len(chain)} differences)" if len(largest) < len(chain) else ""
+def _chain_plot(findings: Findings, title: str, chain: Sequence[Entry]) -> str:
+    shown = largest(chain, MOST_CONSEQUENCES)
+    part = f" (the {len(shown)} largest of {len(chain)})" if len(shown) < len(chain) else ""
     panels = []
     for unit, heading, factor in ((SHARE, f"Share of runs, by date{part}", 100.0), (COUNT, "Times per run", 1.0)):
-        own = [chain[index] for index in largest if chain[index][1].unit == unit]
+        own = [(entry, one) for entry, one in shown if one.unit == unit]
         rows = [_row(f"{entry['date'][:7]} · {findings.chain_label(entry, one)}", one, factor) for entry, one in own]
         if rows:
             panels.append(Panel(heading, rows, factor * max(one.scale for _, one in own)))
-    return forest_panels(f"Consequences of {findings.title}", panels)
+    return forest_panels(f"{title}: {findings.title}", panels)
 
 
 def _divergences(findings: Findings, parting: Data, render_table: RenderTable) -> str:
@@ -148,7 +151,7 @@ def _divergences(findings: Findings, parting: Data, render_table: RenderTable) -
             render_table(Block(f"Seed {story['seed']}{like}", "", ("day", "only before", "only after"), rows, (0, 1, 2)))
         )
     when = f"The runs diverge in {parting['parted']} of {parting['seeds']} seeds, half of them by {parting['middle']}."
-    return _paragraph("", f"{when} {first_consequence(parting)}") + _details("Step by step", "".join(tables))
+    return _paragraph("", f"{when} {first_difference(parting)}") + _details("Step by step", "".join(tables))
 
 
 def _with_rest(short: Block, whole: Block, summary: str, render_table: RenderTable) -> str:

@@ -1,6 +1,6 @@
-"""Count crises, grants of help and defeats in all runs of two batches, from their tables."""
+"""Count crises, moved wars, grants of help and defeats in all runs of two batches, from their tables."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 import numpy as np
@@ -40,8 +40,8 @@ class StoredMilestones:
         self._groups: dict[Key, list[tuple[int, np.ndarray, np.ndarray]]] = {}
         self._sources: dict[Key, tuple[MilestoneReader, StoredCrisis]] = {}
         for side, (folder, reader) in enumerate(zip(folders, readers, strict=True)):
-            rows = _rows(folder).filter(pl.col("seed").is_in(pl.Series(self.seeds).implode())).sort(*FIELDS).collect()
-            for fields, group in rows.group_by(*FIELDS, maintain_order=True):
+            rows = _rows(folder, reader.wars).filter(pl.col("seed").is_in(pl.Series(self.seeds).implode()))
+            for fields, group in rows.sort(*FIELDS).collect().group_by(*FIELDS, maintain_order=True):
                 crisis, days = StoredCrisis(*fields), group["day"].to_numpy()
                 key = reader.stored_milestone(crisis, int(days[0])).key
                 self._sources.setdefault(key, (reader, crisis))
@@ -59,8 +59,11 @@ class StoredMilestones:
             yield Tally(key, example, self.seeds, counts)
 
 
-def _rows(folder: Path) -> pl.LazyFrame:
-    """Return a row for each milestone of a batch: its `seed`, its `day` and the fields of `StoredCrisis`."""
+def _rows(folder: Path, wars: Mapping[str, int]) -> pl.LazyFrame:
+    """Return a row for each milestone of a batch: its `seed`, its `day` and the fields of `StoredCrisis`.
+
+    `wars` has the dates of the recorded wars.
+    """
     crises, cause = scan_table(folder / CRISIS_TABLE), ("event", "kind", "target", "aggressor")
     is_first = pl.col("event").is_null() | pl.struct("seed", "event", "date").is_first_distinct()  # an event may open several
     grants = (
@@ -70,9 +73,12 @@ def _rows(folder: Path) -> pl.LazyFrame:
         .join(crises.select("seed", "crisis", *cause), on=["seed", "crisis"])
     )
     defeats = crises.filter(pl.col("outcome") == OUTCOMES[TERRITORY_LOST])
+    day = pl.col("date").cast(pl.Int64) + UNIX_EPOCH
+    delay = day - pl.col("event").cast(pl.String).replace_strict(dict(wars), default=None, return_dtype=pl.Int64)
     parts = [
+        crises.filter(is_first, delay != 0).select("seed", "date", *cause, is_later=delay > 0),
         crises.filter(is_first).select("seed", "date", *cause),
         grants.drop("crisis"),
         defeats.select("seed", pl.col("ended").alias("date"), *cause, is_defeat=True),
     ]
-    return pl.concat(parts, how="diagonal").select("seed", *FIELDS, day=pl.col("date").cast(pl.Int64) + UNIX_EPOCH)
+    return pl.concat(parts, how="diagonal").select("seed", *FIELDS, day=day)

@@ -1,6 +1,6 @@
 """What `article4 compare` prints, as a list of lines and tables with the answer and the main result first."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -8,7 +8,7 @@ from sim.batch.compare import COMPARISON_TABLES, STORIES_DATA
 from sim.batch.metadata_reader import read_json
 from sim.presentation.tables import Block
 from sim.study.comparison.explanation import read_explanation
-from sim.study.comparison.findings import Findings, Statement, all_findings, first_consequence, titled_effects
+from sim.study.comparison.findings import Findings, Statement, all_findings, first_difference, titled_effects
 from sim.study.tables import stored_divergence_sentence
 
 MOST_CHANGES, MOST_OUTCOMES, MOST_CONSEQUENCES, MOST_LINES = 6, 8, 14, 14
@@ -35,9 +35,7 @@ def comparison_text(out: Path, comparison: dict[str, Any]) -> Iterator[Text | Bl
         *answer, main = one.results()
         for heading, statements in (*answer, ("What was changed", [*map(Statement, one.changes(MOST_CHANGES))]), main):
             yield Text(f"{heading}:")
-            for statement in statements:
-                yield Text(statement.text, indent=2)
-                yield from (Text(note, indent=4) for note in statement.notes)
+            yield from _statements(statements)
     if stories.get("effects"):
         yield titled_effects(comparison, explanation, stories, MOST_OUTCOMES)
     for one in findings:
@@ -47,15 +45,22 @@ def comparison_text(out: Path, comparison: dict[str, Any]) -> Iterator[Text | Bl
     yield from (Text(), Text(f"{out / COMPARISON_TABLES} has every outcome, and article4 report writes a page with plots."))
 
 
+def _statements(statements: Iterable[Statement]) -> Iterator[Text]:
+    for statement in statements:
+        yield Text(statement.text, indent=2)
+        yield from (Text(note, indent=4) for note in statement.notes)
+
+
 def _details(findings: Findings, parting: dict[str, Any] | None) -> Iterator[Text | Block]:
     clear = [outcome for outcome in findings.outcomes if outcome.is_clear]
     if clear:
         part = f"The {MOST_OUTCOMES} largest of {len(clear)} clear" if len(clear) > MOST_OUTCOMES else "Clear"
         yield findings.outcome_block(f"{part} differences", clear[:MOST_OUTCOMES])
-    if findings.chain():
-        yield findings.chain_block(MOST_CONSEQUENCES)
+    for heading, chain in findings.chain_groups():
+        yield findings.chain_block(heading, chain, MOST_CONSEQUENCES)
+        yield from _statements(findings.path_statements(chain, MOST_CONSEQUENCES))
     if (typical := findings.typical_block(MOST_LINES)) is not None:
         yield typical
     yield from (Text(), Text(findings.chain_sentence()))
     if parting:
-        yield Text(f"{stored_divergence_sentence(findings.first, findings.name, parting)} {first_consequence(parting)}".rstrip())
+        yield Text(f"{stored_divergence_sentence(findings.first, findings.name, parting)} {first_difference(parting)}".rstrip())

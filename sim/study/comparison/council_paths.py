@@ -1,0 +1,179 @@
+"""Find the path to a council's answer, the result of a fight, or a change of membership that differs between two runs."""
+
+from itertools import zip_longest
+
+import numpy as np
+
+from sim.engine.run import Ruling
+from sim.presentation.numbers import humanise
+from sim.study.comparison.attack_paths import LEAST_LOGITS, YEAR, law_path, leading_power, strength_terms, turn_terms
+from sim.study.comparison.chain import SAME_TIME
+from sim.study.comparison.milestones import CRISIS, HELP, Milestone
+from sim.study.comparison.pair_search import PairSearch, Path, Term, extend, shortest
+from sim.study.comparison.run_record import RunRecord
+from sim.vocab import history, kinds
+
+ADOPTED = (kinds.VERDICTS.index("adopted"), kinds.VERDICTS.index("adopted_limited"))
+LEAST_SHIFT = 0.03
+"""The smallest difference in the probability of a vote that counts."""
+
+
+class SharedCrisis:
+    """A crisis that both runs of a pair have, given as its row `E_CRISIS_OPENED` in each."""
+
+    def __init__(self, search: PairSearch, rows: list[np.record]) -> None:
+        self.search, self.rows, states = search, rows, search.runs[1].names.states
+        self.target, self.aggressor = states[rows[1]["who"]], states[rows[1]["whom"]] if rows[1]["whom"] >= 0 else None
+        self.day = int(min(row["day"] for row in rows))
+
+    @classmethod
+    def of(cls, search: PairSearch, crisis: Milestone, side: int) -> "SharedCrisis | None":
+        """Return a crisis of the run on `side` with its twin, or None if the other run has none."""
+        other = search.runs[1 - side]
+        twin = next((one for one in other.milestones if one.key == crisis.key and abs(one.day - crisis.day) < SAME_TIME), None)
+        own, others = search.runs[side].opening_of(crisis), None if twin is None else other.opening_of(twin)
+        return None if own is None or others is None else cls(search, [others, own] if side else [own, others])
+
+    def fight_path(self) -> Path | None:
+        """Return the path to another result of the fighting: through the help that was granted, or the sides' strength."""
+        search = self.search
+        for one, side in search.alone:
+            if one.category == HELP and one.row is not None and one.row.subject == self.rows[side]["subject"]:
+                if path := search.path_through(one, side):
+                    return path
+        terms = [term for state in (self.target, self.aggressor) if state for term in strength_terms(state, 0)]
+        terms += [Term(word, (self.target,)) for word in ("stability", "legitimacy")]
+        return extend(search.through_terms(terms, self.day, 1), "the fighting takes another course")
+
+    def answer_path(self, organisation: str) -> Path | None:
+        """Return the path to another answer of a council, through the first of its decisions that differs."""
+        search, target = self.search, self.target
+        if path := search.through_term(Term("member", (target, organisation)), self.day):
+            return path
+        rulings = [_rulings(run, organisation, int(row["subject"])) for run, row in zip(search.runs, self.rows, strict=True)]
+        differing = (pair for pair in zip_longest(*rulings) if None in pair or _gist(pair[0]) != _gist(pair[1]))
+        first, second = next(differing, (None, None))
+        if first is None and second is None:
+            return None
+        day = int(min(one.ruling["day"] for one in (first, second) if one is not None))
+        law = law_path(search, organisation, day)
+        if first is None or second is None or first.ruling["instrument"] != second.ruling["instrument"]:
+            asked = [humanise(kinds.INSTRUMENTS[one.ruling["instrument"]]) if one else "nothing" for one in (first, second)]
+            terms = [
+                Term("credibility", (organisation,)),
+                Term("grievance_with", (target, organisation)),
+                Term("stability", (target,)),
+            ]
+            path = law or search.edited(["appeal", "sought"]) or search.through_terms(terms, day, 1)
+            return extend(path, f"the motion before {organisation} is for {asked[1]} instead of {asked[0]}")
+        motion = "a ruling on the case" if second.ruling["claim"] else humanise(kinds.INSTRUMENTS[second.ruling["instrument"]])
+        if first.ruling["reason"] != second.ruling["reason"]:
+            reason = kinds.REASONS[first.ruling["reason"] or second.ruling["reason"]]
+            seats = [Term("member", (one, organisation)) for one in (self.aggressor,) if one]
+            verdict = "inadmissible" if second.ruling["reason"] and not first.ruling["reason"] else "no longer barred"
+            return extend(search.through_terms(seats, day, 1) or law, f"the motion for {motion} is {verdict} ({reason})")
+        passed = second if second.ruling["verdict"] in ADOPTED else first
+        result = f"the motion for {motion} {'passes' if passed is second else 'fails'}"
+        if law is not None and (passed.ruling["no"] > 0 or _choices(search, first, 0) == _choices(search, second, 1)):
+            return extend(law, f"under the other voting rule, {result}")
+        return extend(self._vote_path(organisation, day, first, second) or law, result)
+
+    def _vote_path(self, organisation: str, day: int, first: Ruling, second: Ruling) -> Path | None:
+        """Return the shortest path through a member that votes otherwise, and through the motive that differs most."""
+        search, paths = self.search, []
+        before, after = _choices(search, first, 0), _choices(search, second, 1)
+        for voter in sorted(one for one in before.keys() | after.keys() if before.get(one) != after.get(one)):
+            if voter not in before or voter not in after or "barred" in (before[voter], after[voter]):
+                paths.append(search.through_term(Term("status", (voter, organisation)), day))
+                continue
+            old, new = (ruling.votes[run.names.state(voter)] for run, ruling in zip(search.runs, (first, second), strict=True))
+            gaps = {name[5:]: float(new[name] - old[name]) for name in new.dtype.names if name.startswith("term_")}
+            motive = max(gaps, key=lambda name: gaps[name] * (1.0 if new["utility"] > old["utility"] else -1.0))
+            path = search.edited(["vote"])
+            if path is None and abs(new["probability"] - old["probability"]) >= LEAST_SHIFT:
+                path = self._vote_motive_path(organisation, day, voter, motive)
+            why = f" (motive {humanise(motive)} {gaps[motive]:+.1f})" * (abs(gaps[motive]) >= LEAST_LOGITS)
+            paths.append(extend(path, f"vote of {search.name(voter)}: {after[voter]} instead of {before[voter]}{why}"))
+        return shortest(paths)
+
+    def _vote_motive_path(self, organisation: str, day: int, voter: str, motive: str) -> Path | None:
+        search, leader = self.search, leading_power(self.search, organisation, day) or voter
+        if motive in ("legality", "sovereignty") and (path := law_path(search, organisation, day)):
+            return path
+        terms = {
+            "solidarity": [Term("affinity", (voter, self.target)), Term("grievance", (voter, self.target))],
+            "ties_to_aggressor": [Term("affinity", (voter, self.aggressor or voter))],
+            "patrons_pull": [Term(word, (voter, leader)) for word in ("dependence", "affinity")] + strength_terms(leader, 0),
+            "opinion": [Term("opinion", (voter, organisation))],
+            "credibility": [Term("credibility", (organisation,))],
+            "reciprocity": [Term("grievance_with", (voter, organisation))],
+            "sovereignty": [Term("democracy", (voter,))],
+            "shared_threat": [Term("stability", (voter,)), Term("democracy", (voter,))],
+            **{name: strength_terms(voter, 0) for name in ("cost", "overstretch")},
+            **{name: strength_terms(leader, 0) for name in ("prospects", "entrapment")},
+        }
+        return search.through_terms(terms.get(motive, ()), day, 1)
+
+
+def crisis_of(run: RunRecord, serial: int) -> Milestone | None:
+    """Return the milestone of a run's crisis with this serial."""
+    crises = (one for one in run.milestones if one.category == CRISIS)
+    opened = run.rows[(run.rows["kind"] == kinds.E_CRISIS_OPENED) & (run.rows["subject"] == serial)]
+    earlier = [one for one in crises if len(opened) and one.row is not None and one.row.serial <= opened["serial"][0]]
+    return earlier[-1] if earlier else None
+
+
+def _rulings(run: RunRecord, organisation: str, crisis: int) -> list[Ruling]:
+    if not run.names.knows("organisations", organisation):
+        return []
+    index = run.names.organisation(organisation)
+    return [one for one in run.rulings if one.ruling["crisis"] == crisis and one.ruling["organisation"] == index]
+
+
+def _gist(ruling: Ruling) -> tuple[int, int, bool]:
+    return int(ruling.ruling["instrument"]), int(ruling.ruling["reason"]), ruling.ruling["verdict"] in ADOPTED
+
+
+def _choices(search: PairSearch, ruling: Ruling, side: int) -> dict[str, str]:
+    votes = zip(search.runs[side].names.states, ruling.votes["choice"].tolist(), strict=False)
+    return {state: kinds.CHOICES[choice] for state, choice in votes if choice != kinds.NO_CHOICE}
+
+
+def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | None:
+    """Return the path to a change of membership that a state decides on in only one run."""
+    _, state, organisation, verb, _ = milestone.key
+    day, seat, away = milestone.day, (state, organisation), -1 if verb == "joins" else 1
+    if search.gap(Term("member", seat), day) * away * (1 if side else -1) > 0.0:  # in the other run it has gone or come already
+        return search.through_term(Term("member", seat), day)
+    if verb == "joins":
+        invited = search.recent(day, 3 * YEAR, lambda one: "invite" in one.reach.effects and one.reach.ids.issuperset(seat))
+        if invited is not None:
+            return invited
+    leader = leading_power(search, organisation, day) or state
+    for row in _alienations(search.runs[side], state, day):
+        is_turn = row["detail"] == history.OWN_TURN
+        terms = turn_terms(search, state, leader) if is_turn else strength_terms(leader, -1)
+        motive = f"its turn from {search.name(leader)}" if is_turn else f"the decline of {search.name(leader)}"
+        if path := search.through_terms(terms, int(row["day"]), side):
+            return extend(path, f"membership motive of {search.name(state)}: {motive}, {row['value']:+.1f} in log-odds")
+    terms = [Term("grievance_with", seat, away), Term("opinion", seat, -away), Term("credibility", (organisation,), -away)]
+    terms += [
+        Term("affinity", (state, leader), -away),
+        Term("dependence", (state, leader), -away),
+        Term("grievance", (state, leader), away),
+    ]
+    path = search.through_terms(terms, day, side) or search.edited(["tie", "exit", "renew", "freeze", "apply"])
+    step = f"the tie of {search.name(state)} to {organisation} is {'weaker' if (away > 0) == bool(side) else 'stronger'}"
+    if path is not None:
+        return extend(path, step)
+    path = search.recent(day, 3 * YEAR, lambda one: one.side == side and one.reach.subject == state)
+    if path is not None:
+        return extend(path, "a new leader reconsiders the state's memberships")
+    return extend(law_path(search, organisation, day), f"{search.name(state)} faces another law of {organisation}")
+
+
+def _alienations(run: RunRecord, state: str, day: int) -> np.ndarray:
+    """Return the motives that were logged when a state chose to go, the strongest first."""
+    rows = run.rows[(run.rows["kind"] == kinds.E_ALIENATED) & (run.rows["who"] == run.names.state(state))]
+    rows = rows[(rows["day"] <= day) & (rows["day"] > day - 2 * YEAR) & (rows["value"] <= -LEAST_LOGITS)]
+    return rows[np.argsort(rows["value"], kind="stable")]

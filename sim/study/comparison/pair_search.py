@@ -1,0 +1,190 @@
+"""Search a pair of runs for the earlier difference that explains a later one.
+
+A path is a list of steps, of which the first is a part of the change. An earlier difference explains a quantity only if the gap
+between the runs opened with it and has lasted. Coming first is not enough: after the runs part, much differs by chance.
+"""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from sim.presentation.numbers import humanise
+from sim.report.names import sentence_case
+from sim.report.phrases import with_article
+from sim.study.comparison.chain import Pair, unmatched
+from sim.study.comparison.influences import Reach, TheChange
+from sim.study.comparison.milestones import COURSE, EVENT, MEMBERSHIP, MOVED, Milestone
+from sim.study.comparison.run_record import RunRecord
+
+Path = tuple[str, ...]
+CALL = re.compile(r"\b([a-z_]+)\(\s*([\w-]+(?:\s*,\s*[\w-]+)*)\s*\)")
+LEAST_GAP = 0.03
+"""The smallest difference in a quantity that counts: absolute up to 1, and relative above."""
+LEAST_PART = 0.25
+"""The part of a gap that an earlier difference must have opened."""
+UNWORDED = {"on_course", "recorded_leader", "member", "status", "disputed", "flag", "present", "in_force", "at_war", "base_open"}
+"""Quantities that need no step of their own, because the difference that sets one says the same."""
+SET_BY = {"on_course": COURSE, "member": MEMBERSHIP, "status": MEMBERSHIP}
+"""The kind of milestone that logs each change of a quantity."""
+CONDITION = "Its condition"
+"""The start of a step that matters only at the end of a path."""
+QUANTITY_NAMES = {"engaged": "share of forces tied down", "active_military": "armed forces", "grievance_with": "grievance"}
+
+
+class Term(NamedTuple):
+    """A quantity of the scenario language, such as `affinity(RUS, USA)`."""
+
+    word: str
+    ids: tuple[str, ...]
+    sign: int = 0
+    """1 if a higher value favours what is being explained, -1 if a lower one does, and 0 if either may."""
+
+    @property
+    def text(self) -> str:
+        """The quantity as an expression."""
+        return f"{self.word}({', '.join(self.ids)})"
+
+
+class Influence(NamedTuple):
+    """A milestone that only one run has, or an event that both have with different definitions."""
+
+    milestone: Milestone
+    side: int
+    reach: Reach
+    is_redefined: bool = False
+
+
+def terms_in(expression: str) -> list[Term]:
+    """Return the quantities that an expression reads."""
+    return [Term(word, tuple(one.strip() for one in ids.split(","))) for word, ids in dict.fromkeys(CALL.findall(expression))]
+
+
+def shortest(paths: Iterable[Path | None]) -> Path | None:
+    """Return the first of the shortest paths, or None if there is none."""
+    return min(filter(None, paths), key=len, default=None)
+
+
+def extend(path: Path | None, step: str) -> Path | None:
+    """Return a path with one more step, or None if there is no path."""
+    return None if path is None else (*path, sentence_case(step))
+
+
+class PairSearch:
+    """The differences between two runs with one seed.
+
+    Args:
+        change: What was changed.
+        seed: The seed of both runs, which are simulated here.
+        explain: Returns the path to a milestone that only the run on one side has: 0 is the baseline.
+    """
+
+    def __init__(self, change: TheChange, seed: int, explain: Callable[["PairSearch", Milestone, int], Path | None]) -> None:
+        self.change, self._explain = change, explain
+        self.runs = [RunRecord(reader, seed) for reader in change.readers]
+        alone = [(one, int(side)) for one, side in unmatched(Pair(seed, *(run.milestones for run in self.runs)))]
+        self.alone = sorted(alone, key=lambda one: (one[0].day, one[1]))
+        influences = [Influence(one, side, change.reach_of(one, side)) for one, side in self.alone if one.category != MOVED]
+        for name in sorted(change.events.keys() & self.runs[0].events.keys() & self.runs[1].events.keys()):
+            influences.append(Influence(self.runs[1].events[name], 1, change.reach_of_event(name), is_redefined=True))
+        self._influences = sorted(influences, key=lambda one: (one.milestone.day, one.side), reverse=True)
+        self._paths: dict[tuple[object, ...], Path | None] = {}
+
+    def path_to(self, milestone: Milestone, side: int) -> Path | None:
+        """Return the steps from the change to a milestone that only one run has, without that milestone; None if not found."""
+        key = (milestone.key, milestone.day, side)
+        if key not in self._paths:
+            self._paths[key] = None  # nothing explains itself
+            self._paths[key] = self._explain(self, milestone, side)
+        return self._paths[key]
+
+    def path_through(self, milestone: Milestone, side: int) -> Path | None:
+        """Return the path to a milestone, with the milestone as its last step."""
+        path = self.path_to(milestone, side)
+        if (
+            milestone.key[0] == EVENT
+            and milestone.event in self.change.events
+            and path == (self.change.describe(milestone.event),)
+        ):
+            return path
+        path = path[:-1] if path and path[-1].startswith(CONDITION) else path
+        days = [run.events[milestone.event].day for run in self.runs if milestone.event in run.events]
+        if milestone.key[0] == EVENT and len(set(days)) > 1:
+            return extend(path, f"moved from {date.fromordinal(days[0])} to {date.fromordinal(days[1])}: {milestone.title}")
+        return extend(path, milestone.text if side else f"does not happen: {milestone.text}")
+
+    def is_alone(self, milestone: Milestone) -> bool:
+        """Return whether the other run has nothing like a milestone at about its time."""
+        return any(one is milestone for one, _ in self.alone)
+
+    def edited(self, words: Sequence[str], ids: Sequence[str] = ()) -> Path | None:
+        """Return the path that consists of a fitting edit; see `TheChange.edit`."""
+        text = self.change.edit(words, ids)
+        return None if text is None else (text,)
+
+    def recent(self, day: int, days: int, fits: Callable[[Influence], bool]) -> Path | None:
+        """Return the shortest path through a fitting difference of a day or the `days` before it."""
+        return shortest(self._through(one) for one in self._before(day) if one.milestone.day >= day - days and fits(one))
+
+    def gap(self, term: Term, day: int) -> float:
+        """Return a quantity's value after the change minus its value before, at the start of a day."""
+        text = f'{term.text} == "member"' if term.word == "status" else term.text
+        first, second = (run.value(text, day) for run in self.runs)
+        return 0.0 if first is None or second is None else second - first
+
+    def through_terms(self, terms: Iterable[Term], day: int, side: int) -> Path | None:
+        """Return the shortest path through the quantities that differ most in the direction of the run on `side`."""
+        sizes = {}
+        for term in terms:
+            gap = self.gap(term, day)
+            if gap and gap * term.sign * (1 if side else -1) >= 0.0:
+                sizes[term] = abs(gap) / max(1.0, *(abs(run.value(term.text, day) or 0.0) for run in self.runs))
+        least = max(LEAST_GAP, LEAST_PART * max(sizes.values(), default=0.0))
+        return shortest(
+            self.through_term(term, day) for term in sorted(sizes, key=sizes.__getitem__)[::-1] if sizes[term] >= least
+        )
+
+    def through_term(self, term: Term, day: int) -> Path | None:
+        """Return the path through the difference that opened a quantity's gap, as it is at the start of a day."""
+        gap = self.gap(term, day)
+        if not gap:
+            return None
+        opening = [one for one in self._before(day - 1) if self._has_opened(one, term, day, gap)]
+        opening = [one for one in opening if one.milestone.key[0] == SET_BY.get(term.word)] or opening
+        path = shortest([*map(self._through, opening), self.edited([term.word], term.ids)])
+        if term.word in UNWORDED:
+            return path
+        first, second = (_number(run.value(term.text, day) or 0.0) for run in self.runs)
+        name = QUANTITY_NAMES.get(term.word, humanise(term.word))
+        return extend(path, f"{name} of {' and '.join(map(self.name, term.ids))}: {second} instead of {first}")
+
+    def name(self, key: str) -> str:
+        """Return the name of a state or organisation within a sentence, or any other id as it is."""
+        for names in (run.names for run in self.runs):
+            if names.knows("states", key):
+                return with_article(names.text("states", names.state(key)))
+        return key
+
+    def _has_opened(self, influence: Influence, term: Term, day: int, gap: float) -> bool:
+        reach, since = influence.reach, influence.milestone.day
+        is_drift = any(word == term.word and ids <= {*term.ids} for word, ids in reach.series)
+        if is_drift and influence.milestone.key[0] == COURSE and term.word == "affinity":
+            is_drift = not {*term.ids}.isdisjoint(self.runs[0].start.scenario.patrons or ())
+        if not is_drift and not reach.ids.issuperset(term.ids):
+            return False
+        before = self.gap(term, since)
+        after = min(day, since + (1 if term.word in UNWORDED else reach.days))
+        checks = (day,) if is_drift else (after, max(after, (since + day) // 2))
+        return all((self.gap(term, check) - before) / gap >= LEAST_PART for check in checks)
+
+    def _before(self, day: int) -> Iterator[Influence]:
+        return (one for one in self._influences if one.milestone.day <= day)
+
+    def _through(self, influence: Influence) -> Path | None:
+        if influence.is_redefined:
+            return (self.change.describe(influence.milestone.event),)
+        return self.path_through(influence.milestone, influence.side)
+
+
+def _number(value: float) -> str:
+    return f"{value:,.0f}" if abs(value) >= 100.0 or value == round(value) else f"{value:.2f}"
