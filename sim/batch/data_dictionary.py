@@ -34,7 +34,7 @@ RUNS = RUN | {
 }
 CRISES = RUN | {
     "crisis": Column("", "number of the crisis within its run, as in `decisions` and `deployments`"),
-    "date": Column("date", "its first day"),
+    "date": Column("date", "its first day; a recorded war and its sequels may be moved from the date of their event"),
     "event": Column("", "the scripted event behind it; null for a randomly generated crisis"),
     "kind": Column("", "its kind when it began; a border clash may grow into aggression"),
     "target": Column("", "the state in crisis, whether or not it belongs to an alliance"),

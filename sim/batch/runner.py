@@ -18,6 +18,7 @@ from sim.batch.files import write_error_message
 from sim.batch.folder import Folder
 from sim.batch.layout import DRAWS, TIMING, YEARS
 from sim.batch.measures import MeasureSpec, scenario_endings, scenario_measures
+from sim.batch.recorded_events import common_title, recorded_wars
 from sim.batch.remote import RemoteWorker, Workers
 from sim.batch.request import FORMAT, Request, json_text
 from sim.batch.shard_encoding import EncodedRuns, Packing
@@ -247,7 +248,8 @@ def within(gaps: Sequence[tuple[int, int]], share: tuple[int, int]) -> list[tupl
 
 def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     """Return what a summary needs from the scenario, so that a later release can assemble the runs without loading it."""
-    names = {kind: {name: start.names.words(kind, name) for name in getattr(start.names, kind)} for kind in ("states", "events")}
+    names = {"states": {name: start.names.words("states", name) for name in start.names.states}}
+    names["events"] = {name: common_title(start, name) for name in start.names.events}
     world, focus = start.space.world, start.names.organisation(start.scenario.focus)
     article = start.names.article(focus, law.ATTACK, int(world.now["last_day"][0]))
     charter = {
@@ -257,6 +259,7 @@ def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     }
     described = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
     described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()
+    described["wars"] = {name: day.isoformat() for name, day in recorded_wars(start).items()}
     return described | {"names": names, "measures": [measure._asdict() for measure in measures]}
 
 

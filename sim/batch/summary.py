@@ -187,7 +187,7 @@ class SummaryAccumulator:
         }
         if self._alliance is not None:
             summary |= {key: self._labels[key] for key in ("history", "first_day", "charter")}
-            summary |= self._alliance.summary(sound, self._labels["record"])
+            summary |= self._alliance.summary(sound, self._labels["record"], self._labels.get("wars", {}))
         return summary | {"names": display_names(summary, self._labels.get("names", {}))}
 
     def _appeals(self, sound: int) -> list[Data]:

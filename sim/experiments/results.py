@@ -3,6 +3,7 @@
 import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import date
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,7 @@ from sim.batch.measures import ENDING
 from sim.batch.metadata_reader import read_run_metadata, read_summary
 from sim.batch.parquet import column_names, read_table
 from sim.experiments.comparisons import ComparisonResult
+from sim.study.comparison.findings import chain_name
 from sim.study.headline import sentences
 from sim.study.html_report import notebook_html
 from sim.study.sensitivity import Influence
@@ -141,6 +143,12 @@ class Comparison:
     """One row per other scenario and seed: the date and event of its first divergence from the baseline, or null if none."""
     effects: pl.DataFrame = field(default_factory=pl.DataFrame)
     """With `factorial`, one row per outcome and `effect` (`first`, `second` or `interaction`), with its 95 % interval."""
+    events: pl.DataFrame = field(default_factory=pl.DataFrame)
+    """One row per other scenario and event that is clearly more or less frequent: both means and their paired difference.
+
+    `is_change` marks the change itself. Any other row is a consequence only if it has a `path`: the steps from the change to
+    it. `path` is empty if none was found, and null if none was looked for. The `category` of a war on another day is `moved`.
+    """
 
 
 @dataclass(frozen=True)
@@ -192,7 +200,23 @@ def comparison_of(result: ComparisonResult, owner: Any = None) -> Comparison:
         pl.DataFrame(differences, infer_schema_length=None),
         _frame(partings, {"world": pl.String, "seed": pl.UInt64, "date": pl.Date, "event": pl.String, "in_first": pl.Boolean}),
         _frame(effects, dict.fromkeys(("outcome", "unit", "effect"), pl.String) | INTERVAL),
+        _events(result.consequences),
     )
+
+
+def _events(explanation: Mapping[str, Any]) -> pl.DataFrame:
+    """Return the events that differ, given the contents of `consequences.json`."""
+    rows = [
+        (
+            world, entry["title"], entry["category"], date.fromisoformat(entry["date"]), entry["is_change"],
+            *(entry[key] for key in ("first", "second", *INTERVAL)),
+            other.get("paths", {}).get(chain_name(entry["key"]), {}).get("steps"),
+        )
+        for world, other in explanation["others"].items()
+        for entry in other.get("chain", ())
+    ]  # fmt: skip
+    labels = dict.fromkeys(("world", "event", "category"), pl.String) | {"date": pl.Date, "is_change": pl.Boolean}
+    return _frame(rows, labels | dict.fromkeys(("first", "second"), pl.Float64) | INTERVAL | {"path": pl.List(pl.String)})
 
 
 def _as_outcomes(other: Mapping[str, Any], question: Sequence[str]) -> list[dict[str, Any]]:

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from rich.cells import cell_len, set_cell_size
 
 from sim.batch.council import main_findings as findings
-from sim.batch.render import headline
+from sim.batch.render import headline, record_caution
 from sim.presentation.numbers import percentage
 from sim.study.headline import sentences
 from sim.utils.escaping import single_line
@@ -29,6 +29,7 @@ def overview_lines(summary: dict[str, Any], room: int) -> Iterator[Line]:
     """Yield the main findings of a summary in lines of at most `room` columns, and never more than `WIDTH`."""
     width = min(WIDTH, room)
     yield from _wrapped(headline(summary), width, is_heading=True)
+    yield from _wrapped(record_caution(summary), width)
     if not findings.has_findings(summary):
         yield from _wrapped(" ".join(sentences(summary)), width)
         return
@@ -70,8 +71,8 @@ def _appeal_lines(summary: dict[str, Any], width: int) -> Iterator[Line]:
     titles = ["Gravest appeals", *(INDENT + _title(summary, entry, room - len(INDENT)) for entry in entries)]
     for index, (title, *rest) in enumerate(zip(titles, *padded, strict=True)):
         yield Line((set_cell_size(title, room) + "".join(rest)).rstrip(), is_heading=index == 0)
-    if any(map(findings.is_helped_elsewhere, entries)):
-        yield Line(INDENT + findings.ELSEWHERE_NOTE)
+    for note in findings.appeal_notes(entries):
+        yield from _wrapped(note, width)
 
 
 def _title(summary: dict[str, Any], entry: dict[str, Any], room: int) -> str:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 import polars as pl
 
+from sim.batch.recorded_events import common_title
 from sim.presentation.numbers import humanise
 from sim.report.names import sentence_case
 from sim.report.phrases import with_article
@@ -91,7 +92,7 @@ def _of_events(start: Start, until: int | None) -> Iterator[CrisisOutcome]:
         day = start.scenario.events[name].at if "crisis" in effects else None
         if "crisis" not in effects or (day is not None and until is not None and day.toordinal() > until):
             continue
-        title = (start.names.words("events", name) or sentence_case(humanise(name))) + (f" ({day.year})" if day else "")
+        title = (common_title(start, name) or sentence_case(humanise(name))) + (f" ({day.year})" if day else "")
         is_own = pl.col("event") == name
         yield CrisisOutcome(name, title, "share", is_own.any())
         for word, aspect in ASPECTS.items():

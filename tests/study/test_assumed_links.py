@@ -2,10 +2,15 @@
 
 import json
 
+import numpy as np
 import pytest
 
 from sim import lab
-from sim.study.comparison.assumptions import LINKS
+from sim.engine.run import Run
+from sim.scenario.build import build
+from sim.scenario.load import load
+from sim.study.comparison.assumptions import LINKS, _without_link
+from sim.world import uncertainty
 from sim.world.parameters import PARAMETERS
 from sim.world.params.history import HISTORY_ASSUMPTIONS
 
@@ -28,6 +33,41 @@ def assumptions(out):
 def test_every_assumption_of_living_history_is_checked():
     checked = {name for link in LINKS for name in link.parameters}
     assert {one.name for one in HISTORY_ASSUMPTIONS} <= checked <= {one.name for one in PARAMETERS}
+
+
+@pytest.fixture(scope="module")
+def sampled():
+    return build(load("real-timeline"), uncertain=uncertainty.PARAMETERS)
+
+
+def test_every_assumption_is_sampled_within_its_range(sampled):
+    draws = [uncertainty.with_sampled_parameters(sampled.setting, draw * uncertainty.RUNS_A_DRAW) for draw in range(20)]
+    for parameter in HISTORY_ASSUMPTIONS:
+        values = [float(one.parameters[parameter.name][uncertainty.VALUE]) for one in draws]
+        assert len(set(values)) > 5 and parameter.low <= min(values) and max(values) <= parameter.high, parameter.name
+
+
+@pytest.mark.parametrize("bound", ["low", "high"])
+def test_a_run_completes_with_every_assumption_at_its_bound(bound):
+    overrides = tuple(f"parameters.{one.name}={getattr(one, bound)}" for one in HISTORY_ASSUMPTIONS)
+    run = Run(build(load("real-timeline", overrides)), 1)
+    assert not np.isnan(run.finish()[0]["value"]).any() and run.fault is None
+
+
+@pytest.mark.release
+def test_no_sample_of_the_assumptions_breaks_a_run(sampled):
+    for draw in range(300):
+        run = Run(sampled, draw * uncertainty.RUNS_A_DRAW)
+        assert not np.isnan(run.finish()[0]["value"]).any() and run.fault is None
+
+
+def test_without_a_link_the_baseline_still_repeats_the_record():
+    """Otherwise both scenarios would lose the wars that the link favours, and every difference in them would seem to need it."""
+    [start] = _without_link([build(load("real-timeline"))], next(one for one in LINKS if "estrangement_war" in one.parameters))
+    runs = [Run(start, seed) for seed in range(4)]
+    for run in runs:
+        run.finish()
+    assert sum(run.space.world.events["fired"][start.names.event("crimea_2014")] for run in runs) >= 3
 
 
 def test_a_deterred_attack_names_deterrence_and_how_to_sweep_it(tmp_path):

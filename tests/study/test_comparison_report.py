@@ -14,8 +14,8 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "batch"))
 
 from batch_world import MINIMAL
 
+from sim import lab
 from sim.cli.app import run_command_line
-from sim.engine.run import Run
 from sim.presentation.charts import IntervalRow, forest
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
@@ -23,7 +23,6 @@ from sim.study.changes import changed_events, scenario_changes
 from sim.study.comparison.chain import Pair, consequences, typical_pair, unmatched
 from sim.study.comparison.milestones import CRISIS, Milestone, MilestoneReader
 from sim.study.comparison.outcomes import Outcome
-from sim.study.comparison.reasons import RunRecord, why_missing
 from sim.study.divergence import differences
 from sim.study.figures import write_figures
 from sim.study.html_report import drawings_of, page
@@ -88,14 +87,19 @@ def test_the_chain_lists_governments_crises_and_memberships_in_date_order(compar
     first = found["typical"]["lines"][0]
     assert (first["text"], first["in_second"], first["is_change"]) == ("The election is called off", True, True)
     reasons = {line["text"]: line["why"] for line in found["typical"]["lines"]}
-    assert reasons["A rising in <b>Gamma</b>"] == reasons["Beta leaves the Pact"] == "(Depends on: elections)"
+    assert (
+        reasons["A rising in <b>Gamma</b>"]
+        == reasons["Beta leaves the Pact"]
+        == "(Its condition fired(elections) no longer holds)"
+    )
 
 
 def test_finished_folders_still_show_the_change_and_the_crises_and_say_what_is_not_traced(compared, tmp_path):
     folders = [str(compared[0] / name) for name in ("minimal", "postponed")]
     assert run_command_line(["compare", *folders, "--quiet", "--out", str(tmp_path)]) == 0
     assert in_order(page(tmp_path), "The election is called off", "Gamma&lt;/b&gt; (2001): from 100 % to 0 %", "Beta stays: from")
-    assert "Governments, membership and assumed parameters are traced only when" in page(tmp_path)
+    assert "Paths, governments, membership and assumed parameters are traced only when" in page(tmp_path)
+    assert "Differences whose path was not traced" in page(tmp_path) and "Consequences, in date order" not in page(tmp_path)
 
 
 def test_a_comparison_from_before_scenario_copies_says_that_the_change_is_unknown(compared, tmp_path):
@@ -103,7 +107,7 @@ def test_a_comparison_from_before_scenario_copies_says_that_the_change_is_unknow
     assert in_order(page(old), "their differences cannot be listed", "Beta stays: from 0 % to 100 %")
 
 
-def test_the_first_divergence_is_a_consequence_and_no_line_is_a_placeholder():
+def test_the_first_divergence_is_not_the_change_itself_and_no_line_is_a_placeholder():
     first, second = (build(load_text(text)) for text in (BASE, POSTPONED))
     assert changed_events(first.scenario, second.scenario) == {"delay", "elections"}
     lines = list(differences(first, second, 1))
@@ -132,11 +136,31 @@ def test_a_scripted_crisis_is_one_milestone():
     assert [one.key for one in milestones if one.category == CRISIS][:2] == [("event", "raid"), ("event", "riots")]
 
 
-def test_an_averted_war_is_explained_by_its_chance_and_motives():
-    starts = [build(load(name)) for name in ("real-timeline", "karabakh-settled-1997")]
-    recorded, settled = (RunRecord(start, Run(start, 1).finish()[0]) for start in starts)
-    assert re.match(r"\(Averted: yearly chance .+ instead of .+ stakes -\d", why_missing("karabakh_2020", settled, recorded))
-    assert why_missing("karabakh_2020_ends", settled, recorded) == "(Depends on: War over Nagorno-Karabakh)"
+def test_a_consequence_has_its_path_in_the_terminal_on_the_page_and_in_python(compared, capsys):
+    steps = ["Cancelled: event elections", "Its condition fired(elections) no longer holds"]
+    assert run_command_line(compared[1]) == 0
+    assert f"Path (8 of 8 pairs, as seed 1): {' > '.join(steps)}" in " ".join(capsys.readouterr().out.split())
+    assert " &gt; ".join(steps) in page(compared[0])
+    events = lab.compare(*compared[1][1:3], runs=12, jobs=1, out=compared[0]).events
+    assert events.select("is_change", "path").rows() == [(True, None), (False, steps), (False, steps)]
+
+
+def test_a_clear_difference_without_a_path_is_listed_apart(compared, tmp_path, monkeypatch, capsys):
+    monkeypatch.setattr("sim.study.comparison.paths._reasons_missing", lambda *_: iter(()))
+    assert run_command_line([*compared[1][:-1], str(shutil.copytree(compared[0], tmp_path / "out"))]) == 0
+    text = " ".join(capsys.readouterr().out.split())
+    assert in_order(text, "Consequences, in date order", "Differences whose path was not found", "A rising in <b>Gamma</b>")
+    assert "Not counted as a consequence: a path from the change was found in none of 8 pairs." in text
+    chain = json.loads((tmp_path / "out" / "consequences.json").read_text(encoding="utf-8"))["others"]["postponed"]["chain"]
+    assert [one["is_consequence"] for one in chain] == [False] * 3
+
+
+def test_a_stored_comparison_without_paths_opens_and_claims_none(compared, tmp_path):
+    file = shutil.copytree(compared[0], tmp_path / "old") / "consequences.json"
+    stored = json.loads(file.read_text(encoding="utf-8"))
+    del stored["caution"], stored["others"]["postponed"]["paths"], stored["others"]["postponed"]["moved"]
+    file.write_text(json.dumps(stored), encoding="utf-8")
+    assert in_order(page(file.parent), "Differences whose path was not traced", "Beta leaves the Pact, 2000")
 
 
 def test_a_recorded_attack_that_opens_no_crisis_counts_as_one():

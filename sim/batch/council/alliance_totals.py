@@ -35,6 +35,8 @@ class AppealSums:
     outdone: int = 0
     """Appeals on which another organisation did more than the one in focus."""
     responses: Counter[str] = field(default_factory=Counter)
+    days: Counter[str] = field(default_factory=Counter)
+    """For a recorded war, the appeals by the day on which it broke out."""
 
 
 class AllianceTotals:
@@ -71,6 +73,9 @@ class AllianceTotals:
         for event, kind, target, own, best, count in appeals.group_by(*keys, "response", "best_response").len().iter_rows():
             self._appeals[event, kind, target].responses[best] += count
             self._appeals[event, kind, target].outdone += count * (own != best)
+        wars = appeals.filter(pl.col("event").is_not_null(), risk="war")
+        for event, kind, target, day, count in wars.group_by(*keys, "date").len().iter_rows():
+            self._appeals[event, kind, target].days[str(day)] += count
 
     def _take_objections(self, motions: pl.DataFrame) -> None:
         """Count the noes. Where an absence alone stopped a motion, the absent members are its objectors."""
@@ -81,14 +86,17 @@ class AllianceTotals:
                 for column, count in rows.select((pl.col("^vote_.*$") == objection).sum()).row(0, named=True).items():
                     self._objections[column.removeprefix("vote_"), key] += count
 
-    def summary(self, runs: int, record: Mapping[str, Data]) -> Data:
+    def summary(self, runs: int, record: Mapping[str, Data], wars: Mapping[str, str]) -> Data:
         """Return the keys `gravest_appeals`, `objectors` and `estranged` of the summary.
 
         Args:
             runs: The number of completed runs.
             record: What really happened, by scripted event.
+            wars: The date of each recorded war.
         """
-        appeals = [_appeal_row(key, sums, runs, record) for key, sums in self._appeals.items()]
+        appeals = [
+            _appeal_row(key, sums, runs, record) | _moves(sums, wars.get(key[0] or "")) for key, sums in self._appeals.items()
+        ]
         appeals.sort(key=lambda row: (row["kind"] in UNARMED, -row["peak"], row["event"] or "", row["kind"], row["target"]))
         keys = [f"{name}{part}" for name in MOTIONS for part in ("", "_force")]
         return {
@@ -102,6 +110,11 @@ class AllianceTotals:
                 for (state, status), count in sorted(self._estranged.items(), key=lambda item: (-item[1], item[0]))
             ],
         }
+
+
+def _moves(sums: AppealSums, recorded: str | None) -> Data:
+    """Return a recorded war's date, and the number of appeals in which it broke out on another."""
+    return {"date": recorded, "moved": 0 if recorded is None else sums.days.total() - sums.days[recorded]}
 
 
 def _appeal_row(key: tuple[str | None, str, str], sums: AppealSums, runs: int, record: Mapping[str, Data]) -> Data:

@@ -27,6 +27,8 @@ OFTEN = 0.1
 """The share of runs below which an appeal is listed only if there are too few others."""
 ELSEWHERE = "*"
 ELSEWHERE_NOTE = f"{ELSEWHERE} Mostly from another organisation."
+MOVED = "~"
+MOVED_NOTE = f"{MOVED} Often on another day; the year and the record are those of the real war."
 CITATION = re.compile(r"(?:the )?(?:(.+?),? )??(?:Art(?:icle|\.) )?([0-9]+\w*)", re.IGNORECASE)
 """A charter's usual way to cite an article, such as `Treaty 4`."""
 
@@ -153,8 +155,20 @@ def gravest_appeals(summary: Data, most: int) -> list[Data]:
 def appeal_title(summary: Data, entry: Data) -> str:
     """Return the year and title of a scripted crisis, or the kind of a generated one."""
     if entry["event"]:
-        return f"{entry['first'][:4]} {summary['names']['events'][entry['event']]}"
+        year = (entry.get("date") or entry["first"])[:4]
+        return f"{MOVED * is_often_moved(entry)}{year} {summary['names']['events'][entry['event']]}"
     return f"Generated {humanise(entry['kind'])}"
+
+
+def is_often_moved(entry: Data) -> bool:
+    """Return whether a recorded war broke out on another day than its date before `OFTEN` of these appeals."""
+    return entry.get("moved", 0) >= OFTEN * entry["appeals"]
+
+
+def appeal_notes(entries: list[Data]) -> list[str]:
+    """Return the explanations of the marks in a table of these appeals."""
+    marks = ((is_helped_elsewhere, ELSEWHERE_NOTE), (is_often_moved, MOVED_NOTE))
+    return [note for is_marked, note in marks if any(map(is_marked, entries))]
 
 
 def usual_response(entry: Data) -> str:
@@ -210,6 +224,5 @@ def appeals_block(summary: Data, most: int = 12) -> Block:
         "Crises in which a state itself appealed to the organisation in focus, by mean peak intensity, armed crises first. "
         "The response is the strongest from any organisation; it and the troops are shares of those appeals."
     )
-    if any(map(is_helped_elsewhere, entries)):
-        note += f" {ELSEWHERE_NOTE}"
+    note = " ".join([note, *appeal_notes(entries)])
     return Block("Gravest appeals", note, head[:columns], [row[:columns] for row in rows], texts=(0, 1, 4, 6))

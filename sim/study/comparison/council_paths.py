@@ -58,22 +58,27 @@ class SharedCrisis:
         day = int(min(one.ruling["day"] for one in (first, second) if one is not None))
         law = law_path(search, organisation, day)
         if first is None or second is None or first.ruling["instrument"] != second.ruling["instrument"]:
-            asked = [humanise(kinds.INSTRUMENTS[one.ruling["instrument"]]) if one else "nothing" for one in (first, second)]
             terms = [
                 Term("credibility", (organisation,)),
                 Term("grievance_with", (target, organisation)),
                 Term("stability", (target,)),
             ]
-            path = law or search.edited(["appeal", "sought"]) or search.through_terms(terms, day, 1)
-            return extend(path, f"the motion before {organisation} is for {asked[1]} instead of {asked[0]}")
-        motion = "a ruling on the case" if second.ruling["claim"] else humanise(kinds.INSTRUMENTS[second.ruling["instrument"]])
+            elsewhere = (Term("member", (target, one)) for one in search.runs[1].names.organisations)
+            path = (
+                law
+                or search.through_terms(elsewhere, day, 1)
+                or search.edited(["appeal", "sought"])
+                or search.through_terms(terms, day, 1)
+            )
+            return extend(path, f"{organisation} considers {_motion(second)} instead of {_motion(first)}")
+        motion = _motion(second)
         if first.ruling["reason"] != second.ruling["reason"]:
             reason = kinds.REASONS[first.ruling["reason"] or second.ruling["reason"]]
             seats = [Term("member", (one, organisation)) for one in (self.aggressor,) if one]
             verdict = "inadmissible" if second.ruling["reason"] and not first.ruling["reason"] else "no longer barred"
-            return extend(search.through_terms(seats, day, 1) or law, f"the motion for {motion} is {verdict} ({reason})")
+            return extend(search.through_terms(seats, day, 1) or law, f"{motion} is {verdict} ({reason})")
         passed = second if second.ruling["verdict"] in ADOPTED else first
-        result = f"the motion for {motion} {'passes' if passed is second else 'fails'}"
+        result = f"{motion} {'passes' if passed is second else 'fails'}"
         if law is not None and (passed.ruling["no"] > 0 or _choices(search, first, 0) == _choices(search, second, 1)):
             return extend(law, f"under the other voting rule, {result}")
         return extend(self._vote_path(organisation, day, first, second) or law, result)
@@ -130,6 +135,16 @@ def _rulings(run: RunRecord, organisation: str, crisis: int) -> list[Ruling]:
     return [one for one in run.rulings if one.ruling["crisis"] == crisis and one.ruling["organisation"] == index]
 
 
+def _motion(ruling: Ruling | None) -> str:
+    if ruling is None:
+        return "no further motion"
+    return (
+        "a ruling on the case"
+        if ruling.ruling["claim"]
+        else f"a motion for {humanise(kinds.INSTRUMENTS[ruling.ruling['instrument']])}"
+    )
+
+
 def _gist(ruling: Ruling) -> tuple[int, int, bool]:
     return int(ruling.ruling["instrument"]), int(ruling.ruling["reason"]), ruling.ruling["verdict"] in ADOPTED
 
@@ -145,6 +160,11 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
     day, seat, away = milestone.day, (state, organisation), -1 if verb == "joins" else 1
     if search.gap(Term("member", seat), day) * away * (1 if side else -1) > 0.0:  # in the other run it has gone or come already
         return search.through_term(Term("member", seat), day)
+    rows = search.runs[side].rows
+    for row in rows[(rows["kind"] == kinds.E_RUPTURE) & (rows["day"] == day)]:
+        war = crisis_of(search.runs[side], int(row["subject"]))
+        if search.runs[side].names.states[row["who"]] == state and war is not None and search.is_alone(war):
+            return extend(search.path_through(war, side), f"the war between members splits {organisation}")
     if verb == "joins":
         invited = search.recent(day, 3 * YEAR, lambda one: "invite" in one.reach.effects and one.reach.ids.issuperset(seat))
         if invited is not None:

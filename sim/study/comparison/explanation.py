@@ -13,6 +13,7 @@ from sim.batch.compare import COMPARISON_TABLES, CONSEQUENCES_DATA, MEMBER
 from sim.batch.files import write_error_message
 from sim.batch.metadata_reader import read_json, read_run_metadata, read_summary
 from sim.batch.parquet import read_table
+from sim.batch.render import record_caution
 from sim.batch.request import FORMAT, json_text, sampled_inputs
 from sim.scenario.build import Start
 from sim.study.changes import Change, english, scenario_changes
@@ -79,7 +80,10 @@ def explain_comparison(
         explained |= _counted(pairs[name], stored, change)
         if pairs[name]:
             questions = _questions(Findings(comparison, explanation, other), batches, pairs[name], stored)
-            explained["paths"] = {key: as_data(answer) for key, answer in trace(change, dict(questions)).items()}
+            traces = trace(change, dict(questions))
+            explained["paths"] = {key: as_data(answer) for key, answer in traces.items()}
+            for entry in explained["chain"]:
+                entry["is_consequence"] = not entry["is_change"] and bool(traces[chain_name(entry["key"])].steps)
             checked = _assumptions(Findings(comparison, explanation, other), batches, pairs[name], stored)
             explanation["others"][name]["assumptions"] = [*checked]
     summary = comparison_summary(comparison, all_findings(comparison, explanation))
@@ -120,7 +124,8 @@ def _described(batches: ComparedBatches) -> Data:
             summary = english(after.summary) if after.summary != before.summary else ""
             described[name] = {"summary": summary, "is_complete": True}
             described[name]["changes"] = as_data([*scenario_changes(before, after), *changes])
-    return {"format": FORMAT, "first": first, "titles": titles, "others": described}
+    caution = next(filter(None, map(record_caution, summaries.values())), "")
+    return {"format": FORMAT, "first": first, "caution": caution, "titles": titles, "others": described}
 
 
 def _option_changes(first: Data | None, second: Data | None, with_overrides: bool) -> list[Change]:
@@ -205,7 +210,8 @@ def _reading(outcome: NamedOutcome, start: Start) -> tuple[str, int] | None:
         word = "fired" if not aspect else "granted" if aspect in ("upheld", "troops") else "outcome"
         return (f"{word}({event})", NEVER) if start.names.knows("events", event) else None
     if (measure := start.scenario.measures.get(outcome.name)) is not None:
-        return measure.expression, measure.when.toordinal() if isinstance(measure.when, date) else NEVER
+        day = measure.when.toordinal() if isinstance(measure.when, date) else NEVER if measure.when == "end" else None
+        return None if day is None else (measure.expression, day)
     if outcome.name.startswith(MEMBER) and (focus := int(start.space.world.now["focus"][0])) >= 0:
         return f"member({outcome.name.removeprefix(MEMBER)}, {start.names.organisations[focus]})", NEVER
     return None
@@ -217,11 +223,11 @@ def _assumptions(
     """Yield each assumed link through which a clear answer or a main result passes."""
     names = findings.first, findings.name
     check = AssumptionCheck([batches.starts[name] for name in names], min(len(pairs), MOST_CONTROLS))
-    chain = {outcome.name: entry for entry, outcome in findings.chain()}
+    chain, simulated = {outcome.name: entry for entry, outcome in findings.chain()}, _SimulatedMilestones()
     for outcome in (one for one in (*findings.asked, *findings.headlines()) if one.is_clear):
         if outcome.name in chain:
             tally = next(one for one in tallies(pairs, stored) if chain_name(one.key) == outcome.name)
-            headline, event = _milestone_headline(tally), chain[outcome.name]["event"]
+            headline, event = _milestone_headline(tally, simulated), chain[outcome.name]["event"]
             option = event if event in batches.crisis_outcomes else None
         else:
             named = batches.outcomes.get(outcome.name)
@@ -232,15 +238,27 @@ def _assumptions(
             yield {"name": outcome.name, "outcome": option, **as_data(dependence)}
 
 
-def _milestone_headline(tally: Tally) -> Headline:
+class _SimulatedMilestones:
+    """Simulates each run once, however many milestones are asked about."""
+
+    def __init__(self) -> None:
+        self._readers: dict[int, MilestoneReader] = {}
+        self._keys: dict[tuple[int, int], set[Key] | None] = {}
+
+    def occurrences(self, key: Key, start: Start, seeds: Sequence[int]) -> np.ndarray:
+        """Return 1 for each seed whose run has a milestone, 0 for the others, and NaN for a failed run."""
+        if id(start) not in self._readers:  # the reader keeps the scenario alive, so its id stays unique
+            self._readers[id(start)] = MilestoneReader(start)
+        for seed in (seed for seed in seeds if (id(start), seed) not in self._keys):
+            milestones = self._readers[id(start)].milestones(seed)
+            self._keys[id(start), seed] = None if milestones is None else {one.key for one in milestones}
+        return np.array([np.nan if (keys := self._keys[id(start), seed]) is None else key in keys for seed in seeds], float)
+
+
+def _milestone_headline(tally: Tally, simulated: _SimulatedMilestones) -> Headline:
     """Return the difference in whether a milestone occurs."""
     first, second = np.minimum(tally.counts, 1.0)
-    return Headline(tally.seeds, second - first, partial(_occurrences, tally.key))
-
-
-def _occurrences(key: Key, start: Start, seeds: Sequence[int]) -> np.ndarray:
-    runs = map(MilestoneReader(start).milestones, seeds)
-    return np.array([np.nan if run is None else any(one.key == key for one in run) for run in runs], float)
+    return Headline(tally.seeds, second - first, partial(simulated.occurrences, tally.key))
 
 
 def _outcome_headline(batches: ComparedBatches, names: tuple[str, str], outcome: NamedOutcome) -> Headline:

@@ -49,6 +49,7 @@ class Findings:
         self.first: str = comparison["first"]
         self.runs: int = other["runs"]
         self.warning = rules_warning(comparison, self.name)
+        self.caution: str = explanation.get("caution", "")
         self.explained: Data = explanation["others"][self.name]
         self.outcomes = ranked_outcomes(other, explanation["titles"])
         self.title, self.baseline = (scenario_title(explanation, name) for name in (self.name, self.first))
@@ -88,9 +89,8 @@ class Findings:
 
     def results(self) -> list[tuple[str, list[Statement]]]:
         """Return the answer to the user's question, if there is one, and the main result, each with its heading."""
-        if not self.question:
-            return [("Main result", self.main_results())]
-        return [("Answer", self.answers()), ("Other results", self.main_results())]
+        main = [*self.main_results(), *([Statement(self.caution)] if self.caution else [])]
+        return [("Answer", self.answers()), ("Other results", main)] if self.question else [("Main result", main)]
 
     def _statement(self, outcome: Outcome) -> Statement:
         notes = [] if outcome.given is None else [condition_sentence(outcome.given, outcome.pairs, outcome.level)]
@@ -138,7 +138,11 @@ class Findings:
         later = [
             (entry, one._replace(title=f"{one.title} ({entry['date'][:4]})") if entry["key"][0] == EVENT else one)
             for entry, one in (self.consequences() if "paths" in self.explained else self.chain())
-            if not entry["is_change"] and one.unit == SHARE and one.size >= NOTABLE and entry["event"] not in self.question
+            if not entry["is_change"]
+            and not is_routine(entry)
+            and one.unit == SHARE
+            and one.size >= NOTABLE
+            and entry["event"] not in self.question
         ]
         crises, governments = (
             sorted((one for entry, one in later if entry["category"] in categories), key=lambda one: -round(one.size, 1))
@@ -254,9 +258,14 @@ class Findings:
         )
 
 
+def is_routine(entry: Data) -> bool:
+    """Return whether an item of a chain counts generated regular successions, which follow from any unnamed ruler."""
+    return entry["key"][0] == GOVERNMENT and entry["key"][-1] == "regular"
+
+
 def largest(chain: Sequence[Entry], most: int | None) -> list[Entry]:
-    """Return the `most` largest items of a chain in its order. Generated regular successions are routine, and come last."""
-    order = sorted(range(len(chain)), key=lambda index: (chain[index][0]["key"][-1] == "regular", -chain[index][1].size))
+    """Return the `most` largest items of a chain, in its order. Routine ones are the first to be left out."""
+    order = sorted(range(len(chain)), key=lambda index: (is_routine(chain[index][0]), -chain[index][1].size))
     return [chain[index] for index in sorted(order[:most])]
 
 

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.batch.recorded_events import common_title, recorded_wars
 from sim.engine.run import Run
 from sim.presentation.numbers import humanise
 from sim.report.names import sentence_case
@@ -18,7 +19,6 @@ from sim.report.sentences import EventContext, Row, format_event
 from sim.scenario.build import Start
 from sim.scenario.errors import ScenarioError
 from sim.scenario.evaluate import Expression
-from sim.study.changes import english
 from sim.vocab import history, kinds
 from sim.vocab.theatre import TERRITORY_LOST
 
@@ -78,10 +78,8 @@ class MilestoneReader:
         self.start, self.names = start, start.names
         self._effects = effects_of(start.scenario, start.names)
         self._brings = [frozenset(kind for effect in effects for kind in BRINGS.get(effect, ())) for effects in self._effects]
-        is_war = start.setting.recorded["risk"] == history.WAR
-        self.wars = {
-            name: int(start.setting.script["at"][index]) for index, name in enumerate(self.names.events) if is_war[index]
-        }
+        self._events = [*map(self._describe_event, range(len(self._effects)))]
+        self.wars = {name: day.toordinal() for name, day in recorded_wars(start).items()}
         """The date of each recorded war, from which living history may move it."""
         self._expressions: dict[str, Expression | None] = {}
 
@@ -146,16 +144,19 @@ class MilestoneReader:
                 yield Milestone((CAUSES[row.kind], self._id(row.who), self._id(row.whom)), row.day, OTHER, text, text, row=row)
 
     def _scripted(self, row: Row) -> Milestone:
-        name, brings = self.names.events[row.subject], self._brings[row.subject]
+        name, category, title, full_title = self._events[row.subject]
+        is_plain = row.kind == kinds.E_HAPPENED and row.detail == 1
+        return Milestone((EVENT, name), row.day, category, title, title if is_plain else full_title, name, row)
+
+    def _describe_event(self, index: int) -> tuple[str, str, str, str]:
+        """Return an event's id and category, its title for all runs, and that for a run in which `presumes` holds."""
+        name, brings = self.names.events[index], self._brings[index]
         # A recorded attack may open no crisis, as when a territory is taken without a fight.
-        is_attack = history.NO_RISK < self.start.setting.recorded["risk"][row.subject] <= history.WAR
+        is_attack = history.NO_RISK < self.start.setting.recorded["risk"][index] <= history.WAR
         is_government = not brings.isdisjoint((kinds.E_LEADER, kinds.E_LEADER_LEFT))
         category = CRISIS if is_attack or kinds.E_CRISIS_OPENED in brings else GOVERNMENT if is_government else OTHER
-        entry, unnamed = self.start.scenario.events[name], sentence_case(humanise(name))
-        full, plain = self.names.words("events", name), english(entry.plain_title)
-        # A table of many runs needs the title that is true in all of them.
-        text = (plain if row.detail == 1 else full) or unnamed
-        return Milestone((EVENT, name), row.day, category, plain or full or unnamed, text, name, row)
+        title = common_title(self.start, name) or sentence_case(humanise(name))
+        return name, category, title, self.names.words("events", name) or title
 
     def _move(self, war: Milestone) -> Milestone:
         recorded = self.wars[war.event]

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sim.presentation.numbers import humanise
+from sim.presentation.numbers import fixed, humanise
 from sim.report.names import sentence_case
 from sim.report.phrases import with_article
 from sim.study.comparison.chain import Pair, unmatched
@@ -21,6 +21,8 @@ Path = tuple[str, ...]
 CALL = re.compile(r"\b([a-z_]+)\(\s*([\w-]+(?:\s*,\s*[\w-]+)*)\s*\)")
 LEAST_GAP = 0.03
 """The smallest difference in a quantity that counts: absolute up to 1, and relative above."""
+LEAST_SHOWN = 0.002
+"""The same where a quantity is known to matter, as in a condition that fails."""
 LEAST_PART = 0.25
 """The part of a gap that an earlier difference must have opened."""
 UNWORDED = {"on_course", "recorded_leader", "member", "status", "disputed", "flag", "present", "in_force", "at_war", "base_open"}
@@ -29,6 +31,7 @@ SET_BY = {"on_course": COURSE, "member": MEMBERSHIP, "status": MEMBERSHIP}
 """The kind of milestone that logs each change of a quantity."""
 CONDITION = "Its condition"
 """The start of a step that matters only at the end of a path."""
+DIRECTED = ("grievance", "grievance_with", "opinion", "dependence")
 QUANTITY_NAMES = {"engaged": "share of forces tied down", "active_military": "armed forces", "grievance_with": "grievance"}
 
 
@@ -123,8 +126,12 @@ class PairSearch:
         return None if text is None else (text,)
 
     def recent(self, day: int, days: int, fits: Callable[[Influence], bool]) -> Path | None:
-        """Return the shortest path through a fitting difference of a day or the `days` before it."""
-        return shortest(self._through(one) for one in self._before(day) if one.milestone.day >= day - days and fits(one))
+        """Return the shortest path through a fitting difference of a day or the `days` before it.
+
+        What the change has brought goes before what it has removed, and otherwise the later before the earlier.
+        """
+        fitting = [one for one in self._before(day) if one.milestone.day >= day - days and fits(one)]
+        return shortest(map(self._through, sorted(fitting, key=lambda one: -one.side)))
 
     def gap(self, term: Term, day: int) -> float:
         """Return a quantity's value after the change minus its value before, at the start of a day."""
@@ -147,16 +154,22 @@ class PairSearch:
     def through_term(self, term: Term, day: int) -> Path | None:
         """Return the path through the difference that opened a quantity's gap, as it is at the start of a day."""
         gap = self.gap(term, day)
-        if not gap:
+        if abs(gap) < LEAST_SHOWN:
             return None
         opening = [one for one in self._before(day - 1) if self._has_opened(one, term, day, gap)]
         opening = [one for one in opening if one.milestone.key[0] == SET_BY.get(term.word)] or opening
-        path = shortest([*map(self._through, opening), self.edited([term.word], term.ids)])
+        path = shortest(map(self._through, opening)) or self.edited([term.word], term.ids)
         if term.word in UNWORDED:
             return path
-        first, second = (_number(run.value(term.text, day) or 0.0) for run in self.runs)
+        values = [run.value(term.text, day) or 0.0 for run in self.runs]
+        is_count = max(map(abs, values)) >= 100.0 or all(value.is_integer() for value in values)
+        decimals = 0 if is_count else 2 if abs(gap) >= 0.01 else 3
+        first, second = (fixed(value, decimals) for value in values)
         name = QUANTITY_NAMES.get(term.word, humanise(term.word))
-        return extend(path, f"{name} of {' and '.join(map(self.name, term.ids))}: {second} instead of {first}")
+        return extend(
+            path,
+            f"{name} of {(' towards ' if term.word in DIRECTED else ' and ').join(map(self.name, term.ids))}: {second} instead of {first}",
+        )
 
     def name(self, key: str) -> str:
         """Return the name of a state or organisation within a sentence, or any other id as it is."""
@@ -174,8 +187,9 @@ class PairSearch:
             return False
         before = self.gap(term, since)
         after = min(day, since + (1 if term.word in UNWORDED else reach.days))
-        checks = (day,) if is_drift else (after, max(after, (since + day) // 2))
-        return all((self.gap(term, check) - before) / gap >= LEAST_PART for check in checks)
+        checks = [day] if is_drift else [after, *(one for one in self.runs[0].checkpoints if after < one < day)]
+        gaps = (self.gap(term, check) for check in checks)
+        return all(min(later / gap, (later - before) / gap) >= LEAST_PART for later in gaps)
 
     def _before(self, day: int) -> Iterator[Influence]:
         return (one for one in self._influences if one.milestone.day <= day)
@@ -184,7 +198,3 @@ class PairSearch:
         if influence.is_redefined:
             return (self.change.describe(influence.milestone.event),)
         return self.path_through(influence.milestone, influence.side)
-
-
-def _number(value: float) -> str:
-    return f"{value:,.0f}" if abs(value) >= 100.0 or value == round(value) else f"{value:.2f}"

@@ -2,14 +2,16 @@
 
 import ast
 from collections.abc import Iterator
+from datetime import date
 
 from sim.scenario.bytecode.expression_parser import parsed
 from sim.scenario.models.triggers import RateEntry
 from sim.study.comparison.attack_paths import YEAR, Attack, attack_path, home_path, strength_terms
 from sim.study.comparison.council_paths import SharedCrisis, crisis_of, seat_path
 from sim.study.comparison.influences import TheChange
-from sim.study.comparison.milestones import COURSE, CRISIS, DEFEAT, DISPUTE, GOVERNMENT, HELP, MEMBERSHIP, Milestone
+from sim.study.comparison.milestones import COURSE, CRISIS, DEFEAT, DISPUTE, GOVERNMENT, HELP, MEMBERSHIP, MOVED, Milestone
 from sim.study.comparison.pair_search import CONDITION, PairSearch, Path, Term, extend, shortest, terms_in
+from sim.study.comparison.run_record import RunRecord
 from sim.vocab import history, kinds
 
 OF_EVENTS = ("fired", "days_since", "outcome", "crisis_open", "granted", "chosen")
@@ -29,9 +31,13 @@ def expression_path(search: PairSearch, expression: str, day: int) -> Path | Non
 def _explain(search: PairSearch, milestone: Milestone, side: int) -> Path | None:
     kind, row, run = milestone.key[0], milestone.row, search.runs[side]
     if milestone.event:
-        return _event_path(search, milestone, side)
+        path = _event_path(search, milestone, side)
+        return _with_outbreak(path, run, milestone) if kind == MOVED else path
     if row is None:
         return None
+    for party in (run.names.states[one] for one in (row.who, row.whom) if one >= 0):
+        if not search.runs[1 - side].names.knows("states", party):
+            return extend(search.edited(["states"], [party]), f"{search.name(party)} exists in only one scenario")
     if kind == MEMBERSHIP:
         return seat_path(search, milestone, side)
     if kind in (HELP, DEFEAT):
@@ -50,6 +56,17 @@ def _explain(search: PairSearch, milestone: Milestone, side: int) -> Path | None
     else:
         path = home_path(search, state, row.day, side)
     return path or search.edited(["crises", "hazards"])
+
+
+def _with_outbreak(path: Path | None, run: RunRecord, war: Milestone) -> Path | None:
+    """Add to the path of a war that was averted on its date what had changed in its own run when it broke out."""
+    first, second = (run.weighing(war.event, day) for day in (run.reader.wars[war.event], war.day))
+    if first is None or second is None:
+        return path
+    rise, motive = max((value - first.motives.get(name, 0.0), name) for name, value in second.motives.items())
+    return (
+        extend(path, f"it breaks out on {second.day}, when the motive {motive} has risen by {rise:.1f}") if rise > 0.0 else path
+    )
 
 
 def _event_path(search: PairSearch, milestone: Milestone, side: int) -> Path | None:
@@ -71,6 +88,12 @@ def _reasons_missing(search: PairSearch, name: str, day: int, side: int) -> Iter
     """Yield a path, or None, for each of the things that may have kept an event from the run opposite `side`."""
     lacking = search.runs[1 - side]
     entry, recorded = lacking.start.scenario.events[name], lacking.start.setting.recorded[lacking.names.event(name)]
+    if recorded["sequel_of"] >= 0 and entry.at is not None and any(_days_moved(run, name, day) for run in search.runs):
+        war, due = lacking.names.events[recorded["sequel_of"]], entry.at.toordinal() + _days_moved(lacking, name, day)
+        step = f"its sequel moves with it, to {date.fromordinal(due)}, after the last day"
+        yield extend(
+            _term_path(search, Term("fired", (war,)), day), step if due > lacking.last_day else "its sequel moves with it"
+        )
     if entry.after is not None:
         yield _term_path(search, Term("fired", (entry.after,)), day)
     rate = (entry.hazard.condition, entry.hazard.times) if isinstance(entry.hazard, RateEntry) else ()
@@ -101,6 +124,10 @@ def _reasons_missing(search: PairSearch, name: str, day: int, side: int) -> Iter
         parties = [one for one in (entry.crisis.target, entry.crisis.by) if one]
         able = strength_terms(parties[-1], 1) if entry.crisis.by and recorded["risk"] == history.NO_RISK else []
         yield search.through_terms([*(Term("present", (one,), 1) for one in parties), *able], day, side)
+
+
+def _days_moved(run: RunRecord, name: str, day: int) -> int:
+    return int(run.space_on(day).world.events["moved_by"][run.names.event(name)]) if run.names.knows("events", name) else 0
 
 
 def _conjuncts(condition: str) -> list[str]:

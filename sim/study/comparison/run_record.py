@@ -25,7 +25,7 @@ class RunRecord:
         for day in range(self.first_day, self.last_day + 1, CHECKPOINT_DAYS):
             self._spaces[day] = run.space.fork()
             parts += run.live(min(day + CHECKPOINT_DAYS, self.last_day + 1))
-        self._checkpoints = [*self._spaces]
+        self.checkpoints = [*self._spaces]
         self.rows = np.concatenate([part.events.view(np.int64) for part in parts]).view(parts[0].events.dtype)
         self.rulings: list[Ruling] = [ruling for part in parts for ruling in part.rulings]
         self.milestones = [*reader.read(self.rows, with_causes=True)]
@@ -41,7 +41,7 @@ class RunRecord:
         """Return the world state at the start of a day. It must not be changed."""
         day = min(max(day, self.first_day), self.last_day + 1)
         if day not in self._spaces:
-            run = self._resumed(self._spaces[self._checkpoints[bisect_right(self._checkpoints, day) - 1]])
+            run = self._resumed(self._spaces[self.checkpoints[bisect_right(self.checkpoints, day) - 1]])
             for _ in run.live(day):
                 pass
             self._spaces[day] = run.space
