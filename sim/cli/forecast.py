@@ -57,8 +57,8 @@ def command(
 
     span, has_range = loaded.scenario.span, any(chance.parameter_low is not None for chance in result.chances)
     legend = (
-        f"{loaded.scenario.id}: {runs:,} free runs from {result.first_day} to {last}; nothing from that first day on is known to "
-        "the model. Each cell is the percentage of runs with the event by that date, and its 95 % Monte Carlo interval. The "
+        f"{loaded.scenario.id}: {runs:,} free runs from {result.first_day} to {last}; the model knows no event from that "
+        "first day on. Each cell is the percentage of runs with the event by that date, and its 95 % Monte Carlo interval. The "
         "least likely rows are omitted; `--json` has them all. "
     )
     if has_range:

@@ -35,7 +35,7 @@ OF_MEMBERSHIP = {
 OF_CRISIS = {kinds.AGGRESSION: "war", kinds.BORDER_CLASH: "clash", kinds.INSURGENCY: "rising"}
 COUNTED = (
     *OF_MEMBERSHIP, kinds.E_ANSWERED, kinds.E_ARRIVED, kinds.E_CRISIS_OPENED, kinds.E_CRISIS_ENDED, kinds.E_ESCALATED,
-    kinds.E_LEADER,
+    kinds.E_LEADER, kinds.E_LEADER_LEFT,
 )  # fmt: skip
 NO_STATE = -1
 
@@ -217,10 +217,11 @@ def _first_days(origin: Start, seed: int, until: date, wars: dict[int, Subject])
     """Simulate one run and return the first day on which each subject's event happens."""
     run, firsts = Run(origin, seed), dict[Subject, int]()
     focus = int(run.space.world.now["focus"][0])
+    falls = {*np.flatnonzero(run.setting.recorded["is_fall"]).tolist()}
     for part in run.live(until.toordinal() + 1):
         rows = part.events[np.isin(part.events["kind"], COUNTED)]
         for day, *row in rows[["day", "kind", "who", "whom", "organisation", "subject", "detail"]].tolist():
-            for subject in _subjects_of(*row, focus=focus, wars=wars):
+            for subject in _subjects_of(*row, focus=focus, wars=wars, falls=falls):
                 firsts.setdefault(subject, day)
     if run.fault is not None:
         raise ForecastError(f"the run with seed {seed} failed: {run.fault}; increase the limit under `capacity:` in the scenario")
@@ -228,12 +229,14 @@ def _first_days(origin: Start, seed: int, until: date, wars: dict[int, Subject])
 
 
 def _subjects_of(
-    kind: int, who: int, whom: int, organisation: int, serial: int, detail: int, *, focus: int, wars: dict[int, Subject]
-) -> Iterator[Subject]:
-    """Yield what a row of the chronicle counts as."""
-    if kind == kinds.E_LEADER:
-        yield "new_leader", who, NO_STATE
-        if detail in (kinds.OUSTED, kinds.DEPOSED):
+    kind: int, who: int, whom: int, organisation: int, serial: int, detail: int, *,
+    focus: int, wars: dict[int, Subject], falls: set[int],
+) -> Iterator[Subject]:  # fmt: skip
+    """Yield what a row of the chronicle counts as. `falls` has the scripted events that remove a government."""
+    if kind in (kinds.E_LEADER, kinds.E_LEADER_LEFT):
+        if kind == kinds.E_LEADER:
+            yield "new_leader", who, NO_STATE
+        if detail in (kinds.OUSTED, kinds.DEPOSED) or serial in falls:
             yield "falls", who, NO_STATE
     elif kind == kinds.E_CRISIS_OPENED:
         if detail in OF_CRISIS:

@@ -18,7 +18,7 @@ TITLES = {
     "leaves": "Who leaves",
     "freezes": "Who freezes participation",
     "returns": "Who resumes participation",
-    "joins": "Who joins",
+    "joins": "Who joins, or joins again after leaving",
     "asks": "Who asks for help",
     "helped": "Who is granted material aid or troops",
     "troops": "Where the alliance's troops arrive",
@@ -28,6 +28,12 @@ TITLES = {
     "rising": "Where an armed rising begins",
     "falls": "Whose government falls",
     "new_leader": "Who gets a new leader, by any means",
+}
+NOTES = {
+    "leaves": "Counted when the exit takes effect, after any period of notice. It rests on assumed weights.",
+    "war": "A war that resumes after its end counts as a new one.",
+    "clash": "Any use of force, with or without deaths. Only the likeliest pairs are shown.",
+    "new_leader": "Democracies keep their election calendars and term limits, so a last term ends in every run.",
 }
 LEAST_SHOWN = 0.02
 """The tables omit less likely events, except a member's exit, appeal or help."""
@@ -56,7 +62,8 @@ def forecast_blocks(result: Forecast) -> list[Block]:
                     cells.append(f"{100 * final.parameter_low:.0f}-{100 * final.parameter_high:.0f}")
                 rows.append((_label(result, final), *cells))
         if rows:
-            blocks.append(Block(TITLES[question], "", ("", *head), rows[:MOST_CLASHES] if question == "clash" else rows))
+            shown = rows[:MOST_CLASHES] if question == "clash" else rows
+            blocks.append(Block(TITLES[question], NOTES.get(question, ""), ("", *head), shown))
     return blocks
 
 

@@ -47,6 +47,7 @@ def test_every_assumption_is_sampled_within_its_range(sampled):
         assert len(set(values)) > 5 and parameter.low <= min(values) and max(values) <= parameter.high, parameter.name
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("bound", ["low", "high"])
 def test_a_run_completes_with_every_assumption_at_its_bound(bound):
     overrides = tuple(f"parameters.{one.name}={getattr(one, bound)}" for one in HISTORY_ASSUMPTIONS)

@@ -59,6 +59,10 @@ class TheChange:
         changes = scenario_changes(*scenarios)
         self.events = dict.fromkeys(changed_events(*scenarios), "")
         """The description of each event that was added, removed, cancelled or redefined."""
+        shared = (name for name in self.events if all(name in scenario.events for scenario in scenarios))
+        effects = {name: [(one.events[name].do, one.events[name].crisis) for one in scenarios] for name in shared}
+        self.with_other_effects = {name for name, (before, after) in effects.items() if before != after}
+        """The events that do something else when they happen."""
         self.edits = [Edit(one.text, frozenset(OPTION_WORDS.get(one.path, ())), True) for one in options]
         for change in changes:
             section, name, *_ = *change.path.split("."), ""

@@ -50,7 +50,7 @@ class Term(NamedTuple):
 
 
 class Influence(NamedTuple):
-    """A milestone that only one run has, or an event that both have with different definitions."""
+    """A milestone that only one run has, or an event that both have with different effects."""
 
     milestone: Milestone
     side: int
@@ -88,7 +88,7 @@ class PairSearch:
         alone = [(one, int(side)) for one, side in unmatched(Pair(seed, *(run.milestones for run in self.runs)))]
         self.alone = sorted(alone, key=lambda one: (one[0].day, one[1]))
         influences = [Influence(one, side, change.reach_of(one, side)) for one, side in self.alone if one.category != MOVED]
-        for name in sorted(change.events.keys() & self.runs[0].events.keys() & self.runs[1].events.keys()):
+        for name in sorted(change.with_other_effects & self.runs[0].events.keys() & self.runs[1].events.keys()):
             influences.append(Influence(self.runs[1].events[name], 1, change.reach_of_event(name), is_redefined=True))
         self._influences = sorted(influences, key=lambda one: (one.milestone.day, one.side), reverse=True)
         self._paths: dict[tuple[object, ...], Path | None] = {}
@@ -166,10 +166,8 @@ class PairSearch:
         decimals = 0 if is_count else 2 if abs(gap) >= 0.01 else 3
         first, second = (fixed(value, decimals) for value in values)
         name = QUANTITY_NAMES.get(term.word, humanise(term.word))
-        return extend(
-            path,
-            f"{name} of {(' towards ' if term.word in DIRECTED else ' and ').join(map(self.name, term.ids))}: {second} instead of {first}",
-        )
+        owners = (" towards " if term.word in DIRECTED else " and ").join(map(self.name, term.ids))
+        return extend(path, f"{name} of {owners}: {second} instead of {first}")
 
     def name(self, key: str) -> str:
         """Return the name of a state or organisation within a sentence, or any other id as it is."""
