@@ -64,7 +64,7 @@ def keys(search):
 
 
 def test_a_late_war_is_moved_and_its_path_says_why_it_waited_and_why_it_came():
-    steps = path(LATE_MAIDAN, ("moved", "crimea_2014", "later"), 1, first_seed=2)
+    steps = path(LATE_MAIDAN, ("moved", "crimea_2014", "later"), 1, first_seed=3)
     assert re.fullmatch(
         r"Cancelled: .*Maidan.* > Affinity of Ukraine and .* > Motive of Russia against Ukraine: estrangement -\d.* > "
         r"It breaks out on 20(18|19|2\d).*, when the motive estrangement has risen by .*",
@@ -73,7 +73,8 @@ def test_a_late_war_is_moved_and_its_path_says_why_it_waited_and_why_it_came():
 
 
 def test_a_sequel_of_a_moved_war_is_not_said_to_be_averted():
-    assert re.search(r"Moved from 2014-02-27 to .* > Its sequel moves with it", path(LATE_MAIDAN, ("event", "ukraine_2022"), 0, 2))
+    steps = path(LATE_MAIDAN, ("event", "ukraine_2022"), 0, first_seed=3)
+    assert re.search(r"Moved from 2014-02-27 to .* > Its sequel moves with it, to .*, after the last day", steps)
 
 
 @pytest.mark.release
@@ -96,7 +97,7 @@ def test_an_earlier_difference_explains_only_the_gap_that_it_opened():
 
 
 def test_a_quantity_that_does_not_differ_has_no_path():
-    assert pair(LATE_MAIDAN, 2).through_term(Term("affinity", ("ARM", "AZE")), date(2016, 1, 1).toordinal()) is None
+    assert pair(LATE_MAIDAN, 3).through_term(Term("affinity", ("ARM", "AZE")), date(2016, 1, 1).toordinal()) is None
 
 
 def test_runs_that_differ_by_chance_alone_have_no_paths(monkeypatch):

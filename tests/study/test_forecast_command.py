@@ -77,7 +77,9 @@ def test_a_forecast_counts_what_the_chronicle_of_its_run_shows():
 @pytest.mark.parametrize(("how", "falls"), [("ousted", [1.0]), ("resigned", [])])
 def test_a_scripted_overthrow_counts_as_a_fall(how, falls):
     event = f"events.change={{at: 2026-03-12, beyond_span: true, do: [{{leader: {{state: FRA, how: {how}}}}}]}}"
-    chances = lab.forecast("real-timeline", "2026-03-20", runs=1, change=[event, "reference.until=2026-03-10"]).filter(state="FRA")
+    chances = lab.forecast("real-timeline", "2026-03-20", runs=1, change=[event, "reference.until=2026-03-10"]).filter(
+        state="FRA"
+    )
     assert chances.filter(question="falls")["probability"].to_list() == falls
     assert chances.filter(question="new_leader")["probability"].to_list() == [1.0]
 

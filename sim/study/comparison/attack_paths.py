@@ -106,7 +106,7 @@ def _deterrence_path(search: PairSearch, attack: Attack) -> Path | None:
     if path := search.through_terms((Term("member", (target, one), -1) for one in organisations), day, side):
         return path
     own = [one for one in organisations if run.value(f"member({target}, {one})", day)]
-    leaders = [leader for one in own if (leader := leading_power(search, one, day)) not in (None, attack.attacker)]
+    leaders = [leader for one in own if (leader := leading_power(search, one, day)) and leader != attack.attacker]
     terms = [*(Term("credibility", (one,), -1) for one in own), *(term for one in leaders for term in strength_terms(one, -1))]
     terms += [Term("affinity", (one, target), -1) for one in leaders]
     return search.through_terms(terms, day, side) or shortest(law_path(search, one, day) for one in own)
