@@ -25,7 +25,8 @@ ROOT = Path(__file__).resolve().parents[2]
 MINIMAL = ROOT / "tests" / "worlds" / "minimal.yaml"
 SIX = ROOT / "tests" / "worlds" / "six.yaml"
 OVERFULL = ROOT / "tests" / "batch" / "overfull.yaml"
-SCENARIO_FILES: dict[str, dict[str, bytes]] = {}
+SCENARIO_FILES: dict[int, dict[str, bytes]] = {}
+"""By the identity of a cached scenario. Its digest would not do: scenarios that differ only in their texts share one."""
 """The scenario copy of each world that `start_of` has built, by digest."""
 
 
@@ -51,7 +52,7 @@ def start_of(path: Path, crises: str = "scripted", uncertain: int = 0, overrides
     """The first day of a world."""
     loaded = load(path, overrides)
     start = build(loaded, crises=crises, uncertain=uncertain)
-    SCENARIO_FILES[start.digest] = {"scenario.yaml": flat_scenario(loaded)}
+    SCENARIO_FILES[id(start.scenario)] = {"scenario.yaml": flat_scenario(loaded)}
     return start
 
 
@@ -69,7 +70,7 @@ def request_for(start: Start, runs: int, seed: int = 1, *, series: bool = False,
         first_seed=seed,
         runs=runs,
         series=series,
-        scenario_files=SCENARIO_FILES.get(start.digest, {}),
+        scenario_files=SCENARIO_FILES.get(id(start.scenario), {}),
     )
 
 

@@ -74,7 +74,7 @@ def test_a_late_war_is_moved_and_its_path_says_why_it_waited_and_why_it_came():
 
 def test_a_sequel_of_a_moved_war_is_not_said_to_be_averted():
     steps = path(LATE_MAIDAN, ("event", "ukraine_2022"), 0, first_seed=3)
-    assert re.search(r"Moved from 2014-02-27 to .* > Its sequel moves with it, to .*, after the last day", steps)
+    assert re.search(r"Moved from 2014-02-27 to .* > As a sequel, it moves too, to .*, after the last day", steps)
 
 
 @pytest.mark.release
@@ -149,6 +149,7 @@ def test_a_placebo_has_no_consequence_but_the_successors_of_its_own_ruler(placeb
 def test_a_moved_war_is_reported_as_moved_even_from_finished_folders(tmp_path):
     traced = compared(LATE_MAIDAN, tmp_path, 24).events
     stored = lab.compare(tmp_path / "out" / "real-timeline", tmp_path / "out" / "variant").events
+    assert "Crimea: later than its recorded date" in (tmp_path / "out" / "comparison.md").read_text(encoding="utf-8")
     for events in (traced, stored):
         [(category, share)] = events.filter(events["event"].str.contains("Crimea")).select("category", "second").rows()
         assert category == "moved" and share > 0.5

@@ -23,6 +23,7 @@ from sim.study.comparison.chain import Consequence, Pair, Tally, consequences, t
 from sim.study.comparison.findings import Findings, all_findings, chain_name
 from sim.study.comparison.influences import TheChange
 from sim.study.comparison.milestones import MOVED, Key, MilestoneReader
+from sim.study.comparison.pair_search import CONDITION
 from sim.study.comparison.paths import search_pair
 from sim.study.comparison.stored_milestones import StoredMilestones
 from sim.study.comparison.summary import comparison_summary
@@ -173,7 +174,8 @@ def _lines(pair: Pair, chain: Sequence[Consequence], change: TheChange) -> list[
         path = search.path_to(milestone, int(in_second))
         notes = [] if is_change else [path[-1] if path else "No path found"]
         if milestone.event in other.events and other.start.scenario.events[milestone.event].once:
-            notes.insert(0, f"Moved: here on {date.fromordinal(other.events[milestone.event].day)}")
+            reasons = (note for note in notes if not note.startswith(CONDITION))  # it held on that other day
+            notes = [f"Moved: here on {date.fromordinal(other.events[milestone.event].day)}", *reasons]
         lines.append(
             {
                 "date": str(date.fromordinal(milestone.day)),

@@ -127,7 +127,7 @@ class Findings:
     def headlines(self) -> list[Outcome]:
         """Return the largest clear differences that were not asked about, and then those of `MISSION`.
 
-        Crises and the scenario's own measures lead. If no difference is notable, the largest stands alone.
+        A moved war, crises and the scenario's own measures lead. If no difference is notable, the largest stands alone.
         """
         answered = {(one.first, one.second) for one in self.asked}
         clear = [one for one in self.outcomes if one.is_clear and one.name not in self.question]
@@ -144,14 +144,14 @@ class Findings:
             and one.size >= NOTABLE
             and entry["event"] not in self.question
         ]
-        crises, governments = (
-            sorted((one for entry, one in later if entry["category"] in categories), key=lambda one: -round(one.size, 1))
-            for categories in ((CRISIS, MOVED), (GOVERNMENT,))
+        crises, moves, governments = (
+            sorted((one for entry, one in later if entry["category"] == category), key=lambda one: -round(one.size, 1))
+            for category in (CRISIS, MOVED, GOVERNMENT)
         )  # help and exits are among the outcomes already
         # A crisis that no longer happens explains why the measures about it change, so it goes before them.
         leading = [*crises[:MAIN_CRISES], *(one for one in notable if one.is_measure)]
         rest = [*(one for one in notable if not one.is_measure), *governments[:1]]
-        chosen = [one for group in (leading, rest) for one in sorted(group, key=lambda one: -round(one.size, 1))]
+        chosen = [one for group in (moves[:1], leading, rest) for one in sorted(group, key=lambda one: -round(one.size, 1))]
         chosen = chosen[:MAIN_RESULTS]
         chosen += [one for name in MISSION for one in clear if one.name == name and one not in chosen]
         return chosen or sorted(clear, key=lambda one: -one.size)[:1]

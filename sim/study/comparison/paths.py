@@ -90,9 +90,9 @@ def _reasons_missing(search: PairSearch, name: str, day: int, side: int) -> Iter
     entry, recorded = lacking.start.scenario.events[name], lacking.start.setting.recorded[lacking.names.event(name)]
     if recorded["sequel_of"] >= 0 and entry.at is not None and any(_days_moved(run, name, day) for run in search.runs):
         war, due = lacking.names.events[recorded["sequel_of"]], entry.at.toordinal() + _days_moved(lacking, name, day)
-        step = f"its sequel moves with it, to {date.fromordinal(due)}, after the last day"
+        step = f"as a sequel, it moves too, to {date.fromordinal(due)}, after the last day"
         yield extend(
-            _term_path(search, Term("fired", (war,)), day), step if due > lacking.last_day else "its sequel moves with it"
+            _term_path(search, Term("fired", (war,)), day), step if due > lacking.last_day else "as a sequel, it moves too"
         )
     if entry.after is not None:
         yield _term_path(search, Term("fired", (entry.after,)), day)
