@@ -12,13 +12,13 @@ import polars as pl
 
 from sim.batch.assembly import Stopped, write_summary, years_table
 from sim.batch.background import Background
+from sim.batch.council.recorded_events import common_title, recorded_wars
 from sim.batch.data_dictionary import Column
 from sim.batch.errors import BatchError, Interrupted
 from sim.batch.files import write_error_message
 from sim.batch.folder import Folder
 from sim.batch.layout import DRAWS, TIMING, YEARS
 from sim.batch.measures import MeasureSpec, scenario_endings, scenario_measures
-from sim.batch.recorded_events import common_title, recorded_wars
 from sim.batch.remote import RemoteWorker, Workers
 from sim.batch.request import FORMAT, Request, json_text
 from sim.batch.shard_encoding import EncodedRuns, Packing

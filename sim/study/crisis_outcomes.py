@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import polars as pl
 
-from sim.batch.recorded_events import common_title
+from sim.batch.council.recorded_events import common_title
 from sim.presentation.numbers import humanise
 from sim.report.names import sentence_case
 from sim.report.phrases import with_article

@@ -4,7 +4,7 @@ import polars as pl
 
 from sim.batch.council.alliance_totals import AllianceTotals
 from sim.batch.council.main_findings import MOVED_NOTE, appeal_notes, appeal_title
-from sim.batch.recorded_events import common_title, recorded_wars
+from sim.batch.council.recorded_events import common_title, recorded_wars
 from sim.batch.render import record_caution
 from sim.scenario.build import build
 from sim.scenario.load import load

@@ -75,11 +75,12 @@ def test_a_forecast_counts_what_the_chronicle_of_its_run_shows():
 
 @pytest.mark.release
 @pytest.mark.parametrize(("how", "falls"), [("ousted", [1.0]), ("resigned", [])])
-def test_a_scripted_overthrow_counts_as_a_fall(how, falls):
-    event = f"events.change={{at: 2026-03-12, beyond_span: true, do: [{{leader: {{state: FRA, how: {how}}}}}]}}"
-    chances = lab.forecast("real-timeline", "2026-03-20", runs=1, change=[event, "reference.until=2026-03-10"]).filter(
-        state="FRA"
+def test_a_scripted_overthrow_counts_as_a_fall(how, falls, tmp_path):
+    event = f"change: {{at: 2026-03-12, beyond_span: true, do: [{{leader: {{state: FRA, how: {how}}}}}]}}"
+    (tmp_path / "v.yaml").write_text(
+        f"format: 3\nid: v\ntitle: V\nextends: real-timeline\nevents:\n  {event}\n", encoding="utf-8"
     )
+    chances = lab.forecast(tmp_path / "v.yaml", "2026-03-20", runs=1).filter(state="FRA")
     assert chances.filter(question="falls")["probability"].to_list() == falls
     assert chances.filter(question="new_leader")["probability"].to_list() == [1.0]
 

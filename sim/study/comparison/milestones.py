@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.batch.recorded_events import common_title, recorded_wars
+from sim.batch.council.recorded_events import common_title, recorded_wars
 from sim.engine.run import Run
 from sim.presentation.numbers import humanise
 from sim.report.names import sentence_case
