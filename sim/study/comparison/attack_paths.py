@@ -6,6 +6,7 @@ from typing import NamedTuple
 from sim.report.risks import WeighedRisk
 from sim.study.comparison.milestones import CRISIS
 from sim.study.comparison.pair_search import Influence, PairSearch, Path, Term, extend, shortest
+from sim.vocab.calendar import NEVER
 
 LEAST_LOGITS = 0.1
 """The smallest difference in a motive that counts."""
@@ -35,9 +36,9 @@ def turn_terms(search: PairSearch, state: str, patron: str) -> list[Term]:
     return [Term("affinity", (state, one), -1 if one == patron else 1) for one in patrons if one != state]
 
 
-def law_path(search: PairSearch, organisation: str, day: int) -> Path | None:
-    """Return the path through a difference in an organisation's law or forces."""
-    amended = search.recent(day, day, lambda one: organisation in one.reach.ids and not LAW.isdisjoint(one.reach.effects))
+def law_path(search: PairSearch, organisation: str, day: int, days: int = NEVER) -> Path | None:
+    """Return the path through a difference in an organisation's law or forces that arose at most `days` before a day."""
+    amended = search.recent(day, days, lambda one: organisation in one.reach.ids and not LAW.isdisjoint(one.reach.effects))
     return shortest([search.edited(["charter"], [organisation]), amended])
 
 

@@ -189,7 +189,9 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
     path = search.recent(day, 3 * YEAR, lambda one: one.side == side and one.reach.subject == state)
     if path is not None:
         return extend(path, "a new leader reconsiders the state's memberships")
-    return extend(law_path(search, organisation, day), f"{search.name(state)} faces another law of {organisation}")
+    return extend(
+        law_path(search, organisation, day, 3 * YEAR), f"{search.name(state)} decides under another law of {organisation}"
+    )
 
 
 def _alienations(run: RunRecord, state: str, day: int) -> np.ndarray:

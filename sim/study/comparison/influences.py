@@ -69,7 +69,11 @@ class TheChange:
             if section == "events":
                 self.events[name] = self.events.get(name) or change.text
             else:
-                words = {*change.path.split("."), *WORD.findall(change.path if section == "parameters" else change.text)}
+                words = {
+                    change.path,
+                    *change.path.split("."),
+                    *WORD.findall(change.path if section == "parameters" else change.text),
+                }
                 if section in ("states", "organisations"):  # it may list others, such as neighbours, but does not change them
                     words -= {one for scenario in scenarios for one in (*scenario.states, *scenario.organisations)} - {name}
                 self.edits.append(Edit(change.text, frozenset(words), section in ("parameters", "hazards")))

@@ -37,7 +37,7 @@ def _explain(search: PairSearch, milestone: Milestone, side: int) -> Path | None
         return None
     for party in (run.names.states[one] for one in (row.who, row.whom) if one >= 0):
         if not search.runs[1 - side].names.knows("states", party):
-            return extend(search.edited(["states"], [party]), f"{search.name(party)} exists in only one scenario")
+            return extend(search.edited([f"states.{party}"]), f"{search.name(party)} exists in only one scenario")
     if kind == MEMBERSHIP:
         return seat_path(search, milestone, side)
     if kind in (HELP, DEFEAT):
