@@ -7,10 +7,12 @@ from sim.compiler import rule
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, ratio
 from sim.world.chronicle import log_event
+from sim.world.disputes import dispute_between
 from sim.world.forces import order_home, stays_to_the_end
 from sim.world.memberships import register_for_decay
 from sim.world.pools import crisis_slot, open_decision, open_deployment
 from sim.world.queries import keeps_troops_home, strength
+from sim.world.row_types import WorldRows
 from sim.world.troops import troops_needed
 
 REFUSE, CONTRIBUTE = 1 << 0, 1 << 1
@@ -119,17 +121,27 @@ def deploy(world, setting, motion, crisis):
 
 
 @rule
+def is_unwelcome(world: WorldRows, motion: int, state: int) -> bool:
+    """Return True for the host's rival, whose troops it takes only against an invader, or from the leading power."""
+    proposal = world.proposals[motion]
+    if proposal.instrument == kinds.COLLECTIVE_DEFENCE or state == world.organisations[proposal.organisation].leading:
+        return False
+    dispute = dispute_between(world, state, proposal.target)
+    return dispute >= 0 and world.disputes[dispute].rivals == 1
+
+
+@rule
 def is_asked_for_troops(world, setting, motion, state):
     """Return True if a member is bound by an adopted motion and contributes to its instrument. Clauses 4.3, 12.5, RR.2.
 
-    A state that has no army, or whose own law forbids deployment abroad, is not asked.
+    A state that has no army, or whose own law forbids deployment abroad, is not asked. Nor is the host's rival.
     """
     proposal = world.proposals[motion]
     if keeps_troops_home(world, setting, state):
         return False
     if state == proposal.target or not contributes(world, proposal.organisation, state, proposal.instrument):
         return False
-    return is_bound(world, motion, state, proposal.verdict)
+    return is_bound(world, motion, state, proposal.verdict) and not is_unwelcome(world, motion, state)
 
 
 @rule

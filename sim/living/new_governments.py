@@ -43,10 +43,10 @@ def found_regime(world: WorldRows, state: int, regime: int) -> None:
 
 @rule
 def follow_democracy_index(world: WorldRows, state: int) -> None:
-    """Without recorded leaders, let the regime follow the democracy index, which is then what the record says of it."""
+    """Without recorded leaders, change the regime when the democracy index crosses a threshold."""
     government, index = world.governments[state], world.states[state].democracy
-    is_democracy = government.regime == history.DEMOCRACY
-    if (is_democracy and index < LEAST_DEMOCRACY) or (not is_democracy and index > MOST_AUTOCRACY):
+    is_democracy, last = government.regime == history.DEMOCRACY, government.last_democracy
+    if (is_democracy and index < LEAST_DEMOCRACY <= last) or (not is_democracy and 0.0 < last <= MOST_AUTOCRACY < index):
         change_regime(world, state, history.PERSONAL if is_democracy else history.DEMOCRACY)
         government.recorded_regime = government.regime
 

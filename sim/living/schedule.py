@@ -112,6 +112,7 @@ def review_governments(world: WorldRows, setting: SettingRows, year: int) -> Non
         elif world.governments[state].on_course == 1:
             follow_patron(world, setting, state, setting.history[0].first_patron, year)
             follow_patron(world, setting, state, setting.history[0].second_patron, year)
+        world.governments[state].last_democracy = world.states[state].democracy
         review_course(world, setting, state)
 
 

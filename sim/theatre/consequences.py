@@ -130,7 +130,8 @@ def change_government(world, setting, theatre, target, winner):
     p, contest = setting.parameters[0], world.theatres[theatre]
     if contest.kind != kinds.COUP:  # a junta's defeat restores the government
         lose_office(world, target, history.BY_OVERTHROW)
-    if contest.ends != words.GOVERNMENT_FALLEN:
+    has_stayed = contest.kind == kinds.COUP and contest.event < 0  # a generated junta takes office only if it holds out
+    if contest.ends != words.GOVERNMENT_FALLEN and not has_stayed:
         new_leader(world, theatre, target)
     if winner >= 0 and winner != target:
         move_affinity(world, target, winner, p.mark_affinity)

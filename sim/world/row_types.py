@@ -847,6 +847,7 @@ class GovernmentRow:
     is_observed: int
     usual_lean: float
     usual_strength: float
+    last_democracy: float
     next_election: int
     term_years: int
     term_limit: int

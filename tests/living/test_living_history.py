@@ -125,6 +125,7 @@ def test_a_junta_governs_only_if_its_coup_holds(free):
         ends = rows[(rows["kind"] == kinds.E_OUTCOME) & np.isin(rows["subject"], coups) & (rows["detail"] == theatre.HELD_OUT)]
         juntas = rows[(rows["kind"] == kinds.E_LEADER) & (rows["detail"] == kinds.DEPOSED)]
         assert juntas[["day", "who"]].tolist() == ends[["day", "who"]].tolist()
+        assert not ((rows["kind"] == kinds.E_LEADER) & (rows["detail"] == kinds.NO_EXIT) & (rows["subject"] < 0)).any()
         held += len(ends)
     assert held > 0
 
@@ -221,3 +222,19 @@ def test_disputes_end_for_a_reason_on_any_day(free):
     settled = rows[(rows["kind"] == kinds.E_DISPUTE_SETTLED) & (rows["subject"] < 0)]
     assert (settled["detail"] != history.NO_REASON).all()
     assert {date.fromordinal(day).month for day in settled["day"]} == set(range(1, 13))
+
+
+def test_no_regime_changes_on_the_first_day(free):
+    rows = np.concatenate(free[1])
+    assert not ((rows["kind"] == kinds.E_REGIME) & (rows["day"] == free[0].scenario.span.first.toordinal())).any()
+
+
+def test_a_state_takes_no_peacekeepers_from_its_rival(free):
+    armenia, azerbaijan = map(free[0].names.state, ("ARM", "AZE"))
+    hosted = 0
+    for rows in free[1]:
+        if not ((rows["kind"] == kinds.E_DISPUTE_SETTLED) & np.isin(rows["who"], (armenia, azerbaijan))).any():
+            is_sent = (rows["kind"] == kinds.E_ARRIVED) & (rows["whom"] == azerbaijan) & (rows["detail"] == kinds.PEACEKEEPERS)
+            hosted += is_sent.any()
+            assert armenia not in rows["who"][is_sent]
+    assert hosted > 0

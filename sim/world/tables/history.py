@@ -23,6 +23,7 @@ GOVERNMENTS = Table(
         flag("is_observed", "whether the next two are set"),
         real("usual_lean", "index", "", "the position between the patrons that others are used to"),
         real("usual_strength", "persons", "0..", "the available strength that others are used to"),
+        real("last_democracy", "index", "0..1", "its democracy index at the last new year; 0 before the first"),
         day("next_election", "day on which its next elected term would begin, if it is a democracy"),
         integer("term_years", "1..", "the length of that term", "years"),
         integer("term_limit", "0..", "the most terms that a leader may serve; 0 for a parliamentary system without a limit"),
