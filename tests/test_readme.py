@@ -115,7 +115,7 @@ def test_every_package_that_is_imported_is_declared():
         assert imported(tree.body) <= (somewhere if path.name in NEED_AN_EXTRA else always), path
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_the_first_block_does_the_main_job(newcomer):
     copy, printed = newcomer
     assert "1,000 runs" in printed[blocks("sh")[0]]
@@ -127,7 +127,7 @@ def test_continuous_integration_runs_exactly_the_test_command():
     assert blocks("sh")[1].strip() in (ROOT / ".ci" / "run").read_text(encoding="utf-8")
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_shell_blocks_print_what_they_promise(newcomer):
     _, printed = newcomer
     text = "\n".join(printed.values())
@@ -136,13 +136,13 @@ def test_shell_blocks_print_what_they_promise(newcomer):
 
 
 @pytest.mark.parametrize("block", blocks("python"), ids=range(len(blocks("python"))))
-@pytest.mark.extended
+@pytest.mark.release
 def test_python_blocks_run_from_another_folder(newcomer, tmp_path, block):
     copy, _ = newcomer
     assert "1992-05-15" in carry_out([str(copy / ".venv/bin/python"), "-W", "error::FutureWarning", "-c", block], tmp_path)
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_an_installed_package_finds_its_scenarios_from_another_folder(newcomer, tmp_path):
     copy, _ = newcomer
     assert "real-timeline" in carry_out([str(copy / ".venv/bin/article4"), "scenarios"], tmp_path)
@@ -150,7 +150,7 @@ def test_an_installed_package_finds_its_scenarios_from_another_folder(newcomer, 
     assert "site-packages" in where
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_an_installed_package_checks_its_scenarios_and_caches_the_parsed_files(newcomer, tmp_path, monkeypatch):
     copy, _ = newcomer
     monkeypatch.setenv("ARTICLE4_CACHE", str(tmp_path / "cache"))
@@ -159,7 +159,7 @@ def test_an_installed_package_checks_its_scenarios_and_caches_the_parsed_files(n
     assert not (copy / "sim" / "_shipped").exists()
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_an_installed_package_has_all_that_the_game_shows(newcomer, tmp_path):
     """Fonts, icons, scenes, texts and the entry for a desktop's menu: the game begins without the checkout."""
     copy, _ = newcomer

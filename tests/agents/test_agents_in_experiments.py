@@ -65,7 +65,7 @@ def tables(folder):
     return {name: pl.read_parquet(file) for name in RUN_TABLES if (file := folder / f"{name}.parquet").exists()}
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_agents_that_return_none_give_the_tables_of_a_plain_batch(tmp_path):
     class Idle(State):  # local, so that it has to reach the workers by value
         def decide(self, decision):
@@ -112,7 +112,7 @@ def test_explain_shows_the_motive_by_its_name(grudges, capsys):
     assert any(weights.values()) and all(row[f"motive_grudge_{state}"] == one for state, one in weights.items() if one)
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_partitions_on_dask_give_the_same_results_without_the_file(grudges, tmp_path):
     from distributed import LocalCluster
 

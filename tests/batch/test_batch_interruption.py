@@ -42,7 +42,7 @@ def finish(path, reference):
     return told
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_an_interrupt_keeps_what_is_finished(tmp_path, reference):
     process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)
     wait_for_shards(tmp_path, 3, process)

@@ -103,6 +103,7 @@ def test_a_calibration_goes_on_where_it_was(tmp_path):
             checkpoint.CalibrationStore(tmp_path, [subject], parameters, other, fresh=False)
 
 
+@pytest.mark.extended
 def test_the_weights_of_membership_are_fitted_to_who_joined_and_left(few, tmp_path, monkeypatch):
     """In the middle of its range the leaning to sign again keeps Uzbekistan and Georgia in; the record has them leave."""
     monkeypatch.setattr(MembershipSubject, "weights", [one for one in MembershipSubject.weights if one.name == "renew_habit"])

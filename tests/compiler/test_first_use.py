@@ -41,7 +41,7 @@ EVERYTHING = {
 
 
 @pytest.mark.skipif(PLAIN, reason="nothing is compiled")
-@pytest.mark.essential
+@pytest.mark.extended
 def test_no_command_move_panel_or_step_of_the_tutorial_needs_the_compiler(tmp_path):
     trace, cache, command = (
         tmp_path / "imports.txt",

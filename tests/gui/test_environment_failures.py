@@ -36,6 +36,7 @@ def played(command: list[str], **options) -> str:
 
 
 @pytest.mark.needs("unshare")
+@pytest.mark.extended
 def test_on_a_full_disk_the_game_says_so_and_loses_nothing(tmp_path):
     if subprocess.run(["unshare", "-rm", "true"], capture_output=True).returncode != 0:
         pytest.skip("this system lets nobody mount a disk of his own")

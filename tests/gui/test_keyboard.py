@@ -89,6 +89,7 @@ def play_to_the_end(stage) -> int:
     return answered
 
 
+@pytest.mark.release
 def test_a_game_without_cards_is_played_to_the_verdict():
     stage = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1280, 720))
     view = stage.app.top.view

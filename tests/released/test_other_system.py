@@ -3,6 +3,8 @@
 import os
 from pathlib import Path
 
+import pytest
+
 from sim.game.storage import saves
 
 OTHER_LIBRARY = """
@@ -12,6 +14,7 @@ math.asin = lambda x: math.nextafter(asin(x), 0.0)
 """
 
 
+@pytest.mark.extended
 def test_a_game_begun_at_a_bookmark_opens_with_another_maths_library(tmp_path, monkeypatch):
     save = Path(__file__).with_name("e06bd7f") / "saves" / "cards-osh.article4"
     (tmp_path / "sitecustomize.py").write_text(OTHER_LIBRARY, encoding="utf-8")

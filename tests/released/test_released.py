@@ -36,8 +36,9 @@ def test_no_corpus_is_missing():
 
 @pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.essential
+@pytest.mark.extended(but=[LATEST])
 def test_what_a_release_offered_or_wrote_still_works(release, pytestconfig):
-    """The default run checks each surface and a sample of every kind of file. `--extended` checks all of the latest."""
+    """The default run checks the latest surface and a sample of its files. `--extended` checks them all, and samples the rest."""
     is_complete = ("extended" if release == LATEST else "release") not in excluded_tiers(pytestconfig)
     parts = PARTS if is_complete else [*PARTS, *(f"-k{text}" for text in SAMPLE)]
     done = run("check.py", release, *parts, "-v")

@@ -144,6 +144,7 @@ def test_json_lines_lose_nothing_at_a_signal_or_at_the_end_of_input(tmp_path):
     assert answers == {"the-airport-is-gone": "call", "the-order": "speak"}
 
 
+@pytest.mark.extended
 def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
     program, *arguments = command(*JANUARY, "--mcp", "--saves", tmp_path)
     texts = []

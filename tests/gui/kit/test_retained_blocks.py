@@ -218,6 +218,7 @@ def settle_fight(stage):
         front.weighing.wait()
 
 
+@pytest.mark.extended
 def test_the_game_put_together_is_as_the_game_drawn_anew(tmp_path, monkeypatch):
     from gui.games import stage_on
 

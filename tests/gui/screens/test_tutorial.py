@@ -79,6 +79,7 @@ def test_following_the_advice_wins_every_goal_and_the_ending_shows_the_differenc
     stage.app.close()
 
 
+@pytest.mark.extended
 def test_a_player_who_refuses_everything_reaches_the_ending_with_less():
     stage = guided()
 
