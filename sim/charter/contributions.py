@@ -310,7 +310,7 @@ def cancel_deployment(world, force):
 
 @rule
 def end_mandate(world, force):
-    """Begin the withdrawal of a force whose mandate has run out, or renew one of collective defence. Clauses 4.3, PK.1."""
+    """Begin the withdrawal of a force whose mandate has run out, or renew one that is owed. Clauses 4.3, PK.1."""
     deployment = world.deployments[force]
     crisis = crisis_slot(world, deployment.crisis)
     if stays_to_the_end(world, force) and crisis >= 0 and world.crises[crisis].stage == kinds.CRISIS_OPEN:

@@ -1,10 +1,10 @@
 """Operations on a deployed force, shared by the law (when a mandate ends) and by the force's own schedule."""
 
 from sim.compiler import rule
-from sim.vocab import kinds
+from sim.vocab import kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
-from sim.world.pools import free_deployment
+from sim.world.pools import crisis_slot, free_deployment
 from sim.world.row_types import WorldRows
 
 
@@ -26,10 +26,15 @@ def order_home(world, force):
 
 @rule
 def stays_to_the_end(world: WorldRows, force: int) -> bool:
-    """Return True for a force of collective defence whose mandate was not cut short. It is renewed while the attack lasts."""
+    """Return True for a force that is owed and whose mandate was not cut short. It is renewed while its crisis lasts.
+
+    Collective defence is owed, and so is any force after the council has upheld the host's claim.
+    """
     deployment = world.deployments[force]
     is_whole = deployment.mandate_until - deployment.decided >= int(world.charters[deployment.organisation].mandate_days)
-    return deployment.instrument == kinds.COLLECTIVE_DEFENCE and is_whole
+    crisis = crisis_slot(world, deployment.crisis)
+    is_upheld = crisis >= 0 and world.crises[crisis].ruling == law.UPHELD
+    return is_whole and (is_upheld or deployment.instrument == kinds.COLLECTIVE_DEFENCE)
 
 
 @rule

@@ -4,9 +4,10 @@ import pytest
 from dynamics.dynamics_world import FAR, FRIEND, LEADER, MONDAY, SMALL, VICTIM, small_world
 from dynamics.scenes import told, with_crisis, with_force
 
+from sim.charter.contributions import end_mandate
 from sim.compiler import call
 from sim.dynamics import logistics, operations, statistics
-from sim.vocab import kinds
+from sim.vocab import kinds, law
 from sim.vocab.calendar import NEVER, ordinal
 from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, SETTLED
 from sim.world import journeys
@@ -211,3 +212,13 @@ def test_peacekeepers_watch_over_the_peace_that_ends_a_long_war_at_home(kind, ou
         small.world.now["day"] = today + 7 * week
         call(operations.work, small.world, small.setting, 0)
         assert force.leaves == today + stays
+
+
+@pytest.mark.parametrize(("ruling", "stays"), [(law.UPHELD, True), (law.UNRULED, False)])
+def test_a_mandate_is_renewed_after_an_upheld_ruling(ruling, stays):
+    small = with_force(with_crisis(kinds.INSURGENCY, aggressor=-1), kinds.GUARD)
+    force = small.world.deployments[0]
+    small.world.crises[0].ruling, small.world.charters[0].mandate_days = ruling, 30
+    force.decided, force.mandate_until = MONDAY - 30, MONDAY
+    call(end_mandate, small.world, 0)
+    assert (force.stage == kinds.IN_PLACE) == stays
