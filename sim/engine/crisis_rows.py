@@ -87,7 +87,9 @@ def is_opened_by(setting: SettingRows, cause: ChronicleRow, opening: ChronicleRo
 
 @rule
 def is_weighing_of(cause: ChronicleRow, opening: ChronicleRow, event: int) -> bool:
-    """Return True if `cause` logs the chance of this crisis, a motive for it or the attacker's belief."""
+    """Return True if `cause` logs the chance of this crisis, a motive or cause of it, or the attacker's belief."""
+    if cause.kind == kinds.E_RISK_CAUSE:
+        return cause.who == opening.who
     if cause.kind != kinds.E_RISK_WEIGHED and cause.kind != kinds.E_ATTACK_MOTIVE and cause.kind != kinds.E_HELP_EXPECTED:
         return False
     is_at_home = cause.whom < 0 and cause.who == opening.who
@@ -113,7 +115,7 @@ def note_causes(world: WorldRows, setting: SettingRows, harvested: Harvest, inde
                 return
             if cause.kind == kinds.E_ATTACK_MOTIVE:
                 harvested.motives[index, cause.detail] = cause.value
-            else:
+            elif cause.kind == kinds.E_HELP_EXPECTED:
                 row.belief = cause.value
         else:
             is_adjacent = False

@@ -9,7 +9,7 @@ from sim.living.governments import chance_at_home, strongest_cause, uprising_cha
 from sim.living.record import reference_year, unrecorded_at_home, unrecorded_chance
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import share
-from sim.vocab.calendar import NEVER, year_of
+from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, year_of
 from sim.world.chronicle import log_event
 from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance
 from sim.world.disputes import dispute_between
@@ -67,6 +67,13 @@ def break_out(world: WorldRows, setting: SettingRows, opening: OpeningRow, risk:
 
 
 @rule
+def is_exhausted(world: WorldRows, first: int, second: int) -> bool:
+    """Return True within a year of the end of two states' war. The data would count new fighting as part of that war."""
+    ended = max(world.feuds[first, second].war_ended_on, world.feuds[second, first].war_ended_on)
+    return ended > 0 and float(world.now[0].day - ended) < DAYS_IN_YEAR
+
+
+@rule
 def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dispute: int) -> int:
     """Return what the attacker decides on: `WAR`, `CLASH`, `FORCE` or `NO_RISK`. One random number decides all three."""
     attacker, target, situation = opening.first, opening.second, world.situation[0]
@@ -77,7 +84,7 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
     reference = setting.pair_reference[attacker, target, reference_year(setting, world.now[0].day)]
     force = unrecorded_chance(world, setting, force, reference.force)
     undeterred = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war)
-    if opening.draw < undeterred:
+    if opening.draw < undeterred and not is_exhausted(world, attacker, target):
         assess_allies(world, setting, attacker, target, dispute, event=-1)
         if opening.draw < unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war):
             return history.WAR
@@ -109,6 +116,7 @@ def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dis
     reference = setting.pair_reference[attacker, target, reference_year(setting, world.now[0].day)]
     force = unrecorded_chance(world, setting, attack_chance(situation, setting, history.FORCE), reference.force)
     war = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war)
+    war = 0.0 if is_exhausted(world, attacker, target) else war
     clash = max(war, force * answer_to(situation, setting, history.CLASH))
     legal = 1 << history.NO_RISK
     for risk in range(history.FORCE, history.WAR + 1):

@@ -20,6 +20,8 @@ def note_ending(world: WorldRows, crisis: CrisisRow, outcome: int) -> None:
     """Remember whether an attack has ended in a way that may end the dispute too."""
     feud = world.feuds[crisis.aggressor, crisis.target]
     feud.ended_by, feud.ended_on = history.NO_REASON, world.now[0].day
+    if crisis.kind == kinds.AGGRESSION:
+        feud.war_ended_on = feud.ended_on
     if crisis.kind == kinds.AGGRESSION and (outcome == theatre.TERRITORY_LOST or outcome == theatre.HELD_OUT):
         feud.ended_by = history.AFTER_DEFEAT
     elif outcome == theatre.SETTLED and help_received(crisis) >= kinds.MISSION:

@@ -15,6 +15,8 @@ BEARABLE_DISCONTENT = 0.1
 """The legitimacy that an elected government can lose without being forced into an early election. An assumption."""
 GREAT_AGE = 90.0
 """The age from which a named leader without a recorded successor is mortal."""
+SHORTEST_TENURE = 180
+"""Days before which a leader does not leave of their own accord. The data count only those in office on 1 January."""
 ELECTION = 6
 """An RNG step."""
 
@@ -99,7 +101,8 @@ def consider_exit(world: WorldRows, setting: SettingRows, opening: OpeningRow) -
             how = kinds.RESIGNED if government.regime == history.DEMOCRACY else kinds.TERM_ENDED
         if how == kinds.RESIGNED:  # a president serves out the term
             chance *= 1.0 - setting.parameters[0].election_share if government.term_limit == 0 else 0.0
-        if opening.draw < defeat + chance:
+        is_new = world.now[0].day - world.states[state].leader_since < SHORTEST_TENURE
+        if opening.draw < defeat + chance and (how == kinds.DIED or not is_new):
             replace_leader(world, state, how)
 
 

@@ -32,7 +32,8 @@ PLACED = {
     "en": {
         "aggression": "{whom} attacks {who} near {place}", "border_clash": "a clash begins between {whom} and {who} near {place}",
         "unrest": "unrest breaks out in {place}, the capital of {who}", "insurgency": "armed groups rise in {who} near {place}",
-        "terror": "terrorists strike in {who} near {place}", "coup": "power is seized in {place}, the capital of {who}",
+        "terror": "terrorists strike in {who} near {place}", "coup": "a coup begins in {place}, the capital of {who}",
+        "war abroad": "{whom} attacks the troops of {who} in disputed land beyond its borders",
         "failed coup": "a coup attempt fails in {place}, the capital of {who}",
     },
     "ru": {
@@ -41,6 +42,7 @@ PLACED = {
         "unrest": "{who}: в столице ({place}) начинаются беспорядки",
         "insurgency": "{who}: мятеж вооружённых групп в районе города {place}",
         "terror": "{who}: теракты в районе города {place}",
+        "war abroad": "{whom} начинает войну: {who} подвергается нападению на спорной территории за своими границами",
         "coup": "{who}: захват власти в столице ({place})",
         "failed coup": "{who}: попытка переворота в столице ({place}) провалилась",
     },

@@ -105,6 +105,8 @@ class Narrator:
         if template is None or (row.whom >= 0) != ("{whom}" in template):
             return ""
         target, day = told.names.states[row.who], date.fromordinal(int(row.day))
+        if kind == kinds.AGGRESSION and self._is_off_territory(target, told.names.states[row.whom]):
+            return PLACED[language]["war abroad"].format(who=told.state(row.who), whom=told.state(row.whom))
         towns = list(self.scenario.states[target].towns.values())
         if LAYOUTS[theatre.LAYOUT_OF[kind]][0].where == CAPITAL:
             name = capital_on(self.scenario, target, day).name
@@ -116,6 +118,10 @@ class Narrator:
         english = name.get("en") or next(iter(name.values()))
         place = name.get(language) or told.names.known.get(english, english)
         return template.format(who=told.state(row.who), whom=told.state(row.whom), place=place)
+
+    def _is_off_territory(self, target: str, attacker: str) -> bool:
+        """Return whether two states' dispute is over land that no treaty covers, so that none of the target's towns is in it."""
+        return any({*one.between} == {target, attacker} and not one.treaty_territory for one in self.scenario.disputes.values())
 
     def _motive_words(self, told: EventContext, motive: int) -> str:
         return MOTIVES[told.language][motive].format(attacker=told.state(told.row.whom), target=told.state(told.row.who))

@@ -9,16 +9,20 @@ from sim.world.row_types import SettingRows, TheatreRow, WorldRows
 
 SIZE = 3
 """An RNG step of an outbreak."""
+HALF_DEMOCRACY = 0.6
+"""The democracy index from which the largest risings are ruled out."""
 
 
 @rule
-def rising_scale(world: WorldRows, setting: SettingRows, contest: TheatreRow) -> float:
+def rising_scale(world: WorldRows, setting: SettingRows, contest: TheatreRow, target: int) -> float:
     """Return the factor on the fighters of a rising for power that living history has generated; 1 for any other crisis.
 
-    Armed conflicts differ in size by orders of magnitude, and most are small, so the factor's logarithm is uniform.
+    Armed conflicts differ in size by orders of magnitude, and most are small, so the factor's logarithm is uniform. Those in
+    democracies kill far fewer (Lacina, Explaining the Severity of Civil Wars, 2006), so a full democracy has only the smallest.
     """
     is_generated = contest.event < 0 and setting.history[0].mode != history.SCRIPTED
     if not is_generated or contest.kind != kinds.INSURGENCY or contest.aim != words.POWER:
         return 1.0
     u = random_uniform(world.now[0].seed, L_OUTBREAK, contest.occasion, SIZE, 0)
+    u = max(u, (world.states[target].democracy - HALF_DEMOCRACY) / (1.0 - HALF_DEMOCRACY))
     return exp(u * log(setting.parameters[0].smallest_rising))

@@ -192,7 +192,7 @@ def set_holder(world, setting, theatre, crisis):
             men = min(men, IN_THE_CAPITAL) * (1.0 + coup_tilt(world, setting, target))
         set_side(side, men, cause, flow=p.war_recruits, reserve=men, state=target)
         return skill
-    scale = RAIDERS if contest.aim == words.RAID else rising_scale(world, setting, contest)
+    scale = RAIDERS if contest.aim == words.RAID else rising_scale(world, setting, contest, target)
     fighters = FIGHTERS * size_of(contest.level) * scale
     sent, cause = p.army_at_home * loyal, p.order_cause + p.cause_of_stability * record.stability
     set_side(side, min(sent, p.soldiers_a_fighter * fighters), cause, flow=p.war_recruits, reserve=sent, state=target)

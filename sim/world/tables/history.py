@@ -52,6 +52,7 @@ FEUDS = Table(
         day("last_attack", "day of the latest"),
         integer("ended_by", "0..3", "whether the latest ended in a defeat or by mediation (`history.SETTLEMENT_REASONS`)"),
         integer("ended_on", "0..", "day on which it did", "day"),
+        integer("war_ended_on", "0..", "day on which its latest war ended; 0 for never", "day"),
     ),
 )
 
