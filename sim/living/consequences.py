@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.dynamics.escalation import is_attack
+from sim.living.course import note_recorded_shift
 from sim.living.new_governments import note_leader, note_scripted_change
 from sim.living.settlements import note_ending
 from sim.vocab import history, kinds, theatre
@@ -26,8 +27,11 @@ def estrange_by_war(world: WorldRows, setting: SettingRows, row: ChronicleRow, i
     """Lower two states' affinity for good, after a war that their series does not contain."""
     attacker, target, intensity = row.whom, row.who, row.value
     before, before_attacker = lean(world, setting, target), lean(world, setting, attacker)
-    shift_affinity_for_good(world, setting, attacker, target, -setting.parameters[0].war_lasting_affinity * intensity)
+    amount = -setting.parameters[0].war_lasting_affinity * intensity
+    shift_affinity_for_good(world, setting, attacker, target, amount)
     # A war is no defection. If it counted as one, it would be the cause of the next.
+    note_recorded_shift(world, setting, target, attacker, amount)
+    note_recorded_shift(world, setting, attacker, target, amount)
     world.governments[target].usual_lean += lean(world, setting, target) - before
     world.governments[attacker].usual_lean += lean(world, setting, attacker) - before_attacker
     if is_generated and turn_from(world, setting, target, attacker) > 0.0:  # the patron has answered this turn

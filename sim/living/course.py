@@ -54,7 +54,7 @@ def unrecorded_turn(world: WorldRows, setting: SettingRows, state: int) -> float
 
 @rule
 def note_recorded_shift(world: WorldRows, setting: SettingRows, state: int, other: int, amount: float) -> None:
-    """Note that the record itself has shifted a state's affinity with another for good."""
+    """Note a lasting shift of a state's affinity with another that is no change of course: the record's own, or a war's."""
     if is_patron(setting, other) and affinity_series(setting, state, other) >= 0:
         world.governments[state].recorded_turn += amount if other == setting.history[0].second_patron else -amount
 

@@ -220,7 +220,8 @@ def set_challenger(world, setting, theatre, crisis):
     """Initialise the challenger according to the kind of crisis, and return its troops' skill."""
     p, contest, side = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, 1]
     army = army_at_home(world, setting, crisis.target)
-    fighters = min(FIGHTERS * size_of(contest.level) * rising_scale(world, setting, contest), p.rebels_to_soldiers * army)
+    scale = rising_scale(world, setting, contest, crisis.target)
+    fighters = min(FIGHTERS * size_of(contest.level) * scale, p.rebels_to_soldiers * army)
     if contest.aim == words.PROTEST:
         set_side(side, CROWD * contest.level, p.crowd_cause + p.crowd_anger * (0.5 - world.states[crisis.target].stability))
         return words.SKILLS[0]

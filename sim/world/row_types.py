@@ -873,6 +873,7 @@ class FeudRow:
     last_attack: int
     ended_by: int
     ended_on: int
+    war_ended_on: int
 
 
 class OpeningRow:

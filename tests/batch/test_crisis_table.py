@@ -72,7 +72,8 @@ def test_a_chance_and_its_motives_belong_to_their_crisis(results):
     odds = force.select(pl.sum_horizontal(f"motive_{name}" for name in history.ATTACK_MOTIVES).exp()).to_series()
     assert len(force) and (odds / (1 + odds)).to_list() == pytest.approx(force["chance"].to_list())
     assert results.crises.filter(kind="disaster")["chance"].count() == 0
-    assert results.crises.filter(risk="rising")["motive_habit"].count() == 0
+    risings = results.crises.filter(pl.col("event").is_null(), risk="rising")
+    assert len(risings) == risings["chance"].count() > 0 and risings["motive_habit"].count() == 0
 
 
 def test_a_ruling_is_no_grant(results):

@@ -133,7 +133,7 @@ def test_a_defeated_junta_gives_way_to_the_same_leader():
         row(kinds.E_CRISIS_OPENED, "KAZ", subject=1, detail=kinds.COUP),
         row(kinds.E_OUTCOME, "KAZ", day=3, subject=1, detail=theatre.GOVERNMENT_FALLEN), row(kinds.E_LEADER, "KAZ", day=3),
     ) == [
-        "Power is seized in Astana, the capital of Kazakhstan, against a background of recession; 3 days later those who "
+        "A coup begins in Astana, the capital of Kazakhstan, against a background of recession; 3 days later those who "
         "seized power lose it; the leader, Nursultan Nazarbayev, returns to office"
     ]  # fmt: skip
 
