@@ -53,7 +53,8 @@ def home_term(state: StateRow, government: GovernmentRow, risk: int, cause: int,
     if cause == history.OF_REGIME:
         return coefficients.HOME_WEIGHTS[row + max(history.DEMOCRACY, government.regime)]
     if cause == history.OF_HALF_DEMOCRACY:
-        return coefficients.HOME_WEIGHTS[row + coefficients.HALF_DEMOCRACY] * 4.0 * state.democracy * (1.0 - state.democracy)
+        halfway = (2.0 * state.democracy) * (2.0 * (1.0 - state.democracy))  # 1 at an index of one half
+        return coefficients.HOME_WEIGHTS[row + coefficients.HALF_DEMOCRACY] * halfway
     if cause == history.OF_POVERTY:
         income = log_income(state, government, year) - coefficients.USUAL_LOG_INCOME
         return coefficients.HOME_WEIGHTS[row + coefficients.INCOME] * income

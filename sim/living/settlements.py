@@ -42,7 +42,8 @@ def reason_to_settle(world: WorldRows, state: int, other: int) -> int:
 @rule
 def is_at_peace(world: WorldRows, first: int, second: int) -> bool:
     """Return whether two states have not fought for a year, and neither is behind an open crisis of the other."""
-    last = max(world.feuds[first, second].last_attack, world.feuds[second, first].last_attack)
+    one, other = world.feuds[first, second], world.feuds[second, first]
+    last = max(max(one.last_attack, one.ended_on), max(other.last_attack, other.ended_on))
     for crisis in range(world.now[0].crises_used):
         record = world.crises[crisis]
         if record.stage == kinds.CRISIS_OPEN and record.target + record.aggressor == first + second:

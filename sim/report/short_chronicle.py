@@ -168,7 +168,7 @@ class ShortChronicler(Chronicler):
         elif first.kind == kinds.E_LEADER:
             routine.leaders.append(entry.matter.text)
         elif _is_remark(first):
-            routine.remarks.append(_without_capital(entry.line.text))
+            routine.remarks[int(first.kind), int(first.who), int(first.organisation)] = _without_capital(entry.line.text)
         elif not entry.crisis:
             for row in entry.matter.rows:
                 key = {kinds.E_EXERCISE: "exercise", kinds.E_REELECTED: "re-elected"}.get(int(row.kind), "absent")

@@ -42,8 +42,8 @@ class Routine:
     """The numbers of `dead`, `appeals`, those of them that were `helped`, `initiatives`, `motions` and `deals`."""
     leaders: list[str] = field(default_factory=list)
     """The recorded leaders who came without a title, each with the state."""
-    remarks: list[str] = field(default_factory=list)
-    """Clauses that are given in full."""
+    remarks: dict[tuple[int, int, int], str] = field(default_factory=dict)
+    """Clauses that are given in full: the year's last for each kind of event, state and organisation."""
 
 
 def summarise_year(routine: Routine, year: int, names: Names, language: str) -> str:
@@ -70,4 +70,5 @@ def summarise_year(routine: Routine, year: int, names: Names, language: str) -> 
     if counts["appeals"]:
         parts.append(words["helped" if counts["helped"] else "appeals"].format(counts["appeals"], counts["helped"]))
     parts += [words[key].format(counts[key]) for key in ("initiatives", "motions", "deals") if counts[key]]
-    return words["lead"].format(year=year, parts="; ".join(parts + routine.remarks)) if parts or routine.remarks else ""
+    parts += routine.remarks.values()
+    return words["lead"].format(year=year, parts="; ".join(parts)) if parts else ""

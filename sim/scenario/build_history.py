@@ -115,7 +115,8 @@ def _fill_record(setting: Setting, scenario: Scenario, names: Names) -> None:
         row = setting.recorded[names.event(name)]
         row.in_record, row.regime = own[name] == listed[name], history.REGIMES.index(listed[name].regime or "none")
     for follower in range(len(names.events), len(setting.script)):  # such as the successor after a vacancy
-        setting.recorded["in_record"][follower] = setting.recorded["in_record"][setting.script["after"][follower]]
+        if (earlier := setting.script["after"][follower]) >= 0:
+            setting.recorded["in_record"][follower] = setting.recorded["in_record"][earlier]
 
 
 def _fill_reference(setting: Setting, scenario: Scenario, names: Names) -> None:

@@ -238,3 +238,14 @@ def test_a_state_takes_no_peacekeepers_from_its_rival(free):
             hosted += is_sent.any()
             assert armenia not in rows["who"][is_sent]
     assert hosted > 0
+
+
+def test_a_war_is_followed_by_a_year_without_a_settlement_or_another_war(free):
+    for rows in free[1]:
+        wars = rows[(rows["kind"] == kinds.E_CRISIS_OPENED) & (rows["detail"] == kinds.AGGRESSION)]
+        is_war = (rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["detail"] == history.WAR)
+        sequels = rows[(is_war | (rows["kind"] == kinds.E_DISPUTE_SETTLED)) & (rows["subject"] < 0)]
+        for war in wars:
+            ends = rows["day"][(rows["kind"] == kinds.E_OUTCOME) & (rows["subject"] == war["subject"])]
+            days = [one["day"] for one in sequels if {one["who"], one["whom"]} == {war["who"], war["whom"]}]
+            assert not any(0 < day - end < 365 for day in days for end in ends)

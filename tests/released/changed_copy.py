@@ -14,7 +14,7 @@ ROOT = HERE.parents[1]
 def changed_copy(root, changes):
     """Copy the program into a folder, and apply each (file, regular expression, replacement) there."""
     for part in ("sim", "scenarios", "assets"):
-        shutil.copytree(ROOT / part, root / part, ignore=shutil.ignore_patterns("pictures", "recipe", "scenes", "fonts"))
+        shutil.copytree(ROOT / part, root / part, ignore=shutil.ignore_patterns("pictures", "recipe", "scenes"))
     for file, old, new in changes:
         path = root / (ROOT / file).relative_to(ROOT)
         text, count = re.subn(old, new, path.read_text(encoding="utf-8"))

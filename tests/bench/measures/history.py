@@ -7,7 +7,7 @@ from pathlib import Path
 import numpy as np
 import yaml
 from bench.measures.figure import Figure, percent, scaled, table
-from living.what_ifs import WHAT_IFS, share_of_runs
+from living.what_ifs import WHAT_IFS, share_of_runs, shares_of_facts
 
 from sim.batch.worker import LocalWorker
 from sim.engine.run import Run
@@ -96,10 +96,12 @@ def what_ifs(runs: int) -> Figure:
             one.title[0].upper() + one.title[1:],
             percent(unchanged[one.event]),
             percent(share_of_runs(one.change, one.event, runs)),
+            percent(shares_of_facts(one.change, runs)[one.event]),
         )
         for one in sorted(WHAT_IFS, key=lambda one: events[one.event].at)
     ]
-    return Figure(table(("Crisis", "Change", "Unchanged", "Changed"), rows), f"{runs} runs of each.")
+    head = ("Crisis", "Change", "Unchanged", "Changed", "Changed, on any date")
+    return Figure(table(head, rows), f"{runs} runs of each. The first two shares count it up to its recorded day.")
 
 
 def measure_history(scale: float) -> dict[str, Figure]:
