@@ -15,7 +15,7 @@ bookmarks:
       Metsamor: [44.15, 40.18]
     seats:
       ARM:
-        line: {en: "Half out of the door, and an election to win in May.", ru: "Одной ногой за дверью, а в мае надо выиграть выборы."}
+        line: {en: "Half out of the door, with a peace not yet signed.", ru: "Одной ногой за дверью, а мир ещё не подписан."}
         office: president
         aims:
           peace:

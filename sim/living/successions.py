@@ -17,6 +17,8 @@ GREAT_AGE = 90.0
 """The age from which a named leader without a recorded successor is mortal."""
 SHORTEST_TENURE = 180
 """Days before which a leader does not leave of their own accord. The data count only those in office on 1 January."""
+CAMPAIGN_DAYS = 180
+"""Days of a game in which no government loses a regular election, because no player has had a hand in its campaign."""
 ELECTION = 6
 """An RNG step."""
 
@@ -52,10 +54,11 @@ def early_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> f
 
 
 @rule
-def regular_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> float:
-    """Return the chance that a democracy's government loses its next regular election. The record has those that were lost."""
+def regular_defeat_chance(world: WorldRows, setting: SettingRows, state: int, day: int) -> float:
+    """Return the chance that a democracy's government loses a regular election on a day. The record has those that were lost."""
     government = world.governments[state]
-    if government.regime != history.DEMOCRACY or follows_record(world, setting, state):
+    is_too_early = day < world.now[0].game_began + CAMPAIGN_DAYS
+    if government.regime != history.DEMOCRACY or is_too_early or follows_record(world, setting, state):
         return 0.0
     odds = exp(discontent(world, setting, state)) * usual_defeat_odds(world, setting, state, government.term_years)
     return odds / (1.0 + odds)
@@ -64,8 +67,8 @@ def regular_defeat_chance(world: WorldRows, setting: SettingRows, state: int) ->
 @rule
 def election_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> float:
     """Return the chance that a government is voted out within a year."""
-    is_due = float(world.governments[state].next_election - world.now[0].day) <= DAYS_IN_YEAR
-    regular = regular_defeat_chance(world, setting, state) if is_due else 0.0
+    day = world.governments[state].next_election
+    regular = regular_defeat_chance(world, setting, state, day) if float(day - world.now[0].day) <= DAYS_IN_YEAR else 0.0
     return 1.0 - (1.0 - regular) * (1.0 - early_defeat_chance(world, setting, state))
 
 
@@ -114,7 +117,7 @@ def hold_election(world: WorldRows, setting: SettingRows, state: int) -> None:
     if has_named_leader(world, setting, state):
         return
     u = random_uniform(now.seed, L_LEADER, derive_key(world.states[state].number, year_of(now.day), 0), ELECTION, 0)
-    if u < regular_defeat_chance(world, setting, state):
+    if u < regular_defeat_chance(world, setting, state, now.day):
         replace_leader(world, state, kinds.VOTED_OUT)
     elif 0 < government.term_limit < government.term:
         replace_leader(world, state, kinds.TERM_ENDED)

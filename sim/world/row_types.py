@@ -52,6 +52,7 @@ class NowRow:
     rulings_drained: int
     history_due: int
     election_due: int
+    game_began: int
     events_moved: int
     history_year: int
     history_seed: int

@@ -8,6 +8,7 @@ from living.what_ifs import on, variant
 
 from sim.compiler import call
 from sim.engine.run import Run
+from sim.game.session import Game
 from sim.living import meters
 from sim.living.governments import chance_at_home
 from sim.living.successions import election_defeat_chance
@@ -139,3 +140,12 @@ def test_a_recorded_democratic_leader_is_voted_out_only_for_discontent(start, sp
     assert call(election_defeat_chance, world, start.setting, state) == pytest.approx(0.0, abs=1e-12)
     world.states["legitimacy"][state] -= 0.3
     assert call(election_defeat_chance, world, start.setting, state) > 0.1
+
+
+def test_an_election_in_the_first_months_of_a_game_is_not_lost():
+    game = Game.start("present", 1, {"ARM": "person"}, bookmark="the-empty-chair")
+    world, armenia = game.space.fork().world, game.names.state("ARM")
+    assert 0 < world.governments["next_election"][armenia] - game.day < 100
+    assert call(election_defeat_chance, world, game.setting, armenia) < 0.05
+    world.now["game_began"] = 0
+    assert call(election_defeat_chance, world, game.setting, armenia) > 0.1

@@ -132,5 +132,6 @@ class GameStart:
         fresh = self.start.world(seed)
         people = [self.names.state(state) for state in self.seats.people]
         fresh.world.states["played"][np.array(people, np.int64)] = 1
+        fresh.world.now["game_began"] = fresh.world.now["day"] if people else 0
         self.goal_book.begin(fresh.world, self.setup.bookmark)
         return fresh

@@ -39,6 +39,7 @@ NOW = Table(
         integer("rulings_drained", "0..", "rulings that the caller has read"),
         day("history_due", "next day on which living history weighs a risk or begins a year"),
         day("election_due", "next day on which a democracy's term may end"),
+        integer("game_began", "0..", "first day of a game with players; 0 in any other run", "day"),
         integer("events_moved", "0..", "how often a dated event has been moved to another day"),
         day("history_year", "1 January of the year for which `openings` were drawn; 0 before the first"),
         identity("history_seed", "the seed with which they were drawn"),
