@@ -620,7 +620,7 @@ events:
   donbas_2022:
     title: {en: "Shelling along the line in the Donbas", ru: "Обстрелы на линии соприкосновения в Донбассе"}
     at: 2022-02-17
-    requires: "fired(donbas_2014) and affinity(RUS, UKR) < 0.2"
+    requires: "fired(donbas_2014) and affinity(RUS, UKR) < 0.2 and disputed(RUS, UKR)"
     crisis:
       kind: border_clash
       target: UKR

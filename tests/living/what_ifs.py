@@ -55,6 +55,8 @@ COLLAPSE = """states:
     "war_effort: {state: RUS, engaged: 0.9}",
 )
 
+PEACE_OF_2019 = on("2019-12-09", "ceasefire: {between: [RUS, UKR], ends: settled}", "settle: {between: [RUS, UKR]}")
+
 MAJOR_CRISES = (
     "tajik_civil_war", "batken_1999", "rose_2003", "tulip_2005", "georgia_war_2008", "kyrgyz_april_2010", "maidan_2014",
     "crimea_2014", "donbas_2014", "velvet_2018", "karabakh_2020", "kyrgyz_tajik_2021", "kazakhstan_2022", "ukraine_2022",
@@ -86,7 +88,7 @@ WHAT_IFS = (
     WhatIf("kyrgyz_tajik_2021", "the Kyrgyz-Tajik border is agreed in 2010", on("2010-01-01", "settle: {between: [KGZ, TJK]}")),
     WhatIf("armenia_sept_2022", "peace treaty in 2021", on("2021-12-01", "settle: {between: [ARM, AZE]}")),
     WhatIf("crimea_2014", "no Maidan", NO_MAIDAN),
-    WhatIf("ukraine_2022", "Russia and Ukraine settle in 2019", on("2019-12-09", "settle: {between: [RUS, UKR]}")),
+    WhatIf("ukraine_2022", "Russia and Ukraine settle in 2019", PEACE_OF_2019),
     WhatIf("kyrgyz_april_2010", "no Tulip revolution", on("2005-01-01", "cancel: {event: tulip_2005}")),
     WhatIf("kazakhstan_2022", "a democratic Kazakhstan", "states:\n  KAZ: {democracy: 0.85, government: {regime: democracy}}\n"),
     WhatIf("crimea_2014", "Ukraine is in NATO from 2008", on("2008-04-03", "join: {organisation: NATO, state: UKR}")),

@@ -15,6 +15,8 @@ GRANTS = "granted_force", "rapid_force_deployed"
 ARMENIA = "armenia_sept_2022", "armenia_sept_2022.upheld", "armenia_sept_2022.troops"
 ANSWER = re.compile(r"^Answer:\n((?: .*\n)+)", re.MULTILINE)
 DIFFERENCES = re.compile(r"^Does the difference between.*\n((?:[^\w\n].*\n)+)", re.MULTILINE)
+CONTINUATION = re.compile(r"\n +(?=[^ A-Z])")
+"""Where the terminal has broken a long note."""
 WIDTH = 120
 
 
@@ -31,8 +33,10 @@ def quoted(command: str, outcomes: tuple[str, ...], part: re.Pattern[str]) -> Fi
             stdout=subprocess.PIPE,
             encoding="utf-8",
         ).stdout
-    lines = textwrap.dedent(part.findall(printed)[0]).splitlines()
+    text = textwrap.dedent(part.findall(printed)[0])
+    lines = text.splitlines()
     if part is ANSWER:
+        lines = CONTINUATION.sub(" ", text).splitlines()
         lines = [short for line in lines for short in textwrap.wrap(line, WIDTH, subsequent_indent="    ")]
     output = "\n".join(line.rstrip() for line in lines)
     return Figure(f"```text\narticle4 {command} {options}\n```\n\n```text\n{output}\n```", "")

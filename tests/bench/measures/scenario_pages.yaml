@@ -14,9 +14,8 @@ ballot-2010:
     - {label: Troops sent to Osh, measure: osh_troops}
     - {label: Kyrgyzstan's grievance at the end of 2011, measure: kyrgyz_bitterness_2011, decimals: 2}
     - {label: Troops sent to Almaty in 2022, measure: troops_to_almaty}
-    - {label: Azerbaijan attacks in September 2022, share: fired(armenia_sept_2022)}
-    - {label: Armenia then gets more than a statement (of all runs), measure: more_than_words_2022}
-    - {label: The same (of the runs with that attack), measure: more_than_words_2022, given: fired(armenia_sept_2022)}
+    - {label: Azerbaijan attacks Armenia by the end of September 2022, share: fired(armenia_sept_2022), day: 2022-10-01}
+    - {label: Armenia then gets more than a statement, measure: more_than_words_2022}
 
 karabakh-2020-article-4:
   columns: {Real timeline: real-timeline, This scenario: karabakh-2020-article-4}
@@ -27,13 +26,13 @@ karabakh-2020-article-4:
     - {label: Azerbaijan's boldness then, measure: boldness_2021, decimals: 2}
     - {label: Armenia's grievance then, measure: armenian_bitterness_2021, decimals: 2}
     - {label: Armenia's grievance at the end, measure: armenian_bitterness, decimals: 2}
-    - {label: Azerbaijan attacks in September 2022, expect: attacked_again_in_2022}
+    - {label: Azerbaijan attacks again by the end of 2022, expect: attacked_again_in_2022}
 
 karabakh-settled-1997:
   columns: {Real timeline: real-timeline, This scenario: karabakh-settled-1997}
   results:
-    - {label: The war of 2020, measure: war_of_2020}
-    - {label: Azerbaijan attacks Armenia in September 2022, measure: attack_of_2022}
+    - {label: "The war of 2020, on any date", measure: war_of_2020}
+    - {label: "The attack of 2022 on Armenia, on any date", measure: attack_of_2022}
     - {label: Armenia has distanced itself from the CSTO by the end of 2024, share: 'status(ARM, CSTO) != "member"'}
     - {label: "Support for the alliance in Armenia, July 2024", measure: armenian_support_2024}
     - {label: Azerbaijan is a member at the end of 2000, measure: azerbaijan_2000}
@@ -50,11 +49,12 @@ nato-georgia-armenia:
 no-maidan-2014:
   columns: {Real timeline: real-timeline, This scenario: no-maidan-2014}
   results:
-    - {label: Russia takes Crimea in 2014, measure: crimea_taken}
-    - {label: Russia invades Ukraine in 2022, measure: invasion_of_2022}
+    - {label: "Russia takes Crimea, in 2014 or later", measure: crimea_taken}
+    - {label: "Russia invades Ukraine, in 2022 or later", measure: invasion_of_2022}
     - {label: The Wagner mutiny, share: fired(wagner_2023)}
     - {label: Ukraine's armed forces at the end, measure: ukraine_army, decimals: -3}
-    - {label: Azerbaijan attacks Armenia in September 2022, share: fired(armenia_sept_2022)}
+    - {label: Azerbaijan attacks Armenia by the end of September 2022, share: fired(armenia_sept_2022), day: 2022-10-01}
+    - {label: It does so on any date, share: fired(armenia_sept_2022)}
     - {label: Armenia has distanced itself from the CSTO by the end of 2024, share: 'status(ARM, CSTO) != "member"'}
 
 no-renewal-1999:
@@ -64,9 +64,9 @@ no-renewal-1999:
     - {label: Uzbekistan is a member at the time of Andijan, measure: uzbekistan_2005}
     - {label: Azerbaijan is a member in 2005, measure: azerbaijan_2005}
     - {label: Georgia is a member just before August 2008, measure: georgia_2008}
-    - {label: The war of 2008 occurs, measure: war_of_2008}
+    - {label: Russia and Georgia go to war by the end of 2008, measure: war_of_2008}
     - {label: Cohesion at the end of 2005, measure: cohesion_2005, decimals: 2}
-    - {label: Armenia gets at least a mission in September 2022, measure: more_than_words_2022}
+    - {label: Armenia gets at least a mission after the attack of 2022, measure: more_than_words_2022}
     - {label: Georgia is a member at the end of 2024, expect: georgia_gone_in_the_end}
     - {label: Azerbaijan is a member then, expect: azerbaijan_mostly_gone_in_the_end}
 
