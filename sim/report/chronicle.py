@@ -1,68 +1,21 @@
-"""Build the readable chronicle by merging related events into single lines.
-
-The engine reports each step separately (`sim.report.sentences`). This module groups the steps of one "matter": an appeal with
-each instrument that failed and why, a force with its contributors, an exercise with its absentees, or a treaty with all states
-that signed on one day. The effects of a scripted event are represented by the event's title.
+"""Turn the events of a run into dated lines: `sim.report.matters` groups them, and `sim.report.matter_wording` words them.
 
 A matter is dated to the day it began, so later lines are held back until it is closed.
 """
 
-import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.engine.run import Ruling
-from sim.report.appeals import AppealSummary, vote_words
-from sim.report.course_notes import GOES
-from sim.report.events import VOTE_RESULTS
-from sim.report.history_phrases import ALIENATED
-from sim.report.names import date_text, sentence_case
-from sim.report.narrator import Narrator, with_new_course
-from sim.report.phrases import BETWEEN, FOLDED, NOBODY_WENT, OWN_TALKS, RATIFIED, TOPPLED, listed, with_article
-from sim.report.script import BRINGS, NAMES_ITSELF, WITHOUT_FIGHT, crises_off_land, effects_of, ending_of, recognitions
-from sim.report.sentences import EventContext, fill_first_complete, format_event, script_text
+from sim.report.matter_wording import MatterWriter
+from sim.report.matters import Matter, MatterGrouper
+from sim.report.names import date_text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import kinds
-from sim.vocab.events import EVENTS
-from sim.vocab.theatre import GOVERNMENT_FALLEN
 from sim.world.layout import World
 
-VOTED = (
-    kinds.E_SIGNED, kinds.E_SUSPENDED, kinds.E_EXPELLED, kinds.E_OBSERVER, kinds.E_PARTNER, kinds.E_STATUS_LAPSED,
-    kinds.E_BASE_REFUSED,
-)  # fmt: skip
-"""Event kinds that follow on the same day from a council vote."""
-IN, OUT = (kinds.E_JOINED, kinds.E_SEAT_INHERITED), (kinds.E_LEFT, kinds.E_EXPELLED)
-SMALL = frozenset({
-    kinds.E_CHAIR, kinds.E_SEIZED, kinds.E_PROTEST, kinds.E_RATIFIED, kinds.E_CASUS_FOEDERIS, kinds.E_CONTRIBUTION_REFUSED,
-    kinds.E_PROPOSAL_OPENED, kinds.E_AID, kinds.E_APPLIED,
-})  # fmt: skip
-"""Event kinds that are routine or covered by another line. Only `run --all` shows them."""
-TOGETHER = frozenset({
-    kinds.E_SIGNED, kinds.E_NOT_SIGNED, kinds.E_RENEWED, kinds.E_NOT_RENEWED, kinds.E_JOINED, kinds.E_LEFT, kinds.E_OBSERVER,
-    kinds.E_PARTNER, kinds.E_SESSION_BOYCOTTED, kinds.E_STOPPED_DUES, kinds.E_VOTE_LOST, kinds.E_FROZE, kinds.E_NOTICE,
-})  # fmt: skip
-"""Event kinds that are merged into one line when several states do the same on one day."""
-OF_AN_APPEAL = frozenset({
-    kinds.E_APPEAL, kinds.E_ANSWERED, kinds.E_INADMISSIBLE, kinds.E_PASSED, kinds.E_FAILED, kinds.E_HOST_CONSENTED,
-    kinds.E_HOST_REFUSED, kinds.E_MANDATE_GRANTED, kinds.E_MANDATE_REFUSED, kinds.E_WITHDRAWN, kinds.E_INSISTED, kinds.E_TABLED,
-    kinds.E_UPHELD, kinds.E_REJECTED,
-})  # fmt: skip
-SEQUELS = (kinds.E_REGIME, kinds.E_REALIGNED, kinds.E_ALIENATED)
-"""Event kinds that complete the line on a change of leader or on an exit."""
-COMMA = re.compile(r"(?<=\d),(?=\d{3})")
-"""The English thousands separator, which is replaced by a space in Russian."""
-REMEMBERED = 100.0
-"""Minimum number of deaths for reporting a conflict that is absorbed into a larger one."""
-A_MAN = 0.5
-"""Minimum size of a reported contingent. Shares of a small force can be less than one soldier."""
-A_WEEK = 7
-LEAST_ALIENATION = 0.25
-"""Logits below which a motive does not explain why a member goes."""
 PATIENCE = 180
 """Days after which an open matter is closed: by then a force has arrived or an appeal has lapsed."""
 
@@ -78,75 +31,13 @@ class Line(NamedTuple):
         return f"{date_text(self.day)}  {self.text}"
 
 
-@dataclass
-class Matter:
-    """A group of engine chronicle `rows` that becomes one line. More rows may be added while it is open."""
-
-    day: int
-    rows: list[np.record]
-    text: str = ""
-    is_open: bool = False
-    appeal: AppealSummary | None = None
-    is_folded: bool = False
-    """Whether this is a conflict that was absorbed into a larger one."""
-    states: list[int] = field(default_factory=list)
-    """States to be listed after the event's title."""
-    unions: dict[int, int] = field(default_factory=dict)
-    """For a force: maps each state to the union whose single army it belonged to when the force set out."""
-    sentence: str = ""
-    """The narrator's words for its first row, if it has any."""
-    motives: list[np.record] = field(default_factory=list)
-    """For members that go: the `E_ALIENATED` rows that say why."""
-
-
-def closed_on(matter: Matter) -> int | None:
-    """Return the day on which the matter's appeal was answered, or None."""
-    return matter.appeal.closed_on if matter.appeal is not None else None
-
-
-class Chronicler:
+class Chronicler(MatterGrouper):
     """Builds the chronicle of one run incrementally. Call `tell` with each batch of new events and `rest` at the end."""
 
     def __init__(self, scenario: Scenario, names: Names, language: str = "en", seed: int = 0, world: World | None = None) -> None:
-        """Prepare the chronicle of a scenario in English ("en") or Russian ("ru").
-
-        The run's `seed` decides invented names. `world` has the tables of its first day, if that is not the scenario's.
-        """
-        self.names, self.language = names, language
-        self.narrator = Narrator(scenario, names, seed, world)
-        self.effects = effects_of(scenario, names)
-        self.matters: list[Matter] = []
-        self.rulings: dict[int, Ruling] = {}
-        self.event: Matter | None = None
-        self.brought: frozenset[int] = frozenset()
-        self.crises: dict[int, np.record] = {}
-        self.off_land = crises_off_land(scenario, names)
-        self.wanted = recognitions(scenario, names, language)
-        self.gone: dict[int, int] = {}
-        """The day on which a state last changed its leader."""
-        self.fallen: set[int] = set()
-        """Crises whose outcome is already reported, because the government's fall was reported with its successor."""
-        self.fought_over: set[int] = set()
-        """Crises over territory that belongs to no member and has no agreed border."""
-        self.efforts: set[tuple[int, int]] = set()
-        """The (mediator, party) pairs already reported."""
-        self.elsewhere: set[int] = set()
-        """Crises on territory that belongs to no state in the scenario. Their outcomes are not reported."""
-        self.over: dict[int, int] = {}
-        """The last day of each crisis that has ended, by its serial."""
-        self.ratified_on = 0
-        """The last day on which members were asked to ratify a new charter."""
-        self.place = -1
-        self.frozen: frozenset[tuple[int, int]] = frozenset()
-        self.armies = {
-            names.organisation(name): {names.state(state) for state, seat in entry.members.items() if seat.status == "member"}
-            for name, entry in scenario.organisations.items()
-            if entry.one_army
-        }
-        """The members of each organisation that has a single army."""
-        self.said: set[tuple[int, int]] = set()
-        """The (kind, crisis serial) pairs already reported, for kinds shown once per crisis: its end, or the lack of an appeal.
-        """
+        """Take the arguments of `MatterGrouper`."""
+        super().__init__(scenario, names, language, seed, world)
+        self.writer = MatterWriter(scenario, self)
 
     def tell(self, events: Iterable[np.record], rulings: Iterable[Ruling]) -> Iterator[Line]:
         """Process new events and rulings, and return the lines that are now complete, in date order."""
@@ -159,324 +50,17 @@ class Chronicler:
             if matter.is_open and today - matter.day > PATIENCE:
                 matter.is_open = False
         done = next((index for index, matter in enumerate(self.matters) if matter.is_open), len(self.matters))
-        told, self.matters = self.matters[:done], self.matters[done:]
-        return self.lines(told)
+        finished, self.matters = self.matters[:done], self.matters[done:]
+        return self.lines(finished)
 
     def rest(self) -> Iterator[Line]:
         """Return the lines of the matters that were still open on the last day."""
-        told, self.matters = self.matters, []
-        return self.lines(told)
+        finished, self.matters = self.matters, []
+        return self.lines(finished)
 
     def lines(self, matters: Iterable[Matter]) -> Iterator[Line]:
         """Yield a line for each matter that has any text."""
         for matter in matters:
             self.names = self.names.on(matter.day, matter.rows[0]["serial"])
-            text = self.words(matter) + self.motive_words(matter)
-            if text:
-                yield Line(matter.day, sentence_case(COMMA.sub("\u00a0", text) if self.language == "ru" else text))
-
-    def add(self, row: np.record, text: str = "", is_open: bool = False) -> Matter:
-        """Start a new matter with a row."""
-        self.matters.append(Matter(int(row.day), [row], text, is_open))
-        return self.matters[-1]
-
-    def take(self, row: np.record) -> None:
-        """Process one row of the engine's chronicle: start a matter, add the row to one, or drop it."""
-        kind, self.names = int(row.kind), self.names.with_renames((row,))
-        if int(row.organisation) in self.armies and kind in (*IN, *OUT):
-            members = self.armies[int(row.organisation)]
-            members.add(int(row.who)) if kind in IN else members.discard(int(row.who))
-        if kind in (kinds.E_LEADER, kinds.E_LEADER_LEFT):
-            self.gone[int(row.who)] = int(row.day)
-        sentence = self.narrator.follow(row, self.names, self.language)
-        if kind == kinds.E_HAPPENED:
-            self.take_event(row, sentence)
-        elif kind in (kinds.E_LEADER, kinds.E_LEADER_LEFT, kinds.E_COUP_FAILED):
-            is_scripted = row.detail == kinds.NO_EXIT if kind == kinds.E_LEADER else row.subject >= 0
-            is_named = kind == kinds.E_LEADER and self.narrator.leaders.has_left(row)
-            if sentence and not is_named and not (is_scripted and (self.is_said(row) or self.is_unannounced(row))):
-                self.add(row).sentence = sentence
-        elif (kind in SEQUELS and self.take_sequel(row)) or (kind == kinds.E_CHOSEN and self.take_choice(row)):
-            return
-        elif kind == kinds.E_CRISIS_OPENED and not self.is_said(row):
-            self.crises[int(row.subject)] = row
-            self.add(row).sentence = sentence
-        elif self.is_said(row) or self.is_small(row) or (kind in OF_AN_APPEAL and self.take_appeal(row)):
-            return
-        elif kind in (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_LEAVING, kinds.E_GONE):
-            self.take_force(row)
-        elif kind in (kinds.E_CRISIS_ENDED, kinds.E_NO_APPEAL) and (kind, int(row.subject)) in self.said:
-            return
-        elif kind in (kinds.E_EXERCISE_BOYCOTTED, kinds.E_EXERCISE):
-            self.take_exercise(row)
-        elif kind in TOGETHER and row.who >= 0 and (same := self.today(row, kind)):
-            same[0].rows.append(row)
-        else:
-            self.said.add((kinds.E_CRISIS_ENDED if kind == kinds.E_OUTCOME else kind, int(row.subject)))
-            if kind == kinds.E_OUTCOME and row.detail == GOVERNMENT_FALLEN:
-                if 0 <= row.day - self.gone.get(int(row.who), 0) <= A_WEEK:
-                    self.fallen.add(int(row.subject))
-            if kind == kinds.E_OUTCOME:  # it may come a day after the crisis has ended, and says more
-                ended = (kinds.E_CRISIS_ENDED, row.subject)
-                self.matters = [one for one in self.matters if (one.rows[0].kind, one.rows[0].subject) != ended]
-            self.add(row, is_open=kind == kinds.E_CRISIS_ENDED)
-
-    def is_small(self, row: np.record) -> bool:
-        """Return whether a row is too minor to report."""
-        kind, seat = int(row.kind), (int(row.organisation), int(row.who))
-        if kind == kinds.E_POLL:  # the yearly opinion reading belongs to no event
-            return row.subject <= 0 or row.subject != self.place
-        if kind in (kinds.E_FROZE, kinds.E_UNFROZE):
-            self.frozen = self.frozen | {seat} if kind == kinds.E_FROZE else self.frozen - {seat}
-        if kind in (kinds.E_SESSION_BOYCOTTED, kinds.E_EXERCISE_BOYCOTTED):
-            return seat in self.frozen  # the freeze was already reported
-        if kind == kinds.E_APPEARED:  # the split has its own line
-            return any(one.rows[0].kind == kinds.E_SPLIT and one.rows[0].who == row.who for one in self.matters[-1:])
-        if kind == kinds.E_AMENDED:
-            return row.who >= 0  # a proposer scaled down its request; the response line gives the result
-        if kind in VOTED:
-            votes = (*self.today(row, kinds.E_PASSED), *self.today(row, kinds.E_FAILED))
-            return any(one.rows[0].who == row.who for one in votes)
-        if kind == kinds.E_MEDIATED:  # mediation over many months is reported once
-            effort = (int(row.who), int(row.whom))
-            is_known = effort in self.efforts
-            self.efforts.add(effort)
-            return is_known
-        if kind == kinds.E_BROUGHT_HOME:  # a republic in a single army has no troops of its own
-            return any(int(row.who) in members for members in self.armies.values())
-        if kind == kinds.E_EXERCISE_CANCELLED:
-            return seat in self.frozen
-        if kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME):
-            return self.goes_on(row) or int(row.subject) in self.elsewhere
-        if kind == kinds.E_INADMISSIBLE:
-            return row.subject <= 0  # a government considered a move that the charter does not provide for
-        return kind in SMALL or EVENTS[kind].is_quiet
-
-    def goes_on(self, row: np.record) -> bool:
-        """Mark a crisis as ended, and return whether the same two states are still fighting in another crisis.
-
-        Conflicts absorbed by a new war on its first day are reported together in one line.
-        """
-        ended = self.crises.get(int(row.subject), row)
-        self.over.setdefault(int(row.subject), int(row.day))
-        if ended.whom < 0:
-            return False
-        both = {int(ended.who), int(ended.whom)}
-        others = [one for serial, one in self.crises.items() if serial not in self.over and {int(one.who), int(one.whom)} == both]
-        others = [one for one in others if one.detail not in WITHOUT_FIGHT]
-        if row.kind == kinds.E_OUTCOME and row.value >= REMEMBERED and any(one.day == row.day for one in others):
-            swallowed = [one for one in self.today(row, kinds.E_OUTCOME) if one.is_folded]
-            if swallowed:
-                swallowed[0].rows[0].value += row.value
-            else:
-                self.add(row.copy()).is_folded = True
-        return bool(others)
-
-    def today(self, row: np.record, kind: int) -> list[Matter]:
-        """Return the matters of the row's day and organisation that began with a row of this kind."""
-        found = []
-        for matter in reversed(self.matters):
-            if matter.day != row.day:
-                break
-            first = matter.rows[0]
-            if first.kind == kind and first.organisation == row.organisation and not matter.text:
-                found.append(matter)
-        return found
-
-    def is_unannounced(self, row: np.record) -> bool:
-        """Return whether a row installs a leader by an event that its author left without a title, as too minor to report."""
-        return bool(row.kind == kinds.E_LEADER and row.serial == self.narrator.leaders.unannounced)
-
-    def take_sequel(self, row: np.record) -> bool:
-        """Add a new regime or a turn to the day's change of leader, or a motive to a member's exit. Return False without one."""
-        is_motive = row.kind == kinds.E_ALIENATED
-        causes = GOES if is_motive else (kinds.E_LEADER, kinds.E_LEADER_LEFT)
-        for matter in (one for one in reversed(self.matters) if one.day >= row.day - 1 and not one.text):
-            if any(one.kind in causes and one.who == row.who for one in matter.rows):
-                (matter.motives if is_motive else matter.rows).append(row)
-                return True
-        return False
-
-    def take_event(self, row: np.record, sentence: str = "") -> None:
-        """Process a scripted event: add its title or `sentence`, and note which of the following rows that covers."""
-        place = int(row.subject)
-        effects = self.effects[place] if place < len(self.effects) else frozenset()
-        title = sentence or self.names.title(place, self.language, bool(row.detail))
-        self.event, self.brought, self.place = None, frozenset(), place
-        if title and not effects & set(NAMES_ITSELF):
-            self.event = self.add(row, title)
-            self.brought = frozenset(kind for effect in effects for kind in BRINGS.get(effect, ()))
-            self.event.is_open = "choice" in effects
-            if "renewal" in effects:
-                self.ratified_on = int(row.day) + 1
-            if "office" in effects:  # the regular rotation came earlier on the same day
-                turn = (kinds.E_SECRETARY, kinds.E_CHAIR)
-                self.matters = [one for one in self.matters if one.day != row.day or one.rows[0].kind not in turn]
-
-    def is_said(self, row: np.record) -> bool:
-        """Return whether the title of today's event already covers this row. Several signatories are listed after the title."""
-        if self.event is None or self.event.day != row.day or int(row.kind) not in self.brought:
-            return False
-        if row.kind == kinds.E_CRISIS_OPENED:
-            self.crises[int(row.subject)] = row
-            if row.whom < 0 and self.place in self.off_land:
-                self.elsewhere.add(int(row.subject))
-            if self.off_land.get(self.place) is False:
-                self.fought_over.add(int(row.subject))
-        if row.kind in TOGETHER:
-            self.event.states.append(int(row.who))
-        return True
-
-    def take_appeal(self, row: np.record) -> bool:
-        """Process a row about help in a crisis. Return False if the motion is about something else."""
-        kind, serial = int(row.kind), int(row.subject)
-        if kind == kinds.E_INADMISSIBLE and row.detail == kinds.HEARD_ELSEWHERE:
-            return False  # the appeal is before the other organisation
-        ruling = self.rulings.get(serial) if kind in (*VOTE_RESULTS, kinds.E_WITHDRAWN) else None
-        crisis = int(ruling.ruling.crisis) if ruling is not None else serial
-        if crisis <= 0 or crisis not in self.crises:
-            return False
-        of_it = [one for one in self.matters if one.appeal is not None and one.appeal.crisis == crisis]
-        matter = next((one for one in reversed(of_it) if one.is_open or closed_on(one) == row.day), None)
-        if matter is None or kind in (kinds.E_APPEAL, kinds.E_TABLED):
-            matter = self.add(row, is_open=True)
-            matter.appeal = AppealSummary(crisis, row, self.names, self.language)
-        assert matter.appeal is not None
-        if matter.is_open:
-            matter.appeal.take(row, self.rulings.values())
-            matter.is_open = matter.appeal.closed_on is None
-        return True
-
-    def take_choice(self, row: np.record) -> bool:
-        """Add a government's choice to its event's line. Return False if the event has no title."""
-        asked = [one for one in self.matters if one.is_open and one.rows[0].kind == kinds.E_HAPPENED]
-        matter = next((one for one in asked if one.rows[0].subject == row.subject), None)
-        if matter is not None:
-            matter.is_open = False
-            answer = script_text(self.names, "options", int(row.subject), int(row.detail), self.language)
-            who = f"{self.state(row.who)} {'chooses' if self.language == 'en' else 'выбирает'}"
-            matter.text = f"{matter.text}; {who}: {answer}" if answer else matter.text
-        return matter is not None
-
-    def take_force(self, row: np.record) -> None:
-        """Process a row about a force: its deployment with all contingents, or its withdrawal."""
-        if row.kind == kinds.E_LEAVING:
-            return
-        same = [one for one in self.matters if one.is_open and one.rows[0].kind == kinds.E_MOBILISED]
-        matter = next((one for one in same if one.rows[0].subject == row.subject), None)
-        if row.kind == kinds.E_MOBILISED:
-            self.add(row, is_open=True).unions = {state: union for union, members in self.armies.items() for state in members}
-        elif row.kind == kinds.E_ARRIVED and matter is not None:
-            matter.rows.append(row)
-        elif row.kind == kinds.E_GONE:
-            if matter is not None:
-                matter.is_open = False
-                if len(matter.rows) == 1 and row.value < 1.0:
-                    matter.text = NOBODY_WENT[self.language].format(who=self.state(row.who), whose=self.called(row))
-                    return
-            self.add(row)
-
-    def take_exercise(self, row: np.record) -> None:
-        """Process a row about an exercise, grouping it with the absentees."""
-        same = [
-            one
-            for one in self.matters[-1:]
-            if one.rows[-1].kind == kinds.E_EXERCISE_BOYCOTTED and one.day == row.day and one.rows[-1].subject == row.subject
-        ]
-        if same:
-            same[0].rows.append(row)
-        else:
-            self.add(row)
-
-    def words(self, matter: Matter) -> str:
-        """Format a matter as a sentence."""
-        if matter.appeal is not None:
-            return matter.appeal.words(self.over.get(matter.appeal.crisis))
-        first = matter.rows[0]
-        if matter.text:
-            states = [self.state(place) for place in matter.states]
-            unnamed = len(states) > 1 and not all(name.casefold() in matter.text.casefold() for name in states)
-            return f"{matter.text}: {listed(states, self.language)}" if unnamed else matter.text
-        if matter.sentence:
-            return with_new_course(matter.sentence, matter.rows[1:], EventContext(first, self.names, language=self.language))
-        if first.kind == kinds.E_MOBILISED:
-            return self.force_words(matter)
-        if first.kind == kinds.E_EXERCISE_BOYCOTTED:
-            return self.exercise_words(matter)
-        if first.kind in (kinds.E_PASSED, kinds.E_FAILED) and int(first.subject) in self.rulings:
-            ruling = self.rulings[int(first.subject)]
-            what = self.wanted.get((int(ruling.ruling.organisation), int(ruling.ruling.target)), "")
-            return vote_words(ruling, self.names, self.language, what)
-        group = tuple(int(row.who) for row in matter.rows) if len(matter.rows) > 1 else ()
-        begun = self.crises.get(int(first.subject))
-        if matter.is_folded:
-            return fill_first_complete(FOLDED[self.language], EventContext(first, self.names, language=self.language))
-        if first.kind == kinds.E_SPOKE and begun is not None and begun.detail == kinds.INSURGENCY:
-            first = first.copy()
-            first.whom = -1  # a state that shelters rebels is not a party
-        if first.kind == kinds.E_MEDIATED and begun is not None and begun.whom >= 0 and begun.detail != kinds.INSURGENCY:
-            broker, whom, who = (self.state(place) for place in (first.who, begun.whom, begun.who))
-            if first.who in (begun.who, begun.whom):
-                return OWN_TALKS[self.language].format(broker=broker, other=whom if first.who == begun.who else who)
-            return BETWEEN[self.language].format(broker=broker, whom=whom, who=who)
-        if first.kind in RATIFIED["en"] and first.day == self.ratified_on:
-            told = EventContext(first, self.names, language=self.language, group=group)
-            return fill_first_complete((RATIFIED[self.language][int(first.kind)],), told)
-        if first.kind == kinds.E_OUTCOME and begun is not None:
-            first = first.copy()
-            serial = int(first.subject)
-            first.detail = TOPPLED if serial in self.fallen else ending_of(begun, first, serial in self.fought_over)
-            if begun.detail not in (kinds.AGGRESSION, kinds.BORDER_CLASH):
-                first.whom = -1  # an internal conflict, even if it had a foreign sponsor
-        return format_event(EventContext(first, self.names, "", False, self.language, group))
-
-    def motive_words(self, matter: Matter) -> str:
-        """Return the clauses that give the strongest motive of each member that goes."""
-        weighty = sorted((row for row in matter.motives if -row.value >= LEAST_ALIENATION), key=lambda row: -row.value)
-        clauses = (
-            ALIENATED[self.language][int(row.detail)].format(who=self.state(row.who), whom=self.state(row.whom))
-            for row in {int(row.who): row for row in weighty}.values()
-        )
-        return "".join(f"; {clause}" for clause in dict.fromkeys(clauses))
-
-    def state(self, place: int) -> str:
-        """Return the display name of a state."""
-        name = self.names.text("states", int(place), self.language)
-        return with_article(name) if self.language == "en" else name
-
-    def force_words(self, matter: Matter) -> str:
-        """Describe a force and its contingents, largest first."""
-        first = matter.rows[0]
-        came: dict[str, float] = {}
-        for row in matter.rows[1:]:
-            sender = self.sender(row, matter.unions.get(int(row.who)))
-            came[sender] = came.get(sender, 0.0) + float(row.value)
-        total = sum(came.values()) or float(first.value)
-        parts = [f"{who} {troops:,.0f}" for who, troops in sorted(came.items(), key=lambda one: -one[1]) if troops >= A_MAN]
-        whose, behind = self.called(first), f": {listed(parts, self.language)}" if parts else ""
-        if len(came) == 1:
-            only = next(iter(came))
-            behind = "" if only == whose else f": только {only}" if self.language == "ru" else f", all from {only}"
-        if self.language == "ru":
-            return f"{whose}: {total:,.0f} военных отправляются на место ({self.state(first.who)}){behind}"
-        return f"{whose} sends {total:,.0f} troops to {self.state(first.who)}{behind}"
-
-    def sender(self, row: np.record, union: int | None) -> str:
-        """Return the name of the contributing state, or of the union whose single army its troops belong to."""
-        return self.state(row.who) if union is None else self.names.called(union, int(row.day), self.language)
-
-    def called(self, row: np.record) -> str:
-        """Return the name that the row's organisation had on that day."""
-        return self.names.called(int(row.organisation), int(row.day), self.language)
-
-    def exercise_words(self, matter: Matter) -> str:
-        """Describe an exercise that some members did not attend."""
-        held = next((row for row in matter.rows if row.kind == kinds.E_EXERCISE), None)
-        absent = tuple(int(row.who) for row in matter.rows if row.kind == kinds.E_EXERCISE_BOYCOTTED)
-        if held is None:
-            return format_event(EventContext(matter.rows[0], self.names, "", False, self.language, absent))
-        whole = format_event(EventContext(held, self.names, "", False, self.language))
-        away = listed([self.state(place) for place in absent], self.language)
-        if self.language == "ru":
-            return f"{whole}; без участия: {away}"
-        return f"{whole}; {away} {'stays' if len(absent) == 1 else 'stay'} away"
+            if text := self.writer.format_matter(matter):
+                yield Line(matter.day, text)

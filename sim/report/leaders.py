@@ -48,9 +48,9 @@ class Leaders:
             if world.states["leader_since"][state] > day:
                 self.current[state] = None
 
-    def follow(self, told: EventContext) -> str:
+    def follow(self, context: EventContext) -> str:
         """Note a row of the chronicle. Return its sentence if it is a change of leader, or else ""."""
-        row = told.row
+        row = context.row
         kind, state = int(row.kind), int(row.who)
         if kind in (kinds.E_HAPPENED, kinds.E_CHOSEN):
             self.script = row  # type: ignore[bad-assignment]
@@ -59,64 +59,64 @@ class Leaders:
         elif kind == kinds.E_OUTCOME and row.detail == theatre.TERRITORY_LOST:
             self.defeated_on[state] = int(row.day)
         elif kind == kinds.E_LEADER_LEFT:
-            return self._leave(told)
+            return self._leave(context)
         elif kind == kinds.E_LEADER:
-            return self._arrive(told)
+            return self._arrive(context)
         return ""
 
     def has_left(self, row: np.record) -> bool:
         """Return whether the sentence on a predecessor's exit has already named the successor of this row."""
         return row.detail not in (kinds.NO_EXIT, *FORCED) and self.left_on.get(int(row.who)) == row.day
 
-    def _leave(self, told: EventContext) -> str:
-        row, state = told.row, int(told.row.who)
+    def _leave(self, context: EventContext) -> str:
+        row, state = context.row, int(context.row.who)
         if row.subject < 0 and row.value == 0.0 and row.detail not in (kinds.NO_EXIT, *FORCED):
             self.left_on[state] = int(row.day)
-            return self._succeed(told, kinds.EXITS[row.detail])
-        text = self._exit_words(told, kinds.EXITS[row.detail])
+            return self._succeed(context, kinds.EXITS[row.detail])
+        text = self._exit_words(context, kinds.EXITS[row.detail])
         self.current[state] = None
         return text
 
-    def _arrive(self, told: EventContext) -> str:
-        row, state = told.row, int(told.row.who)
+    def _arrive(self, context: EventContext) -> str:
+        row, state = context.row, int(context.row.who)
         if row.detail in FORCED:
             self.before_coup.pop(state, None)
             is_defeated = row.detail == kinds.OUSTED and self.defeated_on.get(state) == row.day
-            return self._succeed(told, "defeated" if is_defeated else kinds.EXITS[row.detail])
+            return self._succeed(context, "defeated" if is_defeated else kinds.EXITS[row.detail])
         if row.detail == kinds.NO_EXIT:
-            effect = self._effect_of(told)
+            effect = self._effect_of(context)
             if effect is None and state in self.before_coup:
                 self.current[state] = self.before_coup.pop(state)
-                return self._format(told, "restored")
-            if effect is not None and self._is_untitled(told):
-                return self._install(told, effect)
+                return self._format(context, "restored")
+            if effect is not None and self._is_untitled(context):
+                return self._install(context, effect)
             self.current[state] = effect.name if effect else None
-        return self._format(told, "arrives")
+        return self._format(context, "arrives")
 
-    def _is_untitled(self, told: EventContext) -> bool:
+    def _is_untitled(self, context: EventContext) -> bool:
         """Return whether the latest scripted event has no text that could tell of its new leader."""
         is_chosen = self.script is not None and self.script.kind == kinds.E_CHOSEN
-        return not is_chosen and not told.names.title(int(told.row.subject), is_plain=False)
+        return not is_chosen and not context.names.title(int(context.row.subject), is_plain=False)
 
-    def _install(self, told: EventContext, effect: Leader) -> str:
+    def _install(self, context: EventContext, effect: Leader) -> str:
         """Word the change of leader in an untitled event. Only one that is not of the record gets an invented name."""
-        row, state = told.row, int(told.row.who)
+        row, state = context.row, int(context.row.who)
         is_recorded = self.scenario.events[self.names.events[row.subject]].occurs == "conditioned"
         how = kinds.EXITS.index(effect.how or "none")
         if how in FORCED or not (effect.name or is_recorded):
-            leaving = self._exit_words(told, kinds.EXITS[how]) if self.current[state] or effect.how else ""
-            self.current[state] = effect.name or (None if is_recorded else self._invent(told, how))
-            text = self._join(told, leaving) if leaving else self._format(told, "arrives")
+            leaving = self._exit_words(context, kinds.EXITS[how]) if self.current[state] or effect.how else ""
+            self.current[state] = effect.name or (None if is_recorded else self._invent(context, how))
+            text = self._join(context, leaving) if leaving else self._format(context, "arrives")
             if text and effect.regime:
-                regime = OF_LIVING_HISTORY["regime"][told.language][history.REGIMES.index(effect.regime)]
-                text += LEADER_CHANGE[told.language]["regime"].format(regime=regime)
+                regime = OF_LIVING_HISTORY["regime"][context.language][history.REGIMES.index(effect.regime)]
+                text += LEADER_CHANGE[context.language]["regime"].format(regime=regime)
             return text
         self.current[state], self.unannounced = effect.name, int(row.serial)
-        return self._format(told, "arrives")
+        return self._format(context, "arrives")
 
-    def _effect_of(self, told: EventContext) -> Leader | None:
+    def _effect_of(self, context: EventContext) -> Leader | None:
         """Return the scripted effect that has installed a leader, or None if the model or a card has."""
-        row, script = told.row, self.script
+        row, script = context.row, self.script
         if script is None or (script.day, script.subject) != (row.day, row.subject) or row.subject >= len(self.names.events):
             return None
         effects: list[EffectEntry] = list(self.scenario.events[self.names.events[row.subject]].do)
@@ -125,27 +125,28 @@ class Leaders:
         state = self.names.states[row.who]
         return next((body for body in bodies(effects) if isinstance(body, Leader) and body.state == state), None)
 
-    def _succeed(self, told: EventContext, how: str) -> str:
-        leaving = self._exit_words(told, how)
-        self.current[told.row.who] = self._invent(told, int(told.row.detail))
-        return self._join(told, leaving)
+    def _succeed(self, context: EventContext, how: str) -> str:
+        leaving = self._exit_words(context, how)
+        self.current[context.row.who] = self._invent(context, int(context.row.detail))
+        return self._join(context, leaving)
 
-    def _invent(self, told: EventContext, how: int) -> Name | None:
-        government = self.governments[told.row.who]
+    def _invent(self, context: EventContext, how: int) -> Name | None:
+        government = self.governments[context.row.who]
         own = government.invented_names if government is not None else ()
-        return self.inventor.invent(self.names.states[told.row.who], int(told.row.day), own, how not in FORCED)
+        return self.inventor.invent(self.names.states[context.row.who], int(context.row.day), own, how not in FORCED)
 
-    def _join(self, told: EventContext, leaving: str) -> str:
-        return f"{leaving}; {self._format(told, 'succeeds') or LEADER_CHANGE[told.language]['nameless successor']}"
+    def _join(self, context: EventContext, leaving: str) -> str:
+        return f"{leaving}; {self._format(context, 'succeeds') or LEADER_CHANGE[context.language]['nameless successor']}"
 
-    def _exit_words(self, told: EventContext, how: str) -> str:
-        words = LEADER_CHANGE[told.language]
-        return f"{self._format(told, 'leader') or words['nameless leader'].format(who=told.state(told.row.who))} {words[how]}"
+    def _exit_words(self, context: EventContext, how: str) -> str:
+        words = LEADER_CHANGE[context.language]
+        leader = self._format(context, "leader") or words["nameless leader"].format(who=context.state(context.row.who))
+        return f"{leader} {words[how]}"
 
-    def _format(self, told: EventContext, key: str) -> str:
+    def _format(self, context: EventContext, key: str) -> str:
         """Fill in a template with the state and its present leader. Return "" if the leader has no name."""
-        name = self.name_of(int(told.row.who), told.language)
-        return name and LEADER_CHANGE[told.language][key].format(who=told.state(told.row.who), name=name)
+        name = self.name_of(int(context.row.who), context.language)
+        return name and LEADER_CHANGE[context.language][key].format(who=context.state(context.row.who), name=name)
 
     def name_of(self, state: int, language: str) -> str:
         """Return the name of a state's present leader, or "" if it is not known."""

@@ -54,8 +54,8 @@ class Narrator:
         kind = int(row["kind"])
         if kind not in FOLLOWED:
             return ""
-        told = EventContext(row, names.on(row.day, row.serial), language=language or names.language)
-        text = self.leaders.follow(told)
+        context = EventContext(row, names.on(row.day, row.serial), language=language or names.language)
+        text = self.leaders.follow(context)
         if kind == kinds.E_RISK_WEIGHED:
             self.weighed = [row]
             self.wars |= {int(row.subject)} if row.detail == history.WAR else set()
@@ -63,68 +63,70 @@ class Narrator:
             self.weighed.append(row)
         elif kind in (kinds.E_HAPPENED, kinds.E_CHOSEN) and 0 <= row.subject < len(self.effects):
             self.scripted_on = int(row.day) if "crisis" in self.effects[row.subject] else self.scripted_on
-            text = self._moved_war(told) if kind == kinds.E_HAPPENED else ""
+            text = self._moved_war(context) if kind == kinds.E_HAPPENED else ""
         elif kind in (kinds.E_CRISIS_OPENED, kinds.E_COUP_FAILED):
-            text = self._outbreak(told)
+            text = self._outbreak(context)
         return sentence_case(text)
 
-    def _moved_war(self, told: EventContext) -> str:
+    def _moved_war(self, context: EventContext) -> str:
         """Return the title of a recorded war with its date in history if it has moved, or "" for any other event."""
-        row, words = told.row, MOVED[told.language]
-        title = told.names.title(int(row.subject), told.language, bool(row.detail))
+        row, words = context.row, MOVED[context.language]
+        title = context.names.title(int(row.subject), context.language, bool(row.detail))
         if not title or row.value == 0.0 or int(row.subject) not in self.wars:
             return ""
         return words.format(title=title, date=date_text(int(row.day - row.value)))
 
-    def _outbreak(self, told: EventContext) -> str:
+    def _outbreak(self, context: EventContext) -> str:
         """Return the sentence of a generated crisis or failed coup, with its place and its reason."""
-        row, first = told.row, self.weighed[0] if self.weighed else None
+        row, first = context.row, self.weighed[0] if self.weighed else None
         is_weighed = (
             first is not None and first.day == row.day and first.subject < 0 and {first.who, first.whom} == {row.who, row.whom}
         )
         if not is_weighed and self.scripted_on == row.day:
             return ""  # it may have places of its own
-        text = self._placed(told) or format_event(told)
+        text = self._placed(context) or format_event(context)
         if not is_weighed:
             return text
         (risk, *terms), self.weighed = self.weighed, []
         if row.whom >= 0:
-            reasons = [self._motive_words(told, motive) for motive in strongest_motives(int(risk.detail), terms)]
+            reasons = [self._motive_words(context, motive) for motive in strongest_motives(int(risk.detail), terms)]
         else:
-            reasons = [OF_LIVING_HISTORY["cause"][told.language][term.detail] for term in terms if term.detail > 0]
+            reasons = [OF_LIVING_HISTORY["cause"][context.language][term.detail] for term in terms if term.detail > 0]
         if not reasons:
             return text
-        return PROMPTED[told.language][int(row.whom >= 0)].format(text=text, reasons=listed(reasons, told.language))
+        return PROMPTED[context.language][int(row.whom >= 0)].format(text=text, reasons=listed(reasons, context.language))
 
-    def _placed(self, told: EventContext) -> str:
+    def _placed(self, context: EventContext) -> str:
         """Return the sentence with the place where the crisis's own map has it begin, or "" if the map names none."""
-        row, language = told.row, told.language
+        row, language = context.row, context.language
         is_failed = row.kind == kinds.E_COUP_FAILED
         kind = kinds.COUP if is_failed else int(row.detail)
         template = PLACED[language].get("failed coup" if is_failed else kinds.CRISIS_KINDS[kind])
         if template is None or (row.whom >= 0) != ("{whom}" in template):
             return ""
-        target, day = told.names.states[row.who], date.fromordinal(int(row.day))
-        if kind == kinds.AGGRESSION and self._is_off_territory(target, told.names.states[row.whom]):
-            return PLACED[language]["war abroad"].format(who=told.state(row.who), whom=told.state(row.whom))
+        target, day = context.names.states[row.who], date.fromordinal(int(row.day))
+        if kind == kinds.AGGRESSION and self._is_off_territory(target, context.names.states[row.whom]):
+            return PLACED[language]["war abroad"].format(who=context.state(row.who), whom=context.state(row.whom))
         towns = list(self.scenario.states[target].towns.values())
         if LAYOUTS[theatre.LAYOUT_OF[kind]][0].where == CAPITAL:
             name = capital_on(self.scenario, target, day).name
         elif towns:
-            scene = scene_in(self.scenario.states, target, told.names.states[row.whom] if row.whom >= 0 else None)
+            scene = scene_in(self.scenario.states, target, context.names.states[row.whom] if row.whom >= 0 else None)
             name = self.scenario.map.name_on(towns[scene.town].name, day)
         else:
             return ""  # the map falls back on the capital, which is no place for a border clash
         english = name.get("en") or next(iter(name.values()))
-        place = name.get(language) or told.names.known.get(english, english)
-        return template.format(who=told.state(row.who), whom=told.state(row.whom), place=place)
+        place = name.get(language) or context.names.known.get(english, english)
+        return template.format(who=context.state(row.who), whom=context.state(row.whom), place=place)
 
     def _is_off_territory(self, target: str, attacker: str) -> bool:
         """Return whether two states' dispute is over land that no treaty covers, so that none of the target's towns is in it."""
         return any({*one.between} == {target, attacker} and not one.treaty_territory for one in self.scenario.disputes.values())
 
-    def _motive_words(self, told: EventContext, motive: int) -> str:
-        return MOTIVES[told.language][motive].format(attacker=told.state(told.row.whom), target=told.state(told.row.who))
+    def _motive_words(self, context: EventContext, motive: int) -> str:
+        return MOTIVES[context.language][motive].format(
+            attacker=context.state(context.row.whom), target=context.state(context.row.who)
+        )
 
 
 def strongest_motives(risk: int, terms: list[np.record]) -> list[int]:
@@ -138,12 +140,12 @@ def strongest_motives(risk: int, terms: list[np.record]) -> list[int]:
     return [motive for motive in ranked if motive not in STANDING][: 2 if risk == history.WAR else 1] or ranked[:1]
 
 
-def with_new_course(text: str, rows: list[np.record], told: EventContext) -> str:
+def with_new_course(text: str, rows: list[np.record], context: EventContext) -> str:
     """Add to the sentence on a change of leader the new regime and the turn among `rows`."""
-    words = LEADER_CHANGE[told.language]
+    words = LEADER_CHANGE[context.language]
     for row in rows:
         if row.kind == kinds.E_REGIME:
-            text += words["regime"].format(regime=OF_LIVING_HISTORY["regime"][told.language][row.detail])
+            text += words["regime"].format(regime=OF_LIVING_HISTORY["regime"][context.language][row.detail])
         elif row.kind == kinds.E_REALIGNED:
-            text += words["turn"].format(patron=told.state(row.whom))
+            text += words["turn"].format(patron=context.state(row.whom))
     return text

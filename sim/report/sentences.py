@@ -123,11 +123,11 @@ def script_text(names: Names, sort: str, event: int, number: int | None = None, 
     return names.words(sort, name if number is None else f"{name}/{number}", language)
 
 
-def title_words(told: EventContext) -> str:
+def title_words(context: EventContext) -> str:
     """Return the title of the scripted event that a row is about. An averted one has the title that it had in history."""
-    row = told.row
+    row = context.row
     is_plain = bool(row.detail) if row.kind == kinds.E_HAPPENED else False if row.kind == kinds.E_AVERTED else None
-    return told.names.title(int(row.subject), told.language, is_plain)
+    return context.names.title(int(row.subject), context.language, is_plain)
 
 
 def name_of(sort: str) -> Callable[[EventContext], str]:

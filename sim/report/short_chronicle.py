@@ -8,8 +8,9 @@ from datetime import date
 import numpy as np
 
 from sim.report.appeals import format_delay
-from sim.report.chronicle import Chronicler, Line, Matter
+from sim.report.chronicle import Chronicler, Line
 from sim.report.events import VOTE_RESULTS
+from sim.report.matters import Matter
 from sim.report.script import WITHOUT_FIGHT
 from sim.report.year_summary import Routine, summarise_year
 from sim.scenario.build import Start
@@ -191,7 +192,7 @@ class ShortChronicler(Chronicler):
         return text + self._take_sequel(entry, kinds.E_LEADER)
 
     def _take_end(self, opening: Entry) -> Entry | None:
-        """Remove and return the end of a crisis, if it follows soon and nothing about the crisis is told in between."""
+        """Remove and return the end of a crisis, if it follows soon and nothing about the crisis is reported in between."""
         end = next((entry for entry in self.held if entry.crisis == opening.crisis and not self._is_routine(entry)), None)
         if end is None or end.first.kind not in ENDS or end.matter.is_folded or opening.crisis in self.grave:
             return None

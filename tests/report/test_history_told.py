@@ -195,14 +195,14 @@ def test_a_failed_presumption_changes_the_title_everywhere():
     assert later.without_renames().title(later.event("loan")) == "Named loan"
 
 
-def test_an_untitled_fall_is_told_and_a_titled_leader_gets_no_second_name():
+def test_an_untitled_fall_is_reported_and_a_titled_leader_gets_no_second_name():
     start, rows = variant()
     narrator = Narrator(start.scenario, start.names, 1)
-    told = [narrator.follow(one, start.names) for one in rows]
+    sentences = [narrator.follow(one, start.names) for one in rows]
     expected = (
         "The leader of Kazakhstan, Nursultan Nazarbayev, is overthrown; Mara Voss takes over, bringing a democratic government"
     )
-    assert expected in told
+    assert expected in sentences
     death = table(row(kinds.E_LEADER_LEFT, "UZB", detail=kinds.DIED))[0]
     assert narrator.follow(death, start.names).startswith("The leader of Uzbekistan dies in office; ")
     notes = course_notes(rows, start.names)

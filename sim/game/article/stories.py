@@ -13,9 +13,10 @@ from sim.game.article.roster import Roster
 from sim.game.article.timeline import Timeline
 from sim.game.article.words import year_of
 from sim.report.appeals import ADOPTED
-from sim.report.chronicle import OF_AN_APPEAL, Chronicler, Line, Matter
+from sim.report.chronicle import Chronicler, Line
 from sim.report.events import VOTE_RESULTS
 from sim.report.facts import FOUGHT
+from sim.report.matters import OF_AN_APPEAL, Matter
 from sim.scenario.models.effects import bodies
 from sim.vocab import deals, kinds
 
