@@ -1,6 +1,5 @@
 """Word the events whose sentence depends on earlier rows: who goes and comes, and where and why a crisis breaks out."""
 
-from datetime import date
 
 import numpy as np
 
@@ -9,18 +8,18 @@ from sim.report.history_phrases import LEADER_CHANGE, MOTIVES, MOVED, OF_LIVING_
 from sim.report.leaders import Leaders
 from sim.report.names import date_text, sentence_case
 from sim.report.phrases import listed
+from sim.report.places import Places
 from sim.report.script import effects_of
 from sim.report.sentences import EventContext, format_event
-from sim.scenario.models.battlefields import CAPITAL, LAYOUTS, scene_in
-from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import history, kinds, theatre
+from sim.vocab import history, kinds
 from sim.world.layout import World
 
 FOLLOWED = frozenset({
     kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_CRISIS_OPENED, kinds.E_OUTCOME, kinds.E_LEADER, kinds.E_LEADER_LEFT,
-    kinds.E_RISK_WEIGHED, kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE, kinds.E_COUP_FAILED,
+    kinds.E_RISK_WEIGHED, kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE, kinds.E_COUP_FAILED, kinds.E_LAND, kinds.E_SPLIT,
+    kinds.E_STATE_ENDED,
 })  # fmt: skip
 """The kinds of event that the narrator needs or words."""
 STANDING = (history.RANK, history.REACH)
@@ -36,6 +35,7 @@ class Narrator:
         """Begin on the scenario's first day, or with the tables `world` of a later one."""
         self.scenario, self.effects = scenario, effects_of(scenario, names)
         self.leaders = Leaders(scenario, names, seed, world)
+        self.places = Places(scenario, names, world)
         self.weighed: list[np.record] = []
         """The latest risk that was weighed, followed by its motives or its cause."""
         self.wars: set[int] = set()
@@ -56,6 +56,7 @@ class Narrator:
             return ""
         context = EventContext(row, names.on(row.day, row.serial), language=language or names.language)
         text = self.leaders.follow(context)
+        self.places.follow(context.row)
         if kind == kinds.E_RISK_WEIGHED:
             self.weighed = [row]
             self.wars |= {int(row.subject)} if row.detail == history.WAR else set()
@@ -97,24 +98,19 @@ class Narrator:
         return PROMPTED[context.language][int(row.whom >= 0)].format(text=text, reasons=listed(reasons, context.language))
 
     def _placed(self, context: EventContext) -> str:
-        """Return the sentence with the place where the crisis's own map has it begin, or "" if the map names none."""
+        """Return the sentence with the place where the crisis begins, or "" if none is known."""
         row, language = context.row, context.language
         is_failed = row.kind == kinds.E_COUP_FAILED
         kind = kinds.COUP if is_failed else int(row.detail)
         template = PLACED[language].get("failed coup" if is_failed else kinds.CRISIS_KINDS[kind])
         if template is None or (row.whom >= 0) != ("{whom}" in template):
             return ""
-        target, day = context.names.states[row.who], date.fromordinal(int(row.day))
-        if kind == kinds.AGGRESSION and self._is_off_territory(target, context.names.states[row.whom]):
+        target, enemy = context.names.states[row.who], context.names.states[row.whom] if row.whom >= 0 else None
+        if kind == kinds.AGGRESSION and enemy is not None and self._is_off_territory(target, enemy):
             return PLACED[language]["war abroad"].format(who=context.state(row.who), whom=context.state(row.whom))
-        towns = list(self.scenario.states[target].towns.values())
-        if LAYOUTS[theatre.LAYOUT_OF[kind]][0].where == CAPITAL:
-            name = capital_on(self.scenario, target, day).name
-        elif towns:
-            scene = scene_in(self.scenario.states, target, context.names.states[row.whom] if row.whom >= 0 else None)
-            name = self.scenario.map.name_on(towns[scene.town].name, day)
-        else:
-            return ""  # the map falls back on the capital, which is no place for a border clash
+        name = self.places.find_town(kind, target, enemy, int(row.day))
+        if name is None:
+            return ""
         english = name.get("en") or next(iter(name.values()))
         place = name.get(language) or context.names.known.get(english, english)
         return template.format(who=context.state(row.who), whom=context.state(row.whom), place=place)

@@ -152,10 +152,10 @@ def test_a_defeated_junta_gives_way_to_the_same_leader():
     ],
 )
 def test_an_attack_gives_the_motive_that_explains_it(risk, motives, expected):
-    assert texts(*attack(risk, **motives))[0].endswith(f" near Tskhinvali, prompted by {expected}")
+    assert texts(*attack(risk, **motives))[0].endswith(f" near Gori, prompted by {expected}")
 
 
-def test_a_generated_crisis_is_placed_where_its_map_begins():
+def test_a_generated_crisis_is_placed_on_its_own_map():
     start, checked = free(), set()
     run, narrator, places = Run(start, 3), Narrator(start.scenario, start.names, 3), place_names(start.scenario)
     while run.day < date(2000, 1, 1).toordinal():
@@ -163,10 +163,10 @@ def test_a_generated_crisis_is_placed_where_its_map_begins():
             text, world = narrator.follow(event, start.names), run.space.world
             slots = np.flatnonzero(world.theatres["crisis"] == event.subject) if event.kind == kinds.E_CRISIS_OPENED else ()
             if len(slots) and (place := re.search(r"near ([^,]+)|in ([^,]+), the capital", text)):
-                name = places[int(world.theatre_places["number"][slots[0], 0])]["en"].rpartition(" at ")[2]
+                names = {places[int(one)]["en"].rpartition(" at ")[2] for one in world.theatre_places["number"][slots[0]] if one}
                 day = date.fromordinal(event.day)
-                is_moved = name in start.scenario.map.former_capitals
-                assert is_moved or (place[1] or place[2]) == start.scenario.map.name_on({"en": name}, day)["en"]
+                is_moved = not names.isdisjoint(start.scenario.map.former_capitals) and place[2]
+                assert is_moved or (place[1] or place[2]) in {start.scenario.map.name_on({"en": one}, day)["en"] for one in names}
                 checked.add(int(event.detail))
     assert {kinds.BORDER_CLASH, kinds.INSURGENCY} <= checked
 
