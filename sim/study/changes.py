@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from sim.presentation.numbers import humanise
+from sim.report.event_labels import label_untitled_event
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry, Scenario
@@ -110,7 +111,7 @@ def _whole_event(verb: str, scenario: Scenario, name: str, definition: Mapping[s
 
 
 def _event_title(scenario: Scenario, name: str) -> str:
-    return english(scenario.events[name].title) or f"event {name}"
+    return english(scenario.events[name].title) or label_untitled_event(scenario, name)
 
 
 def _setting_title(scenario: Scenario, path: tuple[str, ...]) -> str:

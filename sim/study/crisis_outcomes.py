@@ -6,8 +6,6 @@ from typing import NamedTuple
 import polars as pl
 
 from sim.batch.council.recorded_events import common_title
-from sim.presentation.numbers import humanise
-from sim.report.names import sentence_case
 from sim.report.phrases import with_article
 from sim.report.script import effects_of
 from sim.scenario.build import Start
@@ -92,7 +90,7 @@ def _of_events(start: Start, until: int | None) -> Iterator[CrisisOutcome]:
         day = start.scenario.events[name].at if "crisis" in effects else None
         if "crisis" not in effects or (day is not None and until is not None and day.toordinal() > until):
             continue
-        title = (common_title(start, name) or sentence_case(humanise(name))) + (f" ({day.year})" if day else "")
+        title = common_title(start, name) + (f" ({day.year})" if day else "")
         is_own = pl.col("event") == name
         yield CrisisOutcome(name, title, "share", is_own.any())
         for word, aspect in ASPECTS.items():

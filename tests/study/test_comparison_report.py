@@ -99,6 +99,7 @@ def test_finished_folders_still_show_the_change_and_the_crises_and_say_what_is_n
     assert run_command_line(["compare", *folders, "--quiet", "--out", str(tmp_path)]) == 0
     assert in_order(page(tmp_path), "The election is called off", "Gamma&lt;/b&gt; (2001): from 100 % to 0 %", "Beta stays: from")
     assert "Paths, governments, membership and assumed parameters are traced only when" in page(tmp_path)
+    assert in_order(page(tmp_path), "none was traced to the change", "result folders do not store", "Events before and after")
     assert "Differences whose path was not traced" in page(tmp_path) and "Consequences, in date order" not in page(tmp_path)
 
 

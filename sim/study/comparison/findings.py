@@ -26,6 +26,8 @@ MAIN_RESULTS, MAIN_CRISES = 4, 2
 THE_CHANGE = " (part of the change)"
 BEFORE_AFTER = ("before", "after", "difference")
 THEN = " > "
+NOT_TRACED = "Not counted as a consequence: it sums or averages many events, so no single path leads to it."
+WHY_NO_PATHS = "Paths need chronicles, which result folders do not store: compare the scenarios with --partings above 0."
 
 
 class Statement(NamedTuple):
@@ -90,6 +92,8 @@ class Findings:
     def results(self) -> list[tuple[str, list[Statement]]]:
         """Return the answer to the user's question, if there is one, and the main result, each with its heading."""
         main = [*self.main_results(), *([Statement(self.caution)] if self.caution else [])]
+        if "paths" not in self.explained and (self.headlines() or any(one.is_clear for one in self.asked)):
+            main.append(Statement("These are differences; none was traced to the change as a consequence.", (WHY_NO_PATHS,)))
         return [("Answer", self.answers()), ("Other results", main)] if self.question else [("Main result", main)]
 
     def _statement(self, outcome: Outcome) -> Statement:
@@ -101,6 +105,8 @@ class Findings:
             )
         if outcome.name in self.explained.get("paths", ()):
             notes.append(self.path_sentence(outcome.name))
+        elif outcome.is_clear and "paths" in self.explained:
+            notes.append(NOT_TRACED)
         for entry in self.explained.get("assumptions", ()):
             if entry["name"] == outcome.name:
                 without = outcome._replace(value=entry["without"], low=None, high=None).difference()
@@ -159,6 +165,7 @@ class Findings:
     def outcome_block(self, title: str, outcomes: Sequence[Outcome]) -> Block:
         """Return a table of some of the outcomes."""
         note = f"Means over the same {self.runs:,} seeds, and their paired difference with its 95 % interval."
+        note += " A difference here is not a consequence unless a path to it is given."
         if any(one.given for one in outcomes):
             note += " An outcome with a condition counts only the pairs in which both runs meet it."
         return Block(title, note, ("outcome", *BEFORE_AFTER), [(one.label, *_cells(one)) for one in outcomes])
@@ -183,7 +190,9 @@ class Findings:
     def chain_groups(self) -> list[tuple[str, list[Entry]]]:
         """Return the consequences and the other differences, each under its heading, unless it is empty."""
         other = "Differences whose path was not found" if "paths" in self.explained else "Differences whose path was not traced"
-        groups = (("Consequences, in date order", self.consequences()), (other, self.unexplained()))
+        own = self.consequences()
+        heading = "The change itself" if all(entry["is_change"] for entry, _ in own) else "Consequences, in date order"
+        groups = ((heading, own), (other, self.unexplained()))
         return [(heading, chain) for heading, chain in groups if chain]
 
     def path_statements(self, chain: Sequence[Entry], most: int | None = None) -> list[Statement]:
@@ -233,7 +242,7 @@ class Findings:
         if "paths" in self.explained and count:
             own = sum(entry["is_change"] for entry, _ in self.chain())
             text += f" Part of the change: {own}; with a path from it: {len(self.consequences()) - own}; without one: "
-            text += f"{len(self.unexplained())}. Totals over many events are not traced."
+            text += f"{len(self.unexplained())}. Totals over many events are not traced: no single path leads to them."
         if self._traced < counted:
             return f"{text} Events that are not part of a crisis (*) are counted in the first {self._traced:,} (--partings)."
         return text

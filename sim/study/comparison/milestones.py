@@ -11,7 +11,6 @@ import numpy as np
 
 from sim.batch.council.recorded_events import common_title, recorded_wars
 from sim.engine.run import Run
-from sim.presentation.numbers import humanise
 from sim.report.names import sentence_case
 from sim.report.phrases import with_article
 from sim.report.script import BRINGS, NAMES_ITSELF, effects_of
@@ -155,7 +154,7 @@ class MilestoneReader:
         is_attack = history.NO_RISK < self.start.setting.recorded["risk"][index] <= history.WAR
         is_government = not brings.isdisjoint((kinds.E_LEADER, kinds.E_LEADER_LEFT))
         category = CRISIS if is_attack or kinds.E_CRISIS_OPENED in brings else GOVERNMENT if is_government else OTHER
-        title = common_title(self.start, name) or sentence_case(humanise(name))
+        title = common_title(self.start, name)
         return name, category, title, self.names.words("events", name) or title
 
     def _move(self, war: Milestone) -> Milestone:

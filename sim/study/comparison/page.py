@@ -8,6 +8,7 @@ from sim.presentation.charts import IntervalRow, Panel, forest_panels
 from sim.presentation.tables import Block
 from sim.study.comparison.findings import Entry, Findings, Statement, all_findings, first_difference, largest, titled_effects
 from sim.study.comparison.outcomes import COUNT, INDEX, SHARE, Outcome
+from sim.study.comparison.tracing import SAMPLE
 
 Data = Mapping[str, Any]
 RenderTable = Callable[[Block], str]
@@ -34,7 +35,8 @@ def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: 
     intro = (
         f"Before: {findings[0].baseline}. Each run is paired with the run that has the same seed and the same random numbers, "
         "so the two are identical until the change matters. A difference is called a consequence only if a path leads to it "
-        "from the change. Intervals cover chance, not errors in the model."
+        f"from the change. Paths are sought in up to {SAMPLE} of the pairs that differ, and their numbers are those of the seed "
+        "named. Intervals cover chance, not errors in the model."
     )
     parts = [_paragraph("under", intro), *(_summary(one, render_table, len(findings) > 1) for one in findings)]
     if stories.get("effects"):
@@ -44,7 +46,8 @@ def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: 
     for one in findings:
         prefix = f"{one.title}: " if len(findings) > 1 else ""
         parts.append(_section(prefix, "outcomes before and after", _outcomes(one, render_table)))
-        parts.append(_section(prefix, "chain of consequences", _chain(one, render_table)))
+        heading = "chain of consequences" if "paths" in one.explained else "events before and after"
+        parts.append(_section(prefix, heading, _chain(one, render_table)))
         parting = stories.get("others", {}).get(one.name)
         if parting and parting["stories"]:
             parts.append(_section(prefix, "first divergence", _divergences(one, parting, render_table)))
@@ -87,7 +90,8 @@ def _outcomes(findings: Findings, render_table: RenderTable) -> str:
     note = (
         f"Of {len(findings.outcomes)} outcomes, {clear} differ clearly over {findings.runs:,} pairs of runs: their 95 % interval "
         "excludes 0 (filled dots). Of outcomes that do not differ, about one in twenty would appear so by chance. Rows in one "
-        "unit share a scale. Open dots are measures of the scenario, or outcomes asked for, without a clear difference."
+        "unit share a scale. Open dots are measures of the scenario, or outcomes asked for, without a clear difference. "
+        "These are differences, not consequences: most sum or average many events, so no single path leads to them."
     )
     table = render_table(findings.outcome_block(f"All outcomes of {findings.title}", findings.outcomes))
     return _paragraph("note", note) + _figure(_outcome_plot(findings), findings.name) + _details("All outcomes as a table", table)
@@ -151,6 +155,7 @@ def _divergences(findings: Findings, parting: Data, render_table: RenderTable) -
             render_table(Block(f"Seed {story['seed']}{like}", "", ("day", "only before", "only after"), rows, (0, 1, 2)))
         )
     when = f"The runs diverge in {parting['parted']} of {parting['seeds']} seeds, half of them by {parting['middle']}."
+    when += " The changed events and their direct effects are not counted."
     return _paragraph("", f"{when} {first_difference(parting)}") + _details("Step by step", "".join(tables))
 
 

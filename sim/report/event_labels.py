@@ -1,0 +1,57 @@
+"""Label a scripted event that has no title by what it does."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from sim.report.history_phrases import LEADER_CHANGE
+from sim.report.names import display_name, sentence_case
+from sim.report.phrases import listed
+from sim.scenario.models.battlefields import attacker_of
+from sim.scenario.models.crises import CrisisEffect
+from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
+from sim.scenario.models.effects.states import Split
+from sim.scenario.models.schema import Scenario
+
+
+def label_untitled_event(scenario: Scenario, name: str) -> str:
+    """Return an English label for the event with an id, such as "Moldova: Iurie Leanca takes office".
+
+    It gives the event's crisis, changes of leader and splits. An event without these gets its id and the kinds of its effects.
+    """
+    event = scenario.events[name]
+    effects = [effect.body() for effect in event.do]
+    labels = [] if event.crisis is None else [_label_crisis(scenario, event.crisis)]
+    labels += filter(None, (_label_effect(scenario, effect) for effect in effects))
+    keys = ", ".join(dict.fromkeys(effect.key.replace("_", " ") for effect in effects))
+    return "; ".join(labels) or f"Event {name}" + f" ({keys})" * bool(keys)
+
+
+def _label_crisis(scenario: Scenario, crisis: CrisisEffect) -> str:
+    enemy = attacker_of(scenario, crisis)
+    involving = f" involving {_state(scenario, enemy)}" if enemy else ""
+    return f"{_state(scenario, crisis.target)}: {display_name(crisis.kind).lower()}{involving}"
+
+
+def _label_effect(scenario: Scenario, effect: object) -> str:
+    exits = LEADER_CHANGE["en"]
+    if isinstance(effect, Leader):
+        leaving = f"the leader {exits[effect.how]} and " if effect.how and effect.how != "term_ended" else ""
+        successor = _english(effect.name) if effect.name else "a successor" if leaving else "a new leader"
+        return f"{_state(scenario, effect.state)}: {leaving}{successor} takes office"
+    if isinstance(effect, LeaderExit):
+        return f"{_state(scenario, effect.state)}: the leader {exits[effect.how]}"
+    if isinstance(effect, Split):
+        return f"{_state(scenario, effect.state)} splits into {listed([_state(scenario, one) for one in _parts(effect)], 'en')}"
+    return ""
+
+
+def _parts(split: Split) -> list[str]:
+    return [*([] if split.ends_state() else [split.state]), *split.shares()]
+
+
+def _state(scenario: Scenario, state: str) -> str:
+    return sentence_case(_english(scenario.states[state].name)) if state in scenario.states else state
+
+
+def _english(text: Mapping[Any, str]) -> str:
+    return text.get("en") or next(iter(text.values()))
