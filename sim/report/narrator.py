@@ -56,7 +56,7 @@ class Narrator:
             return ""
         context = EventContext(row, names.on(row.day, row.serial), language=language or names.language)
         text = self.leaders.follow(context)
-        self.places.follow(context.row)
+        self.places.follow(row)
         if kind == kinds.E_RISK_WEIGHED:
             self.weighed = [row]
             self.wars |= {int(row.subject)} if row.detail == history.WAR else set()

@@ -65,7 +65,9 @@ def in_order(text, *parts):
 def test_the_terminal_opens_with_the_change_and_the_main_result_in_titles(compared, capsys):
     assert run_command_line(compared[1]) == 0
     text = capsys.readouterr().out
-    assert in_order(text, "Added (2001-02-01): The election is called off", "Cancelled: event elections", "Main result")
+    assert in_order(
+        text, "Added (2001-02-01): The election is called off", "Cancelled: Beta: a new leader takes office", "Main result"
+    )
     assert in_order(text, "Main result", "Gamma</b> (2001): from 100 % to 0 %", "Beta stays: from 0 % to 100 %", "date order")
     assert not re.search("members_end|granted_|Something happens", text)
 
@@ -121,7 +123,7 @@ def test_changes_name_values_before_and_after_and_ignore_texts():
     overrides = ("states.BET.stability=0.9", "events.riots.at=2000-11-15", "parameters.vote_habit=0.9", "events.raid.note=x")
     changes = {one.path: one.text for one in scenario_changes(load(MINIMAL).scenario, load(MINIMAL, overrides).scenario)}
     assert changes.pop("states.BET.stability") == "Beta: stability from 0.5 to 0.9"
-    assert changes.pop("events.riots.at") == "Changed: event riots (at: from 2000-10-01 to 2000-11-15)"
+    assert changes.pop("events.riots.at") == "Changed: Beta: unrest (at: from 2000-10-01 to 2000-11-15)"
     assert re.fullmatch(r"Parameter vote_habit \(.+\) from [\d.]+ to 0.9", changes.pop("parameters.vote_habit"))
     assert not changes
 
@@ -129,7 +131,7 @@ def test_changes_name_values_before_and_after_and_ignore_texts():
 def test_a_changed_list_shows_only_the_items_that_differ():
     shorter = load_text(BASE.replace("      - shift: {opinion: [BET, PACT], by: -0.05}\n", ""))
     (change,) = scenario_changes(load_text(BASE).scenario, shorter.scenario)
-    assert change.text == "Changed: event elections (do: without {shift: {opinion: [BET, PACT], by: -0.05}})"
+    assert change.text == "Changed: Beta: a new leader takes office (do: without {shift: {opinion: [BET, PACT], by: -0.05}})"
 
 
 def test_a_scripted_crisis_is_one_milestone():
@@ -138,7 +140,7 @@ def test_a_scripted_crisis_is_one_milestone():
 
 
 def test_a_consequence_has_its_path_in_the_terminal_on_the_page_and_in_python(compared, capsys):
-    steps = ["Cancelled: event elections", "Its condition fired(elections) no longer holds"]
+    steps = ["Cancelled: Beta: a new leader takes office", "Its condition fired(elections) no longer holds"]
     assert run_command_line(compared[1]) == 0
     assert f"Path (8 of 8 pairs, as seed 1): {' > '.join(steps)}" in " ".join(capsys.readouterr().out.split())
     assert " &gt; ".join(steps) in page(compared[0])
@@ -150,7 +152,7 @@ def test_a_clear_difference_without_a_path_is_listed_apart(compared, tmp_path, m
     monkeypatch.setattr("sim.study.comparison.paths._reasons_missing", lambda *_: iter(()))
     assert run_command_line([*compared[1][:-1], str(shutil.copytree(compared[0], tmp_path / "out"))]) == 0
     text = " ".join(capsys.readouterr().out.split())
-    assert in_order(text, "Consequences, in date order", "Differences whose path was not found", "A rising in <b>Gamma</b>")
+    assert in_order(text, "The change itself", "Differences whose path was not found", "A rising in <b>Gamma</b>")
     assert "Not counted as a consequence: a path from the change was found in none of 8 pairs." in text
     chain = json.loads((tmp_path / "out" / "consequences.json").read_text(encoding="utf-8"))["others"]["postponed"]["chain"]
     assert [one["is_consequence"] for one in chain] == [False] * 3
