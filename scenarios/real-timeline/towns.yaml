@@ -2,6 +2,7 @@
 # The towns of each state, the largest first, the capital left out: where crises are fought that name no places of their own.
 # Names as they are called today; longitude and latitude to a tenth of a degree. Source: general knowledge.
 # Restive are Dagestan (1999 and after), the Fergana valley (1999, 2005), the Rasht valley (1992 to 1997, 2010) and Batken (1999, 2000).
+# Also Isfana (1999), Gorno-Badakhshan (2012, 2022), Karakalpakstan (2022) and Surkhandarya (2000); model-labelled.
 
 states:
   ARM:
@@ -44,7 +45,7 @@ states:
       karakol: {name: {en: Karakol, ru: Каракол}, at: [78.4, 42.5]}
       talas: {name: {en: Talas, ru: Талас}, at: [72.2, 42.5]}
       batken: {name: {en: Batken, ru: Баткен}, at: [70.8, 40.1], restive: true}
-      isfana: {name: {en: Isfana, ru: Исфана}, at: [69.5, 39.8]}
+      isfana: {name: {en: Isfana, ru: Исфана}, at: [69.5, 39.8], restive: true}
   TJK:
     towns:
       khujand: {name: {en: Khujand, ru: Худжанд}, at: [69.6, 40.3]}
@@ -53,7 +54,7 @@ states:
       isfara: {name: {en: Isfara, ru: Исфара}, at: [70.6, 40.1]}
       panj: {name: {en: Panj, ru: Пяндж}, at: [69.1, 37.2]}
       gharm: {name: {en: Gharm, ru: Гарм}, at: [70.3, 39.0], restive: true}
-      khorog: {name: {en: Khorog, ru: Хорог}, at: [71.6, 37.5]}
+      khorog: {name: {en: Khorog, ru: Хорог}, at: [71.6, 37.5], restive: true}
   TKM:
     towns:
       turkmenabat: {name: {en: Turkmenabat, ru: Туркменабат}, at: [63.6, 39.1]}
@@ -65,9 +66,9 @@ states:
       samarkand: {name: {en: Samarkand, ru: Самарканд}, at: [67.0, 39.7]}
       namangan: {name: {en: Namangan, ru: Наманган}, at: [71.7, 41.0]}
       andijan: {name: {en: Andijan, ru: Андижан}, at: [72.3, 40.8], restive: true}
-      nukus: {name: {en: Nukus, ru: Нукус}, at: [59.6, 42.5]}
+      nukus: {name: {en: Nukus, ru: Нукус}, at: [59.6, 42.5], restive: true}
       termez: {name: {en: Termez, ru: Термез}, at: [67.3, 37.2]}
-      sariosiyo: {name: {en: Sariosiyo, ru: Сариасия}, at: [67.9, 38.4]}
+      sariosiyo: {name: {en: Sariosiyo, ru: Сариасия}, at: [67.9, 38.4], restive: true}
   RUS:
     towns:
       saint-petersburg: {name: {en: Saint Petersburg, ru: Санкт-Петербург}, at: [30.3, 59.9]}

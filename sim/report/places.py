@@ -9,7 +9,15 @@ import numpy as np
 from sim.scenario.atlas import shipped_atlas
 from sim.scenario.build_world import AS_DATED
 from sim.scenario.land_claims import LandClaims
-from sim.scenario.models.battlefields import CAPITAL, LAYOUTS, capital_coordinates, default_sites, distance_degrees, scene_in
+from sim.scenario.models.battlefields import (
+    CAPITAL,
+    LAYOUTS,
+    capital_coordinates,
+    default_sites,
+    distance_degrees,
+    rising_scene,
+    scene_in,
+)
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.common import Text
 from sim.scenario.models.crises import At
@@ -84,7 +92,9 @@ class Places:
         if layout[0].where == CAPITAL:
             capital = capital_on(self.scenario, target, today)
             return capital.name if self._is_held(target, (capital.longitude, capital.latitude), day) else None
-        sites = default_sites(target, state, layout, scene_in(self.scenario.states, target, enemy))
+        is_rising = enemy is None and theatre.LAYOUT_OF[kind] == theatre.RISING_LAYOUT
+        scene = rising_scene(state, day) if is_rising else scene_in(self.scenario.states, target, enemy)
+        sites = default_sites(target, state, layout, scene)
         for town in (town for site in sites for town in state.towns.values() if town.at == site.at):
             is_true = distance_degrees(town.at, sites[0].at) <= NEAR and self._is_held(target, town.at, day)
             if is_true and (enemy is None or self._is_facing(enemy, town.at, day)):

@@ -362,7 +362,10 @@ def ground_of(setting, crisis):
     if crisis.ground >= 0:
         return crisis.ground
     enemy = crisis.aggressor if crisis.aggressor >= 0 else crisis.target
-    return setting.fronts[crisis.target, enemy].ground + words.LAYOUT_OF[crisis.kind]
+    first, layout = setting.fronts[crisis.target, enemy].ground, words.LAYOUT_OF[crisis.kind]
+    if enemy == crisis.target and layout == words.RISING_LAYOUT:
+        return first + words.LAYOUTS + crisis.opened % words.RISING_SCENES
+    return first + layout
 
 
 @rule

@@ -100,5 +100,8 @@ KM_A_DEGREE = 111.2
 """Kilometres per degree of latitude."""
 
 LAYOUTS = 5
+RISING_SCENES = 6
+"""The rows of `grounds` after a state's own layouts, among which the day chooses the scene of a generated rising."""
+RISING_LAYOUT = 3
 LAYOUT_OF = (0, 0, 1, 2, 3, 3, 0, 0, 0, 4, 3)
 """The default layout of locations for each of `kinds.CRISIS_KINDS`: 0 war, 1 border, 2 streets, 3 uprising, 4 coup."""

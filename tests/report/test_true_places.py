@@ -85,3 +85,8 @@ def test_a_split_takes_towns_away_with_or_without_pieces(begins_later):
     after = narrator(world=run.space.world) if begins_later else narrator(rows)
     assert (town(narrator(), "RUS", "CHN"), town(after, "RUS", "CHN")) == ("Blagoveshchensk", "")
     assert "Luhansk" not in risings(after, "UKR") and "Makhachkala" in risings(after, "RUS")
+
+
+def test_risings_vary_among_the_restive_towns_or_else_the_remote_ones():
+    assert risings(narrator(), "TJK") == {"Gharm", "Khorog"}
+    assert risings(narrator(), "IRN") == {"Zahedan", "Mashhad"}

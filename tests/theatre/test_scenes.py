@@ -9,7 +9,16 @@ from gate.cases import MULTI_FILE_SCENARIOS
 from sim.game.session import Game
 from sim.report.theatres import place_name, place_names
 from sim.scenario.load import load
-from sim.scenario.models.battlefields import LAYOUTS, REGION, SCENE, default_sites, distance_degrees, scene_in, sites_of
+from sim.scenario.models.battlefields import (
+    LAYOUTS,
+    REGION,
+    SCENE,
+    default_sites,
+    distance_degrees,
+    rising_scene,
+    scene_in,
+    sites_of,
+)
 from sim.scenario.models.crises import CrisisEffect
 from sim.vocab import kinds
 
@@ -94,6 +103,11 @@ def test_a_drawn_fight_has_the_places_that_a_scripted_one_would_have():
                 what = kinds.CRISIS_KINDS[row["kind"]], states[row["target"]], enemy
                 places = world.theatre_places[row["theatre"]]
                 fought = [place_name(called, int(one["number"]), "en").rpartition(" at ")[2] for one in places if one["worth"]]
-                assert fought == towns_fought_at(*what), what
+                expected = towns_fought_at(*what)
+                if enemy is None and what[0] in ("insurgency", "terror"):
+                    state = game.scenario.states[what[1]]
+                    sites = default_sites(what[1], state, LAYOUTS[3], rising_scene(state, int(row["opened"])))
+                    expected = [site.name["en"].rpartition(" at ")[2] for site in sites]
+                assert fought == expected, what
                 seen.add(what)
     assert len({what for what in seen if what[2]}) >= 4, "choose a seed with more fights"

@@ -249,6 +249,22 @@ def most_scenes(states: Mapping[str, StateView]) -> int:
     return flanks + sum(len(state.towns) or 1 for state in states.values())
 
 
+def most_grounds(states: Mapping[str, StateView]) -> int:
+    """Return an upper bound on the number of grounds for generated crises."""
+    return most_scenes(states) * len(LAYOUTS) + len(states) * words.RISING_SCENES
+
+
+def rising_scene(state: StateView, day: int) -> Scene:
+    """Choose where a generated rising without a state sponsor begins on a day (an ordinal).
+
+    It is one of the `restive` towns or, if none is marked, one of the half of the towns that is farther from the capital.
+    """
+    towns = [*state.towns.values()]
+    remote = sorted(range(len(towns)), key=lambda town: -distance_degrees(towns[town].at, capital_coordinates(state)))
+    choices = [index for index, town in enumerate(towns) if town.restive] or remote[: (len(towns) + 1) // 2] or [0]
+    return Scene(choices[day % words.RISING_SCENES % len(choices)])
+
+
 def default_sites(state_id: str, state: StateView, layout: tuple[Feature, ...], scene: Scene) -> tuple[Site, ...]:
     """Place a layout's locations at a state's towns. A state without towns has them all in its capital."""
     capital = (f"{state_id}-capital", dict(state.capital.name), capital_coordinates(state))
@@ -335,9 +351,11 @@ def fill_grounds(setting: "Setting", scenario: ScenarioView, names: NameIndex, s
     row = len(scripted)
     for target, (name, state) in enumerate(scenario.states.items()):
         scenes = [scene_in(scenario.states, name, enemy) for enemy in scenario.states]
-        firsts = {scene: row + order * len(LAYOUTS) for order, scene in enumerate(dict.fromkeys(scenes))}
+        distinct = sorted(dict.fromkeys(scenes), key=scenes[target].__eq__)  # its own comes last, before those of risings
+        firsts = {scene: row + order * len(LAYOUTS) for order, scene in enumerate(distinct)}
         setting.fronts["ground"][target] = [firsts[scene] for scene in scenes]
-        for scene, layout in product(firsts, LAYOUTS):
+        risings = [(rising_scene(state, day), LAYOUTS[words.RISING_LAYOUT]) for day in range(words.RISING_SCENES)]
+        for scene, layout in (*product(firsts, LAYOUTS), *risings):
             against = layout is LAYOUTS[OF_COUPS]
             setting.grounds[row] = (0, -1, against, 0, False, False, False, False, 1.0, words.BY_KIND, 0.0, 0.0, 0.0, 0.0, 0.0)
             write_sites(setting, names, row, default_sites(name, state, layout, scene))

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from pydantic import BaseModel
 
 from sim.scenario.bytecode.compile_script import Script
-from sim.scenario.models.battlefields import most_scenes
+from sim.scenario.models.battlefields import most_grounds
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.states import Split
 from sim.scenario.models.encoder import named_places
@@ -15,7 +15,6 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import explained
 from sim.script.opcodes import OPCODES
 from sim.vocab import kinds
-from sim.vocab.theatre import LAYOUTS
 from sim.world.layout_tables import WORLD
 from sim.world.parameters import SETTING
 from sim.world.tables.quantities import RESOURCE_SORTS
@@ -72,7 +71,7 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "A": len(script.listeners()) if script else 0,
         "t": capacity.theatres,
         "a": len(scenario.actors),
-        "g": len(script.grounds if script else crises_of(scenario)) + most_scenes(scenario.states) * LAYOUTS,
+        "g": len(script.grounds if script else crises_of(scenario)) + most_grounds(scenario.states),
         "Z": len(scenario.map.pieces),
         "f": len(scenario.states) * is_living,
         "y": (scenario.span.last.year - scenario.span.first.year + 1) * is_living,
