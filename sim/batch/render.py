@@ -181,22 +181,11 @@ def _valued(entry: Data) -> str:
     return f"{told}; {percentage(low)} to {percentage(high)} %" if is_share else f"{told}; {low:.3g} to {high:.3g}"
 
 
-def record_caution(summary: Data) -> str:
-    """Return what sampled parameters do to a batch that follows the record under living history, or "" for any other."""
-    if "parameters" not in sampled_inputs(summary) or summary.get("history") != "living" or summary["crises"] == "drawn":
-        return ""
-    return (
-        "The record's reference chances hold for the default parameters, so a sample alone may avert or move a recorded war, "
-        "or add another. These runs repeat the record less often than runs without sampling."
-    )
-
-
 def _about_ignorance(summary: Data) -> str:
     """Return the note that explains the uncertainty range, or "" if parameters were not sampled."""
     if "parameters" not in sampled_inputs(summary):
         return ""
-    note = " After the semicolon: the range of the result for 90 % of parameter samples, with run-to-run noise removed."
-    return f"{note} {record_caution(summary)}".rstrip()
+    return " After the semicolon: the range of the result for 90 % of parameter samples, with run-to-run noise removed."
 
 
 def measures_of(summary: Data) -> Block:

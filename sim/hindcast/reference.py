@@ -6,30 +6,33 @@ is, and only a change beyond it alters history.
 """
 
 import json
-from collections import defaultdict
 from dataclasses import replace
 from datetime import date
 
 import numpy as np
 
-from sim.engine.risks import raise_to_present_chances
-from sim.engine.run import Run
+from sim.hindcast.record_replay import Replay, Subject, replay_record
+from sim.living.reference import FASTER, SLOWER
 from sim.scenario.build import Start
 from sim.scenario.build_history import fill_governments, fill_history
 from sim.scenario.models.history_entries import ReferenceEntry
 from sim.scenario.recorded_changes import changes_of
-from sim.vocab import history, kinds
+from sim.vocab import history
 from sim.world.layout import Setting
+from sim.world.uncertainty import VALUE
 
 RUNS = 60
 QUANTILE = 0.05
 """The share of unchanged runs that may lie outside the reference, at either end."""
-STEP = 14
-"""Days between two readings of the chances."""
 DIGITS = 3
-MARGIN = 0.15
-"""The share by which estrangement may fall or rise before it alters the record. It is steep, and the unchanged runs hardly vary
-in it, so without a margin one card could decide a war."""
+PARAMETERS = (
+    "attack_dispute", "attack_tension", "deterrence_usual_belief", "deterrence_weight", "estrangement_force", "estrangement_war",
+    "feud_cap", "full_turn", "habituation_rate", "hold_legitimacy", "hold_stability", "stakes_power_share", "usual_drift",
+    "war_dispute",
+)  # fmt: skip
+"""The parameters that `sim.living.reference` adjusts the chances to."""
+LEAST_WAR = 0.0005
+"""The yearly chance of war below which a pair's deterrence is not stored, because no weight would make it matter."""
 
 
 def measure_reference(start: Start, runs: int = RUNS, until: date | None = None) -> ReferenceEntry:
@@ -50,40 +53,35 @@ def measure_reference(start: Start, runs: int = RUNS, until: date | None = None)
     if not span.first <= until <= span.last:
         raise ValueError(f"the record cannot end on {until}: choose a day from {span.first} to {span.last}")
     start = _without_reference(start, until)
-    setting, eager = _replaying(start.setting, 1.0 - MARGIN), _replaying(start.setting, 1.0 + MARGIN)
-    count, years = len(names.states), until.year - span.first.year + 1
-    attacks, at_home = np.zeros((2, runs, years, count, count)), np.zeros((runs, years, count, 3))
-    events: dict[str, list[float]] = defaultdict(list)
-    fired = np.zeros(len(setting.script), bool)
-    for index in range(runs):
-        run = Run(replace(start, setting=setting), index + 1)
-        while run.day <= until.toordinal():
-            for part in run.live(min(until.toordinal() + 1, run.day + STEP)):
-                for row in part.events[part.events["kind"] == kinds.E_RISK_WEIGHED]:
-                    events[names.events[row["subject"]]].append(float(row["value"]))
-            if run.fault is not None:
-                raise ValueError(f"the run with seed {index + 1} failed: {run.fault}")
-            year = date.fromordinal(run.day - 1).year - span.first.year
-            force, war = attacks[:, index, year]
-            raise_to_present_chances(run.space.world, eager, force, war, at_home[index, year])
-        fired |= run.space.world.events["fired"] > 0
-    force, war = np.quantile(attacks, 1.0 - QUANTILE, axis=1)
-    home = np.quantile(at_home, 1.0 - QUANTILE, axis=0)
-    pairs = {f"{names.states[a]}-{names.states[b]}": (a, b) for a, b in np.argwhere(force.any(axis=0))}
+    replays = [replay_record(start, seed, until) for seed in range(1, runs + 1)]
+    others = {"turn_if_slower": replay_record(start, 1, until, SLOWER), "turn_if_faster": replay_record(start, 1, until, FASTER)}
+    attacks, at_home = np.stack([one.pairs for one in replays]), np.stack([one.states for one in replays])
+    fired = np.any([one.fired for one in replays], axis=0)
+    weighed = sorted({event for one in replays for event in one.events})
+    events = {event: np.array([[one.events.get(event, np.nan)] for one in replays]) for event in weighed}
+    pairs = {f"{names.states[a]}-{names.states[b]}": (a, b) for a, b in np.argwhere(attacks["force"].any(axis=(0, 3))).tolist()}
+    pairs = {key: (a, b) for key, (a, b) in pairs.items() if any(_series(attacks["force"][:, a, b]))}
+    event_inputs = {names.events[event]: _inputs(replays, others, event, events[event], QUANTILE) for event in weighed}
+    wars, falls, high = attacks["war"], at_home["fall"], 1.0 - QUANTILE
+    pair_inputs = {key: _inputs(replays, others, (a, b), wars[:, a, b], high) for key, (a, b) in pairs.items()}
+    state_inputs = {state: _inputs(replays, others, (row,), falls[:, row], high) for row, state in enumerate(names.states)}
     regimes = start.world(1).world.governments["regime"]
     return ReferenceEntry.model_validate({
         "version": history.REFERENCE_VERSION,
         "since": span.first,
         "until": until,
         "regimes": {state: history.REGIMES[regime] for state, regime in zip(names.states, regimes, strict=True)},
-        "changes": {name: change for name, change in changes_of(setting, names).items() if fired[names.event(name)]},
-        "events": {name: _rounded(np.quantile(events[name], QUANTILE), np.floor) for name in names.events if name in events},
-        "force": {key: _series(force[:, a, b]) for key, (a, b) in pairs.items()},
-        "war": {key: _series(war[:, a, b]) for key, (a, b) in pairs.items()},
+        "changes": {name: change for name, change in changes_of(start.setting, names).items() if fired[names.event(name)]},
+        "events": {names.events[event]: _rounded(np.nanquantile(events[event], QUANTILE), np.floor) for event in weighed},
+        **{risk: {key: _series(attacks[risk][:, a, b]) for key, (a, b) in pairs.items()} for risk in ("force", "war")},
         **{
-            risk: {state: _series(home[:, row, column]) for row, state in enumerate(names.states)}
-            for column, risk in enumerate(("fall", "rising", "coup"))
+            risk: {state: _series(at_home[risk][:, row]) for row, state in enumerate(names.states)}
+            for risk in ("fall", "rising", "coup")
         },
+        "parameters": {name: float(start.setting.parameters[name][VALUE]) for name in PARAMETERS},
+        "event_inputs": {name: {key: one for key, (one,) in inputs.items()} for name, inputs in event_inputs.items() if inputs},
+        "pair_inputs": {key: inputs for key, inputs in pair_inputs.items() if inputs},
+        "state_inputs": {key: inputs for key, inputs in state_inputs.items() if inputs},
     })  # fmt: skip
 
 
@@ -97,13 +95,31 @@ def _without_reference(start: Start, until: date) -> Start:
     return replace(start, space=space, setting=setting, scenario=scenario)
 
 
-def _replaying(setting: Setting, estrangement: float) -> Setting:
-    """Return a copy of a setting that replays the record, with the weights of estrangement multiplied by a factor."""
-    copy = Setting(*(table.copy() for table in setting))
-    copy.history["mode"] = history.REPLAYED
-    for weight in ("estrangement_force", "estrangement_war"):
-        copy.parameters[weight] *= estrangement
-    return copy
+def _inputs(
+    replays: list[Replay], others: dict[str, Replay], subject: Subject, chances: np.ndarray, quantile: float
+) -> dict[str, list[float]]:
+    """Return a subject's inputs that matter, for each year from the run whose chance is nearest to a quantile.
+
+    `chances` is indexed by run and year. `others` are the replays of the first seed with other rates of habituation.
+    """
+    distances = np.abs(chances - np.nanquantile(chances, quantile, axis=0))
+    distances[[subject not in one.inputs for one in replays]] = np.nan
+    rows = np.array([replays[run].inputs[subject][year] for year, run in enumerate(np.nanargmin(distances, axis=0))])
+    for field, other in others.items():
+        if subject in other.inputs and subject in replays[0].inputs:
+            rows[field] = other.inputs[subject]["turn"] - replays[0].inputs[subject]["turn"]
+    is_event = isinstance(subject, int)
+    furthest = rows["turn"] + np.maximum(0.0, np.maximum(rows["turn_if_slower"], rows["turn_if_faster"]))
+    has_turned = furthest * rows["resentment"] > 0.0
+    is_deterred = (rows["allies_share"] * rows["belief"] > 0.0) & (is_event or chances.max() >= LEAST_WAR)
+    matters = dict.fromkeys(("turn", "resentment", *others), has_turned) | dict.fromkeys(("allies_share", "belief"), is_deterred)
+    matters |= {"force": np.array(is_event), "power_share": rows["gravity"] > 0.0}
+    series = {}
+    for field in rows.dtype.names or ():
+        values = np.round(rows[field] * matters.get(field, True), 2 * DIGITS if field == "force" else DIGITS) + 0.0
+        if values.any():
+            series[field] = np.trim_zeros(values, "b").tolist()
+    return series
 
 
 def _rounded(chance: float, direction: np.ufunc) -> float:
@@ -113,7 +129,8 @@ def _rounded(chance: float, direction: np.ufunc) -> float:
 
 
 def _series(chances: np.ndarray) -> list[float]:
-    return [_rounded(chance, np.ceil) for chance in chances]
+    """Return the high end of each year's chances, which are indexed by run and year."""
+    return [_rounded(chance, np.ceil) for chance in np.quantile(chances, 1.0 - QUANTILE, axis=0)]
 
 
 def reference_yaml(reference: ReferenceEntry, command: str) -> str:
@@ -122,16 +139,20 @@ def reference_yaml(reference: ReferenceEntry, command: str) -> str:
     def number(value: float) -> str:
         return np.format_float_positional(value, trim="-")
 
+    def flow(value: float | list | dict) -> str:
+        if isinstance(value, dict):
+            return "{" + ", ".join(f"{key}: {flow(item)}" for key, item in value.items()) + "}"
+        return f"[{', '.join(map(number, value))}]" if isinstance(value, list) else number(value)
+
     lines = [f"# Written by `{command}`. Do not edit: run it again after a change of this scenario.", "", "reference:"]
     lines += [f"  version: {reference.version}", f"  since: {reference.since}", f"  until: {reference.until}"]
     lines += ["  regimes: " + json.dumps(reference.regimes), "  changes:" if reference.changes else "  changes: {}"]
     for name, change in reference.changes.items():
         parts = [f"regime: {change.regime}"] * bool(change.regime) + [f"shifts: {number(change.shifts)}"] * bool(change.shifts)
         lines.append(f'    "{name}": {{{", ".join(parts)}}}')
-    for section in ("events", "force", "war", "fall", "rising", "coup"):
+    chances = ("events", "force", "war", "fall", "rising", "coup")
+    for section in (*chances, "parameters", "event_inputs", "pair_inputs", "state_inputs"):
         entries = getattr(reference, section)
         lines.append(f"  {section}:" if entries else f"  {section}: {{}}")
-        for key, value in entries.items():
-            text = f"[{', '.join(map(number, value))}]" if isinstance(value, list) else number(value)
-            lines.append(f'    "{key}": {text}')
+        lines += [f'    "{key}": {flow(value)}' for key, value in entries.items()]
     return "\n".join(lines) + "\n"

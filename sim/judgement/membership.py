@@ -72,7 +72,7 @@ def tie(world, setting, organisation, state):
         affinity = p.tie_affinity * pair.affinity
         total += noted(world, questions.DEPENDENCE, dependence) + noted(world, questions.RELATIONS, affinity)
         total += noted(world, questions.TURN, -p.tie_turn * turn_from(world, setting, state, leading))
-        total += noted(world, questions.DECLINE, -p.tie_decline * decline(world, leading))
+        total += noted(world, questions.DECLINE, -p.tie_decline * decline(world, setting, leading))
         rivalry = p.tie_grievance_leading * pair.grievance + p.tie_size * standing(world, setting, state, leading)
         total += noted(world, questions.RIVALRY_WITH_LEADER, -rivalry)
         if pair.affinity >= p.welcome_affinity and has_base(world, state, leading):

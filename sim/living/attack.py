@@ -14,7 +14,7 @@ from sim.world.alignment import estrangement
 from sim.world.chronicle import log_event
 from sim.world.consultation import noted
 from sim.world.queries import strength
-from sim.world.row_types import SettingRows, SituationRow, WorldRows
+from sim.world.row_types import ParameterRow, SettingRows, SituationRow, WorldRows
 
 LONGEST_PEACE = 50.0
 """Years. The data stop counting there."""
@@ -76,6 +76,25 @@ def assess_allies(world: WorldRows, setting: SettingRows, attacker: int, target:
 
 
 @rule
+def counted_feud(p: ParameterRow, heat: float) -> float:
+    """Return the measure of earlier attacks that the feud's fitted weight multiplies."""
+    return log(1.0 + min(heat, p.feud_cap))
+
+
+@rule
+def stakes_term(p: ParameterRow, gravity: float, tension: float, power_share: float) -> float:
+    """Return what a dispute adds to the log-odds of using force, for an attacker with this share of both strengths."""
+    means = power_share / p.stakes_power_share if power_share < p.stakes_power_share else 1.0
+    return means * p.attack_dispute * gravity + p.attack_tension * tension
+
+
+@rule
+def deterrence_term(p: ParameterRow, allies_share: float, belief: float) -> float:
+    """Return what the target's allies add to the log-odds that force becomes war."""
+    return -p.deterrence_weight * allies_share * min(2.0, belief / p.deterrence_usual_belief)
+
+
+@rule
 def measure_of(situation: SituationRow, setting: SettingRows, motive: int) -> float:
     """Return the quantity that a motive's fitted weight multiplies."""
     if motive == history.REACH:
@@ -89,7 +108,7 @@ def measure_of(situation: SituationRow, setting: SettingRows, motive: int) -> fl
     if motive == history.PROSPECTS:
         return situation.power_share
     if motive == history.FEUD:
-        return log(1.0 + min(situation.heat, setting.parameters[0].feud_cap))
+        return counted_feud(setting.parameters[0], situation.heat)
     if motive == history.PEACE:
         return log(1.0 + situation.peace_years)
     if motive == history.RESTRAINT:
@@ -114,13 +133,11 @@ def motive_of(situation: SituationRow, setting: SettingRows, question: int, moti
         weakness = share(1.0 - situation.power_share / coefficients.HOPELESS_SHARE)
         return term + coefficients.HOPELESS * situation.land_border * weakness
     if question == history.FORCE and motive == history.STAKES:
-        is_weak = is_current and situation.power_share < p.stakes_power_share
-        means = situation.power_share / p.stakes_power_share if is_weak else 1.0
-        return term + means * p.attack_dispute * situation.gravity + p.attack_tension * situation.tension
+        return term + stakes_term(p, situation.gravity, situation.tension, situation.power_share if is_current else 1.0)
     if question == history.WAR and motive == history.STAKES:
         return term + p.war_dispute * situation.gravity
     if question == history.WAR and motive == history.DETERRENCE:
-        return -p.deterrence_weight * situation.allies_share * min(2.0, situation.belief / p.deterrence_usual_belief)
+        return deterrence_term(p, situation.allies_share, situation.belief)
     return term
 
 

@@ -96,7 +96,9 @@ def log_alienation(world: WorldRows, setting: SettingRows, state: int, organisat
         return
     for motive in range(history.OWN_TURN, history.LEADERS_DECLINE + 1):
         is_turn = motive == history.OWN_TURN
-        lost = p.tie_turn * turn_from(world, setting, state, leading) if is_turn else p.tie_decline * decline(world, leading)
+        lost = p.tie_decline * decline(world, setting, leading)
+        if is_turn:
+            lost = p.tie_turn * turn_from(world, setting, state, leading)
         if lost > 0.0:
             log_event(world, kinds.E_ALIENATED, who=state, whom=leading, organisation=organisation, detail=motive, value=-lost)
 

@@ -6,7 +6,8 @@ from sim.living.attack import answer_to, assess, assess_allies, attack_chance, l
 from sim.living.borrowed_rows import borrow_rows, return_rows
 from sim.living.deterrence import FOREIGN_HAND_IN_RISING
 from sim.living.governments import chance_at_home, strongest_cause, uprising_chance
-from sim.living.record import reference_year, unrecorded_at_home, unrecorded_chance
+from sim.living.record import unrecorded_at_home, unrecorded_chance
+from sim.living.reference import reference_of_attack
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, year_of
@@ -81,12 +82,12 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
     force = attack_chance(situation, setting, history.FORCE)
     if opening.draw >= force:  # none of the chances below is higher
         return history.NO_RISK
-    reference = setting.pair_reference[attacker, target, reference_year(setting, world.now[0].day)]
-    force = unrecorded_chance(world, setting, force, reference.force)
-    undeterred = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war)
+    usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
+    force = unrecorded_chance(world, setting, force, usual_force)
+    undeterred = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war)
     if opening.draw < undeterred and not is_exhausted(world, attacker, target):
         assess_allies(world, setting, attacker, target, dispute, event=-1)
-        if opening.draw < unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war):
+        if opening.draw < unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war):
             return history.WAR
     if opening.draw >= force:
         return history.NO_RISK
@@ -113,9 +114,9 @@ def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dis
     borrow_rows(world)
     assess(world, setting, attacker, target, dispute)
     assess_allies(world, setting, attacker, target, dispute, event=-1)
-    reference = setting.pair_reference[attacker, target, reference_year(setting, world.now[0].day)]
-    force = unrecorded_chance(world, setting, attack_chance(situation, setting, history.FORCE), reference.force)
-    war = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), reference.war)
+    usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
+    force = unrecorded_chance(world, setting, attack_chance(situation, setting, history.FORCE), usual_force)
+    war = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war)
     war = 0.0 if is_exhausted(world, attacker, target) else war
     clash = max(war, force * answer_to(situation, setting, history.CLASH))
     legal = 1 << history.NO_RISK

@@ -10,9 +10,10 @@ from sim.compiler import rule
 from sim.living.attack import assess, assess_allies, attack_chance, log_motives
 from sim.living.course import has_record, leave_course, review_course
 from sim.living.governments import chance_at_home
+from sim.living.reference import reference_at_home, reference_of_recorded, reference_year
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import ratio, share
-from sim.vocab.calendar import NEVER, year_of
+from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
 from sim.world.disputes import dispute_between
 from sim.world.lasting import hold_series
@@ -28,19 +29,6 @@ def unrecorded_chance(world: WorldRows, setting: SettingRows, chance: float, ref
     if world.now[0].crises_mode == kinds.BOTH or not has_record(world, setting):
         return chance
     return max(0.0, ratio(chance - reference, 1.0 - reference))
-
-
-@rule
-def reference_year(setting: SettingRows, day: int) -> int:
-    """Return the index of a day's year in the reference tables. Beyond them there is no record, so the last row does no harm."""
-    return min(setting.state_reference.shape[1] - 1, max(0, year_of(day) - setting.history[0].first_year))
-
-
-@rule
-def reference_at_home(setting: SettingRows, state: int, risk: int, year: int) -> float:
-    """Return a state's reference chance of a `FALL`, `RISING` or `COUP`. `year` is an index from `reference_year`."""
-    row = setting.state_reference[state, year]
-    return row.fall if risk == history.FALL else row.rising if risk == history.RISING else row.coup
 
 
 @rule
@@ -68,18 +56,22 @@ def unrecorded_at_home(world: WorldRows, setting: SettingRows, state: int, risk:
 
 @rule
 def chance_of_recorded(world: WorldRows, setting: SettingRows, event: int) -> float:
-    """Return and log today's yearly chance of the risk that a recorded event is an instance of."""
+    """Return and log today's yearly chance of the risk that a recorded event is an instance of. Log its reference too."""
     recorded = setting.recorded[event]
     if recorded.risk > history.WAR:
         chance = chance_at_home(world, setting, recorded.first, recorded.risk)
         log_event(world, kinds.E_RISK_WEIGHED, who=recorded.first, subject=event, detail=recorded.risk, value=chance)
-        return chance
-    dispute = dispute_between(world, recorded.first, recorded.second)
-    assess(world, setting, recorded.first, recorded.second, dispute)
-    if recorded.risk == history.WAR:
-        assess_allies(world, setting, recorded.first, recorded.second, dispute, event=event)
-    log_motives(world, setting, recorded.first, recorded.second, risk=recorded.risk, event=event)
-    return attack_chance(world.situation[0], setting, recorded.risk)
+    else:
+        dispute = dispute_between(world, recorded.first, recorded.second)
+        assess(world, setting, recorded.first, recorded.second, dispute)
+        if recorded.risk == history.WAR:
+            assess_allies(world, setting, recorded.first, recorded.second, dispute, event=event)
+        log_motives(world, setting, recorded.first, recorded.second, risk=recorded.risk, event=event)
+        chance = attack_chance(world.situation[0], setting, recorded.risk)
+    reference = reference_of_recorded(world, setting, event)
+    if reference != recorded.chance:
+        log_event(world, kinds.E_REFERENCE_ADJUSTED, who=recorded.first, subject=event, value=reference)
+    return chance
 
 
 @rule
@@ -96,7 +88,7 @@ def chance_of_repeating(world: WorldRows, setting: SettingRows, event: int) -> f
     chance = chance_of_recorded(world, setting, event)
     if setting.history[0].mode == history.REPLAYED or recorded.chance == 0.0:
         return 1.0
-    return min(1.0, chance / recorded.chance) if has_record(world, setting) else 0.0
+    return min(1.0, chance / reference_of_recorded(world, setting, event)) if has_record(world, setting) else 0.0
 
 
 @rule

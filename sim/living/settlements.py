@@ -9,8 +9,6 @@ from sim.world.disputes import dispute_between
 from sim.world.pools import help_received
 from sim.world.row_types import CrisisRow, OpeningRow, SettingRows, WorldRows
 
-RIPE_YEARS = 3.0
-"""For how long a new government, a defeat or a mediation is a reason to settle. The first year must be peaceful."""
 YEARS_PER_RIPE_YEAR = 2.5
 """Roughly the years of a dispute for each with a reason. It turns the mean `dispute_end_rate` into the rate of those years."""
 
@@ -29,9 +27,9 @@ def note_ending(world: WorldRows, crisis: CrisisRow, outcome: int) -> None:
 
 
 @rule
-def reason_to_settle(world: WorldRows, state: int, other: int) -> int:
+def reason_to_settle(world: WorldRows, setting: SettingRows, state: int, other: int) -> int:
     """Return a state's reason to end its dispute with another (`history.SETTLEMENT_REASONS`); 0 if it has none."""
-    feud, today, ripe = world.feuds[state, other], world.now[0].day, RIPE_YEARS * DAYS_IN_YEAR
+    feud, today, ripe = world.feuds[state, other], world.now[0].day, setting.parameters[0].settlement_years * DAYS_IN_YEAR
     if feud.ended_by != history.NO_REASON and float(today - feud.ended_on) < ripe:
         return feud.ended_by
     since = world.states[state].leader_since
@@ -63,8 +61,8 @@ def consider_settlement(world: WorldRows, setting: SettingRows, opening: Opening
         return
     for side in range(2):
         state, other = (opening.first, opening.second) if side == 0 else (opening.second, opening.first)
-        reason = history.NO_REASON if follows_record(world, setting, state) else reason_to_settle(world, state, other)
-        if reason != history.NO_REASON and is_at_peace(world, state, other):
+        reason = reason_to_settle(world, setting, state, other)
+        if reason != history.NO_REASON and not follows_record(world, setting, state) and is_at_peace(world, state, other):
             record = world.disputes[dispute]
             record.until, record.rivals = world.now[0].day, 0
             log_event(world, kinds.E_DISPUTE_SETTLED, who=state, whom=other, subject=-1, detail=reason)

@@ -11,12 +11,6 @@ from sim.world.rng import L_LEADER, derive_key, random_uniform
 from sim.world.row_types import OpeningRow, SettingRows, WorldRows
 from sim.world.succession import install_leader, lose_office
 
-BEARABLE_DISCONTENT = 0.1
-"""The legitimacy that an elected government can lose without being forced into an early election. An assumption."""
-GREAT_AGE = 90.0
-"""The age from which a named leader without a recorded successor is mortal."""
-SHORTEST_TENURE = 180
-"""Days before which a leader does not leave of their own accord. The data count only those in office on 1 January."""
 CAMPAIGN_DAYS = 180
 """Days of a game in which no government loses a regular election, because no player has had a hand in its campaign."""
 ELECTION = 6
@@ -31,7 +25,8 @@ def has_named_leader(world: WorldRows, setting: SettingRows, state: int) -> bool
         return False
     if government.on_course == 0:  # the record knows neither this government's elections nor its end
         return False
-    return today <= government.named_until or float(today - government.leader_born) < GREAT_AGE * DAYS_IN_YEAR
+    age = float(today - government.leader_born) / DAYS_IN_YEAR
+    return today <= government.named_until or age < setting.parameters[0].named_leader_age
 
 
 @rule
@@ -46,7 +41,8 @@ def usual_defeat_odds(world: WorldRows, setting: SettingRows, state: int, years:
 @rule
 def early_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> float:
     """Return the yearly chance that discontent forces a democracy into an early election, and its government loses."""
-    excess = discontent(world, setting, state) - setting.parameters[0].hold_legitimacy * BEARABLE_DISCONTENT
+    p = setting.parameters[0]
+    excess = discontent(world, setting, state) - p.hold_legitimacy * p.bearable_discontent
     if excess <= 0.0 or world.governments[state].regime != history.DEMOCRACY:
         return 0.0
     usual = usual_defeat_odds(world, setting, state, 1)
@@ -104,7 +100,7 @@ def consider_exit(world: WorldRows, setting: SettingRows, opening: OpeningRow) -
             how = kinds.RESIGNED if government.regime == history.DEMOCRACY else kinds.TERM_ENDED
         if how == kinds.RESIGNED:  # a president serves out the term
             chance *= 1.0 - setting.parameters[0].election_share if government.term_limit == 0 else 0.0
-        is_new = world.now[0].day - world.states[state].leader_since < SHORTEST_TENURE
+        is_new = float(world.now[0].day - world.states[state].leader_since) < setting.parameters[0].shortest_tenure
         if opening.draw < defeat + chance and (how == kinds.DIED or not is_new):
             replace_leader(world, state, how)
 

@@ -11,6 +11,9 @@ from sim.script.opcodes import BY_DATE
 from sim.vocab import history, kinds
 from sim.world.layout import Setting
 
+DETAILS = (kinds.E_ATTACK_MOTIVE, kinds.E_HELP_EXPECTED, kinds.E_RISK_CAUSE, kinds.E_REFERENCE_ADJUSTED)
+"""The kinds of rows that follow a weighed risk."""
+
 
 class WeighedRisk(NamedTuple):
     """A recorded event that was due, or a generated one that happened."""
@@ -54,12 +57,14 @@ def weighed_risks(rows: np.ndarray, setting: Setting, names: Names) -> list[Weig
     result, fired = [], rows[rows["kind"] == kinds.E_HAPPENED]
     for index in np.flatnonzero(rows["kind"] == kinds.E_RISK_WEIGHED):
         row, end = rows[index], index + 1
-        while end < len(rows) and rows["kind"][end] in (kinds.E_ATTACK_MOTIVE, kinds.E_HELP_EXPECTED, kinds.E_RISK_CAUSE):
+        while end < len(rows) and rows["kind"][end] in DETAILS:
             end += 1
         details, event = rows[index + 1 : end], int(row["subject"])
         motives = sorted(details[details["kind"] == kinds.E_ATTACK_MOTIVE], key=lambda one: -abs(one["value"]))
         beliefs = details["value"][details["kind"] == kinds.E_HELP_EXPECTED]
         causes = details["detail"][(details["kind"] == kinds.E_RISK_CAUSE) & (details["detail"] > 0)]
+        adjusted = details["value"][details["kind"] == kinds.E_REFERENCE_ADJUSTED]
+        reference = adjusted[0] if len(adjusted) else setting.recorded["chance"][event] if event >= 0 else 0.0
         days = fired["day"][(fired["subject"] == event) & (fired["serial"] > row["serial"])]
         happened = event < 0 or bool(len(days) and days[0] == row["day"])
         own_day = int(setting.script["at"][event]) if event >= 0 and setting.script["trigger"][event] == BY_DATE else row["day"]
@@ -71,7 +76,7 @@ def weighed_risks(rows: np.ndarray, setting: Setting, names: Names) -> list[Weig
                 names.states[row["whom"]] if row["whom"] >= 0 else None,
                 names.events[event] if event >= 0 else None,
                 float(row["value"]),
-                float(setting.recorded["chance"][event]) or None if event >= 0 else None,
+                float(reference) or None,
                 happened,
                 {history.ATTACK_MOTIVES[one["detail"]]: float(one["value"]) for one in motives},
                 float(beliefs[0]) if len(beliefs) else None,

@@ -4,6 +4,7 @@ from datetime import date
 
 from sim.scenario.build_law import LONG_AGO, NOBODY
 from sim.scenario.models.effects.crises import bounds_of
+from sim.scenario.models.history_entries import ReferenceEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.recorded_changes import changes_of, sequels_of
@@ -22,6 +23,7 @@ from sim.vocab.calendar import DAYS_IN_YEAR, NEVER
 from sim.world.layout import Setting, World
 from sim.world.succession import AGE_AT_ACCESSION
 from sim.world.tables.setting import TREND_NAMES
+from sim.world.uncertainty import MEASURED
 
 DEMOCRATIC = 0.5
 """The democracy index from which a state without a stated regime is a democracy."""
@@ -104,6 +106,8 @@ def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
         recorded["sequel_of"][names.event(name)] = names.event(earlier)
     _fill_record(setting, scenario, names)
     _fill_reference(setting, scenario, names)
+    if reference is not None and has_usable_reference(scenario):
+        _fill_inputs(setting, reference, names)
     _fill_consequences(setting, scenario, names)
 
 
@@ -125,8 +129,8 @@ def _fill_reference(setting: Setting, scenario: Scenario, names: Names) -> None:
     if reference is None:
         return
     setting.history[0].record_until = reference.until.toordinal()
-    for table in (setting.pair_reference, setting.state_reference):
-        for field in table.dtype.names or ():
+    for table, fields in ((setting.pair_reference, ("force", "war")), (setting.state_reference, ("fall", "rising", "coup"))):
+        for field in fields:
             if not has_usable_reference(scenario):
                 table[field] = 1.0  # the record stands as it is written
                 continue
@@ -134,6 +138,27 @@ def _fill_reference(setting: Setting, scenario: Scenario, names: Names) -> None:
                 sides = _sides(key, names) if table is setting.pair_reference else (key,)
                 if sides and all(names.knows("states", side) for side in sides):
                     table[field][tuple(map(names.state, sides))][: len(chances)] = chances[:years]
+
+
+def _fill_inputs(setting: Setting, reference: ReferenceEntry, names: Names) -> None:
+    """Fill what lets the reference chances follow the parameters. A list that ends early goes on with zeros."""
+    table, years, used = setting.reference_inputs, setting.state_reference.shape[1], 1
+    for name in reference.parameters.keys() & set(setting.parameters.dtype.names or ()):
+        setting.parameters[name][MEASURED] = reference.parameters[name]
+    for name, inputs in reference.event_inputs.items():
+        if names.knows("events", name):
+            setting.recorded["inputs"][names.event(name)] = used
+            for field, value in inputs.items():
+                table[field][used] = value
+            used += 1
+    pairs = [(setting.pair_reference, _sides(key, names), inputs) for key, inputs in reference.pair_inputs.items()]
+    states = [(setting.state_reference, (key,), inputs) for key, inputs in reference.state_inputs.items()]
+    for chances, sides, series in (*pairs, *states):
+        if sides and all(names.knows("states", side) for side in sides):
+            chances["inputs"][tuple(map(names.state, sides))] = range(used, used + years)
+            for field, values in series.items():
+                table[field][used : used + years][: len(values)] = values[:years]
+            used += years
 
 
 def _sides(key: str, names: Names) -> tuple[str, ...]:

@@ -8,7 +8,7 @@ as much, for the record shows that the reference alone was not enough.
 from sim.compiler import rarely_called, rule
 from sim.living.attack import assess, assess_allies, attack_chance
 from sim.living.outbreaks import may_attack
-from sim.living.record import reference_year
+from sim.living.reference import reference_of_attack, reference_of_recorded
 from sim.script.due_days import make_due
 from sim.vocab import history, kinds
 from sim.vocab.calendar import NEVER
@@ -43,10 +43,10 @@ def reaches_threshold(world: WorldRows, setting: SettingRows, event: int) -> boo
     is_able = can_attack(world, setting, attacker, kinds.AGGRESSION, 1.0)
     if not is_able or not may_attack(world, setting, attacker, target, dispute):
         return False
-    threshold = recorded.chance * draw_of(world, setting, event)
-    if setting.script[event].at > today:
-        threshold += setting.pair_reference[attacker, target, reference_year(setting, today)].war
     assess(world, setting, attacker, target, dispute)
+    threshold = reference_of_recorded(world, setting, event) * draw_of(world, setting, event)
+    if setting.script[event].at > today:
+        threshold += reference_of_attack(world, setting, attacker, target)[1]
     if attack_chance(world.situation[0], setting, history.WAR) <= threshold:
         return False
     assess_allies(world, setting, attacker, target, dispute, event=event)

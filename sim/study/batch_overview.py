@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from rich.cells import cell_len, set_cell_size
 
 from sim.batch.council import main_findings as findings
-from sim.batch.render import headline, record_caution
+from sim.batch.render import headline
 from sim.presentation.numbers import percentage
 from sim.study.headline import sentences
 from sim.utils.escaping import single_line
@@ -29,7 +29,6 @@ def overview_lines(summary: dict[str, Any], room: int) -> Iterator[Line]:
     """Yield the main findings of a summary in lines of at most `room` columns, and never more than `WIDTH`."""
     width = min(WIDTH, room)
     yield from _wrapped(headline(summary), width, is_heading=True)
-    yield from _wrapped(record_caution(summary), width)
     if not findings.has_findings(summary):
         yield from _wrapped(" ".join(sentences(summary)), width)
         return

@@ -9,8 +9,6 @@ from sim.world.row_types import SettingRows, TheatreRow, WorldRows
 
 SIZE = 3
 """An RNG step of an outbreak."""
-HALF_DEMOCRACY = 0.6
-"""The democracy index from which the largest risings are ruled out."""
 
 
 @rule
@@ -24,5 +22,6 @@ def rising_scale(world: WorldRows, setting: SettingRows, contest: TheatreRow, ta
     if not is_generated or contest.kind != kinds.INSURGENCY or contest.aim != words.POWER:
         return 1.0
     u = random_uniform(world.now[0].seed, L_OUTBREAK, contest.occasion, SIZE, 0)
-    u = max(u, (world.states[target].democracy - HALF_DEMOCRACY) / (1.0 - HALF_DEMOCRACY))
-    return exp(u * log(setting.parameters[0].smallest_rising))
+    p = setting.parameters[0]
+    u = max(u, (world.states[target].democracy - p.small_risings_from) / (1.0 - p.small_risings_from))
+    return exp(u * log(p.smallest_rising))

@@ -819,6 +819,12 @@ E_ALIENATED = event(
     "Мотив против членства ({who}, {organisation}): {detail|нет} {value:+.2f}",
     detail="alienation", is_quiet=True,
 )
+E_REFERENCE_ADJUSTED = event(
+    "reference adjusted", "crises",
+    "Under this run's assumptions, the yearly chance in recorded history is {share}",
+    "При допущениях этого прогона вероятность за год в реальной истории: {share}",
+    is_quiet=True,
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -3,12 +3,7 @@
 from sim.compiler import rule
 from sim.vocab.arithmetic import ratio, share
 from sim.world.queries import strength
-from sim.world.row_types import SettingRows, WorldRows
-
-USUAL_DRIFT = 0.05
-"""The turn that nobody notices."""
-BEARABLE_LOSS = 0.5
-"""The share of its usual strength below which a power is seen to be in decline."""
+from sim.world.row_types import ParameterRow, SettingRows, WorldRows
 
 
 @rule
@@ -27,31 +22,46 @@ def lean(world: WorldRows, setting: SettingRows, state: int) -> float:
 
 
 @rule
-def turn_from(world: WorldRows, setting: SettingRows, state: int, patron: int) -> float:
-    """Return how far a state has turned from a patron to its rival, from 0 to 1; 0 if `patron` is none of the two."""
+def distance_turned(world: WorldRows, setting: SettingRows, state: int, patron: int) -> float:
+    """Return how far a state's `lean` has moved from a patron, against the usual; 0 if `patron` is none of the two."""
     government = world.governments[state]
     if not is_patron(setting, patron) or government.is_observed == 0:
         return 0.0
     turn = lean(world, setting, state) - government.usual_lean
-    away = turn if patron == setting.history[0].first_patron else -turn
-    return share((away - USUAL_DRIFT) / setting.parameters[0].full_turn)
+    return turn if patron == setting.history[0].first_patron else -turn
+
+
+@rule
+def noticed_turn(p: ParameterRow, distance: float) -> float:
+    """Return how much of a defection a `distance_turned` is, from 0 to 1."""
+    return share((distance - p.usual_drift) / p.full_turn)
+
+
+@rule
+def turn_from(world: WorldRows, setting: SettingRows, state: int, patron: int) -> float:
+    """Return how far a state has turned from a patron to its rival, from 0 to 1; 0 if `patron` is none of the two."""
+    return noticed_turn(setting.parameters[0], distance_turned(world, setting, state, patron))
+
+
+@rule
+def resentment(world: WorldRows, setting: SettingRows, patron: int) -> float:
+    """Return how much a patron resents a full turn, from 0 to 1: its hostility to its rival times its autocracy."""
+    hostility = share(-world.pairs[setting.history[0].first_patron, setting.history[0].second_patron].affinity)
+    return hostility * (1.0 - world.states[patron].democracy)
 
 
 @rule
 def estrangement(world: WorldRows, setting: SettingRows, patron: int, state: int) -> float:
-    """Return how much a patron resents a state's turn, from 0 to 1: the turn times its hostility and its autocracy."""
+    """Return how much a patron resents a state's turn, from 0 to 1."""
     turn = turn_from(world, setting, state, patron)
-    if turn == 0.0:
-        return 0.0
-    hostility = share(-world.pairs[setting.history[0].first_patron, setting.history[0].second_patron].affinity)
-    return turn * hostility * (1.0 - world.states[patron].democracy)
+    return turn * resentment(world, setting, patron) if turn > 0.0 else 0.0
 
 
 @rule
-def decline(world: WorldRows, state: int) -> float:
+def decline(world: WorldRows, setting: SettingRows, state: int) -> float:
     """Return how far a state's available strength has collapsed, from 0 to 1."""
-    usual = world.governments[state].usual_strength
-    return share(1.0 - ratio(strength(world, state), BEARABLE_LOSS * usual)) if usual > 0.0 else 0.0
+    bearable = setting.parameters[0].bearable_loss * world.governments[state].usual_strength
+    return share(1.0 - ratio(strength(world, state), bearable)) if bearable > 0.0 else 0.0
 
 
 @rule

@@ -141,6 +141,7 @@ class Setting(Tables):
     recorded: np.ndarray
     pair_reference: np.ndarray
     state_reference: np.ndarray
+    reference_inputs: np.ndarray
     consequences: np.ndarray
 
 

@@ -119,8 +119,8 @@ WORLD: tuple[Table, ...] = (
 
 def setting_tables(parameters: tuple[Field, ...]) -> tuple[Table, ...]:
     """Return the static data tables. `parameters` comes from `sim.world.parameters`."""
-    meaning = "The model parameters, followed by their uncertainty below and above each value."
-    named = Table("parameters", ("3",), meaning, parameters)
+    meaning = "The model parameters, their uncertainty below and above each value, and the values that the reference had."
+    named = Table("parameters", ("4",), meaning, parameters)
     dated = (TRAITS, TRENDS, PAIR_COURSES, PAIR_TRENDS, PAIR_PLACES, HAZARDS)
     script = (SCRIPT, SCRIPT_PARTS, FOLLOWS, INSTRUCTIONS, ASKED, CHECKS, WATCHED, COMPUTATIONS, LEVELS, DRAWS, LISTENERS)
     script += (*goals.SETTING_TABLES, *resources.SETTING_TABLES)

@@ -1834,6 +1834,14 @@ class ParameterRow:
     tie_turn: float
     tie_decline: float
     stakes_power_share: float
+    usual_drift: float
+    estrangement_margin: float
+    bearable_loss: float
+    bearable_discontent: float
+    settlement_years: float
+    named_leader_age: float
+    shortest_tenure: float
+    small_risings_from: float
     attack_dispute: float
     war_dispute: float
     feud_cap: float
@@ -2221,6 +2229,7 @@ class RecordedRow:
     regime: int
     in_record: int
     sequel_of: int
+    inputs: int
 
 
 class PairReferenceRow:
@@ -2228,6 +2237,7 @@ class PairReferenceRow:
 
     force: float
     war: float
+    inputs: int
 
 
 class StateReferenceRow:
@@ -2236,6 +2246,25 @@ class StateReferenceRow:
     fall: float
     rising: float
     coup: float
+    inputs: int
+
+
+class ReferenceInputRow:
+    """A row of `setting.reference_inputs`."""
+
+    force: float
+    turn: float
+    resentment: float
+    gravity: float
+    tension: float
+    power_share: float
+    heat: float
+    allies_share: float
+    belief: float
+    lost_legitimacy: float
+    lost_stability: float
+    turn_if_slower: float
+    turn_if_faster: float
 
 
 class ConsequenceRow:
@@ -2320,6 +2349,8 @@ class SettingTables(Protocol):
     def pair_reference(self) -> Rows[tuple[int, int, int], PairReferenceRow]: ...
     @property
     def state_reference(self) -> Rows[tuple[int, int], StateReferenceRow]: ...
+    @property
+    def reference_inputs(self) -> Rows[int, ReferenceInputRow]: ...
     @property
     def consequences(self) -> Rows[int, ConsequenceRow]: ...
     @property

@@ -19,8 +19,8 @@ CODING, PARAMETERS = 1, 2
 RUNS_A_DRAW = 20
 MOVED = 0.25
 """Default half-width of a weight's uncertainty, as a share of its allowed range. An estimate, not a measurement."""
-VALUE, BELOW, ABOVE = range(3)
-"""Row indices in `setting.parameters`: the value, and its uncertainty below and above."""
+VALUE, BELOW, ABOVE, MEASURED = range(4)
+"""Row indices in `setting.parameters`: the value, its uncertainty below and above, and the value that the reference had."""
 
 _OCCASION = hash_id("parameters")
 

@@ -5,7 +5,6 @@ import polars as pl
 from sim.batch.council.alliance_totals import AllianceTotals
 from sim.batch.council.main_findings import MOVED_NOTE, appeal_notes, appeal_title
 from sim.batch.council.recorded_events import common_title, recorded_wars
-from sim.batch.render import record_caution
 from sim.scenario.build import build
 from sim.scenario.load import load
 
@@ -31,11 +30,3 @@ def test_titles_and_dates_come_from_the_scenario():
     start = build(load("real-timeline"))
     assert "Yanukovych" in start.names.words("events", "maidan_2014") and "Yanukovych" not in common_title(start, "maidan_2014")
     assert str(recorded_wars(start)["karabakh_2020"]) == "2020-09-27" and "maidan_2014" not in recorded_wars(start)
-
-
-def test_sampled_parameters_are_said_to_loosen_the_record():
-    summary = {"uncertain": ["parameters"], "history": "living", "crises": "scripted"}
-    assert "a sample alone may avert or move a recorded war" in record_caution(summary)
-    assert not any(
-        record_caution(summary | other) for other in ({"uncertain": ["coding"]}, {"crises": "drawn"}, {"history": None})
-    )

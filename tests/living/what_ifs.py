@@ -134,10 +134,10 @@ def facts_of(run, rows, start):
     return facts
 
 
-def shares_of_facts(change, runs, first_seed=1, **options):
+def shares_of_facts(change, runs, first_seed=1, step=1, **options):
     """Return the share of runs with each fact of `facts_of`. `options` go to `build`."""
     start, found = build(variant(change), **options), Counter()
-    for seed in range(first_seed, first_seed + runs):
+    for seed in range(first_seed, first_seed + runs * step, step):
         run = Run(start, seed)
         rows = run.finish()[0]
         assert run.fault is None, f"seed {seed}: {run.fault}"

@@ -9,7 +9,7 @@ from sim import lab
 from sim.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.study.comparison.assumptions import LINKS, _without_link
+from sim.study.comparison.assumptions import LINKS, _with_own_parameters
 from sim.world import uncertainty
 from sim.world.parameters import PARAMETERS
 from sim.world.params.history import HISTORY_ASSUMPTIONS
@@ -32,7 +32,8 @@ def assumptions(out):
 
 def test_every_assumption_of_living_history_is_checked():
     checked = {name for link in LINKS for name in link.parameters}
-    assert {one.name for one in HISTORY_ASSUMPTIONS} <= checked <= {one.name for one in PARAMETERS}
+    routine = {"named_leader_age", "shortest_tenure"}  # they only time regular exits, which a comparison does not trace
+    assert {one.name for one in HISTORY_ASSUMPTIONS} - routine <= checked <= {one.name for one in PARAMETERS}
 
 
 @pytest.fixture(scope="module")
@@ -64,7 +65,7 @@ def test_no_sample_of_the_assumptions_breaks_a_run(sampled):
 
 def test_without_a_link_the_baseline_still_repeats_the_record():
     """Otherwise both scenarios would lose the wars that the link favours, and every difference in them would seem to need it."""
-    [start] = _without_link([build(load("real-timeline"))], next(one for one in LINKS if "estrangement_war" in one.parameters))
+    start = _with_own_parameters(build(load("real-timeline")), next(one for one in LINKS if "estrangement_war" in one.parameters))
     runs = [Run(start, seed) for seed in range(4)]
     for run in runs:
         run.finish()

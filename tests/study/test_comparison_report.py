@@ -161,7 +161,7 @@ def test_a_clear_difference_without_a_path_is_listed_apart(compared, tmp_path, m
 def test_a_stored_comparison_without_paths_opens_and_claims_none(compared, tmp_path):
     file = shutil.copytree(compared[0], tmp_path / "old") / "consequences.json"
     stored = json.loads(file.read_text(encoding="utf-8"))
-    del stored["caution"], stored["others"]["postponed"]["paths"], stored["others"]["postponed"]["moved"]
+    del stored["others"]["postponed"]["paths"], stored["others"]["postponed"]["moved"]
     file.write_text(json.dumps(stored), encoding="utf-8")
     assert in_order(page(file.parent), "Differences whose path was not traced", "Beta leaves the Pact, 2000")
 

@@ -32,7 +32,7 @@ class TownEntry(Strict):
     at: At
     restive: bool = Field(
         False,
-        description="uprisings without a state sponsor start here; if no town is marked, in the one farthest from the capital",
+        description="risings without a state sponsor start at such a town; if none is marked, far from the capital",
     )
 
 

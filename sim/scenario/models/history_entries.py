@@ -6,10 +6,13 @@ from pydantic import Field
 
 from sim.scenario.models.common import Day, Identifier, Share, Signed, Strict, Text
 from sim.vocab import history
+from sim.world.tables.history import REFERENCE_INPUTS
 
 Regime = Literal[history.REGIMES[1:]]  # type: ignore[valid-type]
 Pair = Annotated[tuple[Identifier, Identifier], Field(strict=False)]
 Year = Annotated[int, Field(ge=1, le=9999)]
+Input = Literal[tuple(field.name for field in REFERENCE_INPUTS.fields)]  # type: ignore[valid-type]
+Amount = Annotated[float, Field(ge=-100.0, le=100.0)]
 Term = Annotated[int, Field(ge=1, le=20)]
 
 
@@ -90,3 +93,9 @@ class ReferenceEntry(Strict):
     fall: dict[Identifier, list[Share]] = Field(default_factory=dict, description="the chance that a state's government falls")
     rising: dict[Identifier, list[Share]] = Field(default_factory=dict, description="the chance of an armed rising in a state")
     coup: dict[Identifier, list[Share]] = Field(default_factory=dict, description="the chance of a coup attempt in a state")
+    parameters: dict[str, float] = Field(default_factory=dict, description="the parameters of the risks, as they were")
+    event_inputs: dict[Identifier, dict[Input, Amount]] = Field(
+        default_factory=dict, description="what those parameters acted on for each event, so that its chance can follow them"
+    )
+    pair_inputs: dict[str, dict[Input, list[Amount]]] = Field(default_factory=dict, description="the same for `A-B`, by year")
+    state_inputs: dict[Identifier, dict[Input, list[Amount]]] = Field(default_factory=dict, description="and for a state")

@@ -77,6 +77,7 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "y": (scenario.span.last.year - scenario.span.first.year + 1) * is_living,
         "o": (RISKS_AT_HOME * len(scenario.states) + 2 * borders + 3 * disputes) * is_living,
         "x": sum(len([*explained(event.explains)]) for event in scenario.events.values() if event.explains) * is_living,
+        "reference_inputs": _input_rows(scenario) * is_living,
         "goal_slots": goal_slots(scenario),
         "named_places": len(named_places(scenario)),
         "goal_definitions": len(script.goals.definitions) if script else 0,
@@ -110,3 +111,11 @@ def bytes_needed(scenario: Scenario) -> int:
 def crises_of(scenario: Scenario) -> list[str]:
     """Return the ids of the events that have a `crisis` key."""
     return [name for name, event in scenario.events.items() if event.crisis is not None]
+
+
+def _input_rows(scenario: Scenario) -> int:
+    """Return the length of `reference_inputs`: an empty row, one for each event, and one a year for each pair and state."""
+    reference, years = scenario.reference, scenario.span.last.year - scenario.span.first.year + 1
+    if reference is None:
+        return 1
+    return 1 + len(reference.event_inputs) + years * (len(reference.pair_inputs) + len(reference.state_inputs))

@@ -6,7 +6,6 @@ The test: with the link switched off in both scenarios, a clear part of the diff
 """
 
 import math
-from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache
@@ -19,7 +18,7 @@ from sim.engine.run import Run
 from sim.scenario.build import Start
 from sim.vocab import history, kinds
 from sim.world.layout import Setting
-from sim.world.uncertainty import VALUE
+from sim.world.uncertainty import ABOVE, BELOW, VALUE
 
 SAMPLE = 12
 """How many pairs that differ are examined for each difference."""
@@ -44,29 +43,29 @@ class Link(NamedTuple):
     """The detail that such an event must have, if only some of its kind count."""
 
 
+TURN = ("full_turn", "habituation_rate", "usual_drift")
 LINKS = (
     Link(("deterrence_weight", "deterrence_usual_belief"), (history.WAR,)),
     Link(("attack_tension",), ATTACKS),
     Link(("hold_legitimacy",), AT_HOME, (kinds.E_LEADER_LEFT,)),
     Link(("hold_stability",), AT_HOME),
-    Link(("election_share",), kinds=(kinds.E_LEADER_LEFT,)),
+    Link(("election_share", "bearable_discontent"), kinds=(kinds.E_LEADER_LEFT,)),
     Link(("orientation_after_fall",), kinds=(kinds.E_REALIGNED,)),
     Link(("orientation_after_succession",), kinds=(kinds.E_REALIGNED,)),
     Link(("war_lasting_affinity",), (history.WAR,)),
-    Link(("dispute_end_rate",), kinds=(kinds.E_DISPUTE_SETTLED,)),
-    Link(("estrangement_force", "estrangement_war", "full_turn", "habituation_rate"), ATTACKS, off=(0.0, 0.0)),
+    Link(("dispute_end_rate", "settlement_years"), kinds=(kinds.E_DISPUTE_SETTLED,)),
+    Link(("estrangement_force", "estrangement_war", *TURN, "estrangement_margin"), ATTACKS, off=(0.0, 0.0)),
     Link(("estrangement_sanctions",), kinds=(kinds.E_PRESSURE,), detail=kinds.TRADE_BAN),
     Link(("course_tolerance",), kinds=(kinds.E_COURSE_LEFT,), off=(math.inf,), detail=history.TURNED),
     Link(("course_contagion",), kinds=(kinds.E_COURSE_LEFT,), detail=history.PATRON_CHANGED),
-    Link(("tie_turn", "full_turn", "habituation_rate"), kinds=(kinds.E_ALIENATED,), detail=history.OWN_TURN),
-    Link(("tie_decline", "habituation_rate"), kinds=(kinds.E_ALIENATED,), detail=history.LEADERS_DECLINE),
+    Link(("tie_turn", *TURN), kinds=(kinds.E_ALIENATED,), detail=history.OWN_TURN),
+    Link(("tie_decline", "bearable_loss", "habituation_rate"), kinds=(kinds.E_ALIENATED,), detail=history.LEADERS_DECLINE),
     Link(("stakes_power_share",), ATTACKS),
+    Link(("small_risings_from",), (history.RISING,), off=(0.999,)),
 )
 KINDS = sorted({kind for link in LINKS for kind in link.kinds})
 WITHOUT_SUBJECT = (kinds.E_REALIGNED, kinds.E_PRESSURE, kinds.E_COURSE_LEFT, kinds.E_ALIENATED)
 """The kinds whose rows do not say whether they were scripted."""
-REPLAYS = 3
-"""How many replays of the record estimate what switching a link off does to its reference chances."""
 
 
 class Headline(NamedTuple):
@@ -114,7 +113,7 @@ class AssumptionCheck:
     def __init__(self, starts: Sequence[Start], controls: int) -> None:
         self._starts, self._controls = starts, controls
         self._paths = cache(lambda seed: [_path(start, seed) for start in starts])
-        self._without = cache(lambda link: _without_link(starts, link))
+        self._without = cache(lambda link: [_with_own_parameters(start, link) for start in starts])
         self._decides_recorded = cache(self._is_behind_recorded)
 
     def dependences(self, headline: Headline) -> Iterator[Dependence]:
@@ -205,38 +204,12 @@ def _path(start: Start, seed: int) -> RunPath:
 
 
 def _with_own_parameters(start: Start, off: Link | None = None) -> Start:
-    """Return a scenario with private parameters and reference chances, in which the link `off` is off and is not sampled."""
-    own = {name: getattr(start.setting, name).copy() for name in ("parameters", "recorded", "history")}
+    """Return a scenario with private parameters, in which the link `off` is off and is not sampled."""
+    own = {"parameters": start.setting.parameters.copy()}
     for name, value in zip(off.parameters, off.off, strict=False) if off is not None else ():
-        own["parameters"][name] = 0.0
-        own["parameters"][name][VALUE] = value
+        own["parameters"][name][[VALUE, BELOW, ABOVE]] = value, 0.0, 0.0
     tables = zip(start.setting._fields, start.setting, strict=True)
     return replace(start, setting=Setting(*(own.get(name, table) for name, table in tables)))
-
-
-def _without_link(starts: Sequence[Start], link: Link) -> list[Start]:
-    """Return the scenarios without a link, in which the baseline still repeats the record.
-
-    The reference chances were measured with the link. Left as they are, they would avert every recorded event that it favours
-    in both scenarios, and any difference in those events would seem to rest on it.
-    """
-    results = [_with_own_parameters(start, link) for start in starts]
-    if link.risks:
-        usual, without = _replayed_chances(starts[0], None), _replayed_chances(starts[0], link)
-        for start in results:
-            for name in usual.keys() & without.keys() & {*start.names.events}:
-                start.setting.recorded["chance"][start.names.event(name)] *= without[name] / usual[name]
-    return results
-
-
-def _replayed_chances(start: Start, off: Link | None) -> dict[str, float]:
-    """Return the sum over some replays of the record of each recorded event's chance, by its id."""
-    replayed, sums = _with_own_parameters(start, off), defaultdict[str, float](float)
-    replayed.setting.history["mode"] = history.REPLAYED
-    for seed in range(REPLAYS) if start.scenario.history == "living" else ():
-        for event, weighing in _weighings(Run(replayed, seed).finish()[0]).items():
-            sums[start.names.events[event]] += weighing.chance
-    return {name: total for name, total in sums.items() if total > 0.0}
 
 
 def _weighing_without(link: Link, start: Start, event: int, weighing: Weighing, seed: int) -> Weighing:

@@ -13,7 +13,6 @@ from sim.batch.compare import COMPARISON_TABLES, CONSEQUENCES_DATA, MEMBER
 from sim.batch.files import write_error_message
 from sim.batch.metadata_reader import read_json, read_run_metadata, read_summary
 from sim.batch.parquet import read_table
-from sim.batch.render import record_caution
 from sim.batch.request import FORMAT, json_text, sampled_inputs
 from sim.scenario.build import Start
 from sim.study.changes import Change, english, scenario_changes
@@ -125,8 +124,7 @@ def _described(batches: ComparedBatches) -> Data:
             summary = english(after.summary) if after.summary != before.summary else ""
             described[name] = {"summary": summary, "is_complete": True}
             described[name]["changes"] = as_data([*scenario_changes(before, after), *changes])
-    caution = next(filter(None, map(record_caution, summaries.values())), "")
-    return {"format": FORMAT, "first": first, "caution": caution, "titles": titles, "others": described}
+    return {"format": FORMAT, "first": first, "titles": titles, "others": described}
 
 
 def _option_changes(first: Data | None, second: Data | None, with_overrides: bool) -> list[Change]:

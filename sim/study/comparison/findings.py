@@ -51,7 +51,6 @@ class Findings:
         self.first: str = comparison["first"]
         self.runs: int = other["runs"]
         self.warning = rules_warning(comparison, self.name)
-        self.caution: str = explanation.get("caution", "")
         self.explained: Data = explanation["others"][self.name]
         self.outcomes = ranked_outcomes(other, explanation["titles"])
         self.title, self.baseline = (scenario_title(explanation, name) for name in (self.name, self.first))
@@ -91,7 +90,7 @@ class Findings:
 
     def results(self) -> list[tuple[str, list[Statement]]]:
         """Return the answer to the user's question, if there is one, and the main result, each with its heading."""
-        main = [*self.main_results(), *([Statement(self.caution)] if self.caution else [])]
+        main = self.main_results()
         if "paths" not in self.explained and (self.headlines() or any(one.is_clear for one in self.asked)):
             main.append(Statement("These are differences; none was traced to the change as a consequence.", (WHY_NO_PATHS,)))
         return [("Answer", self.answers()), ("Other results", main)] if self.question else [("Main result", main)]

@@ -39,6 +39,21 @@ HISTORY_ASSUMPTIONS: tuple[Parameter, ...] = (
     assumed("tie_decline", 3.0, 0.0, 8.0, "logit", "attachment that members lose when the leading power collapses", UNSUPPORTED),
     assumed("stakes_power_share", 0.1, 0.0, 0.3, "share",
            "share of both strengths below which a state presses a dispute by force less and less", UNSUPPORTED),
+    assumed("usual_drift", 0.05, 0.0, 0.1, "index", "the turn between the patrons that nobody notices", UNSUPPORTED),
+    assumed("estrangement_margin", 0.15, 0.05, 0.3, "share",
+           "share by which estrangement may differ from the record's without altering it", UNSUPPORTED),
+    assumed("bearable_loss", 0.5, 0.2, 0.8, "share", "share of its usual strength below which a power is seen to be in decline",
+           UNSUPPORTED),
+    assumed("bearable_discontent", 0.1, 0.0, 0.2, "index",
+           "legitimacy that an elected government can lose without an early election", UNSUPPORTED),
+    assumed("settlement_years", 3.0, 1.0, 6.0, "years",
+           "for how long a new government, a defeat or a mediation is a reason to settle a dispute", UNSUPPORTED),
+    assumed("named_leader_age", 90.0, 80.0, 100.0, "years", "age from which a named leader without a recorded successor may die",
+           UNSUPPORTED),
+    assumed("shortest_tenure", 180.0, 0.0, 365.0, "days", "time before which no leader leaves of their own accord",
+           "judgement: the data count only leaders who are in office on 1 January"),
+    assumed("small_risings_from", 0.6, 0.4, 0.8, "index", "democracy index from which the largest risings are ruled out",
+           UNSUPPORTED),
 )  # fmt: skip
 """Links that the data do not establish. `--uncertain parameters` samples them."""
 

@@ -107,6 +107,8 @@ HISTORY = Table(
     ),
 )
 
+INPUTS = integer("inputs", "0..", "its row of `reference_inputs`")
+
 RECORDED = Table(
     "recorded",
     ("E",),
@@ -125,6 +127,7 @@ RECORDED = Table(
         integer("regime", "0..6", "the regime that the event brings in the record; 0 for no change"),
         flag("in_record", "whether its changes of leader and its lasting shifts are those of the record"),
         index("sequel_of", "the recorded war, or sequel of one, with which it moves to another date"),
+        INPUTS,
     ),
 )
 
@@ -132,7 +135,7 @@ PAIR_REFERENCE = Table(
     "pair_reference",
     ("f", "f", "y"),
     "The yearly chances that the first state attacks the second in the unchanged scenario.",
-    (real("force", "probability", UNIT, "of any use of force"), real("war", "probability", UNIT, "of a war")),
+    (real("force", "probability", UNIT, "of any use of force"), real("war", "probability", UNIT, "of a war"), INPUTS),
 )
 
 STATE_REFERENCE = Table(
@@ -143,6 +146,24 @@ STATE_REFERENCE = Table(
         real("fall", "probability", UNIT, "that its government falls"),
         real("rising", "probability", UNIT, "that an armed conflict begins at home"),
         real("coup", "probability", UNIT, "of a coup attempt"),
+        INPUTS,
+    ),
+)
+
+REFERENCE_INPUTS = Table(
+    "reference_inputs",
+    ("reference_inputs",),
+    "What the parameters acted on when a reference chance was measured. The first row is empty.",
+    (
+        real("force", "probability", UNIT, "for a recorded attack, the chance of any use of force"),
+        real("turn", "index", "", "how far the target had turned from the attacker, if that is a patron"),
+        real("resentment", "index", UNIT, "the attacker's hostility to its rival, times its autocracy"),
+        *(field for field in SITUATION.fields if field.name in ("gravity", "tension", "power_share", "heat")),
+        *(field for field in SITUATION.fields if field.name in ("allies_share", "belief")),
+        real("lost_legitimacy", "index", "", "the state's legitimacy below its usual level"),
+        real("lost_stability", "index", "", "its stability, likewise"),
+        real("turn_if_slower", "index", "", "what slower habituation adds to the turn"),
+        real("turn_if_faster", "index", "", "what faster habituation adds to it"),
     ),
 )
 
@@ -171,4 +192,4 @@ SPARE_TABLES = tuple(
 """Compiled code cannot allocate, so `sim.living.borrowed_rows` saves here the rows that an imagined attack overwrites."""
 
 WORLD_TABLES = (GOVERNMENTS, FEUDS, OPENINGS, SITUATION, *SPARE_TABLES)
-SETTING_TABLES = (HISTORY, RECORDED, PAIR_REFERENCE, STATE_REFERENCE, CONSEQUENCES)
+SETTING_TABLES = (HISTORY, RECORDED, PAIR_REFERENCE, STATE_REFERENCE, REFERENCE_INPUTS, CONSEQUENCES)

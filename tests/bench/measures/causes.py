@@ -6,6 +6,8 @@ from bench.measures.figure import Figure, percent, scaled, table
 from living import what_ifs
 from living.what_ifs import MAJOR_CRISES, largest_move, shares_of_facts
 
+from sim.world.uncertainty import PARAMETERS, RUNS_A_DRAW
+
 FIRST_SEED = 50_001
 FROM_2010 = MAJOR_CRISES[MAJOR_CRISES.index("kyrgyz_april_2010") :]
 DEMOCRAT, COLLAPSE = "A westward democrat succeeds Yeltsin", "Russia loses half of itself in 1998"
@@ -14,6 +16,7 @@ ROWS = (
     (DEMOCRAT, what_ifs.WESTWARD_DEMOCRAT, "The seizure of Crimea, on any date", ["crimea_2014"]),
     (DEMOCRAT, what_ifs.WESTWARD_DEMOCRAT, "Russia fights in Syria", ["syria_2015"]),
     ("No Maidan", what_ifs.NO_MAIDAN, "An unrecorded rising in Russia", ["rising RUS"]),
+    ("No Maidan", what_ifs.NO_MAIDAN, "The seizure of Crimea, on its date", ["crimea_2014 on its date"]),
     ("No Maidan", what_ifs.NO_MAIDAN, "A Russian war on Ukraine", ["war RUS>UKR"]),
     ("The Maidan comes four years late", what_ifs.LATE_MAIDAN, "A Russian war on Ukraine", ["war RUS>UKR"]),
     ("Belarus falls in 2020 and turns west", what_ifs.DEFECTION, "It leaves, or Russia uses force", ["BLR out or attacked"]),
@@ -38,10 +41,13 @@ def measure_causes(scale: float) -> dict[str, Figure]:
         for changes in (what_ifs.PLACEBOS, what_ifs.SMALL_SHIFTS)
     )
     rarest = min(shares("")[f"{name} on its date"] for name in MAJOR_CRISES)
+    sampled = shares_of_facts("", runs, FIRST_SEED, step=RUNS_A_DRAW, uncertain=PARAMETERS)
+    rarest_sampled = min(sampled[f"{name} on its date"] for name in MAJOR_CRISES)
     free = shares_of_facts("", runs, FIRST_SEED, crises="drawn")
     method = f"{runs} runs of each, from seed {FIRST_SEED:,}."
     placebos = (
-        f"Unchanged, the rarest of {len(MAJOR_CRISES)} major crises comes on its date in {percent(rarest)} of the runs. "
+        f"Unchanged, the rarest of {len(MAJOR_CRISES)} major crises comes on its date in {percent(rarest)} of the runs, "
+        f"and in {percent(rarest_sampled)} if each run has its own sample of the parameters. "
         f"The largest change in any of their shares is {100 * placebo:.0f} points under {len(what_ifs.PLACEBOS)} placebos, "
         f"and {100 * shift:.0f} points under {len(what_ifs.SMALL_SHIFTS)} shifts of an affinity by 0.05 to 0.1."
     )
