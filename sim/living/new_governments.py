@@ -97,8 +97,8 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
         end_appeals(world, setting, state)
         schedule_election(world, state, now.day)
         world.states[state].stability = share(world.states[state].stability - p.fall_stability)
-    if follows_record(world, setting, state):
-        return  # the record says that the course was kept
+    if follows_record(world, setting, state) and government.regime != history.INTERIM:
+        return  # the record says that the course was kept; an interim government, as that of a new state, has none
     if how == kinds.DEPOSED:
         found_regime(world, state, history.MILITARY)
     elif how == kinds.OUSTED or government.regime == history.INTERIM:

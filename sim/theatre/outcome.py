@@ -19,6 +19,7 @@ from sim.theatre.prospects import (
     withdraws,
 )
 from sim.theatre.protests import heard, is_crowd, refuses, stay_at_home
+from sim.theatre.rising_size import is_too_small_to_rule
 from sim.theatre.setup import deployed_share
 from sim.theatre.standoff import has_enough, is_relieved
 from sim.vocab import kinds
@@ -128,7 +129,7 @@ def outcome_of_exhaustion(world, setting, theatre):
     if all_taken and (holder.target < 0 or contest.aim == words.LAND):
         holder.will -= SPENT  # the holder has nothing left to defend
     if holder.will < SPENT or holder.men < SPENT * holder.start or (all_taken and contest.aim == words.POWER):
-        if contest.aim == words.PROTEST and contest.modest == 1:
+        if (contest.aim == words.PROTEST and contest.modest == 1) or is_too_small_to_rule(world, setting, theatre):
             return words.SETTLED  # limited demands are met; the government stays
         if contest.aim == words.POWER or contest.aim == words.PROTEST:
             return words.GOVERNMENT_FALLEN

@@ -1842,6 +1842,7 @@ class ParameterRow:
     named_leader_age: float
     shortest_tenure: float
     small_risings_from: float
+    rebels_to_rule: float
     attack_dispute: float
     war_dispute: float
     feud_cap: float

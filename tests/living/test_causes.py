@@ -10,7 +10,7 @@ from living.what_ifs import NO_MAIDAN, largest_move, on, shares_of_facts, varian
 
 from sim.engine.run import Run
 from sim.scenario.build import build
-from sim.vocab import history, kinds
+from sim.vocab import history, kinds, theatre
 
 RUNS = 30
 
@@ -86,3 +86,31 @@ def test_a_state_leaves_its_course_only_for_a_reason(effect, reason):
     rows = np.concatenate([part.events for part in Run(start, 1).live(date(1994, 6, 1).toordinal())])
     left = rows[rows["kind"] == kinds.E_COURSE_LEFT]
     assert left[["who", "detail"]].tolist() == ([(start.names.state("KAZ"), reason)] if reason else [])
+
+
+def test_a_new_states_interim_government_ends():
+    start = build(variant(what_ifs.COLLAPSE))
+    runs = [Run(start, seed) for seed in range(1, 5)]
+    for run in runs:
+        run.finish()
+    regimes = [run.space.world.governments["regime"][start.names.state("SIB")] for run in runs]
+    assert regimes.count(history.INTERIM) <= 1
+
+
+def test_a_small_rising_wins_a_settlement_but_not_a_great_power():
+    """Russia's troops are made to give up at once, so that the rebels win whenever they can."""
+    outcomes = {}
+    for needed in (0.0, 0.05):
+        start = build(variant(""), crises="drawn")
+        for name, value in {"rebels_to_rule": needed, "order_cause": 0.0, "cause_of_stability": 0.0}.items():
+            start.setting.parameters[name] = value
+        rows = np.concatenate([in_russia(Run(start, seed).finish()[0], start) for seed in range(1, 7)])
+        outcomes[needed] = set(rows["detail"].tolist())
+    assert theatre.GOVERNMENT_FALLEN in outcomes[0.0] - outcomes[0.05] and theatre.SETTLED in outcomes[0.05]
+
+
+def in_russia(rows, start):
+    """Return the outcomes of the armed risings in Russia."""
+    is_rising = (rows["kind"] == kinds.E_CRISIS_OPENED) & (rows["detail"] == kinds.INSURGENCY)
+    serials = rows["subject"][is_rising & (rows["who"] == start.names.state("RUS"))]
+    return rows[(rows["kind"] == kinds.E_OUTCOME) & np.isin(rows["subject"], serials)]

@@ -62,6 +62,7 @@ LINKS = (
     Link(("tie_decline", "bearable_loss", "habituation_rate"), kinds=(kinds.E_ALIENATED,), detail=history.LEADERS_DECLINE),
     Link(("stakes_power_share",), ATTACKS),
     Link(("small_risings_from",), (history.RISING,), off=(0.999,)),
+    Link(("rebels_to_rule",), (history.RISING,)),
 )
 KINDS = sorted({kind for link in LINKS for kind in link.kinds})
 WITHOUT_SUBJECT = (kinds.E_REALIGNED, kinds.E_PRESSURE, kinds.E_COURSE_LEFT, kinds.E_ALIENATED)

@@ -54,6 +54,8 @@ HISTORY_ASSUMPTIONS: tuple[Parameter, ...] = (
            "judgement: the data count only leaders who are in office on 1 January"),
     assumed("small_risings_from", 0.6, 0.4, 0.8, "index", "democracy index from which the largest risings are ruled out",
            UNSUPPORTED),
+    assumed("rebels_to_rule", 0.05, 0.0, 0.15, "ratio", "fighters per soldier that a generated rising needs to take power",
+           "judgement: a little under the rebels of Cuba in 1958 and of Haiti in 2004; model-labelled, from memory"),
 )  # fmt: skip
 """Links that the data do not establish. `--uncertain parameters` samples them."""
 
@@ -68,7 +70,7 @@ HISTORY_PARAMETERS: tuple[Parameter, ...] = (
            "judgement: the frequency in the data on strategic rivalries"),
     assumed("protest_topples", 0.44, 0.05, 1.0, "share", "share of generated uprisings in which the government falls",
            "judgement: measured in free runs of the real timeline"),
-    assumed("rising_topples", 0.08, 0.0, 1.0, "share", "share of generated armed risings in which the government falls",
+    assumed("rising_topples", 0.06, 0.0, 1.0, "share", "share of generated armed risings in which the government falls",
            "judgement: measured in free runs of the real timeline"),
     assumed("smallest_rising", 0.01, 0.001, 1.0, "share", "fighters of the smallest generated rising, against the largest",
            "judgement: calibrated on the battle deaths of 113 episodes of armed conflict since 1991 (UCDP)"),

@@ -109,6 +109,8 @@ def find_catching_tier(fault, tests, tiers):
                     return tier, "a test hangs"
                 if failures := [line.split()[1] for line in done.stdout.splitlines() if line.startswith(("FAILED ", "ERROR "))]:
                     return tier, failures[0]
+                if "ERROR: not found" in done.stderr:
+                    return "none", "the fault changes which cases exist"
                 assert done.returncode == 0, done.stdout + done.stderr
     return "none", ""
 
