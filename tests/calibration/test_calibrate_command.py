@@ -147,7 +147,7 @@ def test_a_world_can_use_a_file_of_weights():
     text = parameter_file(found(1.1, 1.2), None, date(2026, 12, 23))
     loaded = load_text(f"{text}\nformat: {FORMAT}\nid: fitted\ntitle: Fitted\nextends: tutorial\n")
     start = build(loaded)
-    assert start.setting.parameters["vote_habit"].tolist() == [2.5, 0.5, 0.5], "the value, and how uncertain it is to each side"
+    assert start.setting.parameters["vote_habit"][:3].tolist() == [2.5, 0.5, 0.5], "the value, and how uncertain it is each way"
     assert "log score is 1.10 (prior: 1.20)" in text
 
 
@@ -158,7 +158,7 @@ def test_a_world_gets_the_habits_that_the_record_tells_of_its_organisation(tmp_p
     (file,) = tmp_path.iterdir()
     assert file.name == "habits-arab-league-2026-12-25.yaml"
     start = build(load_text(f"{file.read_text(encoding='utf-8')}format: {FORMAT}\nid: a\ntitle: A\nextends: tutorial\n"))
-    assert start.setting.parameters["appeal_habit"].tolist() == pytest.approx([-0.2, 0.5, 0.5])
+    assert start.setting.parameters["appeal_habit"][:3].tolist() == pytest.approx([-0.2, 0.5, 0.5])
     assert start.setting.parameters["vote_habit"][0] == vote.middle
 
 

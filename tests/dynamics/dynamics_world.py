@@ -39,6 +39,7 @@ SETTING_SIZES = {
     "I": 4,
     "W": 1,
     "goal_definitions": 1,
+    "reference_inputs": 1,
     "goal_wants": 1,
     "c": 1,
     "J": 1,

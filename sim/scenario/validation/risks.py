@@ -1,14 +1,16 @@
 """Work out which risk a recorded event is an instance of, and check a scenario's living history."""
 
-from collections.abc import Iterator
-from typing import NamedTuple
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
 
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
-from sim.scenario.models.history_entries import ExplainsEntry
+from sim.scenario.models.history_entries import ExplainsEntry, ReferenceEntry
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.validation.context import ValidationContext
 from sim.vocab import history
+from sim.world.params.history import HISTORY_PARAMETERS
+from sim.world.tables.history import REFERENCE_INPUTS
 
 RISK_OF_CRISIS = {
     "aggression": history.WAR, "border_clash": history.CLASH, "unrest": history.FALL, "insurgency": history.RISING,
@@ -75,12 +77,14 @@ def is_outdated(scenario: Scenario) -> bool:
 def check_history(review: ValidationContext) -> None:
     """Check conditioned events and the reference.
 
-    These are warnings: a variant written before its base had living history may have changed what they refer to, and must load.
+    Most are warnings: a variant written before its base had living history may have changed what they refer to, and must load.
     """
     scenario, unmeasured = review.scenario, []
     reference = scenario.reference
     if scenario.history != "living":
         return
+    if reference is not None:
+        _check_reference_ranges(review, reference)
     for index, patron in enumerate(scenario.patrons or ()):
         if patron not in scenario.states:
             review.warn("bad-conditioned", ("patrons", index), f"there is no state {patron}", "name a state of the scenario")
@@ -112,3 +116,19 @@ def check_history(review: ValidationContext) -> None:
     elif unmeasured:
         message = f"the reference has no chance for {', '.join(unmeasured[:3])}, so it happens regardless of its chance"
         review.warn("no-reference", ("events", unmeasured[0], "occurs"), message, "run `article4 reference` on this scenario")
+
+
+def _check_reference_ranges(review: ValidationContext, reference: ReferenceEntry) -> None:
+    """Report the first parameter or input of a reference that no measurement could have given."""
+    ranges = {field.name: field.range for field in REFERENCE_INPUTS.fields}
+    ranges |= {one.name: (one.low, one.high) for one in HISTORY_PARAMETERS}
+    sections: list[tuple[tuple[str, ...], Mapping[Any, Any]]] = [(("parameters",), reference.parameters)]
+    for section in ("event_inputs", "pair_inputs", "state_inputs"):
+        sections += [((section, key), inputs) for key, inputs in getattr(reference, section).items()]
+    for path, entries in sections:
+        for name in filter(ranges.__contains__, entries):
+            (low, high), values = ranges[name], entries[name] if isinstance(entries[name], list) else [entries[name]]
+            if not all(low <= value <= high for value in values):
+                hint = "do not edit the reference: measure it again with `article4 reference`"
+                review.error("out-of-range", ("reference", *path, name), f"a value is outside {low:g} to {high:g}", hint)
+                return
