@@ -12,6 +12,7 @@ from sim.hindcast.reference import PARAMETERS
 from sim.living.reference import forgiven
 from sim.report.risks import weighed_risks
 from sim.scenario.build import build
+from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load_text
 from sim.vocab import history
 from sim.world.layout import Setting
@@ -59,5 +60,5 @@ def test_the_margin_forgives_a_small_difference_and_no_large_one():
 
 @pytest.mark.parametrize("entry", ["parameters: {full_turn: 0}", "pair_inputs: {RUS-GEO: {heat: [0, -5]}}"])
 def test_an_impossible_value_in_a_reference_is_refused(entry):
-    with pytest.raises(ValueError, match=r"reference\.\w+\..*a value is outside"):
+    with pytest.raises(ScenarioError, match=r"reference\.\w+\..*no measurement gives this value"):
         load_text(f"format: 3\nid: edited\ntitle: Edited\nextends: real-timeline\nreference: {{{entry}}}\n")

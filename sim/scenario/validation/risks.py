@@ -130,5 +130,5 @@ def _check_reference_ranges(review: ValidationContext, reference: ReferenceEntry
             (low, high), values = ranges[name], entries[name] if isinstance(entries[name], list) else [entries[name]]
             if not all(low <= value <= high for value in values):
                 hint = "do not edit the reference: measure it again with `article4 reference`"
-                review.error("out-of-range", ("reference", *path, name), f"a value is outside {low:g} to {high:g}", hint)
+                review.error("out-of-range", ("reference", *path, name), "no measurement gives this value", hint)
                 return
