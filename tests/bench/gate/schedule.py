@@ -16,7 +16,7 @@ from line_map import ROOT, collect_tests, read_map
 
 from sim.compiler.sources import rule_sources
 
-BUDGETS = {"default": 620.0, "extended": 310.0}
+BUDGETS = {"default": 560.0, "extended": 10.0}
 """CPU seconds of the whole default run, and of the unmarked tests that `--extended` adds to it."""
 CHEAP_SECONDS = 0.3
 LEAST_LINES_PER_SECOND = 0.5
