@@ -126,7 +126,7 @@ def _check_reference_ranges(review: ValidationContext, reference: ReferenceEntry
     for section in ("event_inputs", "pair_inputs", "state_inputs"):
         sections += [((section, key), inputs) for key, inputs in getattr(reference, section).items()]
     for path, entries in sections:
-        for name in filter(ranges.__contains__, entries):
+        for name in (name for name in entries if name in ranges):
             (low, high), values = ranges[name], entries[name] if isinstance(entries[name], list) else [entries[name]]
             if not all(low <= value <= high for value in values):
                 hint = "do not edit the reference: measure it again with `article4 reference`"
