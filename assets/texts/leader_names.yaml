@@ -96,7 +96,7 @@ french:
   states: [FRA, BEL, LUX]
   men: Alain Ален, Bertrand Бертран, Étienne Этьен, Gérard Жерар, Henri Анри, Laurent Лоран, Olivier Оливье, Thierry Тьерри
   women: Claire Клер, Hélène Элен, Sylvie Сильви
-  surnames: Aubertin Обертен, Bellecour Белькур, Chastenet Шастене, Delorme Делорм, Estival Эстиваль, Fontanel Фонтанель, Grandval Гранваль, Lavergne Лавернь, Marcillac Марсийяк, Noirot Нуаро, Perrochon Перрошон, Rivoal Ривоаль, Sauvestre Совестр, Tessandier Тессандье, Vauquelin Воклен, Verdurand Вердюран
+  surnames: Aubertin Обертен, Bellecour Белькур, Chastenet Шастене, Delorme Делорм, Estival Эстиваль, Fauvarel Фоварель, Grandval Гранваль, Lavergne Лавернь, Marcillac Марсийяк, Noirot Нуаро, Perrochon Перрошон, Rivoal Ривоаль, Sauvestre Совестр, Tessandier Тессандье, Vauquelin Воклен, Verdurand Вердюран
 german:
   states: [DEU, AUT]
   men: Bernd Бернд, Dieter Дитер, Jürgen Юрген, Klaus Клаус, Matthias Маттиас, Rainer Райнер, Stefan Штефан, Ulrich Ульрих

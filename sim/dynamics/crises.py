@@ -9,8 +9,10 @@ from sim.dynamics.escalation import ask_attacker, carry_out_escalations, is_atta
 from sim.dynamics.rupture import split_alliances
 from sim.vocab import kinds
 from sim.vocab.arithmetic import share
+from sim.world.crises.appeals import has_force, is_losing_rising
 from sim.world.memberships import move_affinity, register_for_decay
 from sim.world.pools import ask_for_appeal, end_crisis, help_received
+from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 
 @rule
@@ -59,10 +61,26 @@ def advance_crisis(world, setting, crisis):
 
 
 @rule
+def is_desperate_to_ask(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> bool:
+    """Return True once in each `losing_appeal_days` for a government that is losing a rising with no allied troops."""
+    p, days = setting.parameters[0], world.now[0].day - crisis.opened
+    is_due = days >= int(p.losing_appeal_days) and days % int(p.losing_appeal_days) < 7  # the check is weekly
+    if not is_due or crisis.appeals >= int(p.appeals_most + p.losing_appeals):
+        return False
+    return is_losing_rising(world, setting, crisis) and not has_force(world, crisis.serial)
+
+
+@rule
 def ask_target(world, setting, crisis):
-    """Let a target appeal again if the crisis is intense and near its peak, it got no troops, and enough time has passed."""
+    """Let a target appeal again if the crisis is intense and near its peak, it got no troops, and enough time has passed.
+
+    A government that is losing a rising may ask sooner and more often, also after a force has gone home.
+    """
     p = setting.parameters[0]
     record = world.crises[crisis]
+    if record.settled == 1 and is_desperate_to_ask(world, setting, record):
+        ask_for_appeal(world, crisis)
+        return
     if record.settled == 0 or help_received(record) >= kinds.PEACEKEEPERS or record.appeals >= int(p.appeals_most):
         return
     if record.intensity < p.appeal_again_intensity or record.intensity < p.appeal_again_rising * record.peak:

@@ -173,7 +173,7 @@ def is_open_to(world, setting, organisation, state, move):
     if move == kinds.UNFREEZE:
         return status == kinds.FROZEN and not bitter
     if move == kinds.GIVE_NOTICE:
-        return status != kinds.LEAVING and bitter
+        return status == kinds.FROZEN or (status != kinds.LEAVING and bitter)
     if move == kinds.ASK_SUSPENSION:
         return status == kinds.MEMBER and not bitter
     if move == kinds.STOP_DUES:
@@ -190,7 +190,8 @@ def rate_of_move(world, setting, organisation, state, move):
     """Return the annual rate of a membership move for a state today, or 0 if the move is not open to it.
 
     Grievance alone does not cause a freeze. Public opinion must also be against the organisation, and the rate grows with that
-    opposition.
+    opposition. A freeze already ends a member's duties, so a frozen member is in no hurry to leave; its tie decides which way
+    it goes in the end.
     """
     p = setting.parameters[0]
     if not is_open_to(world, setting, organisation, state, move):
@@ -205,14 +206,15 @@ def rate_of_move(world, setting, organisation, state, move):
         against = 2.0 * max(0.0, 0.5 - seat.opinion)
         return p.freeze_rate * (seat.grievance - p.freeze_grievance) * against * against
     if move == kinds.UNFREEZE:
-        return p.thaw_rate * (1.0 - seat.grievance)
+        return p.thaw_rate * (1.0 - seat.grievance) * logistic(tie(world, setting, organisation, state))
     if move == kinds.STOP_DUES:
         return p.stop_dues_rate
     if move == kinds.PAY_DUES:
         return p.pay_dues_rate
     if move == kinds.BOYCOTT:
         return p.boycott_rate * max(0.0, -world.pairs[state, leading].pressure) if leading >= 0 else 0.0
-    return exit_rate(world, setting, organisation, state)
+    rate = exit_rate(world, setting, organisation, state)
+    return min(rate, p.frozen_exit_rate) if seat.status == kinds.FROZEN else rate
 
 
 @rule

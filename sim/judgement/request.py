@@ -5,6 +5,7 @@ from sim.judgement.terms import is_attack_on_member, is_home_affair, is_troops, 
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, log
 from sim.vocab.theatre import LAND
+from sim.world.crises.appeals import is_losing_rising
 from sim.world.crises.cases import measures_in_crisis
 from sim.world.queries import has_measure
 from sim.world.rng import L_APPEAL, random_uniform
@@ -35,6 +36,13 @@ def needs_only_words(world: WorldRows, crisis: CrisisRow) -> bool:
 
 
 @rule
+def polices_itself(world: WorldRows, crisis: CrisisRow) -> bool:
+    """Return True for a leading power in a mainly domestic crisis. It accepts troops only against an attack from abroad."""
+    is_domestic = not is_war(crisis.kind) and crisis.external < 0.5
+    return is_domestic and world.organisations[crisis.organisation].leading == crisis.target
+
+
+@rule
 def sought_by_target(world: WorldRows, setting: SettingRows, crisis: int) -> int:
     """Return the measure that the target would request. How alarmed it is, is drawn once per crisis."""
     record = world.crises[crisis]
@@ -52,9 +60,14 @@ def sought_at(world: WorldRows, setting: SettingRows, crisis: int, quantile: flo
     alarm = log(u / (1.0 - u))
     if is_attack_on_member(world, record.organisation, record):  # where asking is the custom, nobody understates an attack
         alarm += world.organisations[record.organisation].appeal_habit
-    wanted = wanted_instrument(setting, record, record.intensity + p.sought_noise * alarm)
+    gravity = record.intensity + p.sought_noise * alarm
+    if is_losing_rising(world, setting, record):  # nor does a government that is about to fall
+        alarm, gravity = max(alarm, 0.0), max(gravity, p.sought_force_intensity)
+    wanted = wanted_instrument(setting, record, gravity)
     if needs_only_words(world, record):
         wanted = kinds.STATEMENT
+    elif is_troops(wanted) and polices_itself(world, record):
+        wanted = kinds.MATERIAL_AID
     elif is_troops(wanted):
         wanted = troops_on_ladder(world, crisis, wanted)
     for _ in range(int(abs(p.sought_step * alarm) + 0.5)):
@@ -120,11 +133,13 @@ def neighbour_on_ladder(world: WorldRows, crisis: CrisisRow, measure: int, way: 
     """Return the next measure of help above (`way` 1) or below (-1) on the charter's ladder, or `measure` at its end.
 
     Alarm alone makes a state ask for troops only against violence, and for collective defence only against another state.
+    A state that `polices_itself` asks for none.
     """
     here, found, nearest = world.rungs[crisis.organisation, measure].rung, measure, len(kinds.INSTRUMENTS)
     for other in range(kinds.CONSULTATION, kinds.COLLECTIVE_DEFENCE + 1):
         gap = way * (world.rungs[crisis.organisation, other].rung - here if here > 0 else other - measure)
         fits = not is_troops(other) or is_war(crisis.kind) or (is_home_affair(crisis.kind) and other != kinds.COLLECTIVE_DEFENCE)
+        fits = fits and not (is_troops(other) and polices_itself(world, crisis))
         if 0 < gap < nearest and fits and has_measure(world, crisis.organisation, other):
             found, nearest = other, gap
     return found

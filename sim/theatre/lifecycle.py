@@ -15,6 +15,7 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
+from sim.world.crises.appeals import is_losing_rising
 from sim.world.pools import crisis_slot, end_crisis
 
 
@@ -71,6 +72,8 @@ def take_turn(world, setting, theatre, crisis):
     lose_patience(world, setting, theatre)
     record.intensity = read_intensity(setting, contest)
     record.peak = max(record.peak, record.intensity)
+    if is_losing_rising(world, setting, record):  # others grow used to a long war, but not to a government's collapse
+        record.intensity = record.peak
     contest.next_turn = min(today + days_of(contest.turn - 1), max(today + 1, contest.until))
     if contest.outcome != words.RUNNING:
         close_theatre(world, setting, theatre, contest.outcome)

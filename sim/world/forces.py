@@ -28,13 +28,15 @@ def order_home(world, force):
 def stays_to_the_end(world: WorldRows, force: int) -> bool:
     """Return True for a force that is owed and whose mandate was not cut short. It is renewed while its crisis lasts.
 
-    Collective defence is owed, and so is any force after the council has upheld the host's claim.
+    Collective defence is owed, and so is any force after the council has upheld the host's claim. A force that the host had to
+    ask for again in a rising stays too, as the Commonwealth's did in Tajikistan from 1993 to 2000.
     """
     deployment = world.deployments[force]
     is_whole = deployment.mandate_until - deployment.decided >= int(world.charters[deployment.organisation].mandate_days)
     crisis = crisis_slot(world, deployment.crisis)
     is_upheld = crisis >= 0 and world.crises[crisis].ruling == law.UPHELD
-    return is_whole and (is_upheld or deployment.instrument == kinds.COLLECTIVE_DEFENCE)
+    is_recalled = crisis >= 0 and world.crises[crisis].kind == kinds.INSURGENCY and world.crises[crisis].appeals > 1
+    return is_whole and (is_upheld or is_recalled or deployment.instrument == kinds.COLLECTIVE_DEFENCE)
 
 
 @rule

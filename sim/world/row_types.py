@@ -1420,6 +1420,9 @@ class ParameterRow:
     appeals_most: float
     appeal_again_intensity: float
     appeal_again_rising: float
+    losing_will: float
+    losing_appeal_days: float
+    losing_appeals: float
     mobilisation_days: float
     mobilisation_unready: float
     lift_speed: float
@@ -1621,6 +1624,7 @@ class ParameterRow:
     freeze_grievance: float
     freeze_rate: float
     thaw_rate: float
+    frozen_exit_rate: float
     stop_dues_rate: float
     pay_dues_rate: float
     apply_rate: float

@@ -2,12 +2,13 @@
 
 import pytest
 from dynamics.dynamics_world import FOE, LEADER, MONDAY, VICTIM
-from dynamics.scenes import told, with_crisis
+from dynamics.scenes import told, with_crisis, with_force
 
 from sim.compiler import call
 from sim.dynamics import crises, escalation
 from sim.vocab import kinds
 from sim.vocab.calendar import is_week_start
+from sim.world.forces import stays_to_the_end
 
 
 def after(small, weeks=1):
@@ -145,6 +146,36 @@ def test_who_asks_again():
     assert not asks_again(settled=0)
     assert not asks_again(intensity=0.3, peak=0.3)
     assert not asks_again(intensity=0.6, peak=1.0)
+
+
+def faded_rising(will, rebels_will=0.8, appeals=2):
+    """A rising that has gone on for 600 days, in which the government has had troops once and used up its usual appeals."""
+    small = with_crisis(kinds.INSURGENCY, aggressor=-1)
+    crisis = small.world.crises[0]
+    crisis.appeal, crisis.appeals, crisis.granted = kinds.APPEAL_ANSWERED, appeals, kinds.PEACEKEEPERS
+    crisis.theatre, crisis.intensity = 0, 0.3
+    small.world.theatre_sides["will"][0] = will, rebels_will
+    small.world.now["day"] = int(crisis.opened) + 600
+    return small
+
+
+def test_a_government_that_is_losing_asks_again_unless_a_force_is_there():
+    def asks(small):
+        call(crises.ask_target, small.world, small.setting, 0)
+        return len(asked(small, kinds.APPEAL)) == 1
+
+    assert asks(faded_rising(0.2))
+    assert not asks(faded_rising(0.5))
+    assert not asks(faded_rising(0.2, rebels_will=0.15))
+    assert not asks(faded_rising(0.2, appeals=5))
+    assert not asks(with_force(faded_rising(0.2), kinds.GUARD))
+
+
+@pytest.mark.parametrize(("appeals", "stays"), [(1, False), (2, True)])
+def test_a_force_that_had_to_be_asked_for_again_stays_while_the_rising_lasts(appeals, stays):
+    small = with_force(faded_rising(0.2, appeals=appeals), kinds.GUARD)
+    small.world.charters["mandate_days"] = 60.0
+    assert bool(call(stays_to_the_end, small.world, 0)) == stays
 
 
 def test_a_crisis_of_today_does_not_run_yet():

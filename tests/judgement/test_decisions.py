@@ -222,6 +222,33 @@ def test_moves_fit_the_status():
     assert rate(FRIEND, kinds.FREEZE) == 0.0
 
 
+def test_the_tie_decides_which_way_a_frozen_member_goes_and_it_is_in_no_hurry():
+    def rates(affinity, status=kinds.FROZEN, grievance=0.0):
+        small = small_world()
+        small.world.seats["status"][0, FRIEND], small.world.seats["grievance"][0, FRIEND] = status, grievance
+        small.setting.parameters["tie_affinity"] = 20.0
+        small.world.pairs["affinity"][FRIEND, LEADER] = affinity
+        moves = (kinds.GIVE_NOTICE, kinds.UNFREEZE)
+        return [call(membership.rate_of_move, small.world, small.setting, 0, FRIEND, move) for move in moves]
+
+    (leaves_cold, returns_cold), (leaves_warm, returns_warm) = rates(-1.0), rates(1.0)
+    assert leaves_cold > 10 * returns_cold and returns_warm > 10 * leaves_warm
+    assert rates(-1.0, grievance=0.9)[0] < rates(-1.0, kinds.MEMBER, grievance=0.9)[0] / 2
+
+
+@pytest.mark.parametrize("kind", [kinds.INSURGENCY, kinds.UNREST, kinds.TERROR, kinds.DISASTER])
+def test_the_leading_power_asks_for_no_troops_at_home(kind):
+    def requests(target, external=0.2):
+        small = council()
+        crisis = small.world.crises[0]
+        crisis.kind, crisis.target, crisis.aggressor, crisis.organisation = kind, target, -1, 0
+        crisis.external = external
+        return {call(request.sought_at, small.world, small.setting, 0, step / 200) for step in range(201)}
+
+    assert max(requests(VICTIM)) >= kinds.PEACEKEEPERS > max(requests(LEADER))
+    assert max(requests(LEADER, external=0.9)) >= kinds.PEACEKEEPERS
+
+
 def test_a_neutral_or_unfriendly_state_does_not_apply():
     small = small_world()
     small.world.charters["open_to_others"][0] = 1

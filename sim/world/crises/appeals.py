@@ -2,9 +2,11 @@
 
 from sim.compiler import rule
 from sim.vocab import kinds
+from sim.vocab.calendar import NEVER
+from sim.vocab.theatre import CHALLENGER, HOLDER
 from sim.world.pools import help_received, is_fought_at_home
 from sim.world.queries import is_in_alliance
-from sim.world.row_types import CrisisRow, WorldRows
+from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 
 @rule
@@ -51,3 +53,23 @@ def next_alliance(world: WorldRows, crisis: CrisisRow) -> int:
         if is_new and is_in_alliance(world, organisation, crisis.target):
             return organisation
     return -1
+
+
+@rule
+def is_losing_rising(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> bool:
+    """Return True if a government's troops are near collapse in an armed rising, and have less will to fight than the rebels."""
+    if crisis.kind != kinds.INSURGENCY or crisis.theatre < 0 or crisis.against == 1 or crisis.until < NEVER:
+        return False
+    will = world.theatre_sides[crisis.theatre, HOLDER].will
+    return will < setting.parameters[0].losing_will and will < world.theatre_sides[crisis.theatre, CHALLENGER].will
+
+
+@rule
+def has_force(world: WorldRows, serial: int) -> bool:
+    """Return True while a force is being raised for the crisis with this serial, on its way or in place."""
+    for force in range(world.now[0].deployments_used):
+        deployment = world.deployments[force]
+        if deployment.serial > 0 and deployment.crisis == serial:
+            if deployment.stage != kinds.WITHDRAWING and deployment.stage != kinds.GONE:
+                return True
+    return False

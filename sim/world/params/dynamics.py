@@ -266,6 +266,9 @@ COURSE: tuple[Parameter, ...] = (
     assumed("appeals_most", 2.0, 1.0, 10.0, "count", "maximum number of appeals in one crisis"),
     assumed("appeal_again_intensity", 0.5, 0.1, 1.0, "index", "minimum intensity for a repeated appeal"),
     assumed("appeal_again_rising", 0.9, 0.0, 1.0, "share", "minimum intensity for a repeated appeal, as a share of the peak"),
+    assumed("losing_will", 0.3, 0.1, 0.6, "index", "will of its troops below which a government is losing a rising"),
+    assumed("losing_appeal_days", 60.0, 14.0, 365.0, "days", "time between the appeals of a government that is losing"),
+    assumed("losing_appeals", 3.0, 0.0, 10.0, "count", "further appeals that a government may make while it is losing"),
 )
 
 OPERATIONS: tuple[Parameter, ...] = (

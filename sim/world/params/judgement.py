@@ -611,6 +611,15 @@ MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
     ),
     assumed("thaw_rate", 0.4, 0.0, 3.0, "per year", "rate of ending a freeze at zero disappointment"),
     assumed(
+        "frozen_exit_rate",
+        0.2,
+        0.05,
+        1.0,
+        "per year",
+        "highest rate at which a frozen member gives notice",
+        "judgement: Uzbekistan stayed away for three years before it went in 2012, and Armenia for two without going",
+    ),
+    assumed(
         "stop_dues_rate",
         2.0,
         0.1,
