@@ -249,6 +249,7 @@ def table(world, crisis, council, rung, deadline, claim):
     mover = record.target if record.appeal == kinds.APPEAL_ASKED else world.organisations[record.organisation].chair
     step = rung if council == record.organisation else rung + len(kinds.HELP)
     is_ruling = claim != law.NO_FUNCTION
+    draw = 0 if record.kind == kinds.INSURGENCY else attempt  # else a government could wear down a veto by asking again
     motion = open_proposal(
         world,
         council,
@@ -261,7 +262,7 @@ def table(world, crisis, council, rung, deadline, claim):
         subject=SEAT_AFTER[rung],
         value=0.0,
         deadline=deadline,
-        occasion=derive_key(record.occasion, RULING_STEP if is_ruling else step, attempt),
+        occasion=derive_key(record.occasion, RULING_STEP if is_ruling else step, draw),
         attempt=attempt,
     )
     if motion >= 0 and council == record.organisation:

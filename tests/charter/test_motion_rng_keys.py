@@ -29,6 +29,12 @@ def test_the_luck_of_a_motion_is_its_cause_its_rung_and_its_attempt(appeals: int
     assert motion.attempt == attempt
 
 
+def test_asking_again_in_a_rising_brings_no_new_luck() -> None:
+    rising = {"kind": "insurgency", "target": "TJK", "appeals": 4}
+    motion = pending(summon({"given": {"crisis": rising, "appeal": "mission", "live": 0}}))
+    assert (int(motion.occasion), motion.attempt) == (occasion(77, kinds.MISSION, 0), 3)
+
+
 def test_the_luck_of_a_motion_does_not_hang_on_the_day_of_the_vote() -> None:
     quick = pending(summon({"given": {"law": {"days": 1}, "crisis": CRISIS, "appeal": "mission", "live": 0}}))
     slow = pending(summon({"given": {"law": {"days": 20}, "crisis": CRISIS, "appeal": "mission", "live": 0}}))
