@@ -379,6 +379,7 @@ class Game(GameReadings):
 
     def _moved(self) -> None:
         """Invalidate the snapshot and forecasts after the world state has changed."""
+        super()._moved()
         self._snapshot = None
         if self._foresight is not None:
             self._foresight.drop_stale()

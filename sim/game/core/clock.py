@@ -3,9 +3,10 @@
 The interface for screens and orders is in `sim.game.session`.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Hashable, Iterable
 from datetime import date
 from itertools import islice
+from typing import Any, TypeVar
 
 from sim.engine.day import AT_AN_ERROR, TO_BE_ANSWERED, TO_BE_DRAINED, simulate_until
 from sim.engine.run import Run, drain
@@ -23,6 +24,7 @@ from sim.vocab import kinds
 
 AT_THE_DAY, AN_ANSWER, AN_EVENT, THE_END, A_FAULT = "day", "answer", "event", "end", "fault"
 """Why `advance` stopped: the day was reached, a player must decide, a requested event occurred, the game ended, or it failed."""
+T = TypeVar("T")
 
 
 class GameClock:
@@ -31,6 +33,9 @@ class GameClock:
     def __init__(self, beginning: GameStart, is_blank: bool = False) -> None:
         """Create a game at the start of its first day. A blank one records nothing, because `resume` will replace its past."""
         self.beginning = beginning
+        self.revision = 0
+        """Grows whenever the position changes: by an order, a day, a rewind, another branch or another language."""
+        self._cache: dict[Hashable, Any] = {}
         self.setup, self.seats = beginning.setup, beginning.seats
         self.names, self.setting, self.scenario = beginning.names, beginning.setting, beginning.scenario
         run = Run(beginning, beginning.setup.seed)
@@ -113,6 +118,7 @@ class GameClock:
             new.keep(self.checkpoint()._replace(origin=following.origin))
         self.courses.append(new)
         self.course = new
+        self._moved()
         self._keep_tip()
         return new
 
@@ -164,8 +170,8 @@ class GameClock:
         why = self._live(target, answers, halting)
         if self.day != day:
             self.given_today = 0
-        self._moved()
         self._take_rings()
+        self._moved()
         self._keep_month(end)
         if following is not None and following.position == (self.day, self.given_today):
             self._return_to(following)
@@ -199,7 +205,16 @@ class GameClock:
         return replays(course, start, end, self.space, self.setting, self.beginning.names, self.desk.cards)
 
     def _moved(self) -> None:
-        """Hook called when the world state has changed, for invalidating caches."""
+        """Drop everything that was computed for the previous position."""
+        self.revision += 1
+        self._cache = {}
+
+    def cached(self, key: Hashable, compute: Callable[[], T]) -> T:
+        """Return `compute()`, calling it once for each `key` until the position changes. Do not modify the result."""
+        cache = self._cache
+        if key not in cache:
+            cache[key] = compute()
+        return cache[key]
 
     def _must_stop(self) -> bool:
         """Return whether the events of the day just simulated end the present stretch of time."""
@@ -230,6 +245,7 @@ class GameClock:
             if refusal is not None:
                 raise ValueError(f"the order of {entry['day']} by {entry['state']} is refused on replay: {refusal.text}")
             self.given_today += 1
+            self._moved()
 
     def _take_rings(self) -> None:
         """Drain the ring buffers into the branch. Entries that it already has are only counted."""
@@ -259,6 +275,7 @@ class GameClock:
             world, players = self.space.world, map(self.names.state, self.seats.people)
             samples.append(Sample(world, {state: read_meters(world, self.setting, state) for state in players}))
         self.seen_samples += 1
+        self._moved()
         if self.course.is_kept(day, end):
             self.course.keep(self.checkpoint())
 

@@ -1,0 +1,15 @@
+"""One seat's view of a game. The window draws it, the text seat prints it and the environment encodes it."""
+
+from sim.game.session import Game
+
+
+class SeatView:
+    """Everything that one seat may know, by subject. It follows the game, and is cheap to create.
+
+    Numbers are computed on first use and words only when they are read. Nothing in it depends on the scenario's future events,
+    the game's random numbers or another player's ballot.
+    """
+
+    def __init__(self, game: Game, seat: str | None) -> None:
+        """Look at a game from the seat of the state with this id, or as a spectator for None."""
+        self.game, self.seat = game, seat
