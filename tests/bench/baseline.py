@@ -14,8 +14,10 @@ import hashlib
 import importlib
 import inspect
 import io
+import json
 import os
 import pkgutil
+import random
 import re
 import shutil
 import sys
@@ -35,6 +37,12 @@ BATCH_RUNS = 200
 HINDCAST_RUNS = 20
 GAME_DAYS = 70
 DIFF_LINES = 20
+SEAT_GAMES = (
+    ("real-timeline", ("ARM",), "forty-four-days"),
+    ("real-timeline", ("KAZ", "RUS"), "bloody-january"),
+    ("siberia", ("SIB",), "an-ocean-away"),
+)
+SEAT_MOVES = 40
 
 
 def command(*arguments: object) -> str:
@@ -116,6 +124,42 @@ def games() -> Records:
                 loaded.close()
 
 
+def seats() -> Records:
+    """What a text player is shown in three games of random moves: the text, and the JSON data with one value a line."""
+    from sim.game.turns.table import Table
+    from sim.seats.session import SeatSession
+
+    for world, states, bookmark in SEAT_GAMES:
+        session, choose = SeatSession(Table.start(world, states, bookmark, seed=1)), random.Random(1).choice
+        views = [session.briefing(), session.law()]
+        while len(views) < SEAT_MOVES and not session.is_over:
+            views.append(view := session.view(initiatives=len(views) % 10 == 0))
+            if view.facts["kind"] == "vote":
+                views.append(session.explain())
+            session.play(choose(["pass", choose(view.moves)]))
+        session.game.close()
+        yield f"{bookmark}-text", "".join(f"{view.text}\n\n" for view in views)
+        yield f"{bookmark}-data", json.dumps([view.facts for view in views], indent=1, ensure_ascii=False)
+
+
+def observations() -> Records:
+    """The numbers that are not zero in the environment's observations, in the same three games."""
+    import numpy as np
+
+    from sim.seats import article4_v0
+
+    for world, states, bookmark in SEAT_GAMES:
+        environment, choose, lines = article4_v0.raw_env(world, states, bookmark), random.Random(1).choice, []
+        environment.reset(seed=1)
+        for step, _ in enumerate(environment.agent_iter(SEAT_MOVES)):
+            seen, reward, terminated, truncated, _ = environment.last()
+            vector = seen["observation"]
+            lines.append(f"{step} {reward:.3f} {' '.join(f'{at}:{vector[at]:.4f}' for at in np.flatnonzero(vector))}\n")
+            environment.step(None if terminated or truncated else choose([0, choose(np.flatnonzero(seen["action_mask"]))]))
+        environment.close()
+        yield bookmark, "".join(lines)
+
+
 def screens() -> Records:
     """The text of every panel, dialog and screen, in both languages."""
     from sim.gui.screenshot import CARDS, PLACES
@@ -176,7 +220,7 @@ def signatures(prefix: str, members: dict[str, object]) -> Iterator[str]:
 
 
 PARTS: dict[str, Callable[[], Records]] = {
-    part.__name__: part for part in (digests, batch, reports, games, screens, messages, surface)
+    part.__name__: part for part in (digests, batch, reports, games, seats, observations, screens, messages, surface)
 }
 
 

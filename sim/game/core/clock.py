@@ -334,6 +334,7 @@ class GameClock:
         if tip.content:
             self._return_to(tip)
             self.given_today = len(self.course.orders_on(tip.day))
+            self._moved()
             return
         self._return_to(self.course.keyframes[-1])
         while self.day < tip.day:
