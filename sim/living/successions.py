@@ -51,10 +51,10 @@ def early_defeat_chance(world: WorldRows, setting: SettingRows, state: int) -> f
 
 @rule
 def regular_defeat_chance(world: WorldRows, setting: SettingRows, state: int, day: int) -> float:
-    """Return the chance that a democracy's government loses a regular election on a day. The record has those that were lost."""
+    """Return the chance that a democracy's government loses a regular election on a day, for one who has not read the record."""
     government = world.governments[state]
     is_too_early = day < world.now[0].game_began + CAMPAIGN_DAYS
-    if government.regime != history.DEMOCRACY or is_too_early or follows_record(world, setting, state):
+    if government.regime != history.DEMOCRACY or is_too_early:
         return 0.0
     odds = exp(discontent(world, setting, state)) * usual_defeat_odds(world, setting, state, government.term_years)
     return odds / (1.0 + odds)
@@ -113,7 +113,8 @@ def hold_election(world: WorldRows, setting: SettingRows, state: int) -> None:
     if has_named_leader(world, setting, state):
         return
     u = random_uniform(now.seed, L_LEADER, derive_key(world.states[state].number, year_of(now.day), 0), ELECTION, 0)
-    if u < regular_defeat_chance(world, setting, state, now.day):
+    is_open = not follows_record(world, setting, state)  # the record has the elections that were lost
+    if is_open and u < regular_defeat_chance(world, setting, state, now.day):
         replace_leader(world, state, kinds.VOTED_OUT)
     elif 0 < government.term_limit < government.term:
         replace_leader(world, state, kinds.TERM_ENDED)

@@ -149,3 +149,14 @@ def test_an_election_in_the_first_months_of_a_game_is_not_lost():
     assert call(election_defeat_chance, world, game.setting, armenia) < 0.05
     world.now["game_began"] = 0
     assert call(election_defeat_chance, world, game.setting, armenia) > 0.1
+
+
+def test_home_does_not_know_that_the_record_keeps_a_government(start, space):
+    world, state = space.world, start.names.state("ARM")
+    world.governments["regime"][state], world.governments["term_years"][state] = history.DEMOCRACY, 5
+    world.governments["next_election"][state] = world.now["day"][0] + 200
+    chances = []
+    for mode in (kinds.SCRIPTED, kinds.DRAWN):
+        world.now["crises_mode"] = mode
+        chances.append(call(election_defeat_chance, world, start.setting, state))
+    assert chances[0] == chances[1] > 0.1

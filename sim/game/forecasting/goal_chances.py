@@ -1,5 +1,7 @@
 """The chances of a state's goals, from rollouts of the world in which ministers decide."""
 
+import math
+
 import numpy as np
 
 from sim.game.core.goals import Goal
@@ -11,8 +13,6 @@ from sim.world.buffer import StateBuffer
 
 BRANCHES = 100
 """Rollouts for a state's goals. The standard error of a chance is at most 5 points."""
-LONGEST = 5.0
-"""The horizon in years. A goal that is due later counts as it stands then."""
 YEARLY = 12
 """Months between the samples of a rollout, which goals do not use."""
 
@@ -20,7 +20,7 @@ YEARLY = 12
 class GoalOdds:
     """A forecast of some goals of one state. Give `ticket` to a `Forecaster`, or call `run`."""
 
-    def __init__(self, rollouts: Rollouts, goals: tuple[Goal, ...], branches: int = BRANCHES, years: float = LONGEST) -> None:
+    def __init__(self, rollouts: Rollouts, goals: tuple[Goal, ...], branches: int = BRANCHES, years: float = math.inf) -> None:
         """Prepare rollouts until the last open goal is due, or for `years` if that is sooner."""
         self.goals, self.setting = goals, rollouts.masked.setting
         self.place = rollouts.names.state(goals[0].state) if goals else 0
