@@ -122,9 +122,14 @@ class Tables:
         return float(np.mean([self.series[-1][f"{field}_{state}"] for state in states]))
 
     def troops_at_most(self):
-        """Contingents are promised by the day after the decision and out until the last soldier is home."""
-        end = date(9999, 1, 1)
+        """Contingents are promised by the day after the decision and out until the last soldier is home, or until called back."""
+        end, names = date(9999, 1, 1), self.start.names
         stays = [(force["decided"] + timedelta(days=1), force["gone"] or end, force["troops"]) for force in self.forces]
+        for event in Run(self.start, self.seed).finish()[0]:
+            if event.kind == kinds.E_BROUGHT_HOME and names.organisations[event.organisation] == self.start.scenario.focus:
+                day, host = date.fromordinal(event.day), names.states[event.whom]
+                force = [one for one in self.forces if one["host"] == host and one["decided"] <= day][-1]
+                stays.append((day, force["gone"] or end, -event.value))
         return max((sum(n for begin, gone, n in stays if begin <= day <= gone) for day, _, _ in stays), default=0.0)
 
     def told(self):
@@ -198,7 +203,7 @@ OF_THE_COUNCIL = {
 
 
 def test_the_counts_of_the_council_are_what_their_definitions_say(tmp_path):
-    start, runs = start_of("ballot-2010", crises="both", overrides=("parameters.withdraw_doubt=0.4",)), 25
+    start, runs = start_of("ballot-2010", crises="both", overrides=("parameters.withdraw_doubt=0.4",)), 60
     perform(start, tmp_path, runs, series=True)
     lives = [Tables(tmp_path, start, seed) for seed in range(1, runs + 1)]
     found = {name: [count(one) for one in lives] for name, count in OF_THE_COUNCIL.items()}

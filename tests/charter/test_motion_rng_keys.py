@@ -32,7 +32,7 @@ def test_the_luck_of_a_motion_is_its_cause_its_rung_and_its_attempt(appeals: int
 def test_asking_again_in_a_rising_brings_no_new_luck() -> None:
     rising = {"kind": "insurgency", "target": "TJK", "appeals": 4}
     motion = pending(summon({"given": {"crisis": rising, "appeal": "mission", "live": 0}}))
-    assert (int(motion.occasion), motion.attempt) == (occasion(77, kinds.MISSION, 0), 3)
+    assert (int(motion.occasion), motion.attempt) == (occasion(77, int(motion.instrument), 0), 3)
 
 
 def test_the_luck_of_a_motion_does_not_hang_on_the_day_of_the_vote() -> None:

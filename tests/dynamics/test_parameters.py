@@ -8,9 +8,9 @@ import sim.dynamics
 from sim.world.params.dynamics import DYNAMICS_PARAMETERS
 
 FOLDER = Path(sim.dynamics.__file__).parent
-TRANSPORT = (FOLDER.parent / "world/journeys.py", FOLDER.parent / "world/routes.py")
-"""The rules of transport, which the dynamics share with forecasts."""
-SOURCES = "\n".join(path.read_text(encoding="utf-8") for path in (*sorted(FOLDER.glob("*.py")), *TRANSPORT))
+SHARED = [FOLDER.parent / "world" / name for name in ("journeys.py", "routes.py", "crises/appeals.py")]
+"""The rules that the dynamics share with forecasts and theatres."""
+SOURCES = "\n".join(path.read_text(encoding="utf-8") for path in (*sorted(FOLDER.glob("*.py")), *SHARED))
 
 
 @pytest.mark.parametrize("parameter", DYNAMICS_PARAMETERS, ids=lambda parameter: parameter.name)

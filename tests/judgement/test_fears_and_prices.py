@@ -162,7 +162,7 @@ def test_a_leading_power_at_war_asks_for_words_and_not_for_help():
     sought = lambda small: call(request.sought_by_target, small.world, small.setting, 0)  # noqa: E731
     assert sought(crisis_of(kinds.AGGRESSION, LEADER, FOE, intensity=0.9)) == kinds.STATEMENT
     assert sought(crisis_of(kinds.AGGRESSION, VICTIM, FOE, intensity=0.9)) == kinds.COLLECTIVE_DEFENCE
-    assert sought(crisis_of(kinds.UNREST, LEADER, -1, intensity=0.9)) == kinds.PEACEKEEPERS
+    assert sought(crisis_of(kinds.UNREST, LEADER, -1, intensity=0.9, external=0.9)) == kinds.PEACEKEEPERS
 
 
 def test_pride_counts_forces_that_are_busy():

@@ -4,6 +4,7 @@ import re
 import subprocess
 from pathlib import Path
 
+import polars as pl
 import pytest
 
 from sim.cli.app import run_command_line
@@ -18,4 +19,6 @@ def test_the_documented_lines_of_r_read_the_rows(tmp_path):
     assert run_command_line(["report", str(out), "--rows", str(tmp_path / "rows")]) == 0
     done = subprocess.run(["Rscript", "-e", LINES[1]], cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False)
     assert done.returncode == 0, done.stderr
-    assert re.search(r"\b0\s+1\s*\n\s*\d\.\d+\s+\d\.\d+", done.stdout), done.stdout
+    runs = pl.read_parquet(out / "runs.parquet")
+    means = [runs.filter(measure_troops_to_almaty=group)["members_end"].mean() for group in (0, 1)]
+    assert [float(word) for word in done.stdout.split()] == pytest.approx([0, 1, *means]), done.stdout

@@ -5,6 +5,7 @@ from bench.bench_calibration import BANDS, bands, game_by_computer, shown_in
 
 from sim.game.ai.vote_prediction import REHEARSALS, BackgroundQueries, Rehearsal, aims_on
 from sim.game.core.players import JUDGEMENT, LOOK_AHEAD
+from sim.game.turns.copies import copy_of
 from sim.report.rulings import AIMS
 from sim.vocab import kinds
 
@@ -12,6 +13,13 @@ SEED = 1
 """A game with motions."""
 LOBBIED = 60.0
 """Influence points spent against every motion, enough to turn a state's other reasons."""
+
+
+def votes_by_order(game, serial, state):
+    """A few rehearsals may all find a clear gain where the state itself finds none, and then leaves the vote to its ministers."""
+    copy = copy_of(game)
+    copy.advance(answers=False)
+    return any((one["kind"], one["state"], one["subject"]) == ("vote", state, serial) for one in copy.course.entries)
 
 
 @pytest.fixture(scope="module")
@@ -25,7 +33,8 @@ def settled():
                 motion = game.motion(serial)
                 for voter in motion.voters if motion.deadline == game.today and motion.refusal is None else ():
                     others = voter.utility - dict(voter.terms).get(AIMS, 0.0)
-                    if (others > 2.0 and voter.no == 1.0) or (others < -2.0 and voter.yes == 1.0):
+                    is_settled = (others > 2.0 and voter.no == 1.0) or (others < -2.0 and voter.yes == 1.0)
+                    if is_settled and votes_by_order(game, serial, voter.state):
                         return game, serial, voter.state, "no" if voter.no == 1.0 else "yes"
             game.advance(answers=False)
     raise AssertionError("no vote of these games is settled by aims")
