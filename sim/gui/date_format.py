@@ -27,7 +27,7 @@ def short_day(day: date | int) -> str:
 
 def format_day(day: date | int, year: bool = True) -> str:
     """Format a date in full: 12 July 2010."""
-    return format_with_pattern(day, "d MMMM y" if year else "d MMMM").removesuffix(" г.")
+    return format_with_pattern(day, "d MMMM y" if year else "d MMMM")
 
 
 def month_name(day: date | int) -> str:

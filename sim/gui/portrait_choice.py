@@ -1,7 +1,7 @@
 """Choose portraits: from the sex, age and occupation in a card's caption, or from the speaker's office if it has none.
 
 A government has the same portrait and colour on every screen (`government_of`). Captions are short, such as `Woman at the
-bakery`. English rarely marks sex and Russian usually does, so both are checked.
+bakery`. English rarely marks sex and other languages often do, so translations are checked too.
 """
 
 import re
@@ -9,11 +9,11 @@ from collections.abc import Callable
 
 from sim.scenario.models.cards import SpeakerEntry
 from sim.scenario.models.schema import Scenario
+from sim.utils.recognised_words import recognised
 
 WOMEN = re.compile(
     r"\b(\w*woman|mother|grandmother|widow|wife|bride|nurse|midwife|milkmaid|\w*mistress|girl|schoolgirl|daughter|sister|aunt|"
-    r"actress|waitress|женщина|девушка|девочка|мать|мама|бабушка|вдова|жена|дочь|сестра|тётя|невеста|медсестра|доярка|повариха|"
-    r"торговка|студентка|секретарша|почтальонка|\w+(?:тельница|ница|стка|йка))\b",
+    r"actress|waitress|" + "|".join(recognised("woman")) + r")\b",
     re.I,
 )
 """Words that refer only to women."""

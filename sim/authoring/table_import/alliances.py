@@ -12,22 +12,14 @@ from sim.authoring.table_import.lifetimes import join_periods, overlaps
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.pairs import SIDES
 from sim.authoring.table_import.states import Membership, States
+from sim.utils.recognised_words import recognised
 from sim.utils.tables.cells import is_nothing
 from sim.utils.tables.table import Row, Table
 
 IDS = (
-    "alliance",
-    "organisation",
-    "organization",
-    "version4id",
-    "atopid",
-    "alliance_id",
-    "treaty",
-    "pact",
-    "союз",
-    "организация",
-    "id",
-)
+    "alliance", "organisation", "organization", "version4id", "atopid", "alliance_id", "treaty", "pact",
+    *recognised("alliance"), "id",
+)  # fmt: skip
 TITLES = ("alliance_name", "treaty_name", "organisation_name", "title")
 MEMBERS = ("member", "ccode", "cowcode", "iso3", "stateabb", "state", *CODES, *NAMES[1:], "name")
 SINCE = (

@@ -5,18 +5,21 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
+from sim.utils.recognised_words import recognised
 from sim.utils.tables.cells import MISSING_CODES, Unclear, day, day_first, decimal_mark, is_nothing, number, truth
 from sim.utils.tables.table import Row, Table, TableError, plain, quoted, row_ranges
 
-YEAR = ("year", "yr", "time", "год")
+YEAR = ("year", "yr", "time", *recognised("year"))
 UNITS = {
-    **dict.fromkeys(("thousands", "thousand", "k", "000", "000s", "1000", "1000s", "тыс"), 1e3),
-    **dict.fromkeys(("millions", "million", "mio", "mn", "mln", "m", "млн"), 1e6),
-    **dict.fromkeys(("billions", "billion", "bn", "bln", "млрд"), 1e9),
-    **dict.fromkeys(("trillions", "trillion", "трлн"), 1e12),
+    **dict.fromkeys(("thousands", "thousand", "k", "000", "000s", "1000", "1000s", *recognised("thousand")), 1e3),
+    **dict.fromkeys(("millions", "million", "mio", "mn", "mln", "m", *recognised("million")), 1e6),
+    **dict.fromkeys(("billions", "billion", "bn", "bln", *recognised("billion")), 1e9),
+    **dict.fromkeys(("trillions", "trillion", *recognised("trillion")), 1e12),
 }
 """Words of a heading that give a unit, with their factors."""
-_FILLERS = re.compile(r"usd|us|dollars|current|constant|total|persons|people|in|of|percent|pct|(?:19|20)\d\d|чел|человек|долл")
+_FILLERS = re.compile(
+    "|".join((r"usd|us|dollars|current|constant|total|persons|people|in|of|percent|pct|(?:19|20)\d\d", *recognised("filler")))
+)
 OPEN_ENDS = frozenset({"0", "9999", "present", "now", "today", "ongoing", "current"})
 """Cells that stand for no date."""
 
@@ -182,9 +185,8 @@ def flag(table: Table, row: Row, column: str) -> bool:
 
 
 def ascii_id(name: str) -> str:
-    """Derive an id from a name, transliterating Russian. The result is empty for other scripts."""
-    latin = "a b v g d e zh z i y k l m n o p r s t u f kh ts ch sh shch _ y _ e yu ya".replace("_", "").split(" ")
-    letters = {chr(ord("а") + index): text for index, text in enumerate(latin)}
+    """Derive an id from a name, transliterating the letters that are recognised. Other scripts give an empty result."""
+    letters = {entry[0]: entry[2:] for entry in recognised("letters")}
     bare = ((letter, letters.get(letter.lower(), plain(letter) or "-")) for letter in name)
     text = "".join(text.capitalize() if letter.isupper() else text for letter, text in bare)
     return re.sub(r"[^A-Za-z0-9]+", "-", text).strip("-")[:60]

@@ -11,22 +11,23 @@ import pycountry
 from babel import Locale
 
 from sim.authoring.table_import.known_states import EARLIER_NAMES, known_states
+from sim.utils.recognised_words import recognised
 from sim.utils.tables.table import plain
 
 LANGUAGES = ("en", "ru", "de", "fr", "es")
 OTHER_NAMES = {
-    "ARE": "UAE|ОАЭ", "BFA": "Upper Volta", "BIH": "Bosnia", "BLR": "Byelorussia|Белоруссия|Республика Беларусь",
+    "ARE": "UAE", "BFA": "Upper Volta", "BIH": "Bosnia", "BLR": "Byelorussia",
     "CIV": "Ivory Coast", "COD": "Democratic Republic of the Congo|DR Congo|DRC|Congo (DRC)|Congo (Zaire)",
-    "CPV": "Cape Verde", "CSK": "Чехословакия", "DDR": "East Germany|GDR|ГДР", "EGY": "Egypt, Arab Rep.",
-    "DEU": "German Federal Republic|Prussia|Germany (Prussia)|ФРГ", "FSM": "Micronesia, Fed. Sts.",
-    "GBR": "UK|Great Britain|Britain", "KGZ": "Kirghizia|Кыргызстан|Киргизия", "KHM": "Kampuchea",
-    "KOR": "Republic of Korea", "LAO": "Lao PDR|Lao People's DR", "LKA": "Ceylon", "MDA": "Moldavia|Молдавия",
-    "MKD": "Macedonia|Macedonia, FYR|TFYR of Macedonia", "MMR": "Burma", "PRK": "DPRK|DPR Korea|Korea, People's Republic of|КНДР",
+    "CPV": "Cape Verde", "DDR": "East Germany|GDR", "EGY": "Egypt, Arab Rep.",
+    "DEU": "German Federal Republic|Prussia|Germany (Prussia)", "FSM": "Micronesia, Fed. Sts.",
+    "GBR": "UK|Great Britain|Britain", "KGZ": "Kirghizia", "KHM": "Kampuchea",
+    "KOR": "Republic of Korea", "LAO": "Lao PDR|Lao People's DR", "LKA": "Ceylon", "MDA": "Moldavia",
+    "MKD": "Macedonia|Macedonia, FYR|TFYR of Macedonia", "MMR": "Burma", "PRK": "DPRK|DPR Korea|Korea, People's Republic of",
     "PSE": "West Bank and Gaza|Palestine/West Bank", "ROU": "Rumania", "RVN": "South Vietnam",
-    "RUS": "USSR|СССР|Российская Федерация|РФ", "SRB": "Serbia and Montenegro|Югославия", "SWZ": "Swaziland",
-    "TKM": "Туркмения", "TLS": "East Timor", "TUR": "Turkey|Ottoman Empire", "TZA": "U.R. of Tanzania: Mainland",
-    "USA": "US|USA|США", "VEN": "Venezuela, RB", "VNM": "North Vietnam|Democratic Republic of Vietnam", "WRT": "Wuerttemburg",
-    "XKX": "Косово", "YAR": "North Yemen", "YMD": "South Yemen|People's Democratic Republic of Yemen",
+    "RUS": "USSR", "SRB": "Serbia and Montenegro", "SWZ": "Swaziland",
+    "TLS": "East Timor", "TUR": "Turkey|Ottoman Empire", "TZA": "U.R. of Tanzania: Mainland",
+    "USA": "US|USA", "VEN": "Venezuela, RB", "VNM": "North Vietnam|Democratic Republic of Vietnam", "WRT": "Wuerttemburg",
+    "YAR": "North Yemen", "YMD": "South Yemen|People's Democratic Republic of Yemen",
 }  # fmt: skip
 """Historical and colloquial names, and the World Bank's and Maddison's spellings, that neither library has."""
 WORLD_BANK_GROUPS = frozenset({
@@ -79,5 +80,6 @@ def _ids_by_name() -> dict[str, str]:
     names += [(state.name, id) for id, state in known_states().items()]
     names += [(name, id) for id, (_, _, name) in EARLIER_NAMES.items()]
     names += [(name, id) for id, others in OTHER_NAMES.items() for name in others.split("|")]
+    names += [(entry[4:], entry[:3]) for entry in recognised("state names")]
     # A plain "Korea" in a table of today means the South; the kingdom is reached by its code.
     return {_key(name): id for name, id in names} | {"korea": "KOR"}

@@ -16,8 +16,8 @@ from sim.utils.asset_paths import asset
 WEIGHTS = {"regular": "Regular", "medium": "Medium", "bold": "SemiBold"}
 FALLBACK = "DejaVuSans.ttf"
 NO_LETTER = "\uffff"
-SINGLE = re.compile("[ -~°±·×А-яЁё–—‘’“”„…→−«»]+")
-"""Matches left-to-right text without combining characters, which covers the English and Russian interface."""
+SINGLE = re.compile("[ -~°±·×\u0410-\u044f\u0401\u0451–—‘’“”„…→−«»]+")
+"""Matches left-to-right text without combining characters, in the Latin and Cyrillic alphabets."""
 
 
 @lru_cache(maxsize=96)

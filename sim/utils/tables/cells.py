@@ -9,26 +9,12 @@ from contextlib import suppress
 from datetime import date
 from functools import lru_cache
 
+from sim.utils.recognised_words import recognised
+
 NOTHING = {
-    "",
-    ".",
-    "..",
-    "...",
-    "-",
-    "\u2013",
-    "\u2014",
-    "na",
-    "n/a",
-    "#n/a",
-    "nan",
-    "null",
-    "none",
-    "missing",
-    "<na>",
-    "n.a.",
-    "#н/д",
-    "н/д",
-}
+    "", ".", "..", "...", "-", "\u2013", "\u2014", "na", "n/a", "#n/a", "nan", "null", "none", "missing", "<na>", "n.a.",
+    *recognised("missing"),
+}  # fmt: skip
 """Markers of a missing value, as used by R, Stata, the World Bank and others."""
 UNCALCULATED = "#UNCALCULATED"
 """Stands for a formula whose result the workbook does not hold."""
@@ -36,8 +22,8 @@ _ERROR = re.compile(r"#[^\W\d][\w/ ]{1,14}[!?]|Err:\d{3}")
 """Matches a spreadsheet's error values in any language, except `#N/A`, which marks a missing value."""
 MISSING_CODES = {"-9", "-99", "-999", "-66", "-77", "-88", "-9.0", "-8"}
 """Numeric codes for a missing value in the Correlates of War and Polity data."""
-YES = {"1", "1.0", "1,0", "true", "t", "yes", "y", "x", "да", "истина", "wahr", "ja", "vrai", "oui", "\u2713"}
-NO = {"0", "0.0", "0,0", "false", "f", "no", "n", "нет", "ложь", "falsch", "nein", "faux", "non"}
+YES = {"1", "1.0", "1,0", "true", "t", "yes", "y", "x", *recognised("true"), "wahr", "ja", "vrai", "oui", "\u2713"}
+NO = {"0", "0.0", "0,0", "false", "f", "no", "n", *recognised("false"), "falsch", "nein", "faux", "non"}
 """Truth values as typed by hand and as written by R and by spreadsheets in several languages."""
 _BLANKS = {**dict.fromkeys(map(ord, " \u00a0\u202f\u2009'\u2019$")), 0x2212: ord("-"), 0x2013: ord("-")}
 """A translation table that deletes thousands separators and dollar signs, and replaces typographic minus signs."""

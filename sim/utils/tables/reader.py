@@ -13,6 +13,7 @@ from itertools import chain, islice
 from pathlib import Path
 from typing import NamedTuple
 
+from sim.utils.recognised_words import recognised
 from sim.utils.tables import workbook
 from sim.utils.tables.cells import is_error
 from sim.utils.tables.decoding import SAVE_AS_UTF8, decode
@@ -35,17 +36,14 @@ NOT_TABLES = {
     b"$FL2": "an SPSS file",
     b"\x1f\x8b": "a compressed file or an R data file",
 }
-_REMARK = re.compile(
-    r"#|\*|//|```|[-=:]{3,}$|(?:sources?|notes?|data from database|last updated|источник|примечание)\s*:|(?:exported|generated) ",
-    re.IGNORECASE,
-)
-_SCALE = re.compile(r"%|thousand|million|billion|тыс|млн|млрд", re.IGNORECASE)
-_UNIT = re.compile(
-    r"[(\[]\D*[)\]]|-|%|(?:in )?(?:thousand|million|billion|unit|person|degree|usd|тыс|млн|млрд)\D{0,6}", re.IGNORECASE
-)
+_REMARKS = "|".join(("sources?|notes?|data from database|last updated", *recognised("remark")))
+_REMARK = re.compile(rf"#|\*|//|```|[-=:]{{3,}}$|(?:{_REMARKS})\s*:|(?:exported|generated) ", re.IGNORECASE)
+_SCALES = "|".join(word for scale in ("thousand", "million", "billion") for word in (scale, *recognised(scale)))
+_SCALE = re.compile(f"%|{_SCALES}", re.IGNORECASE)
+_UNIT = re.compile(rf"[(\[]\D*[)\]]|-|%|(?:in )?(?:{_SCALES}|unit|person|degree|usd)\D{{0,6}}", re.IGNORECASE)
 _CONTROLS = re.compile(r"\x1b\[[\d;]*m|[\0-\x08\x0e-\x1b\x7f-\x9f]")
 """Terminal colour codes, and control characters such as the padding of fixed-width exports."""
-_TOTALS = frozenset({"total", "totals", "grand total", "sum", "итого", "всего"})
+_TOTALS = frozenset({"total", "totals", "grand total", "sum", *recognised("total")})
 _END = "\x1eend"
 """Appended as a last line, which a quotation mark that is never closed swallows."""
 

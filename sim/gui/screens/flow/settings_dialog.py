@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from sim.gui.i18n import languages, translate, translate_term
+from sim.gui.i18n import language_name, languages, translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.keys import ACTIONS, BY_NAME, KeyMap
@@ -19,10 +19,6 @@ if TYPE_CHECKING:
     from sim.gui.app import App
 
 ROW = 44.0
-
-
-LANGUAGES = {"en": "English", "ru": "Русский"}
-"""The native name of each language."""
 
 
 def settings_dialog(ui: Ui, view: View, come_from: object) -> None:
@@ -93,9 +89,7 @@ def picture(ui: Ui, app: "App", area: Box) -> None:
         app.turning = True
     found = list(languages())
     at = found.index(s.language) if s.language in found else 0
-    new = drop_down(
-        ui, "settings.language", row(ui, area, 6, translate("Language")), [LANGUAGES.get(one, one) for one in found], at
-    )
+    new = drop_down(ui, "settings.language", row(ui, area, 6, translate("Language")), [*map(language_name, found)], at)
     if new != at:
         s.language = found[new]
         app.apply()
