@@ -115,6 +115,8 @@ class App:
         bound_heap()
         sys.setswitchinterval(TURN)
         self.headless = headless
+        self.waits_for_queries = headless
+        """Whether a paused game computes slow queries while it draws, so that screenshots and tests get complete frames."""
         self.settings = settings if settings is not None else load_settings()
         choose(self.settings.language, self.settings.scenario_language)
         if headless:

@@ -7,12 +7,11 @@ import weakref
 from collections.abc import Callable
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import numpy as np
 
-from sim.game.ai.appeal_preview import Prospect, prospect, prospect_of_amendment
-from sim.game.ai.vote_prediction import BackgroundQueries, Rehearsal, aims_on
+from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.core.snapshot import Snapshot
 from sim.game.diplomacy import actions, levers, motion_view
 from sim.game.diplomacy.actions import AmendableClause
@@ -21,9 +20,13 @@ from sim.game.diplomacy.levers import Lever, Mover
 from sim.game.diplomacy.motion_commitments import Task, task_of
 from sim.game.diplomacy.motion_view import Aims, MotionReading
 from sim.game.forecasting.forecast import Ticket
-from sim.game.forecasting.service import Foresight, Pair
+from sim.game.forecasting.service import Pair
 from sim.game.forecasting.vote_stakes import YEARS
 from sim.game.session import Game
+from sim.game.view.council import Prospect
+from sim.game.view.seat import SeatView
+from sim.game.view.slow_query import SlowQuery
+from sim.gui.background import BackgroundQueries
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.flags import flag_code
@@ -42,6 +45,7 @@ if TYPE_CHECKING:
     from sim.gui.app import App
     from sim.orders.dispatch import OpenDecision
 
+T = TypeVar("T")
 WATCHED_BRANCHES, IF_BRANCHES = 500, 250
 """Number of rollouts for the watched forecasts, and for each outcome of a motion."""
 
@@ -64,10 +68,7 @@ class GameQueries:
         self.game = game
         game.speak(translated(game.beginning.names))
         self.seat: str | None = game.seats.people[0] if game.seats.people else None
-        self.kept: dict[Any, Any] = {}
-        self.kept_for: tuple[Any, ...] = ()
-        self.foresight = Foresight(game)
-        self.soundings = BackgroundQueries()
+        self.background = BackgroundQueries()
         self.pairs: dict[tuple[Any, ...], Pair] = {}
         self.lever_places: dict[tuple[int, str], dict[str, int]] = {}
         """The list position of each lever, by motion serial and member. It stays fixed when the lever's gain drops."""
@@ -75,6 +76,23 @@ class GameQueries:
         """Each motion's chance at the start of the day, by branch, day and serial: the baseline for today's orders."""
         self.last_stakes: tuple[tuple[int, int, int], Stakes] | None = None
         self.told: dict[str, tuple[Callable[[], Any], Any, Any]] = {}
+
+    @property
+    def seen(self) -> SeatView:
+        """What the current player may know."""
+        return SeatView(self.game, self.seat)
+
+    def latest(self, query: SlowQuery[T]) -> T | None:
+        """Return a slow query's newest value without waiting, or None before the first.
+
+        The value of the present position is computed in the background, and `tick` changes when it arrives.
+        """
+        return self.background.latest(query, at_once=self.app.waits_for_queries and not self.running)
+
+    def is_pending(self, query: SlowQuery) -> bool:
+        """Return whether a slow query has no value yet. Use it where the value itself may be None."""
+        self.latest(query)
+        return not self.background.has_value(query)
 
     # -- names --------------------------------------------------------------------------------------------------------
     @property
@@ -128,12 +146,8 @@ class GameQueries:
         return found
 
     # -- cached queries --
-    def moment(self) -> tuple[Any, ...]:
-        """Return a key that changes whenever cached values become stale."""
-        return (self.game.course.number, self.game.day, self.game.given_today, self.game.seen_events)
-
     def stamp(self) -> tuple[Any, ...]:
-        """Return a key for the displayed state that `moment` does not cover."""
+        """Return a key for the displayed state that `Game.revision` does not cover."""
         return (self.version, self.game.course.name, self.game.is_past)
 
     def past(self) -> tuple[Any, ...]:
@@ -141,10 +155,9 @@ class GameQueries:
         return (self.seat, self.game.course.name, self.game.is_past)
 
     def tick(self) -> tuple[Any, ...]:
-        """Return a key for the moment and forecast progress. Changes to it may be shown a few frames late."""
-        progress = tuple(round(ticket.progress, 1) for ticket in self.foresight.forecaster.tickets)
-        self.soundings.take()
-        return (self.version, self.moment(), progress, self.forecasting, self.soundings.answers)
+        """Return a key for the position and forecast progress. Changes to it may be shown a few frames late."""
+        progress = tuple(round(ticket.progress, 1) for ticket in self.game.foresight.forecaster.tickets)
+        return (self.version, self.game.revision, progress, self.forecasting, self.background.arrivals)
 
     def foreseen(self, name: str, ticket: Any, make: Callable[[], Any]) -> Any:
         """Cache a value derived from a forecast. It is recomputed for each tenth of the rollouts, not for each day."""
@@ -155,14 +168,8 @@ class GameQueries:
         return known[2]
 
     def read(self, key: Any, make: Callable[[], Any]) -> Any:
-        """Return `make()`, cached under `key` for the current moment and player."""
-        now = (self.moment(), self.seat)
-        if self.kept_for != now:
-            self.kept.clear()
-            self.kept_for = now
-        if key not in self.kept:
-            self.kept[key] = make()
-        return self.kept[key]
+        """Return `make()`, stored in the game's cache under `key` for this window and player."""
+        return self.game.cached((self, self.seat, key), make)
 
     def motions(self) -> list[int]:
         """The serials of the pending motions, oldest first."""
@@ -174,9 +181,7 @@ class GameQueries:
         game = self.game
         if not game.undecided:
             return game.aims(serial)
-        asked = partial(aims_on, levels=game.undecided, serial=serial)
-        aims: Aims | None = self.soundings.of(("motion", serial), self.moment(), lambda: partial(asked, Rehearsal(game)))
-        return aims
+        return self.latest(SlowQuery(game, ("aims", serial), lambda: partial(aims_on, Rehearsal(game), game.undecided, serial)))
 
     def awaited(self, serial: int) -> frozenset[str]:
         """Return the states whose vote is still being computed. Until then, neither their odds nor the motion's are shown."""
@@ -216,15 +221,11 @@ class GameQueries:
         When paused, compute it at once; otherwise compute it in the background and return the previous result meanwhile.
         """
         game = self.game
-        if self.running:
 
-            def ask() -> Callable[[], list[Any]]:
-                return partial(weigh, game.seen_by(self.seat).fork(), game.setting, game.names)
+        def prepare() -> Callable[[], list[Any]]:
+            return partial(weigh, game.seen_by(self.seat).fork(), game.setting, game.names)
 
-            return self.soundings.of(question, (self.moment(), self.seat, state), ask) or []
-        found: list[Any] = self.read((question, state), lambda: weigh(game.seen_by(self.seat), game.setting, game.names))
-        self.soundings.answer(question, found)
-        return found
+        return self.latest(SlowQuery(game, (question, self.seat), prepare)) or []
 
     def waiting(self) -> "list[OpenDecision]":
         """Return the open decisions of the current player, soonest first. An observer has none."""
@@ -260,19 +261,16 @@ class GameQueries:
     @property
     def forecasting(self) -> bool:
         """Whether rollouts or AI votes are being computed."""
-        return self.soundings.waits or any(not ticket.is_done for ticket in self.foresight.forecaster.tickets)
+        return self.background.is_busy or any(not ticket.is_done for ticket in self.game.foresight.forecaster.tickets)
 
     def pair(self, serial: int) -> Pair | None:
         """Return a motion's (blocked, passed) forecasts, or None until both finish. The first call starts them."""
-        key = (*self.moment(), serial)
-        if self.running:  # do not restart running forecasts every day
-            key = next((known for known in self.pairs if known[-1] == serial), key)
+        key = (self.game.revision, serial)
         if key not in self.pairs:
             aims = self.aims(serial)
             if aims is None:
                 return None
-            self.foresight.drop_stale()
-            self.pairs = {key: self.foresight.if_blocked_or_passed(serial, YEARS, IF_BRANCHES, aims, self.seat)}
+            self.pairs = {key: self.game.foresight.if_blocked_or_passed(serial, YEARS, IF_BRANCHES, aims, self.seat)}
         pair = self.pairs[key]
         return pair if pair.first.progress >= 1.0 and pair.second.progress >= 1.0 else None
 
@@ -312,7 +310,7 @@ class GameQueries:
 
     def watch(self) -> Ticket:
         """The forecast of this month, which every part of the screen reads."""
-        return self.foresight.watch(branches=WATCHED_BRANCHES)
+        return self.game.foresight.watch(branches=WATCHED_BRANCHES)
 
     def watched(self) -> list[tuple[str, float, float, float]]:
         """Return the watched forecasts as (name, low, estimate, high) probabilities. Empty until the first rollouts finish."""
@@ -353,31 +351,11 @@ class GameQueries:
 
     def appeal_chance(self, one: "OpenDecision", option: str) -> Prospect | None:
         """Return the prospect of an appeal for an instrument, or None if there is none to show."""
-        if one.kind != "appeal" or option == "none":
-            return None
-        game, key = self.game, ("appeal", one.serial, option)
-        tried = partial(prospect, levels=game.levels, decision=one, option=option)
-        found: Prospect | None = (
-            self.soundings.of(key, self.moment(), lambda: partial(tried, Rehearsal(game)))
-            if game.levels
-            else self.read(key, lambda: tried(Rehearsal(game)))
-        )
-        return found
-
-    def amendment_chance(self, order: Order) -> Prospect | None:
-        """Return the prospect of an amendment, or None if there is none or it is still being computed."""
-        game, key = self.game, ("amendment", order)
-        tried = partial(prospect_of_amendment, levels=game.levels, order=order)
-        found: Prospect | None = (
-            self.soundings.of(key, self.moment(), lambda: partial(tried, Rehearsal(game)))
-            if game.levels
-            else self.read(key, lambda: tried(Rehearsal(game)))
-        )
-        return found
+        return self.latest(self.seen.council.appeal_prospect(one, option, advice=True))
 
     def is_trying(self, one: "OpenDecision", option: str) -> bool:
         """Return whether the prospect of an appeal is still being computed."""
-        return self.soundings.is_first(("appeal", one.serial, option))
+        return self.is_pending(self.seen.council.appeal_prospect(one, option, advice=True))
 
     def crisis_place(self, serial: int) -> int:
         """The row of a crisis by its serial, -1 when it is gone."""

@@ -273,7 +273,6 @@ def with_a_fight(app: App, screen: GameScreen) -> App:
         game.cabinet.deal()
         game.cabinet.close()
     screen.view.schedule.ask -= {CARD, DECISION, VOTE}  # nothing else may open over the screenshot
-    screen.view.kept.clear()
     screen.view.open("operations", mine[0])
     app.settle(2)
     if operations.front is not None:
@@ -367,13 +366,13 @@ def date_in(game: Game, day: str) -> date:
 
 def settle_forecasts(app: App, view: View) -> None:
     """Wait for the AI votes and forecasts that the screen requested."""
-    while view.soundings.waits:
-        view.soundings.settle()
+    while view.background.is_busy:
+        view.background.wait()
         app.settle(2)
-    for ticket in list(view.foresight.forecaster.tickets):
+    for ticket in list(view.game.foresight.forecaster.tickets):
         ticket.result(PATIENCE)
     app.settle(2)
-    for ticket in list(view.foresight.forecaster.tickets):
+    for ticket in list(view.game.foresight.forecaster.tickets):
         ticket.result(PATIENCE)
 
 

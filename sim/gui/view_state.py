@@ -119,8 +119,7 @@ class View(NotificationState):
     @property
     def turn(self) -> Turn | None:
         """The first turn that waits today and has not been presented."""
-        found: Turn | None = self.read(("turn", self.schedule.closings, self.game.is_past), self.schedule.next)
-        return found
+        return self.read(("turn", self.schedule.closings, frozenset(self.schedule.ask), self.game.is_past), self.schedule.next)
 
     def has_fight(self) -> bool:
         """Return whether a battle turn is due today and may need orders."""
@@ -333,5 +332,5 @@ class View(NotificationState):
     def quit(self) -> None:
         """Finish the autosave and stop the background threads."""
         self.wait_for_autosave()
-        self.foresight.close()
-        self.soundings.close()
+        self.background.close()
+        self.game.close()

@@ -44,16 +44,22 @@ class Prospect(NamedTuple):
     ruling: Message | None = None
     """If a ruling must come first, a sentence on it and on the chance of each vote."""
 
+    def chance_of(self, instrument: str) -> float:
+        """Return the chance that the council grants exactly this instrument."""
+        return self.chance if self.instrument == instrument else 0.0
 
-def prospect(morning: Rehearsal, levels: Mapping[str, str], decision: OpenDecision, option: str) -> Prospect | None:
+
+def prospect(
+    morning: Rehearsal, levels: Mapping[str, str], decision: OpenDecision, option: str, advice: bool = True
+) -> Prospect | None:
     """Preview an appeal for an instrument.
 
     Return None if no motion opens within a few days. `levels` holds the AI difficulty of the computer-governed states that pursue
-    objectives.
+    objectives. Without `advice`, the result has no interval and no lever.
     """
     asked = None if decision.organisation is None else str(decision.organisation)
     order = Order(str(decision.state), "appeal", option, decision.subject, organisation=asked)
-    return tabled(morning, levels, order, lambda rows: rows["crisis"] == decision.subject, with_interval=True)
+    return tabled(morning, levels, order, lambda rows: rows["crisis"] == decision.subject, advice, advice)
 
 
 def prospect_of_amendment(morning: Rehearsal, levels: Mapping[str, str], order: Order) -> Prospect | None:
@@ -67,6 +73,7 @@ def tabled(
     order: Order,
     is_it: Callable[[np.ndarray], np.ndarray],
     with_interval: bool = False,
+    with_lever: bool = True,
 ) -> Prospect | None:
     """Simulate an order and evaluate the resulting motion on the day it opens; `is_it` selects that motion.
 
@@ -98,7 +105,7 @@ def tabled(
     against, lever = "", None
     if motion.chance < LOST and motion.refusal is None:
         against = blocker(motion, order.state)
-        tried = levers(stage.space, stage.setting, names, serial, order.state, aims)
+        tried = levers(stage.space, stage.setting, names, serial, order.state, aims) if with_lever else []
         gains = (one._replace(gain=(one.gain or 0.0) * then) for one in tried if one.order.kind != "press")
         lever = next((one for one in gains if (one.gain or 0.0) >= TURNS), None)
     chances = percent(motion.chance), percent(motion.troops_chance or 0.0)

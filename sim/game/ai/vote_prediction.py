@@ -8,9 +8,7 @@ A state's other actions on the motion (lobbying, reducing it) apply in the fork 
 reflected in the other members' votes.
 """
 
-from collections.abc import Callable, Hashable, Mapping
-from concurrent.futures import Future, ThreadPoolExecutor
-from typing import Any
+from collections.abc import Mapping
 
 from sim.game.ai.planner import preferred
 from sim.game.ai.plans import plans_on
@@ -87,57 +85,3 @@ def aims_on(morning: Rehearsal, levels: Mapping[str, str], serial: int) -> Aims:
 def votes_of(morning: Rehearsal, state: str) -> list[OpenDecision]:
     """Return a state's open vote decisions."""
     return [decision for decision in morning.waiting(state) if decision.kind == "vote"]
-
-
-class BackgroundQueries:
-    """Runs queries, mostly AI vote predictions, in a background thread. The last result stays until a newer one arrives."""
-
-    def __init__(self) -> None:
-        """Create the pool. No thread starts before the first query."""
-        self.pool = ThreadPoolExecutor(1, thread_name_prefix="intentions")
-        self.heard: dict[Hashable, Any] = {}
-        self.asked: dict[Hashable, tuple[Hashable, Future]] = {}
-        self.answers = 0
-        """The number of results received. Screens redraw when it changes."""
-
-    def of(self, question: Hashable, moment: Hashable, ask: Callable[[], Callable[[], Any]]) -> Any:
-        """Return a query's latest result, or None before the first, and resubmit it if `moment` has changed.
-
-        `ask` is called in this thread to copy what it needs from the game. The function it returns runs in the background.
-        """
-        self.take()
-        when, future = self.asked.get(question, (None, None))
-        if when != moment and (future is None or future.done()):
-            self.asked[question] = (moment, self.pool.submit(ask()))
-        return self.heard.get(question)
-
-    def answer(self, question: Hashable, found: Any) -> None:
-        """Store a result that was computed elsewhere."""
-        self.asked.pop(question, None)
-        self.heard[question] = found
-
-    def take(self) -> None:
-        """Collect the finished results."""
-        for question, (_, future) in self.asked.items():
-            if future.done() and self.heard.get(question) is not future.result():
-                self.heard[question] = future.result()
-                self.answers += 1
-
-    def is_first(self, question: Hashable) -> bool:
-        """Return whether a query's first result is still pending."""
-        return question in self.asked and question not in self.heard and not self.asked[question][1].done()
-
-    @property
-    def waits(self) -> bool:
-        """Whether any result is pending."""
-        return any(not future.done() for _, future in self.asked.values())
-
-    def settle(self) -> None:
-        """Wait for all results."""
-        for _, future in self.asked.values():
-            future.result()
-        self.take()
-
-    def close(self) -> None:
-        """Cancel pending queries and join the thread."""
-        self.pool.shutdown(wait=True, cancel_futures=True)

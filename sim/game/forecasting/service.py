@@ -5,9 +5,8 @@ rollout. Pending forecasts are cancelled when the game moves on, except the watc
 """
 
 import threading
-from collections.abc import Callable
-from functools import partial
-from typing import NamedTuple, Protocol
+from collections.abc import Callable, Hashable
+from typing import NamedTuple, Protocol, TypeVar
 
 import numpy as np
 
@@ -25,6 +24,7 @@ from sim.orders.order_log import OrderRefused
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
 
+T = TypeVar("T")
 YEARS, BRANCHES = 3.0, 500
 """The default horizon and number of rollouts."""
 IF_BRANCHES = 250
@@ -44,6 +44,7 @@ class ForecastSource(GameView, Protocol):
     """A game that can predict the votes on a motion (`sim.game.session.Game`)."""
 
     def aims(self, serial: int) -> Aims: ...
+    def cached(self, key: Hashable, compute: Callable[[], T]) -> T: ...
     def seen_by(self, state: str) -> StateBuffer: ...
 
 
@@ -63,16 +64,12 @@ class Foresight:
         """Create the service. No thread starts before the first forecast."""
         self.game = game
         self.forecaster = forecaster or Forecaster()
-        self.asked: list[tuple[tuple[int, int, int], Ticket]] = []
-        self._fights: dict[tuple[object, ...], FightForecast] = {}
+        self._started: list[Ticket] = []
         self._watched: tuple[tuple[int, int, int, bytes], Ticket] | None = None
-
-    def _stamp(self) -> tuple[int, int, int]:
-        return self.game.course.number, self.game.day, self.game.given_today
 
     def _start(self, ticket: Ticket) -> Ticket:
         """Start a forecast that is cancelled when the game moves on."""
-        self.asked.append((self._stamp(), ticket))
+        self._started.append(ticket)
         return self.forecaster.start(ticket)
 
     def ask(self, years: float = YEARS, branches: int = BRANCHES) -> Ticket:
@@ -97,7 +94,7 @@ class Foresight:
         `state` is the viewer, who knows its own side's plans but not the enemy's. The default is the holder.
         """
         fight = Fight.of(self.game, crisis, state)
-        return None if fight is None else self._once((crisis, fight.side), fight.forecast)
+        return None if fight is None else self.game.cached(("fight forecast", crisis, fight.side), fight.forecast)
 
     def fight_stakes(
         self, serial: int, state: str | None = None, aims: Aims | None = None
@@ -116,16 +113,7 @@ class Foresight:
             seen = game.space if state is None else game.seen_by(state)
             return fight.forecast(self._voting(MaskedWorld(seen.fork(), game.setting), serial, passes, known))
 
-        blocked, passed = (self._once((serial, state, passes), partial(forecast, passes)) for passes in (False, True))
-        return blocked, passed
-
-    def _once(self, question: tuple[object, ...], forecast: Callable[[], FightForecast]) -> FightForecast:
-        """Return a forecast of a fight, computing it once for each position of the game."""
-        stamp = self._stamp()
-        self._fights = {key: known for key, known in self._fights.items() if key[0] == stamp}
-        if (stamp, question) not in self._fights:
-            self._fights[stamp, question] = forecast()
-        return self._fights[stamp, question]
+        return game.cached(("fight stakes", serial, state), lambda: (forecast(False), forecast(True)))
 
     def if_ordered(self, order: Order, years: float = YEARS, branches: int = IF_BRANCHES) -> Pair | Refusal:
         """Start forecasts without and with an order, or return its refusal."""
@@ -203,12 +191,9 @@ class Foresight:
         return self._watched[1]
 
     def drop_stale(self) -> None:
-        """Cancel the forecasts for other positions, except the watched one. Called when the game changes."""
-        now = self._stamp()
-        for stamp, ticket in self.asked:
-            if stamp != now:
-                ticket.cancel()
-        self.asked = [(stamp, ticket) for stamp, ticket in self.asked if stamp == now]
+        """Cancel all forecasts except the watched one. The game calls this whenever its position changes."""
+        while self._started:
+            self._started.pop().cancel()
 
     def close(self) -> None:
         """Cancel all forecasts and join the threads."""

@@ -1,6 +1,7 @@
 """One seat's view of a game. The window draws it, the text seat prints it and the environment encodes it."""
 
 from sim.game.session import Game
+from sim.game.view.council import Council
 
 
 class SeatView:
@@ -13,3 +14,8 @@ class SeatView:
     def __init__(self, game: Game, seat: str | None) -> None:
         """Look at a game from the seat of the state with this id, or as a spectator for None."""
         self.game, self.seat = game, seat
+
+    @property
+    def council(self) -> Council:
+        """Motions, offers, deals and initiatives."""
+        return Council(self.game, self.seat)

@@ -3,7 +3,7 @@
 import pytest
 from bench.bench_calibration import BANDS, bands, game_by_computer, shown_in
 
-from sim.game.ai.vote_prediction import REHEARSALS, BackgroundQueries, Rehearsal, aims_on
+from sim.game.ai.vote_prediction import REHEARSALS, Rehearsal, aims_on
 from sim.game.core.players import JUDGEMENT, LOOK_AHEAD
 from sim.game.turns.copies import copy_of
 from sim.report.rulings import AIMS
@@ -86,14 +86,3 @@ def test_of_votes_shown_as_90_to_100_percent_so_many_come_and_so_in_every_band()
     by_aims = bands(one for one in votes if one.by == "policy")
     assert by_aims and all(band.is_true for band in by_aims), by_aims
     assert all(band.is_true for band in bands(one for _, motions in games for one in motions))
-
-
-def test_a_sounding_is_answered_beside_the_screen_and_the_last_answer_stands():
-    soundings = BackgroundQueries()
-    assert soundings.of("motion", 1, lambda: lambda: "aye") is None
-    soundings.settle()
-    assert soundings.of("motion", 1, lambda: lambda: "never asked") == "aye" and soundings.answers == 1
-    assert soundings.of("motion", 2, lambda: lambda: "nay") == "aye"
-    soundings.settle()
-    assert soundings.of("motion", 2, lambda: lambda: "never asked") == "nay" and not soundings.waits
-    soundings.close()

@@ -97,7 +97,7 @@ def test_no_chance_is_shown_before_the_members_were_asked(monkeypatch):
     view = stage.app.top.view
     serial = view.motions()[0]
     with monkeypatch.context() as silent:
-        silent.setattr(view.soundings, "of", lambda *question: None)
+        silent.setattr(view.background, "latest", lambda query, at_once: None)
         view.open("council", serial)
         stage.step(count=3)
         assert stage.has("The members are being sounded out") and stage.has("…") and stage.has("OPEN")
@@ -112,8 +112,9 @@ def test_what_an_appeal_may_bring_is_asked_of_the_members_too():
     stage = among_computers("appeal")
     view = stage.app.top.view
     one = next(one for one in view.waiting() if one.kind == "appeal")
+    stage.app.waits_for_queries = False
     view.dialog = ("decision", one.serial)
     stage.step()
-    stage.until(lambda: not view.soundings.waits)
+    stage.until(lambda: not view.background.is_busy)
     assert stage.has(" % granted") and not any(view.is_trying(one, option) for option in one.options)
     stage.app.close()

@@ -57,7 +57,6 @@ class Read:
         row.organisation, row.legal, row.value, row.option = organisation, legal, value, -1
         row.opened, row.deadline, row.chosen_by = self.game.day, self.game.day + 7, 0
         world.now["decisions_used"] = max(1, int(world.now["decisions_used"][0]))
-        self.view.kept.clear()
         self.game._moved()
         return serial
 
@@ -179,6 +178,5 @@ def motion(read: Read) -> int:
     row.crisis, row.target, row.proposer, row.burden = 0, *([read.game.names.state(read.state)] * 2), 1.0
     row.opened, row.deadline = read.game.day, read.game.day + 7
     world.now["proposals_used"] = max(1, int(world.now["proposals_used"][0]))
-    read.view.kept.clear()
     read.game._moved()
     return serial

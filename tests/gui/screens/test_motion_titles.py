@@ -55,7 +55,8 @@ def test_a_motion_has_one_name_on_all_screens_and_in_the_chronicle(stage, title)
     matter, instrument, subject = ASKED[title]
     row = game.space.world.proposals[place]
     row.matter, row.instrument, row.subject, row.target = matter, instrument, subject, names.state("RUS")
-    row.value, game._snapshot, view.kept_for, view.version = 1.0, None, None, view.version + 1
+    row.value = 1.0
+    game._moved()
     vote = next(one for one in view.waiting() if one.kind == "vote" and one.subject == serial)
     view.open("council", serial)
     stage.step(count=3)

@@ -68,7 +68,7 @@ class GameScreen:
         """When something last opened without the player's request."""
         self.clock = (True, 0, False)
         """The clock state shown in the top bar. An automatic pause appears one frame after its cause."""
-        self.begun = self.view.moment()
+        self.begun = self.game.revision
 
     @property
     def game(self) -> Game:
@@ -100,13 +100,14 @@ class GameScreen:
 
     def keep(self) -> None:
         """Autosave if the game has changed since it was opened."""
-        if self.view.moment() != self.begun:
+        if self.game.revision != self.begun:
             self.view.autosave()
 
     # -- a frame ------------------------------------------------------------------------------------------------------
     def draw(self, ui: Ui) -> None:
         """Advance time, handle keys, and draw the map, panels and dialogs."""
         view = self.view
+        view.background.collect()
         if view.game.names.language != chosen["language"]:
             self.speak()
         if view.game.at_table and view.seat != view.game.at_table:  # another player resumed from their ending screen

@@ -303,7 +303,7 @@ def chosen_parts(ui: Ui, clause: AmendableClause, value: int, box: Box) -> tuple
 
 def before_tabling(ui: Ui, view: View, order: Order, box: Box) -> None:
     """Draw an amendment's chance of passing, or who would block it."""
-    found = view.amendment_chance(order)
+    found = view.latest(view.seen.council.amendment_prospect(order))
     if found is None:
         return
     words = lost_words(view, found) or translate("Chance of passing: {chance}.", chance=percent(found.chance))

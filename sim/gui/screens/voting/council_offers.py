@@ -71,7 +71,7 @@ def talks_with(ui: Ui, view: View, motion: MotionReading, voter: Voter) -> Talks
     key = ("offers", serial, voter.state, side, terms)
     ask = partial(quoted, seat=seat, serial=serial, whom=voter.state, side=side, terms=terms, aims=aims)
     offers: list[Offer] = view.weighed(key, id(aims), ask)
-    fresh = (key, id(aims), view.running, view.soundings.answers, view.game.names.language)
+    fresh = (key, id(aims), view.running, view.background.arrivals, view.game.names.language)
     found: Talks = view.read(fresh, lambda: listed(view, motion, voter, side, offers))
     return found
 

@@ -75,7 +75,7 @@ def motions_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
         (translate("Change the charter"), wanted + reforms),
         (translate("Table a motion"), [one for one in own if one.order.kind != "amend"]),
     )
-    ready = ui.unfold(f"diplomacy.support.{view.moment()}", len(own) + len(reforms) + 1) - 1  # one forecast a frame
+    ready = ui.unfold(f"diplomacy.support.{game.revision}", len(own) + len(reforms) + 1) - 1  # one forecast a frame
     for title, actions in sections:
         flow.title(title, translate("chance as things stand"))
         for action in actions:
