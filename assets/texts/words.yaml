@@ -1,10 +1,10 @@
 # The handbook's glossary: each term with its definition, in every language.
 # Write no number of the rules here: use a placeholder from `rule_numbers` in sim/gui/screens/inspectors/handbook.py.
 
-- en: {word: Card, means: "A matter that needs your answer. Up to {cards} are dealt on the first of a month. Your ministers settle those that you leave."}
-  ru: {word: Карточка, means: "Дело, которое ждёт вашего ответа. Первого числа их приходит не больше {cards}. Оставленные без ответа уладят министры."}
-- en: {word: Goal, means: "Something to achieve by a deadline, or to preserve until then. Your score is the weighted share of the goals that you reach."}
-  ru: {word: Цель, means: "То, чего нужно добиться к сроку или что нужно до него сохранить. Ваш счёт — взвешенная доля достигнутых целей."}
+- en: {word: Card, means: "A matter that needs your answer. Up to {cards} are dealt on the first of a month; others come on their day. Ministers settle what you leave."}
+  ru: {word: Карточка, means: "Дело, которое ждёт ответа. Первого числа их приходит не больше {cards}, другие — в свой срок. Оставленные без ответа уладят министры."}
+- en: {word: Goal, means: "Something to achieve by a deadline, or to preserve until then. Your score is the weighted share that you reach. A fall loses the open ones."}
+  ru: {word: Цель, means: "То, чего нужно добиться или что сохранить до срока. Счёт — взвешенная доля достигнутых целей. С потерей власти открытые цели упущены."}
 - en: {word: Threat, means: "The risk of an invasion or a rising within a year, with any fighting under way. A reading of 50 is a risk of {middle_risk}."}
   ru: {word: Угроза, means: "Риск вторжения или восстания в течение года, с учётом идущих боёв. Значение 50 — это риск {middle_risk}."}
 - en: {word: Home, means: "Your hold on power. It falls as the risk of being overthrown or voted out within a year grows. At 50 that risk is {middle_risk}."}
@@ -29,8 +29,8 @@
   ru: {word: Обещание, means: "Слово страны, обычно на {promise_months} мес. Чем больше плата и легче кризис, тем оно крепче. Нарушение запомнят все участники."}
 - en: {word: Ledger, means: "Tables of all states and organisations as they are today. Click a column to sort by it."}
   ru: {word: Сводка, means: "Таблицы всех стран и организаций на сегодняшний день. Нажмите на столбец, чтобы отсортировать по нему."}
-- en: {word: Odds, means: "How often an outcome occurs in many simulations from the same day. Never a guarantee."}
-  ru: {word: Шансы, means: "Как часто выходит именно так, если прожить этот же день много раз. Это не обещание."}
+- en: {word: Odds, means: "How often an outcome occurs in many simulations from the same day. Only the chances of goals allow for the scenario's coming events."}
+  ru: {word: Шансы, means: "Как часто выходит именно так во множестве прогонов с этого дня. Предстоящие события сценария учтены только в шансах целей."}
 - en: {word: Council, means: "The members' decision-making body. It authorises troops in the name of the alliance; each member then decides what it sends."}
   ru: {word: Совет, means: "Орган, в котором участники принимают решения. Он разрешает ввод войск от имени союза, а что послать, каждый решает сам."}
 - en: {word: Chair, means: "The member that leads the council. The chair rotates as the charter specifies."}
@@ -51,26 +51,26 @@
   ru: {word: Предложение, means: "То, о чём голосует совет: заявление, помощь, войска, приём участника или поправка. Чем скромнее просьба, тем легче она проходит."}
 - en: {word: Veto, means: "A vote against that blocks a motion by itself. Under consensus or unanimity every voting member has one."}
   ru: {word: Вето, means: "Голос против, который один блокирует предложение. При консенсусе и единогласии оно есть у каждого голосующего."}
-- en: {word: Consensus, means: "Nobody objects. Abstaining does not block a motion."}
-  ru: {word: Консенсус, means: "Никто не против. Воздержавшийся не мешает."}
+- en: {word: Consensus, means: "Somebody is in favour and nobody objects. Abstaining does not block a motion; absence does only if the charter says so."}
+  ru: {word: Консенсус, means: "Кто-то за, и никто не против. Воздержавшийся не мешает, а неявка блокирует решение, только если так велит устав."}
 - en: {word: Unanimity, means: "Every member must vote aye."}
   ru: {word: Единогласие, means: "Каждый участник должен сказать «за»."}
 - en: {word: Limited format, means: "A decision that binds only those who take part."}
   ru: {word: Ограниченный состав, means: "Решение, которое обязывает только тех, кто в нём участвует."}
 - en: {word: Attack on one, means: "The case in which the Treaty obliges all members to help: an armed attack from outside on a member's recognised territory."}
   ru: {word: Нападение на одного, means: "Случай, когда Договор обязывает помогать всех: вооружённое нападение извне на признанную территорию участника."}
-- en: {word: Mandate, means: "What troops may do, where, and until when. They go home on its last day unless it is extended."}
-  ru: {word: Мандат, means: "Что войскам можно, где и до какого дня. В последний день они уходят, если мандат не продлён."}
-- en: {word: Peacekeepers, means: "Troops that separate the sides and guard places. They need the host's consent, and members contribute them voluntarily."}
-  ru: {word: Миротворцы, means: "Войска, которые разделяют стороны и охраняют объекты. Нужно согласие принимающей страны; участники выделяют их добровольно."}
+- en: {word: Mandate, means: "What troops may do, and until when. They leave sooner if the crisis ends. Help that the treaty owes is renewed while the crisis lasts."}
+  ru: {word: Мандат, means: "Что войскам можно и до какого дня. Если кризис кончился, они уходят раньше. Помощь, положенную по договору, продлевают до конца кризиса."}
+- en: {word: Peacekeepers, means: "Troops that separate the sides and guard places, but never attack. Members contribute them voluntarily."}
+  ru: {word: Миротворцы, means: "Войска, которые разделяют стороны и охраняют объекты, но не атакуют. Участники выделяют их добровольно."}
 - en: {word: Rapid reaction force, means: "Units that members have assigned to the alliance in advance. When they arrive depends on the route and on who flies them."}
   ru: {word: Силы быстрого реагирования, means: "Части, которые участники заранее выделили союзу. Срок прибытия зависит от маршрута и от того, кто их перебрасывает."}
-- en: {word: Guests, means: "Allied troops that stay after a crisis until their mandate ends. They join the host's next fight, but are unpopular at home."}
-  ru: {word: Гости, means: "Войска союзников, оставшиеся после кризиса до конца мандата. Они вступят в следующий бой, но население ими недовольно."}
+- en: {word: Guests, means: "Allied troops in your country. If you ask them to stay after a crisis, they join your next fight, but are unpopular at home."}
+  ru: {word: Гости, means: "Войска союзников в вашей стране. Если попросить их остаться после кризиса, они вступят в следующий бой, но население ими недовольно."}
 - en: {word: Place, means: "A town, pass or airport at stake in a fight. It is held, contested or lost."}
   ru: {word: Место, means: "Город, перевал или аэропорт, за который идёт бой: удержано, идёт бой или потеряно."}
-- en: {word: General Staff, means: "Commands a fight that you delegate, until you take command again. If you command, {free_orders} orders a turn cost no influence."}
-  ru: {word: Генштаб, means: "Ведёт бой, который вы ему передали, пока вы не вернёте командование. Если командуете вы, приказов без затрат влияния: {free_orders} за ход."}
+- en: {word: General Staff, means: "Commands a fight that you delegate. If you command, {free_orders} orders a turn cost no influence; a new brigade always does."}
+  ru: {word: Генштаб, means: "Ведёт бой, который вы ему передали. Если командуете вы, бесплатных приказов {free_orders} за ход; новая бригада всегда стоит влияния."}
 - en: {word: Cohesion, means: "How far the members of the alliance act together."}
   ru: {word: Сплочённость, means: "Насколько участники союза действуют заодно."}
 - en: {word: Readiness, means: "The share of the forces that is fit to move at once."}
@@ -79,8 +79,8 @@
   ru: {word: Доверие к союзу, means: "Насколько другие верят, что союз вступится."}
 - en: {word: Opinion, means: "What people at home think of being in the alliance."}
   ru: {word: Мнение, means: "Что дома думают об участии в союзе."}
-- en: {word: Tension, means: "How close a dispute is to fighting. The top bar shows the most tense one."}
-  ru: {word: Накал, means: "Насколько спор близок к боям. На верхней панели показан самый острый."}
+- en: {word: Tension, means: "How close a dispute is to fighting. In a game without cards, the top bar shows the most tense one."}
+  ru: {word: Накал, means: "Насколько спор близок к боям. В игре без карточек на верхней панели показан самый острый."}
 - en: {word: Resentment, means: "A member's grievances against the alliance: refused help, slights and pressure."}
   ru: {word: Обида, means: "Помощь, о которой просили и которая не пришла, уколы, нажим: что участник ставит союзу в вину."}
 - en: {word: Dues, means: "A member's payments to the common budget. A member in arrears may lose its vote."}
