@@ -110,7 +110,7 @@ def translated_names(start: "Start", language: str) -> "Names":
     """Return the scenario's names in a language."""
     if language == "en":
         return start.names
-    from sim.gui.i18n import names_in
+    from sim.utils.translation import names_in
 
     return start.names.in_language(language, names_in(language))
 

@@ -6,9 +6,9 @@ from sim.game.article.compose import compose
 from sim.game.article.page import Page
 from sim.game.article.timeline import Timeline
 from sim.gui.article_map import article_map
-from sim.gui.i18n import names_in
 from sim.report.phrases import LANGUAGES
 from sim.utils.atomic_files import rewrite_file
+from sim.utils.translation import names_in
 
 
 def article_page(timeline: Timeline, language: str = "en") -> str:

@@ -4,10 +4,11 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from sim.gui.i18n import chosen, names_in
+from sim.gui.i18n import chosen
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.utils.translation import names_in
 
 
 def translate_place(name: str) -> str:

@@ -16,7 +16,6 @@ from sim.game.session import THE_END, Game
 from sim.game.storage.saves import load
 from sim.game.turns.questions import CARD, DECISION, VOTE
 from sim.gui.app import App
-from sim.gui.i18n import languages
 from sim.gui.picture_file import save_picture
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.flow.downfall import ending_of
@@ -29,6 +28,7 @@ from sim.scenario.load import outlines
 from sim.scenario.models.cards import first_deal
 from sim.scenario.models.schema import Scenario
 from sim.utils.deprecation import warn_deprecated
+from sim.utils.translation import languages
 
 PANELS = (
     "council",

@@ -13,12 +13,12 @@ from typing import Any, Literal
 import pygame
 from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_validator
 
-from sim.gui.i18n import languages
 from sim.scenario.errors import did_you_mean, quote
 from sim.utils.atomic_files import copy_atomically, rewrite_file
 from sim.utils.escaping import for_terminal
 from sim.utils.input_warnings import warn_about_input
 from sim.utils.text_layout import decode
+from sim.utils.translation import languages
 
 FILE = "settings.json"
 FORMAT = 1

@@ -1,7 +1,12 @@
 """English text that remembers its template and arguments, so that a higher layer can translate it."""
 
 from collections.abc import Iterable
+from functools import lru_cache
 from string import Formatter
+
+
+class Number(str):
+    """A number as English writes it, whose separators change in translation."""
 
 
 class Message(str):
@@ -14,7 +19,9 @@ class Message(str):
     Args:
         template: English text with positional `{}` placeholders, which may have format specifications. Write it as a literal, so
             that the catalogue update finds it.
-        *arguments: One value for each placeholder. With none, the template is left unfilled, for a later call of `fill`.
+        *arguments: One value for each placeholder. With none, the template is left unfilled, for a later call of `fill`; or, if
+            its placeholders have names, of `translate`.
+        context: Tells apart equal English texts that are translated differently.
 
     Raises:
         ValueError: The number of arguments differs from the number of placeholders.
@@ -22,14 +29,13 @@ class Message(str):
 
     template: str
     arguments: tuple[str, ...]
+    context: str = ""
 
-    def __new__(cls, template: str, *arguments: object) -> "Message":
-        specs = [spec for _, field, spec, _ in Formatter().parse(template) if field is not None]
-        pairs = zip(arguments, specs, strict=True) if arguments else ()
-        texts = tuple(value if isinstance(value, Message) and not spec else format(value, spec or "") for value, spec in pairs)
-        plain = message_id(template)
+    def __new__(cls, template: str, *arguments: object, context: str = "") -> "Message":
+        plain, specs = _split_specs(template)
+        texts = tuple(_format_argument(*pair) for pair in zip(arguments, specs, strict=True)) if arguments else ()
         message = super().__new__(cls, plain.format(*texts) if texts else template)
-        message.template, message.arguments = plain, texts
+        message.template, message.arguments, message.context = plain, texts, context
         return message
 
     def __getnewargs__(self) -> tuple[str, ...]:  # pyrefly: ignore[bad-override]
@@ -38,16 +44,41 @@ class Message(str):
 
     def fill(self, *arguments: object) -> "Message":
         """Return the message that this unfilled template makes with the arguments."""
-        return Message(str(self), *arguments)
+        return Message(str(self), *arguments, context=self.context)
+
+
+class Listing(Message):
+    """The result of `list_messages`."""
+
+
+def _format_argument(value: object, spec: str) -> str:
+    """Format an argument, keeping the subclasses of `str` that translation tells apart."""
+    if isinstance(value, str) and not spec:
+        return value
+    return Number(format(value, spec)) if isinstance(value, float) else format(value, spec)
+
+
+@lru_cache(maxsize=4096)
+def _split_specs(template: str) -> tuple[str, tuple[str, ...]]:
+    """Return the message id of a template and the format specification of each placeholder."""
+    parts = [*Formatter().parse(template)]
+    plain = "".join(text.replace("{", "{{").replace("}", "}}") + ("" if field is None else "{}") for text, field, _, _ in parts)
+    has_names = any(field and not field.isdecimal() for _, field, _, _ in parts)
+    return template if has_names else plain, tuple(spec or "" for _, field, spec, _ in parts if field is not None)
 
 
 def message_id(template: str) -> str:
-    """Return a template without its format specifications, as it appears in the catalogues."""
-    parts = Formatter().parse(template)
-    return "".join(text.replace("{", "{{").replace("}", "}}") + ("" if field is None else "{}") for text, field, _, _ in parts)
+    """Return a template as it appears in the catalogues, where anonymous placeholders have no format specifications."""
+    return _split_specs(template)[0]
 
 
 def join_messages(separator: str, parts: Iterable[str]) -> Message:
     """Join texts like `str.join`, keeping each part separately translatable."""
     texts = tuple(parts)
     return Message(separator.join("{}" for _ in texts), *texts)
+
+
+def list_messages(names: Iterable[str]) -> Message:
+    """Join names as "Armenia, Belarus and Russia". In translation each of them inflects, and several are plural."""
+    texts = tuple(names)
+    return Listing(" and ".join(filter(None, (", ".join("{}" for _ in texts[1:]), "{}" if texts else ""))), *texts)

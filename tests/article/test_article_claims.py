@@ -15,9 +15,9 @@ from sim.game.core.setup import start_of
 from sim.game.review.alternatives import leave_to_ministers
 from sim.game.session import Game
 from sim.gui.article_file import article_page
-from sim.gui.i18n import names_in
 from sim.report.sentences import script_text
 from sim.scenario.evaluate import read_out
+from sim.utils.translation import names_in
 from sim.vocab import kinds
 
 RUNS = [("real-timeline", 3), ("siberia", 3), ("preserved-ussr", 2), ("preserved-ussr", 5)]

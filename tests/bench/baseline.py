@@ -180,12 +180,12 @@ def screens() -> Records:
 
 def messages() -> Records:
     """The diagnostics for every invalid test scenario, the JSON Schema and the translatable strings."""
-    from sim.gui.i18n import texts_said
+    from sim.gui.catalogue_update import collect_messages
 
     for path in sorted((ROOT / "tests" / "bad").iterdir()):
         yield f"check-{path.name}", command("check", path)
     yield "schema", successful("schema")
-    yield "translatable", "".join(sorted(f"{message.id!r}\n" for message in texts_said() if message.id))
+    yield "translatable", "".join(sorted(f"{message.id!r}\n" for message in collect_messages() if message.id))
 
 
 def surface() -> Records:

@@ -1,10 +1,9 @@
 """The texts of the screens pass through gettext, and each language that there is a catalogue for is complete."""
 
 import ast
-import io
 import re
+import warnings
 from datetime import date
-from gettext import NullTranslations
 from pathlib import Path
 
 import pytest
@@ -12,7 +11,7 @@ from gui.games import SIX
 from gui.stage import Stage
 
 from sim.game.session import Game
-from sim.gui import i18n, screenshot
+from sim.gui import catalogue_update, i18n, screenshot
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.widgets import button, drop_down
 from sim.gui.number_format import format_number
@@ -27,18 +26,13 @@ from sim.report.choices import scripted_choice
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.effects import choice_in
+from sim.utils import translation
+from sim.utils.asset_paths import asset
 from sim.utils.messages import Message
 from sim.vocab import kinds
 
-CATALOGUES = sorted(i18n.asset("texts", "ru.po").parent.glob("*.po"))
+CATALOGUES = [asset("texts", f"{language}.po") for language in translation.languages()[1:]]
 SOURCE = Path(i18n.__file__).parents[1]
-
-
-def compiled(path: Path) -> bytes:
-    """A catalogue as gettext reads it."""
-    file = io.BytesIO()
-    i18n.write_mo(file, i18n.catalogue(path))
-    return file.getvalue()
 
 
 @pytest.fixture
@@ -50,19 +44,14 @@ def in_russian():
 
 @pytest.mark.parametrize("path", CATALOGUES, ids=lambda path: path.stem)
 def test_a_language_has_every_text_that_is_said(path):
-    missing = i18n.untranslated(i18n.catalogue(path), i18n.texts_said())
+    missing = catalogue_update.find_untranslated(path, catalogue_update.collect_messages())
     assert missing == [], "write their words into the catalogue after `python -m sim.gui.i18n`"
 
 
 @pytest.mark.parametrize("path", CATALOGUES, ids=lambda path: path.stem)
 def test_translated_texts_are_filled_in_like_the_english_ones(path):
-    def gaps(text):
-        return set(re.findall(r"\{(\w+)", text))
-
-    for message in i18n.catalogue(path):
-        if message.id:
-            english, words = (part if isinstance(part, tuple) else (part,) for part in (message.id, message.string))
-            assert all(gaps(one) == gaps(english[-1]) for one in words), message.id
+    with warnings.catch_warnings(action="error"):
+        assert len(translation.read_catalogue(path).texts) > 2000
 
 
 def test_words_fit_their_number(in_russian):
@@ -84,17 +73,14 @@ def test_nothing_is_said_that_the_catalogues_do_not_know(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     unknown = set()
 
-    class Listening(NullTranslations):
-        """Whoever has no words asks the next one, which is this."""
+    look_up = translation.Language.look_up
 
-        def gettext(self, message):
-            unknown.add(message)
-            return message
+    def listening(language, text, context=""):
+        if language.is_translated and (context, text) not in language.catalogue.texts:
+            unknown.add(text)
+        return look_up(language, text, context)
 
-    russian = i18n.GNUTranslations(io.BytesIO(compiled(CATALOGUES[0])))
-    russian.add_fallback(Listening())
-    monkeypatch.setattr(i18n, "translation", lambda language: russian)
-    monkeypatch.setattr(i18n, "as_it_is", lambda text: unknown.add(text) or text)
+    monkeypatch.setattr(translation.Language, "look_up", listening)
     game = Game.start(SIX, 3, {"ARD": "person"})
     stage = Stage(lambda app: GameScreen(app, game), language="ru")
     for panel in sorted({*PANELS, "council"} - {"comparison", "verdict"}):
@@ -254,6 +240,8 @@ def test_no_refusal_is_built_from_an_f_string():
         for path in (SOURCE / part).rglob("*.py")
         for node in ast.walk(ast.parse(path.read_bytes()))
     ]
-    calls = [node for node in nodes if isinstance(node, ast.Call) and i18n.called(node) in ("Refusal", "Message")]
+    calls = [
+        node for node in nodes if isinstance(node, ast.Call) and catalogue_update.called_name(node) in ("Refusal", "Message")
+    ]
     assert len(calls) > 100
     assert [ast.unparse(call) for call in calls if any(isinstance(part, ast.JoinedStr) for part in call.args)] == []

@@ -6,12 +6,12 @@ from functools import cache
 import pytest
 
 from sim.engine.run import Run
-from sim.gui.i18n import names_in
 from sim.report.chronicle import Chronicler, Line
 from sim.report.phrases import CRISES, ENDINGS, OVER
 from sim.report.sentences import line
 from sim.scenario.build import Start, build
 from sim.scenario.load import load
+from sim.utils.translation import names_in
 from sim.vocab import kinds
 
 SEEDS = range(1, 7)

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 import yaml
 
-from sim.gui.i18n import names_in
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
+from sim.utils.translation import names_in
 
 ROOT = Path(__file__).resolve().parents[2]
 FILES = sorted(

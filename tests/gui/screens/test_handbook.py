@@ -6,11 +6,12 @@ import pytest
 
 from sim.game.session import Game
 from sim.gui.app import App
-from sim.gui.i18n import choose, languages, translate
+from sim.gui.i18n import choose, translate
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.inspectors.handbook import glossary, rule_numbers
 from sim.gui.settings import Settings
 from sim.utils.placeholders import PLACEHOLDER
+from sim.utils.translation import languages
 
 ON_SCREEN = (
     "Threat",

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from sim.gui.i18n import choose, chosen, language_name, languages, translate, translate_plural
+from sim.gui.i18n import choose, chosen, language_name, translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
@@ -17,6 +17,7 @@ from sim.gui.screens.flow.scenario_loader import ScenarioList, ScenarioSummary, 
 from sim.gui.settings import save_settings
 from sim.report.names import sentence_case
 from sim.scenario.models.schema import Scenario
+from sim.utils.translation import languages
 
 WORLD = "real-timeline"
 """The default scenario of the opening screen."""

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from sim.gui.i18n import language_name, languages, translate, translate_term
+from sim.gui.i18n import language_name, translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.keys import ACTIONS, BY_NAME, KeyMap
@@ -13,6 +13,7 @@ from sim.gui.kit.theme import PALETTES, SCALES, TEXT_SIZES
 from sim.gui.kit.widgets import button, drop_down, slider, tabs, toggle
 from sim.gui.notification_rules import GROUPS, POLICIES, policy_of
 from sim.gui.view_state import View
+from sim.utils.translation import languages
 from sim.vocab.number_format import percent
 
 if TYPE_CHECKING:
