@@ -112,7 +112,7 @@ class GameReadings(Bargaining, GameClock):
 
     def speak(self, names: Names) -> None:
         """Switch the display language, given the same scenario's names in that language."""
-        if names.language == self.names.language:
+        if names.text_languages == self.names.text_languages:
             return
         self._use_names(names)
         self._told.clear()

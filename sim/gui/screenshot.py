@@ -28,7 +28,7 @@ from sim.scenario.load import outlines
 from sim.scenario.models.cards import first_deal
 from sim.scenario.models.schema import Scenario
 from sim.utils.deprecation import warn_deprecated
-from sim.utils.translation import languages
+from sim.utils.translation import require_language
 
 PANELS = (
     "council",
@@ -90,8 +90,7 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     name, _, about = wanted.panel.partition(":")
     if name and name not in (*PLACES, *CARDS):
         raise ValueError(f"there is no panel {name!r}; there are {', '.join((*PLACES, *CARDS))}")
-    if wanted.language not in languages():
-        raise ValueError(f"there is no language {wanted.language!r}; there are {', '.join(languages())}")
+    require_language(wanted.language)
     settings = Settings(
         palette=wanted.palette, scale=wanted.scale, reduced_motion=True, tooltip_delay=0.0, language=wanted.language,  # type: ignore[arg-type]
     )  # fmt: skip

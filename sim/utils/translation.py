@@ -52,6 +52,12 @@ def languages() -> tuple[str, ...]:
     return (ENGLISH, *sorted(stem for stem in stems if "." not in stem and stem != ENGLISH))
 
 
+def require_language(code: str) -> None:
+    """Raise ValueError, naming the known languages, unless this is one of `languages`."""
+    if code not in languages():
+        raise ValueError(f"there is no language {code!r}; there are {', '.join(languages())}")
+
+
 class Language:
     """What is known of one language. Each part is read on first use."""
 

@@ -23,11 +23,11 @@ from sim.game.core.goals import Goal
 from sim.game.core.protocols import GameView
 from sim.orders.card_actions import POINT, Act
 from sim.orders.dispatch import OpenDecision, open_decisions
-from sim.report.effects import Say
 from sim.report.standoffs import is_reaction
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry
 from sim.utils.messages import Message
+from sim.utils.translation import translate_message
 from sim.vocab.cards import ASKED, LEFT, asked_kind
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
@@ -80,18 +80,21 @@ class Advisers:
         self.book = LedgerBuilder(game, state, self.cards)
         self.edges: dict[str, Spot] = {}
         """The map location of border cards, cached by state."""
-        self.language = "en"
-        self.text_languages = ""
-        """The languages for the texts of cards in order of preference, if not just `language`."""
-        """The display language of the cards."""
-        self.say: Say = str
-        """Translates the descriptions of effects and orders into that language."""
         self._goals: tuple[object, dict[str, Any], list[Reached]] = (None, {}, [])
         self._ledger: tuple[tuple[int, ...], Ledger] | None = None
         self._past: tuple[tuple[int, ...], Past] | None = None
         self._history = History(self.place)
         self._waiting: tuple[tuple[int, ...], list[OpenDecision]] = ((), [])
         self._shown: tuple[tuple[object, ...], dict[tuple[str, str], DealtCard]] = ((), {})
+
+    @property
+    def language(self) -> str:
+        """The game's display language."""
+        return self.game.names.language
+
+    def say(self, text: str) -> str:
+        """Translate the description of an effect or an order into that language."""
+        return translate_message(text, self.language)
 
     @property
     def setting(self) -> Setting:
@@ -280,7 +283,7 @@ class Advisers:
 
     def dealt(self, name: str, whom: str) -> DealtCard:
         """Return a card of this month with its evaluated answers."""
-        now = (*self.stamp(), self.language, self.text_languages)
+        now = (*self.stamp(), self.game.names.text_languages)
         if self._shown[0] != now:
             self._shown = (now, {})
         if (name, whom) not in self._shown[1]:

@@ -55,7 +55,7 @@ def presented(cabinet: AdvisersView, name: str, whom: str) -> DealtCard:
     spot = spot._replace(name=localised_text(game.scenario.map.name_on({"en": spot.name}, game.today), spot.name))
     return DealtCard(
         name, card, spot, whom, placeholders(cabinet, name, card, whom), tuple(offers), changes(cabinet, left), left.treasury,
-        settled, cabinet.text_languages or cabinet.language, effects_of(cabinet, left),
+        settled, game.names.text_languages, effects_of(cabinet, left),
     )  # fmt: skip
 
 

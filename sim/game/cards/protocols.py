@@ -10,7 +10,6 @@ from sim.game.core.protocols import GameView
 from sim.orders.card_actions import Act
 from sim.orders.dispatch import OpenDecision
 from sim.orders.edits import Refusal
-from sim.report.effects import Say
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry, FollowsEntry
 from sim.world.layout import Setting
@@ -23,12 +22,9 @@ class AdvisersView(Protocol):
     state: str
     bookmark: str
     place: int
-    language: str
-    text_languages: str
     cards: dict[str, CardEntry]
     dealable: dict[str, CardEntry]
     aftermaths: list[str]
-    say: Say
     own: frozenset[str]
     calls: list[tuple[int, str]]
     sequels: list[tuple[str, FollowsEntry]]
@@ -46,6 +42,9 @@ class AdvisersView(Protocol):
     def attention(self) -> int: ...
     @property
     def setting(self) -> Setting: ...
+    @property
+    def language(self) -> str: ...
+    def say(self, text: str) -> str: ...
     def effects_of(self, act: Act) -> tuple[Setting, int]: ...
     def event_of(self, act: Act) -> int: ...
     def stamp(self) -> tuple[int, ...]: ...

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
+from sim.utils.translation import ENGLISH, translate, translate_message
 
 HAND, CARD, DECISION, VOTE, FIGHT = "hand", "card", "decision", "vote", "fight"
 KINDS = (HAND, CARD, DECISION, VOTE, FIGHT)
@@ -118,6 +119,7 @@ class Question:
     list_bargains: Callable[[], Iterable[Move]] = field(repr=False)
     list_initiatives: Callable[[], Iterable[Move]] = field(repr=False)
     describe_seat: Callable[[], Description] = field(repr=False)
+    language: str = field(default=ENGLISH, repr=False)
 
     @cached_property
     def moves(self) -> tuple[Move, ...]:
@@ -151,7 +153,8 @@ class Question:
     @property
     def text(self) -> str:
         """The seat's situation, the matter and the moves as plain text."""
-        return "\n".join([self._description.text, "Moves:", *(f"- {move.id}: {move.text}" for move in self.moves)])
+        listed = (f"- {move.id}: {move.text}" for move in self.moves)
+        return "\n".join([self._description.text, translate("Moves:", self.language), *listed])
 
     @property
     def facts(self) -> Facts:
@@ -171,7 +174,8 @@ class Question:
 class IllegalMove(ValueError):
     """A move that cannot be played now. Nothing has changed, and `legal` holds the ids of the moves that can."""
 
-    def __init__(self, id: str, reason: str, legal: tuple[str, ...]) -> None:
-        """Build the message from the move's id, why it is illegal, and the legal ids."""
-        super().__init__(f"{id!r} cannot be played: {reason}" + (f". Legal moves: {', '.join(legal)}" if legal else ""))
-        self.reason, self.legal = reason, legal
+    def __init__(self, id: str, reason: str, legal: tuple[str, ...], language: str = ENGLISH) -> None:
+        """Build the message in a language from the move's id, why it is illegal, and the legal ids."""
+        self.reason, self.legal = translate_message(reason, language), legal
+        text = translate("{move} cannot be played: {reason}", language, move=repr(id), reason=self.reason)
+        super().__init__(f"{text}. {translate('Legal moves: {moves}', language, moves=', '.join(legal))}" if legal else text)

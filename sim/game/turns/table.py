@@ -32,14 +32,16 @@ from sim.game.turns.questions import (
 )
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
+from sim.utils.messages import Message
+from sim.utils.translation import ENGLISH, names_in, require_language, translate
 
 Player = Callable[["Table"], Move | str]
 """Chooses a move for a table's open question."""
 Listing = tuple[Iterable[Move], Callable[[], Description]]
 PASSING = {
-    HAND: "leave all unanswered cards to your ministers", CARD: "leave the card to your ministers",
-    DECISION: "leave the decision to your ministers", VOTE: "leave the vote to your ministers",
-    FIGHT: "end the turn; units without new orders follow their commanders' plan",
+    HAND: Message("leave all unanswered cards to your ministers"), CARD: Message("leave the card to your ministers"),
+    DECISION: Message("leave the decision to your ministers"), VOTE: Message("leave the vote to your ministers"),
+    FIGHT: Message("end the turn; units without new orders follow their commanders' plan"),
 }  # fmt: skip
 """What passing does, by kind of question."""
 
@@ -51,17 +53,20 @@ class Table:
         game: The game, which can be saved at any question. Call `refresh` after changing it other than through `play`.
     """
 
-    def __init__(self, game: Game, ask: Collection[str] = KINDS) -> None:
+    def __init__(self, game: Game, ask: Collection[str] = KINDS, language: str | None = None) -> None:
         """Attach to a game. It advances when `question` is first read.
 
         Args:
             ask: The kinds of question to put (`KINDS`). The others are left to ministers and commanders.
+            language: The language of all texts, such as "ru". By default the game's, which begins as English.
 
         Raises:
-            ValueError: A kind is unknown.
+            ValueError: A kind or the language is unknown.
         """
         self.game, self.schedule = game, Schedule(game, ask)
         self._question: Question | None = None
+        if language is not None:
+            self.set_language(language)
 
     @classmethod
     def start(
@@ -71,24 +76,27 @@ class Table:
         bookmark: str = FIRST_DAY,
         seed: int = 1,
         ask: Collection[str] = KINDS,
+        *,
+        language: str = ENGLISH,
         **options: Any,
     ) -> "Table":
         """Start a game with cards for one seat or several. `options` and the errors are those of `Game.start`."""
         people = dict.fromkeys([seats] if isinstance(seats, str) else seats, PERSON)
-        return cls(Game.start(world, seed, people, bookmark=bookmark, **options), ask)
+        return cls(Game.start(world, seed, people, bookmark=bookmark, **options), ask, language)
 
     @classmethod
-    def load(cls, path: str | Path, ask: Collection[str] | None = None) -> "Table":
+    def load(cls, path: str | Path, ask: Collection[str] | None = None, language: str = ENGLISH) -> "Table":
         """Open a saved game at the question at which it was saved.
 
         Args:
             path: A save, written by `save` or by the window.
             ask: The kinds of question to put. By default those of the table that saved it, or else all.
+            language: The language of all texts. A save does not keep one.
 
         Raises:
             SaveError: The file cannot be opened.
         """
-        table = cls(saves.load(path))
+        table = cls(saves.load(path), language=language)
         restore_schedule(table.schedule, Path(path).name)
         if ask is not None:
             table.schedule.ask = Schedule(table.game, ask).ask
@@ -98,6 +106,13 @@ class Table:
         """Write an ordinary save that also records which turns are over. The arguments and errors are those of `saves.save`."""
         note_schedule(self.schedule)
         return saves.save(self.game, path, title, number)
+
+    def set_language(self, language: str) -> None:
+        """Show all texts in a language from now on. Ids and numbers stay. Raises ValueError if it has no catalogue."""
+        if language != self.game.names.language:
+            require_language(language)
+            self.game.speak(self.game.beginning.names.in_language(language, names_in(language)))
+            self.refresh()
 
     @property
     def seats(self) -> tuple[str, ...]:
@@ -146,14 +161,16 @@ class Table:
             SimulationError: The simulation has failed.
         """
         id, question = move.id if isinstance(move, Move) else move, self.question
+        language = self.game.names.language
         if question is None:
-            raise IllegalMove(id, "the game is over", ())
+            raise IllegalMove(id, Message("the game is over"), (), language)
         found = question.move(id)
         if found is None:
-            raise IllegalMove(id, f"{question.seat} has no such move now", tuple(one.id for one in question.moves))
+            reason = Message("{} has no such move now", question.seat)
+            raise IllegalMove(id, reason, tuple(one.id for one in question.moves), language)
         refusal = found.make()
         if refusal is not None:
-            raise IllegalMove(id, refusal.text, tuple(one.id for one in question.moves if one is not found))
+            raise IllegalMove(id, refusal.text, tuple(one.id for one in question.moves if one is not found), language)
         if found.ends_turn:
             self.schedule.close(question.turn)
         self._question = None
@@ -171,21 +188,23 @@ class Table:
 
     def clone(self, blind: bool = False, sample: int = 0) -> "Table":
         """Return an independent table at the same question. See `copy_of` for `blind` and `sample`."""
-        new = Table(copy_of(self.game, blind, sample), self.schedule.ask)
+        new = Table(copy_of(self.game, blind, sample), self.schedule.ask, self.game.names.language)
         new._set_memory(self._copy_memory())
         return new
 
     def __getstate__(self) -> dict[str, Any]:
         """Return the state for `pickle` and `deepcopy`. The game travels as its parts, and the question is put again."""
-        parts = pickle_parts((parts_of(self.game), self.schedule.ask, self._copy_memory()), self.game.space.drawn)
+        game = self.game
+        parts = pickle_parts((parts_of(game), self.schedule.ask, self._copy_memory(), game.names.language), game.space.drawn)
         return vars(self) | {"game": parts, "schedule": None, "_question": None}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         """Rebuild the game and its schedule."""
-        parts, ask, memory = unpickle_parts(state["game"])
+        parts, ask, memory, language = unpickle_parts(state["game"])
         game = parts.assemble()
         vars(self).update(state, game=game, schedule=Schedule(game, ask))
         self._set_memory(memory)
+        self.set_language(language)
 
     def _copy_memory(self) -> list[dict[str, Any]]:
         """Return what the schedule and its fights remember."""
@@ -209,13 +228,13 @@ class Table:
             leave()
             self.schedule.close(turn)
             return None
-        passing = Move(PASS, PASS, leave, partial(Description, PASSING[turn.kind], {}), ends_turn=True)
-        game = self.game
+        game, language = self.game, self.game.names.language
+        passing = Move(PASS, PASS, leave, lambda: Description(translate(PASSING[turn.kind], language), {}), ends_turn=True)
         bargains = partial(
             moves.bargaining_moves, game, self.schedule.decision_of(turn) if turn.kind in (VOTE, DECISION) else None
         )
         others, situation = partial(initiatives, game, turn.seat), partial(descriptions.situation, game, turn.seat)
-        return Question(turn, game.today, (passing, *legal), describe, bargains, others, situation)
+        return Question(turn, game.today, (passing, *legal), describe, bargains, others, situation, language)
 
     def _listing(self, turn: Turn, card: str) -> Listing:
         """Return a turn's moves, and the function that describes its matter."""

@@ -68,6 +68,13 @@ class Names:
     """Translations into `language`, by English text, for names that the scenario gives only in English."""
     plain_events: frozenset[int] = frozenset()
     """The events whose `presumes` did not hold when they last happened in a run."""
+    preferred: str = ""
+    """A further language, in which the scenario's texts are shown if they have it."""
+
+    @property
+    def text_languages(self) -> str:
+        """The languages for the scenario's texts in order of preference, such as `pl:ru`."""
+        return f"{self.preferred}:{self.language}" if self.preferred else self.language
 
     @property
     def has_renames(self) -> bool:
@@ -166,7 +173,8 @@ class Names:
                 return {key: with_it(one) for key, one in text.items()} if any(isinstance(key, int) for key in text) else text
             return text
 
-        return replace(self, texts={key: with_it(text) for key, text in self.texts.items()}, language=language, known=known)
+        texts = {key: with_it(text) for key, text in self.texts.items()}
+        return replace(self, texts=texts, language=language, known=known, preferred=preferred)
 
     @classmethod
     def of(cls, scenario: Scenario) -> "Names":

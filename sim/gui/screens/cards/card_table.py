@@ -13,7 +13,7 @@ from sim.game.cards.meters import unit
 from sim.game.core.goals import Goal
 from sim.gui.background import start_background_thread
 from sim.gui.date_format import month_name
-from sim.gui.i18n import chosen, text_languages, translate, translate_term
+from sim.gui.i18n import text_languages, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
@@ -93,14 +93,8 @@ class CardTable:
 
     def hand(self) -> tuple[DealtCard, ...]:
         """The cards on the table."""
-        cabinet = self.cabinet
-        cabinet.language, cabinet.say = chosen["language"], translate_term
-        cabinet.text_languages = text_languages()
-        found: tuple[DealtCard, ...] = self.view.read(
-            ("hand", cabinet.text_languages),
-            lambda: cards_for_display(self.view, cabinet),
-        )
-        return found
+        view = self.view
+        return view.read(("hand", text_languages()), lambda: cards_for_display(view, self.cabinet))
 
     def tend(self, ui: Ui) -> None:
         """On the first of a month, deal the cards. A month without cards starts automatically."""
