@@ -54,3 +54,6 @@ letters: [а a, б b, в v, г g, д d, е e, ж zh, з z, и i, й y, к k, л 
 # Regular expressions for words that refer only to women. A speaker with such a caption gets a woman's portrait
 woman: [женщина, девушка, девочка, мать, мама, бабушка, вдова, жена, дочь, сестра, тётя, невеста, медсестра, доярка, повариха,
   торговка, студентка, секретарша, почтальонка, '\w+(?:тельница|ница|стка|йка)']
+
+# Words that show, after a name at the beginning of an event's title, that the title is a heading rather than a sentence
+not a verb: [в, на, и, после]

@@ -6,14 +6,13 @@ from sim.game.article.compose import compose
 from sim.game.article.page import Page
 from sim.game.article.timeline import Timeline
 from sim.gui.article_map import article_map
-from sim.report.phrases import LANGUAGES
 from sim.utils.atomic_files import rewrite_file
-from sim.utils.translation import names_in
+from sim.utils.translation import ENGLISH, languages, names_in
 
 
 def article_page(timeline: Timeline, language: str = "en") -> str:
-    """Return the article as HTML. A language in which the chronicle has no sentences gives English."""
-    language = language if language in LANGUAGES else "en"
+    """Return the article as HTML. A language without a catalogue gives English."""
+    language = language if language in languages() else ENGLISH
     timeline = timeline.in_language(language, dict(names_in(language)))
     return Page(compose(timeline)).render(article_map(timeline))
 

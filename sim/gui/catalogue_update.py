@@ -8,6 +8,9 @@ from pathlib import Path
 from babel.messages.catalog import Catalog
 from babel.messages.pofile import read_po, write_po
 
+from sim.charter.articles import ARTICLES
+from sim.game.article import words
+from sim.gui.handbook_texts import read_glossary, read_paragraphs
 from sim.report.names import display_name
 from sim.scenario.models.effects import deals, diplomacy, organisations, world
 from sim.utils.asset_paths import asset
@@ -112,11 +115,19 @@ def extract_data() -> Iterator[str]:
     yield from (text for parameter in PARAMETERS for text in (parameter.meaning, parameter.source, parameter.unit))
 
 
+def extract_documents() -> Iterator[Entry]:
+    """Yield the messages of the encyclopedia article and of the handbook."""
+    yield from ((words.CONTEXT, text) for text in words.TEXTS.values())
+    yield from (("law", text) for article in ARTICLES for text in (article.label, article.title, *read_paragraphs(article)))
+    yield from (("glossary", text) for entry in read_glossary().items() for text in entry)
+
+
 def collect_messages() -> Catalog:
     """Return all translatable messages. The names of places are those that the shipped Russian catalogue has."""
     names = [key for key in read_catalogue(asset("texts", "ru.po")).texts if key[0] == NAME_CONTEXT]
     messages = Catalog()
-    for context, text in (*extract_sources(Path(__file__).parents[1]), *(("", text) for text in extract_data()), *names):
+    data = [("", text) for text in extract_data()]
+    for context, text in (*extract_sources(Path(__file__).parents[1]), *data, *extract_documents(), *names):
         if text:
             messages.add(text, context=context or None)
     return messages

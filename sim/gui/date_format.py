@@ -1,23 +1,33 @@
-"""Format dates in the interface language, using Babel's Unicode CLDR data."""
+"""Format dates in the interface language."""
 
 from datetime import date
 from functools import lru_cache
 
-from babel.dates import format_date
-
 from sim.gui.i18n import chosen
 from sim.report.names import sentence_case
+from sim.utils.dates import format_date
+from sim.utils.messages import Message
 
+LAYOUTS = {
+    "d MMM": Message("{d} {MMM}", context="date"),
+    "d MMM yy": Message("{d} {MMM} {yy}", context="date"),
+    "d MMM y": Message("{d} {MMM} {y}", context="date"),
+    "d MMMM": Message("{d} {MMMM}", context="date"),
+    "d MMMM y": Message("{d} {MMMM} {y}", context="date"),
+    "EEE d MMMM y": Message("{EEE} {d} {MMMM} {y}", context="date"),
+    "LLLL": Message("{LLLL}", context="date"),
+    "LLL y": Message("{LLL} {y}", context="date"),
+    "LLLL y": Message("{LLLL} {y}", context="date"),
+    "MMMM y": Message("{MMMM} {y}", context="date"),
+}
+"""The layout that the catalogues translate for each English CLDR pattern."""
 
-@lru_cache(maxsize=20000)
-def _written(day: date, pattern: str, language: str) -> str:
-    """Format a date with a CLDR pattern."""
-    return format_date(day, pattern, locale=language)
+_format_cached = lru_cache(maxsize=20000)(format_date)
 
 
 def format_with_pattern(day: date | int, pattern: str) -> str:
-    """Format a date or ordinal with a CLDR pattern such as `d MMM y`."""
-    return _written(day if isinstance(day, date) else date.fromordinal(int(day)), pattern, chosen["language"])
+    """Format a date or ordinal with one of the patterns in `LAYOUTS`."""
+    return _format_cached(day, LAYOUTS[pattern], chosen["language"])
 
 
 def short_day(day: date | int) -> str:

@@ -1,5 +1,6 @@
 """Every claim of an article can be traced to the events, the final state or the texts of its run."""
 
+import calendar
 import re
 from collections import Counter
 from dataclasses import replace
@@ -10,18 +11,18 @@ import pytest
 
 from sim.game.article.compose import compose
 from sim.game.article.timeline import timeline_of_game, timeline_of_run
-from sim.game.article.words import MONTHS, TEXTS, say
+from sim.game.article.words import long_date, month_date, say
 from sim.game.core.setup import start_of
 from sim.game.review.alternatives import leave_to_ministers
 from sim.game.session import Game
 from sim.gui.article_file import article_page
 from sim.report.sentences import script_text
 from sim.scenario.evaluate import read_out
-from sim.utils.translation import names_in
+from sim.utils.translation import list_names, names_in
 from sim.vocab import kinds
 
 RUNS = [("real-timeline", 3), ("siberia", 3), ("preserved-ussr", 2), ("preserved-ussr", 5)]
-DATE = re.compile(rf"\b(?:(\d\d?) )?({MONTHS['en'].replace(' ', '|')})(?: (\d{{4}}))?\b")
+DATE = re.compile(rf"\b(?:(\d\d?) )?({'|'.join(calendar.month_name[1:])})(?: (\d{{4}}))?\b")
 
 
 @cache
@@ -115,11 +116,30 @@ def test_every_link_has_its_target_and_no_template_shows(world, seed, language):
     assert f'<html lang="{language}">' in page and "<svg" in page
 
 
-def test_both_languages_use_the_same_fields_and_russian_counts_agree():
-    for key, (english, russian) in TEXTS.items():
-        assert set(re.findall(r"{(\w+)}", english)) == set(re.findall(r"{(\w+)}", russian)), key
-    forms = [say("ru", "forces", state="", year=0, troops=0, n=n).split()[3].rstrip(";") for n in (21, 22, 14)]
-    assert forms == ["раз", "раза", "раз"]
+def test_russian_sentences_agree_with_their_counts_and_names():
+    sentences = [say("ru", "forces", state="Украина", year=2014, troops=n, n=n) for n in (21, 22, 14)]
+    assert [re.findall(r"\d\d ((?:раз|чел)\w*)", one) for one in sentences] == [
+        ["раз", "человек"],
+        ["раза", "человека"],
+        ["раз", "человек"],
+    ]
+    assert "прибыл на Украину в 2014 году" in sentences[0]
+    frozen = [say("ru", "is frozen", states=states) for states in ("Армения", "Казахстан", list_names(("Куба", "Сибирь"), "ru"))]
+    assert [one.removesuffix(" своё участие.") for one in frozen] == [
+        "Армения заморозила",
+        "Казахстан заморозил",
+        "Куба и Сибирь заморозили",
+    ]
+    day = date(2022, 5, 6).toordinal()
+    assert (long_date("ru", day), month_date("ru", day), month_date("ru", day, False)) == (
+        "6 мая 2022 года",
+        "мае 2022 года",
+        "мае",
+    )
+
+
+def test_an_inflected_name_links_to_its_member():
+    assert re.search(r'<a href="#state-\d+">(Армению|Таджикистану|Казахстане)</a>', article_page(timeline_of(*RUNS[0]), "ru"))
 
 
 def test_a_named_ending_is_in_the_lead_and_the_infobox():

@@ -10,8 +10,10 @@ import pytest
 from gui.games import SIX
 from gui.stage import Stage
 
+from sim.charter.articles import ARTICLES
 from sim.game.session import Game
 from sim.gui import catalogue_update, i18n, screenshot
+from sim.gui.handbook_texts import read_glossary, read_paragraphs
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.widgets import button, drop_down
 from sim.gui.number_format import format_number
@@ -29,6 +31,7 @@ from sim.scenario.models.effects import choice_in
 from sim.utils import translation
 from sim.utils.asset_paths import asset
 from sim.utils.messages import Message
+from sim.utils.translation import translate
 from sim.vocab import kinds
 
 CATALOGUES = [asset("texts", f"{language}.po") for language in translation.languages()[1:]]
@@ -160,23 +163,19 @@ def test_numbers_are_written_as_the_language_has_them():
 
 @pytest.mark.parametrize("path", CATALOGUES, ids=lambda path: path.stem)
 def test_the_law_of_the_handbook_has_the_same_clauses_in_every_language(path):
-    from sim.gui.screens.inspectors.handbook import law_in
+    def find_number(paragraph):
+        return re.findall(r"^(?:\d+|PK|RR)\.\d+ ", paragraph)
 
-    def clauses(written):
-        return re.findall(r"^((?:\d+|PK|RR)\.\d+) ", written.text, re.MULTILINE)
-
-    english, other = law_in("en"), law_in(path.stem)
-    assert english.keys() == other.keys()
-    assert {label: clauses(one) for label, one in english.items()} == {label: clauses(one) for label, one in other.items()}
+    for paragraph in (paragraph for article in ARTICLES for paragraph in read_paragraphs(article)):
+        assert find_number(paragraph) or not paragraph[0].isdigit(), "a continuation line was taken for a clause"
+        assert find_number(translate(paragraph, path.stem, context="law")) == find_number(paragraph)
 
 
 @pytest.mark.parametrize("path", CATALOGUES, ids=lambda path: path.stem)
 def test_the_words_of_the_handbook_are_there_in_every_language(path):
-    from sim.gui.screens.inspectors.handbook import glossary
-
-    words = glossary(path.stem)
-    assert len(words) == len(glossary("en")) == len({one.word for one in words})
-    assert all(one.means.endswith(".") for one in words)
+    words = {translate(word, path.stem, context="glossary"): means for word, means in read_glossary().items()}
+    assert len(words) == len(read_glossary())
+    assert all(translate(means, path.stem, context="glossary").endswith(".") for means in words.values())
 
 
 def test_troops_in_transit_are_labelled_in_the_current_language():

@@ -11,9 +11,10 @@ from sim.game.article.prose import closed
 from sim.game.article.roster import Roster
 from sim.game.article.stories import Stories
 from sim.game.article.timeline import Timeline
-from sim.game.article.words import in_language, long_date, number, say, table_date, year_of, years
+from sim.game.article.words import long_date, say, table_date, year_of
+from sim.game.core.objectives import localised_text
 from sim.report.names import sentence_case
-from sim.report.phrases import listed
+from sim.utils.translation import format_number, list_names
 from sim.vocab import kinds
 
 MOST_NAMED = 12
@@ -31,13 +32,14 @@ def compose(timeline: Timeline) -> Article:
     kept = tuple(one for one in sections if one.paragraphs or one.rows or one.sections)
     listed_states = {row.anchor for table in members.sections for row in table.rows}
     anchors = {
-        timeline.state(state, day): f"state-{state}" if f"state-{state}" in listed_states else ""
+        name: f"state-{state}" if f"state-{state}" in listed_states else ""
         for state in range(len(timeline.names.states))
         for day in (0, timeline.last_day)
+        for name in timeline.inflections(timeline.state(state, day))
     }
     lead = (Paragraph([*_identity(timeline, roster)]), Paragraph([*_record(stories)]), Paragraph([*_ending(timeline)]))
     return Article(
-        language, _title(timeline), say(language, "subtitle", title=in_language(timeline.scenario.title, language)),
+        language, _title(timeline), say(language, "subtitle", title=localised_text(timeline.scenario.title, "", language)),
         tuple(one for one in lead if one.claims), tuple(_infobox(timeline, roster, {one.anchor for one in kept})), kept,
         tuple(_notes(timeline)), anchors,
     )  # fmt: skip
@@ -52,7 +54,7 @@ def _title(timeline: Timeline) -> str:
 
 def _states(timeline: Timeline, states: Iterable[int], day: int | None = None) -> str:
     ordered = sorted(states, key=lambda state: timeline.state(state, day))
-    return listed([timeline.the_state(state, day) for state in ordered], timeline.language)
+    return list_names([timeline.the_state(state, day) for state in ordered], timeline.language)
 
 
 def _identity(timeline: Timeline, roster: Roster) -> Iterator[Claim]:
@@ -60,7 +62,7 @@ def _identity(timeline: Timeline, roster: Roster) -> Iterator[Claim]:
     language, members, name = timeline.language, roster.members, _title(timeline)
     short = timeline.called(timeline.last_day).removeprefix("the ")
     full = timeline.names.text("organisations", timeline.focus)
-    name = f"The {name}" if language == "en" and " " in full else name
+    name = say(language, "full name", name=name) if " " in full else name
     name += f" ({short})" if short.casefold() not in name.casefold() else ""
     kind = say(language, timeline.entry.kind if timeline.entry.kind in ("alliance", "union") else "organisation")
     key = {0: "was", 1: "is rump"}.get(len(members), "is" if len(members) <= MOST_NAMED else "is large")
@@ -81,11 +83,11 @@ def _identity(timeline: Timeline, roster: Roster) -> Iterator[Claim]:
         )
     for key, status in (("is frozen", kinds.FROZEN), ("is suspended", kinds.SUSPENDED)):
         if inactive := [state for state in roster.inactive if roster.statuses[state] == status]:
-            yield Claim(closed(say(language, key, n=len(inactive), states=_states(timeline, inactive))))
+            yield Claim(closed(say(language, key, states=_states(timeline, inactive))))
     if former := roster.former:
         ends = serials(one.ended for one in roster.spells if one.ended is not None and one.state in former)
         yield Claim(
-            closed(say(language, "has left" if end is None else "members were", n=len(former), states=_states(timeline, former))),
+            closed(say(language, "has left" if end is None else "members were", states=_states(timeline, former))),
             ends,
         )
 
@@ -114,31 +116,32 @@ def _record(stories: Stories) -> Iterator[Claim]:
     crises = len({int(row["subject"]) for row in appeals})
     is_for_help = bool(appeals) or timeline.entry.kind != "union"  # nobody expects a union to be asked
     if is_for_help:
-        key = ("appeals" if appeals else "no appeals") + (" then" if roster.dissolution is not None else "")
+        key = {0: "no appeals", 1: "appeal"}.get(crises, "appeals") + (" then" if roster.dissolution is not None else "")
         yield Claim(say(language, key, year=since, n=crises), serials(appeals))
     if forces := roster.operations:
         largest = max(forces, key=lambda force: force.troops)
         day = int(largest.raised["day"])
         text = say(
-            language, "one force" if len(forces) == 1 else "forces", n=len(forces), troops=number(language, largest.troops),
-            state=timeline.the_state(largest.raised["who"], day), year=year_of(day),
+            language, "one force" if len(forces) == 1 else "forces", n=len(forces), year=year_of(day),
+            troops=format_number(largest.troops, language), state=timeline.the_state(largest.raised["who"], day),
         )  # fmt: skip
         yield Claim(text, serials([*(force.raised for force in forces), *largest.arrivals]))
     elif is_for_help:
         yield Claim(say(language, "no troops"))
     fights = [one for one in stories.told if one.dead >= 1.0 and any(roster.is_member(state, one.day) for state in one.fighters)]
     if (worst := max(fights, key=lambda one: one.dead, default=None)) is not None and worst.outcome is not None:
-        state, span = _states(timeline, worst.fighters, worst.day), years(worst.day, int(worst.outcome["day"]))
-        text = say(language, "deadliest", state=state, years=span, dead=number(language, worst.dead))
+        state, first, last = _states(timeline, worst.fighters, worst.day), year_of(worst.day), year_of(worst.outcome["day"])
+        span = say(language, "one year" if first == last else "years", year=first, first=first, last=last)
+        text = say(language, "deadliest", state=state, years=span, dead=format_number(worst.dead, language))
         yield Claim(text, serials([worst.opened, worst.outcome]), worst.anchor, span)
 
 
 def _ending(timeline: Timeline) -> Iterator[Claim]:
     """Yield the named ending."""
     if (ending := timeline.ending) is not None:
-        yield Claim(say(timeline.language, "outcome", title=in_language(ending.title, timeline.language)))
+        yield Claim(say(timeline.language, "outcome", title=localised_text(ending.title, "", timeline.language)))
         if ending.text:
-            yield Claim(closed(in_language(ending.text, timeline.language)))
+            yield Claim(closed(localised_text(ending.text, "", timeline.language)))
 
 
 def _infobox(timeline: Timeline, roster: Roster, sections: set[str]) -> Iterator[tuple[str, Claim]]:
@@ -161,7 +164,7 @@ def _infobox(timeline: Timeline, roster: Roster, sections: set[str]) -> Iterator
     if (end := roster.dissolution) is not None:
         yield line("dissolved on", table_date(language, end["day"]), events=serials([end]))
     if timeline.entry.headquarters and (roster.members or end is not None):
-        yield line("seat", in_language(timeline.entry.headquarters, language))
+        yield line("seat", localised_text(timeline.entry.headquarters, "", language))
     if roster.is_founded and end is None:
         yield line("members", f"{len(roster.members)}: {names(roster.members)}" if roster.members else say(language, "none"))
     associates = roster.having(kinds.OBSERVER, kinds.PARTNER)
@@ -177,7 +180,7 @@ def _infobox(timeline: Timeline, roster: Roster, sections: set[str]) -> Iterator
     if roster.operations or (roster.is_founded and timeline.entry.kind != "union"):
         yield line("operations", str(len(roster.operations) or say(language, "none")), "operations")
     if timeline.ending is not None:
-        yield line("ending", in_language(timeline.ending.title, language))
+        yield line("ending", localised_text(timeline.ending.title, "", language))
     yield line("as of", table_date(language, timeline.last_day))
 
 
@@ -189,7 +192,7 @@ def _gets_office_later(timeline: Timeline) -> bool:
 
 def _notes(timeline: Timeline) -> Iterator[str]:
     language, scenario = timeline.language, timeline.scenario
-    yield say(language, "simulated", title=in_language(scenario.title, language), seed=timeline.seed)
+    yield say(language, "simulated", title=localised_text(scenario.title, "", language), seed=timeline.seed)
     if timeline.replayed_until:
         yield say(language, "replayed", date=long_date(language, timeline.replayed_until))
     if timeline.first_day > scenario.span.first.toordinal():
@@ -198,4 +201,4 @@ def _notes(timeline: Timeline) -> Iterator[str]:
         states = _states(timeline, map(timeline.names.state, timeline.players))
         yield say(language, "played", date=long_date(language, timeline.replayed_until or timeline.first_day), states=states)
     if scenario.credit:
-        yield in_language(scenario.credit, language)
+        yield localised_text(scenario.credit, "", language)

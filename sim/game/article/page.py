@@ -94,7 +94,7 @@ class Page:
         lead = "".join(self.paragraph(one, "" if place else article.title) for place, one in enumerate(article.lead))
         notes = "".join(f"<p>{escaped(note)}</p>" for note in article.notes)
         return (
-            f'<!DOCTYPE html>\n<html lang="{article.language}"><head><meta charset="utf-8">'
+            f'<!DOCTYPE html>\n<html lang="{escaped(article.language)}"><head><meta charset="utf-8">'
             f'<meta name="viewport" content="width=device-width, initial-scale=1">'
             f'<meta http-equiv="Content-Security-Policy" content="{POLICY}">'
             f"<title>{title}</title><style>{STYLE}</style></head><body><main>\n"
@@ -127,7 +127,7 @@ class Page:
 
         language = self.article.language
         sections = (*self.article.sections, Section("sources", say(language, "sources")))
-        return f"<nav><b>{say(language, 'contents')}</b><ol>{entries(sections)}</ol></nav>"
+        return f"<nav><b>{escaped(say(language, 'contents'))}</b><ol>{entries(sections)}</ol></nav>"
 
     def section(self, section: Section, level: int) -> str:
         """Return a section with its subsections."""

@@ -8,8 +8,9 @@ from datetime import date
 from sim.game.article.document import Claim, Paragraph, Section, serials
 from sim.game.article.prose import Writer
 from sim.game.article.stories import AUTHORED, NEW_MAP, Item, Stories
-from sim.game.article.words import number, say, year_of, years
+from sim.game.article.words import say, year_of, years
 from sim.report.names import sentence_case
+from sim.utils.translation import format_number
 from sim.vocab import kinds
 
 MOST_PERIODS, FEWEST_YEARS = 7, 2
@@ -58,7 +59,8 @@ def _paragraphs(writer: Writer, days: range) -> Iterator[Paragraph]:
         largest = max(held, key=lambda row: row["value"])
         text = say(
             language, "exercise" if len(held) == 1 else "exercises", n=len(held), year=year_of(largest["day"]),
-            state=stories.timeline.the_state(largest["who"], int(largest["day"])), troops=number(language, largest["value"]),
+            state=stories.timeline.the_state(largest["who"], int(largest["day"])),
+            troops=format_number(largest["value"], language),
         )  # fmt: skip
         yield Paragraph([Claim(text, serials(held))])
     for place, group in enumerate(_even(_within(stories, stories.background, days))):

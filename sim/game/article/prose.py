@@ -12,16 +12,19 @@ import numpy as np
 
 from sim.game.article.document import Claim, Paragraph, serials
 from sim.game.article.stories import AFTERMATH, AUTHORED, Item, Stories, Story
-from sim.game.article.words import long_date, month_date, number, say, table_date, year_of
+from sim.game.article.words import long_date, month_date, say, year_of
 from sim.report.appeals import ADOPTED, format_delay
 from sim.report.deals import payment_words, term_words
 from sim.report.names import describe_clause, sentence_case
-from sim.report.phrases import listed
 from sim.report.sentences import script_text, sentence
+from sim.utils.recognised_words import recognised
+from sim.utils.translation import format_number, list_names
 from sim.vocab import deals, kinds
 
 ARTICLES = ("The ", "A ", "An ")
-NOT_A_VERB = frozenset({"in", "on", "at", "of", "under", "after", "before", "against", "without", "with", "and", "в", "на", "и"})
+NOT_A_VERB = frozenset(
+    {"in", "on", "at", "of", "under", "after", "before", "against", "without", "with", "and", *recognised("not a verb")}
+)
 """Words after a leading name that suggest a heading rather than a sentence."""
 A_MONTH = 31
 VERB = re.compile("[a-z]*[a-rt-z]s")
@@ -31,23 +34,6 @@ LONG_TITLE = 6
 ORDER = {kinds.E_APPEAL: -2, kinds.E_DEAL: -1, kinds.E_OUTCOME: 1, kinds.E_GONE: 3} | dict.fromkeys(AFTERMATH, 2)
 """The order of a day's items in a crisis: deals before the force that they raise, and the outcome before its consequences."""
 DEAD = re.compile(r" \(([\d,]+) dead\)$")
-IN_THE_ORGANISATION = {
-    kinds.E_JOINED: ("{who} <joins|join> {whose}", "{who} <вступает|вступают> в организацию"),
-    kinds.E_LEFT: ("", "{who} <выходит|выходят> из организации"),
-    kinds.E_NOTICE: ("", "{who} <заявляет|заявляют> о выходе из организации"),
-    kinds.E_IN_FORCE: ("", "договор вступает в силу"),
-    kinds.E_SIGNED: ("", "{who} <подписывает|подписывают> договор"),
-}
-"""English and Russian sentences that replace the chronicle's. The Russian ones suit only the article's organisation."""
-
-
-FULLER_RUSSIAN = (
-    ("невозможно: ", "правила исключают такие меры: "),
-    (r"против были бы: (\d+)", r"ожидалось голосов против: \1"),
-    ("(?i)^миротворцы: ([^;]+) против", r"\1 отказывается впустить миротворцев"),
-    ("(?i)^миротворцы: ([^;]+) за", r"\1 соглашается принять миротворцев"),
-)
-"""Patterns in the chronicle's terse summary of an appeal, and their replacements."""
 
 
 def closed(text: str) -> str:
@@ -85,6 +71,8 @@ class Writer:
             sorted({name for name in names if not name.lower().startswith("the ")}, key=lambda name: -len(name))
         )
         """Names that keep their capital inside a sentence."""
+        self.inflected = tuple(form for name in self.proper for form in self.timeline.inflections(name))
+        """The same in every case."""
         self.previous: int | None = None
         """The last date given in the paragraph."""
         self.is_relative = True
@@ -144,19 +132,16 @@ class Writer:
             option = script_text(self.timeline.names, "options", int(row["subject"]), int(row["detail"]), self.language)
             by_option.setdefault(option.rstrip("."), []).append(row)
         for place, (option, rows) in enumerate(by_option.items()):
-            states = listed([self.timeline.the_state(row["who"], item.day) for row in rows], self.language)
-            text = say(self.language, "choose" if place else "choose too", n=len(rows), states=states, option=option)
+            states = list_names([self.timeline.the_state(row["who"], item.day) for row in rows], self.language)
+            text = say(self.language, "choose" if place else "choose too", states=states, option=option)
             yield Claim(closed(text), serials(rows))
 
     def _sentences(self, item: Item, story: Story | None) -> list[str]:
         """Return the sentences of an item that the engine reported, without its date."""
         timeline, language, row = self.timeline, self.language, item.first
         who, whose = timeline.the_state(row["who"], item.day), timeline.names.called(max(0, int(row["organisation"])), item.day)
-        text, is_own = item.text, row["organisation"] == timeline.focus
-        if language == "ru" and is_own:
-            text = text.removesuffix(f" ({whose})").removeprefix(f"{whose}: ")
         if item.matter.appeal is not None:
-            return self._appeal(item, text)
+            return self._appeal(item)
         if item.kind == kinds.E_MOBILISED and not item.matter.text:
             return self._force(item, whose, who)
         if item.matter.is_folded:
@@ -165,20 +150,18 @@ class Writer:
             return [say(language, "withdraws", whose=whose, state=who)]
         if item.kind == kinds.E_GARRISON_CHANGED and len(item.rows) > 1:
             return [self._garrisons(item)]
-        if item.kind in (kinds.E_GARRISON_CHANGED, kinds.E_GARRISON_PAID) and language == "en":
-            return [re.sub(r"(command|pay) of (?![Tt]he |a )(?=\S+ \S)", r"\1 of the ", text, count=1)]
+        if item.kind in (kinds.E_GARRISON_CHANGED, kinds.E_GARRISON_PAID):
+            return [re.sub(r"(command|pay) of (?![Tt]he |a )(?=\S+ \S)", r"\1 of the ", item.text, count=1)]
         if item.kind == kinds.E_AMENDED:
             clauses = (describe_clause(int(one["detail"]), float(one["value"]), timeline.names, language) for one in item.rows)
             return [say(language, "amends", whose=whose, clauses="; ".join(dict.fromkeys(clauses)))]
         if item.kind == kinds.E_DEAL and (request := int(row["detail"]) % deals.TERM_BASE):
-            payments = listed([self._payment(one) for one in item.rows], language)
+            payments = list_names([self._payment(one) for one in item.rows], language)
             return [say(language, "deal", giver=who, payments=payments, request=term_words(request, language))]
-        if (is_own or language == "en") and (template := IN_THE_ORGANISATION.get(item.kind, ("", ""))[language == "ru"]):
-            states = listed([timeline.the_state(one["who"], item.day) for one in item.rows], language)
-            return [re.sub(r"<(.*)\|(.*)>", r"\1" if len(item.rows) == 1 else r"\2", template).format(who=states, whose=whose)]
-        if story is not None and language == "ru":  # the heading already says where
-            text = text.removeprefix(f"{timeline.state(row['whom'], item.day)} и {who}: ").removeprefix(f"{who}: ")
-        return [DEAD.sub(r", with \1 dead", text)]
+        if item.kind == kinds.E_JOINED:
+            states = list_names([timeline.the_state(one["who"], item.day) for one in item.rows], language)
+            return [say(language, "joins", states=states, whose=whose)]
+        return [DEAD.sub(r", with \1 dead", item.text)]
 
     def _garrisons(self, item: Item) -> str:
         """Sum up the garrisons that one state loses or gains on a day."""
@@ -187,28 +170,26 @@ class Writer:
             [*dict.fromkeys(self.timeline.the_state(row[side], item.day) for row in rows)] for side in ("who", "whom")
         )
         return say(
-            language, "garrisons" if len(losers) == 1 else "garrisons taken", former=listed(losers, language), n=len(rows),
-            troops=number(language, sum(row["value"] for row in rows)), states=listed(takers, language),
+            language, "garrisons" if len(losers) == 1 else "garrisons taken", former=list_names(losers, language), n=len(rows),
+            troops=format_number(sum(row["value"] for row in rows), language), states=list_names(takers, language),
         )  # fmt: skip
 
     def _payment(self, row: np.record) -> str:
         payment = payment_words(int(row["detail"]) // deals.TERM_BASE, float(row["value"]), self.language)
         return say(self.language, "payment", taker=self.timeline.the_state(row["whom"], int(row["day"])), payment=payment)
 
-    def _appeal(self, item: Item, text: str) -> list[str]:
+    def _appeal(self, item: Item) -> list[str]:
         """Split the chronicle's summary of an appeal into sentences, and add the vote."""
         appeal = item.matter.appeal
         assert appeal is not None
-        for pattern, fuller in FULLER_RUSSIAN if self.language == "ru" else ():
-            text = re.sub(pattern, fuller, text)
-        first, *rest = text.split("; ")
+        first, *rest = item.text.split("; ")
         who = self.timeline.the_state(appeal.who, item.day)
         if appeal.closed_on is None and appeal.asked and not appeal.granted:
             rest = rest[:-1]  # the council has not answered yet
-        elif rest and rest[-1].startswith(("it gets ", "получает ")):
+        elif rest and rest[-1].startswith("it gets "):
             rest[-1] = f"{who} {rest[-1].removeprefix('it ')}"
-        if len(rest) > 1 and self.language == "en" and appeal.asked and not appeal.upheld():
-            first = f"{first}, but {rest.pop(0)}"
+        if len(rest) > 1 and appeal.asked and not appeal.upheld():
+            first = say(self.language, "but", request=first, obstacle=rest.pop(0))
         adopted = [one.ruling for one in appeal.own_rungs() if one.ruling.verdict in ADOPTED and one.ruling.yes > 0]
         if (
             adopted
@@ -229,12 +210,12 @@ class Writer:
         parts = [(timeline.the_state(state, item.day), troops) for state, troops in force.contingents()]
         if not parts:
             return [say(language, "raises", whose=whose, state=host)]
-        sent = say(language, "sends", whose=whose, state=host, troops=number(language, force.troops))
+        sent = say(language, "sends", whose=whose, state=host, troops=format_number(force.troops, language))
         if all(state in item.matter.unions for state, _ in force.contingents()):
             return [sent]  # a single army has no national contingents
         if len(parts) == 1:
             return [sent, say(language, "contingent is", state=parts[0][0])]
-        each = listed([f"{state} ({number(language, troops)})" for state, troops in parts], language)
+        each = list_names([f"{state} ({format_number(troops, language)})" for state, troops in parts], language)
         return [sent, say(language, "contingents are", parts=each)]
 
     def _authored(self, item: Item, is_exact: bool) -> str:
@@ -245,7 +226,7 @@ class Writer:
         is_long = len(words) >= LONG_TITLE
         is_state = bool(after_name) and after_name[0].islower() and (after_name[0] not in NOT_A_VERB)
         is_person = is_long and words[1].istitle() and bool(self._effects(item) & {"leader", "leader_exit", "office"})
-        is_person = is_person and words[0].casefold() not in (*NOT_A_VERB, "the", "после")
+        is_person = is_person and words[0].casefold() not in (*NOT_A_VERB, "the")
         has_verb = is_long and any(VERB.fullmatch(word) for word in words[1:-1])
         is_sentence = is_state or is_person or (has_verb and text.startswith(ARTICLES) and ":" not in item.matter.text)
         if not is_sentence or item.kind == kinds.E_MESSAGE:
@@ -259,9 +240,7 @@ class Writer:
 
     def _dated(self, text: str, day: int, is_exact: bool) -> str:
         """Date one of the engine's sentences."""
-        if self.language == "ru" and any(text.startswith(f"{name}:") for name in self.proper):
-            return self._date_after(text, day, is_exact)
-        text = text if text.startswith(self.proper) else text[0].lower() + text[1:]
+        text = text if text.startswith(self.inflected) else text[0].lower() + text[1:]
         when = self._when(day, is_exact)
         return closed(f"{when}, {text}" if when and text.startswith("because") else f"{when} {text}")
 
@@ -269,12 +248,10 @@ class Writer:
         """Put the date after the first sentence of a text, unless it is the date that was just given."""
         if day == self.previous and is_exact:
             return closed(text)
-        when = self._absolute(day, True) if is_exact else table_date(self.language, day)
+        when = self._absolute(day, True) if is_exact else long_date(self.language, day)
         self.previous, self.is_relative, self.lead = day, is_exact, ""
         first, *rest = re.split(r"(?<=\w{3})\. ", text, maxsplit=1)
-        first = first.rstrip(".")
-        is_bracketed = self.language == "ru" and re.search(r"\(погибших: [^()]*\)$", first)
-        return " ".join(map(closed, (f"{first[:-1]}; {when})" if is_bracketed else f"{first} ({when})", *rest)))
+        return " ".join(map(closed, (f"{first.rstrip('.')} ({when})", *rest)))
 
     def _when(self, day: int, is_exact: bool) -> str:
         """Return the words that lead a sentence about a day, or "" if they would repeat those of the last one."""

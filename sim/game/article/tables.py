@@ -9,12 +9,13 @@ from sim.game.article.document import Claim, Section, TableRow, serials
 from sim.game.article.roster import Roster, Spell
 from sim.game.article.stories import Stories
 from sim.game.article.timeline import Timeline
-from sim.game.article.words import number, say, table_date, year_of
+from sim.game.article.words import say, table_date, year_of
 from sim.report.appeals import ADOPTED
 from sim.report.names import describe_clause, sentence_case
 from sim.report.phrases import NAMED
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.organisations import Office
+from sim.utils.translation import format_number
 from sim.vocab import kinds
 
 REASONS = {kinds.E_NOT_RENEWED: "not renewed", kinds.E_EXPELLED: "expelled", kinds.E_STATE_ENDED: "ended"}
@@ -39,13 +40,13 @@ def operations(stories: Stories) -> Section:
     for force in stories.roster.operations:
         raised, came = force.raised, serials(force.arrivals)
         day, story = int(raised["day"]), stories.story_of_force(int(raised["subject"]))
-        senders = [f"{timeline.state(state, day)} {number(language, troops)}" for state, troops in force.contingents()]
+        senders = [f"{timeline.state(state, day)} {format_number(troops, language)}" for state, troops in force.contingents()]
         cells = (
             Claim(timeline.state(raised["who"], day), serials([raised]), story.anchor if story is not None else ""),
             _day(timeline, raised),
             _day(timeline, force.gone) if force.gone is not None else Claim(say(language, "present")),
             Claim(sentence_case(NAMED[language].get(int(raised["detail"]), "").removeprefix("the ")), serials([raised])),
-            Claim(number(language, force.troops), came),
+            Claim(format_number(force.troops, language), came),
             NOTHING if timeline.entry.one_army else Claim(", ".join(senders), came),
         )
         rows.append(TableRow(cells))
@@ -58,7 +59,7 @@ def garrisons(timeline: Timeline) -> Section:
     for place, row in enumerate(timeline.world.garrisons[: len(names.garrisons)]):
         if row["troops"] >= 1.0:
             location, commander = timeline.state(row["location"]), timeline.state(row["commander"])
-            cells = (names.text("garrisons", place), location, number(timeline.language, row["troops"]), commander)
+            cells = (names.text("garrisons", place), location, format_number(row["troops"], timeline.language), commander)
             rows.append(TableRow(tuple(map(Claim, cells))))
     return _table(timeline, "garrison table", ("garrison", "host", "troops", "commander"), rows)._replace(anchor="garrisons")
 

@@ -18,6 +18,7 @@ from sim.report.phrases import with_article
 from sim.scenario.build import Start
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import OrganisationEntry, Scenario
+from sim.utils.translation import get_language
 from sim.world.buffer import StateBuffer
 from sim.world.layout import World
 
@@ -87,6 +88,11 @@ class Timeline:
     def the_state(self, place: int, day: int | None = None) -> str:
         """Like `state`, with the English article where a sentence needs it."""
         return with_article(self.state(place, day)) if self.language == "en" else self.state(place, day)
+
+    def inflections(self, name: str) -> set[str]:
+        """Return a name in every case of the article's language."""
+        grammar = get_language(self.language).grammar
+        return {grammar.inflect(name, form) for form in grammar.forms - grammar.prepositions.keys()}
 
     def called(self, day: int) -> str:
         """Return the organisation's name on a day, for use in a sentence."""

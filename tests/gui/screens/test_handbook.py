@@ -8,7 +8,7 @@ from sim.game.session import Game
 from sim.gui.app import App
 from sim.gui.i18n import choose, translate
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.inspectors.handbook import glossary, rule_numbers
+from sim.gui.screens.inspectors.handbook import rule_numbers, translate_glossary
 from sim.gui.settings import Settings
 from sim.utils.placeholders import PLACEHOLDER
 from sim.utils.translation import languages
@@ -48,7 +48,8 @@ def test_the_numbers_are_those_of_the_game_that_is_played(app):
         app.settle(2)
         assert expected in " ".join(app.ui.texts())
     for language in languages():
-        texts = " ".join(entry.means for entry in glossary(language))
+        choose(language)
+        texts = " ".join(entry.means for entry in translate_glossary({}))
         assert set(PLACEHOLDER.findall(texts)) == set(rule_numbers(screen.view))
         assert set(re.findall(r"\d+", texts)) <= SCALE
 
@@ -57,6 +58,6 @@ def test_the_numbers_are_those_of_the_game_that_is_played(app):
 def test_each_quantity_on_screen_has_an_entry_of_the_same_name(language):
     choose(language)
     try:
-        assert {translate(name) for name in ON_SCREEN} <= {entry.word for entry in glossary(language)}
+        assert {translate(name) for name in ON_SCREEN} <= {entry.word for entry in translate_glossary({})}
     finally:
         choose("en")

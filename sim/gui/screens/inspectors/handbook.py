@@ -1,15 +1,12 @@
 """The handbook: the charter's articles, the model's parameters with their sources, and a glossary."""
 
-from collections.abc import Mapping
-from functools import cache
 from typing import NamedTuple
 
-import yaml
-
-from sim.charter.articles import ARTICLES, Article, text_of
+from sim.charter.articles import ARTICLES, Article
 from sim.game.cards.dealing import HAND
 from sim.game.cards.ledger import season_price
-from sim.gui.i18n import chosen, translate
+from sim.gui.handbook_texts import read_glossary, read_paragraphs
+from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
 from sim.gui.kit.lists import virtual_list
@@ -20,9 +17,6 @@ from sim.gui.screens.common.panel import body, head
 from sim.gui.view_state import View
 from sim.living.meters import MIDDLE_RISK
 from sim.report.names import sentence_case
-from sim.utils.asset_paths import asset
-from sim.utils.fast_yaml import LOADER
-from sim.utils.placeholders import fill_placeholders
 from sim.vocab.number_format import percent
 from sim.vocab.theatre import FREE_COMMANDS
 from sim.world.parameters import PARAMETERS, Parameter
@@ -35,8 +29,8 @@ STATUS_WORDS = {
 LAW = 1
 """Index of the articles tab."""
 
-UNMODELLED = ("Not modelled", "не моделируется", "Не моделируется")
-"""Phrases that mark a clause as described but not simulated."""
+UNMODELLED = "Not modelled"
+"""Marks a clause, in its English text, as described but not simulated."""
 
 
 def handbook_panel(ui: Ui, view: View, box: Box) -> None:
@@ -77,73 +71,39 @@ class ArticleText(NamedTuple):
     text: str
 
 
-@cache
-def law_in(language: str) -> Mapping[str, ArticleText]:
-    """Return the articles in a language, keyed by English label. The English text comes from the charter's source code."""
-    path = asset("texts", f"law.{language}.yaml")
-    if not path.is_file():
-        return {one.label: ArticleText(one.label, one.title, article_text(one)) for one in ARTICLES}
-    return {label: ArticleText(**entry) for label, entry in yaml.load(path.read_text(encoding="utf-8"), LOADER).items()}
-
-
-def written(article: Article) -> ArticleText:
-    """An article in the language of the screens."""
-    return law_in(chosen["language"])[article.label]
-
-
-def article_text(article: Article) -> str:
-    """The English text of an article, in paragraphs."""
-    paragraphs = text_of(article).strip().split("\n\n")
-    return "\n\n".join(
-        clauses(part) if begins_clause(part) else " ".join(line.strip() for line in part.splitlines()) for part in paragraphs
-    )
-
-
-def begins_clause(line: str) -> bool:
-    """Whether a line begins a clause, such as 4.1 or PK.1."""
-    return line.strip()[:1].isdigit() or line.strip()[:3] in ("PK.", "RR.")
-
-
-def clauses(part: str) -> str:
-    """Put each clause on one line, joining continuation lines."""
-    lines: list[str] = []
-    for line in part.splitlines():
-        if begins_clause(line):
-            lines.append(line.strip())
-        elif lines:
-            lines[-1] += " " + line.strip()
-        else:
-            lines.append(line.strip())
-    return "\n".join(lines)
+def translate_article(article: Article) -> ArticleText:
+    """Return an article in the language of the screens, with a line for each paragraph."""
+    label, title, *lines = (translate(text, context="law") for text in (article.label, article.title, *read_paragraphs(article)))
+    return ArticleText(label, title, "\n".join(lines))
 
 
 def articles(ui: Ui, view: View, area: Box, words: str) -> None:
     """The list of articles."""
     c = ui.colours
-    found = [one for one in ARTICLES if not words or words in " ".join(written(one)).casefold()]
+    found = [one for one in ARTICLES if not words or words in " ".join(translate_article(one)).casefold()]
+    texts = [*map(translate_article, found)]
 
     def draw(place: int, row: Box, hit: Hit) -> None:
         if hit.hovered:
             ui.box(row, c.bar, 4)
         ui.icon("scroll-text", row.x + 8, row.y + 10, 16, c.gold)
-        ui.text(row.x + 34, row.y + 3, written(found[place]).label, 13, c.gold, "bold")
-        ui.text(row.x + 34, row.y + 20, written(found[place]).title, 14, c.text, most=row.w - 44)
+        ui.text(row.x + 34, row.y + 3, texts[place].label, 13, c.gold, "bold")
+        ui.text(row.x + 34, row.y + 20, texts[place].title, 14, c.text, most=row.w - 44)
 
-    clicked = virtual_list(ui, "handbook.articles", area, len(found), 44, draw, text=lambda p: " ".join(written(found[p])[:2]))
+    clicked = virtual_list(ui, "handbook.articles", area, len(found), 44, draw, text=lambda p: " ".join(texts[p][:2]))
     if clicked >= 0:
         view.open("handbook", found[clicked].label)
 
 
 def reading(ui: Ui, view: View, box: Box, y: float, article: Article) -> None:
     """Draw the text of one article."""
-    c, read = ui.colours, written(article)
+    c, read = ui.colours, translate_article(article)
     ui.text(box.x + 16, y, f"{read.label}: {read.title}", 18, c.text, "bold", most=box.w - 32)
     ui.text(box.x + 16, y + 28, translate(STATUS_WORDS[article.status]), 13, c.third)
     with body(ui, f"article.{article.label}", box, y + 54, box.bottom - 52) as flow:
-        for paragraph in read.text.split("\n"):
-            if paragraph.strip():
-                flow.words(paragraph.strip(), 14, c.third if any(words in paragraph for words in UNMODELLED) else c.text)
-                flow.y += 4
+        for paragraph in read_paragraphs(article):
+            flow.words(translate(paragraph, context="law"), 14, c.third if UNMODELLED in paragraph else c.text)
+            flow.y += 4
     if button(ui, "handbook.all", Box(box.x + 16, box.bottom - 44, 180, 34), translate("All articles"), "book-open", size=14):
         ui.memory["handbook.tab"] = LAW
         view.shown = None
@@ -199,11 +159,12 @@ class GlossaryEntry(NamedTuple):
     means: str
 
 
-@cache
-def glossary(language: str) -> tuple[GlossaryEntry, ...]:
-    """Return the glossary in a language, sorted alphabetically, with its placeholders unfilled."""
-    entries = yaml.load(asset("texts", "words.yaml").read_text(encoding="utf-8"), LOADER)
-    return tuple(sorted(GlossaryEntry(**entry[language]) for entry in entries))
+def translate_glossary(values: dict[str, str]) -> list[GlossaryEntry]:
+    """Return the glossary in the language of the screens, sorted alphabetically, with its placeholders filled in."""
+    return sorted(
+        GlossaryEntry(translate(word, context="glossary"), translate(means, context="glossary", **values))
+        for word, means in read_glossary().items()
+    )
 
 
 def rule_numbers(view: View) -> dict[str, str]:
@@ -224,8 +185,7 @@ def rule_numbers(view: View) -> dict[str, str]:
 def vocabulary(ui: Ui, view: View, area: Box, words: str) -> None:
     """Draw the glossary."""
     c, values, wide = ui.colours, rule_numbers(view), area.w - 24
-    entries = [one._replace(means=fill_placeholders(one.means, values)) for one in glossary(chosen["language"])]
-    found = [one for one in entries if not words or words in " ".join(one).casefold()]
+    found = [one for one in translate_glossary(values) if not words or words in " ".join(one).casefold()]
     high = max((ui.paragraph_height(wide, one.means, 14) for one in found), default=0.0)
 
     def draw(place: int, row: Box, hit: Hit) -> None:

@@ -1,0 +1,21 @@
+"""Format dates in any language. The names of months and days are the Unicode CLDR's, and their order is the catalogue's."""
+
+from datetime import date
+
+from babel.dates import DateTimeFormat
+
+from sim.utils.catalogues import parse_template
+from sim.utils.translation import ENGLISH, get_language, translate
+
+
+def format_date(day: date | int, layout: str, language: str) -> str:
+    """Format a date or an ordinal.
+
+    Args:
+        day: The date.
+        layout: A `Message` whose placeholders are CLDR date fields, such as `{d} {MMMM} {y}`.
+        language: The code of the language.
+    """
+    locale = get_language(language).locale or ENGLISH
+    fields = DateTimeFormat(day if isinstance(day, date) else date.fromordinal(int(day)), locale)
+    return translate(layout, language, **{str(part.key): fields[str(part.key)] for part in parse_template(layout) if part.key})
