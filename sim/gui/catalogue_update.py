@@ -25,7 +25,9 @@ from sim.world.tables.quantities import REGISTER
 Entry = tuple[str, str | tuple[str, str]]
 """A context with a message id, or with the singular and plural ids."""
 
-MARKERS = {"translate": 0, "Message": 0, "Refusal": 1, ".say": 0, "of_seat": 0, "of_organisation": 0, "of_event": 0}
+MARKERS = {
+    "translate": 0, "Message": 0, "translatable": 0, "Refusal": 1, ".say": 0, "of_seat": 0, "of_organisation": 0, "of_event": 0,
+}  # fmt: skip
 """The calls that take a message id, with the position of that argument. A dot marks a method."""
 TABLES = ("words", "meanings", "titles")
 """Name suffixes of the screens' tables, such as `VERDICT_WORDS`, whose values are passed to `translate`."""
@@ -54,10 +56,12 @@ def called_name(node: ast.Call) -> str:
 
 
 def find_literals(nodes: Iterable[ast.AST]) -> Iterator[str]:
-    """Yield the string constants among the nodes, including both branches of a conditional expression."""
+    """Yield the string constants among the nodes, including those in tables and in both branches of a conditional."""
     for node in nodes:
         if isinstance(node, ast.IfExp):
             yield from find_literals((node.body, node.orelse))
+        elif isinstance(node, ast.Dict | ast.Tuple):
+            yield from find_literals(node.values if isinstance(node, ast.Dict) else node.elts)
         elif isinstance(node, ast.Constant) and isinstance(node.value, str) and node.value:
             yield node.value
 
@@ -70,7 +74,9 @@ def extract_call(node: ast.Call) -> Iterator[Entry]:
         yield context, (forms[0], forms[1])
     elif (position := MARKERS.get(name)) is not None:
         for text in find_literals(node.args[position : position + 1]):
-            ids = [text] if name == "translate" else [message_id(text)] if name == "Message" else text.split("|")
+            ids = (
+                [text] if name == "translate" else [message_id(text)] if name in ("Message", "translatable") else text.split("|")
+            )
             yield from ((context, one) for one in ids)
 
 
@@ -87,8 +93,7 @@ def extract_screen_tables(nodes: list[ast.AST]) -> Iterator[str]:
             and isinstance(target := node.targets[0], ast.Name)
             and target.id.lower().endswith(TABLES)
         ):
-            values = node.value.values if isinstance(node.value, ast.Dict) else [node.value]
-            yield from find_literals(part for one in values for part in (one.elts if isinstance(one, ast.Tuple) else [one]))
+            yield from find_literals([node.value])
         elif isinstance(node, ast.Call):
             yield from find_literals(node.args[index] for index in positions.get(called_name(node), ()) if index < len(node.args))
 

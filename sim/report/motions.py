@@ -9,6 +9,7 @@ from sim.report.deals import BUSINESS
 from sim.report.names import base_words, describe_clause, display_name, state_or
 from sim.report.phrases import MEASURES, with_article
 from sim.scenario.models.name_index import Names
+from sim.utils.translation import translate
 from sim.vocab import deals, kinds, law
 
 SEATS = {
@@ -133,9 +134,9 @@ def describe_motion(row: np.record, names: Names) -> str:
     """Describe a row of `proposals` or `rulings`: "suspension of Russia", "material aid for Armenia"."""
     if row.claim:
         return RULING[names.language].format(finding=finding_words(int(row.claim), int(row.target), names, names.language))
-    if int(row.business) in BUSINESS["en"]:
+    if int(row.business) in BUSINESS:
         named = names.text("states", int(row.subject)) if row.business == deals.STATEMENT else ""
-        return BUSINESS[names.language][int(row.business)].format(state=names.text("states", int(row.target)), named=named)
+        return translate(BUSINESS[int(row.business)], names.language, state=names.text("states", int(row.target)), named=named)
     if names.language == "ru":
         return in_russian(row, names)
     matter, subject = int(row.matter), int(row.subject)

@@ -3,6 +3,9 @@
 from collections.abc import Iterable
 from functools import lru_cache
 from string import Formatter
+from typing import Any, TypeVar
+
+Table = TypeVar("Table")
 
 
 class Number(str):
@@ -70,6 +73,17 @@ def _split_specs(template: str) -> tuple[str, tuple[str, ...]]:
 def message_id(template: str) -> str:
     """Return a template as it appears in the catalogues, where anonymous placeholders have no format specifications."""
     return _split_specs(template)[0]
+
+
+def translatable(table: Table, context: str = "") -> Table:
+    """Return a literal of nested dictionaries and tuples with each text, other than the keys, as an unfilled `Message`."""
+
+    def mark(value: Any) -> Any:
+        if isinstance(value, dict):
+            return {key: mark(one) for key, one in value.items()}
+        return tuple(map(mark, value)) if isinstance(value, tuple) else Message(value, context=context)
+
+    return mark(table)
 
 
 def join_messages(separator: str, parts: Iterable[str]) -> Message:

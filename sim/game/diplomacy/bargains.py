@@ -10,6 +10,7 @@ from sim.orders.order import Order
 from sim.report.deals import BUSINESS
 from sim.report.names import describe_clause
 from sim.scenario.models.name_index import Names
+from sim.utils.translation import translate
 from sim.vocab import deals as terms
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
@@ -89,10 +90,10 @@ class Bargaining:
             amendments.insert(0, (int(clause), value))
         found = [catalogue.amendment(focus, *one, describe_clause(*one, names, names.language, True)) for one in amendments]
         rival, price = int(quotes.read_rival(world, focus, index)), influence_price(float(catalogue.parameters.lobby_cost))
-        for business, template in BUSINESS[names.language].items():
+        for business, template in BUSINESS.items():
             if business != terms.STATEMENT or rival >= 0:
                 named = names.states[rival] if business == terms.STATEMENT else None
-                label = template.format(state=names.text("states", index), named=names.text("states", rival))
+                label = translate(template, names.language, state=names.text("states", index), named=names.text("states", rival))
                 found.append(
                     catalogue.action(Order(state, "propose", terms.BUSINESS[business], whom=named), "council", label, price)
                 )

@@ -7,10 +7,11 @@ import numpy as np
 
 from sim.engine import quotes
 from sim.orders.prices import open_motion_index
-from sim.report.deals import DEAL_SENTENCES, SUBJECTS, WARNING, payment_words, term_words
+from sim.report.deals import DEAL_SENTENCES, WARNING, payment_words, term_words
 from sim.report.motions import describe_motion
 from sim.report.names import describe_clause
 from sim.scenario.models.name_index import Names
+from sim.utils.translation import translate
 from sim.vocab import deals, kinds
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
@@ -77,7 +78,7 @@ def words_for(space: StateBuffer, names: Names, term: int, subject: int, value: 
         about = describe_clause(subject, value, names, names.language)
     elif term in (deals.YES, deals.NO) and (place := open_motion_index(space, subject)) >= 0:
         about = describe_motion(space.world.proposals[place], names)
-    return SUBJECTS[names.language][term].format(about) if about else term_words(term, names.language)
+    return term_words(term, names.language, about)
 
 
 def wants(space: StateBuffer, setting: Setting, names: Names, state: str, serial: int | None = None) -> list[Want]:
@@ -116,9 +117,8 @@ def deal_at(space: StateBuffer, names: Names, place: int) -> Deal:
     giver, taker = int(row.giver), int(row.taker)
     sort = "deal" if row.stage in (deals.AGREED, deals.CLOSED) else "offer" if row.proposer == giver else "demand"
     payment, request = sides_of(space, names, place)
-    text = DEAL_SENTENCES[names.language][sort if request else "promise"].format(
-        giver=names.text("states", giver), taker=names.text("states", taker), payment=payment, request=request
-    )
+    parties = {"giver": names.text("states", giver), "taker": names.text("states", taker)}
+    text = translate(DEAL_SENTENCES[sort if request else "promise"], names.language, payment=payment, request=request, **parties)
     owed = [int(side.due) for side in (give, get) if side.status == deals.OWED and side.term not in (deals.YES, deals.NO)]
     motion = open_motion_index(space, int(get.subject)) if get.term in (deals.YES, deals.NO) else -1
     due = max(owed, default=int(space.world.proposals["deadline"][motion]) if motion >= 0 else int(get.due))
@@ -146,6 +146,6 @@ def promises_on(space: StateBuffer, names: Names, serial: int, state: str) -> li
         if choice != kinds.NO_CHOICE:
             creditor = int(world.promises["creditor"][place, side])
             promised = term_words(deals.YES if choice == kinds.YES else deals.NO, names.language)
-            warning = WARNING[names.language].format(state=names.text("states", creditor), vote=promised)
+            warning = translate(WARNING, names.language, state=names.text("states", creditor), vote=promised)
             found.append(Promise(int(world.deals["number"][place]), names.states[creditor], kinds.CHOICES[choice], warning))
     return found

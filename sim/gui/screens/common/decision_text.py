@@ -11,7 +11,7 @@ from sim.gui.screens.common.card_text import past_card_text
 from sim.gui.screens.common.icons import CHOICE_WORDS, men
 from sim.gui.view_state import View
 from sim.report.choices import option_index, scripted_choice
-from sim.report.deals import BUSINESS, SUBJECTS, payment_words, term_words
+from sim.report.deals import BUSINESS, payment_words, term_words
 from sim.report.motions import describe_motion
 from sim.report.names import describe_clause, sentence_case
 from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction, read_relief
@@ -175,7 +175,7 @@ def bargain_words(view: GameQueries, entry: dict[str, Any]) -> str:
     if get in (deals.YES, deals.NO):
         about = voted_on(view, subject)
         about = about[:1].lower() + about[1:]
-    request = SUBJECTS[names.language][get].format(about) if about else term_words(get, names.language)
+    request = term_words(get, names.language, about)
     words = translate(
         "Offer to {state}: {payment} for {request}" if kind == "offer" else "Price named to {state}: {payment} for {request}"
     )
@@ -187,8 +187,8 @@ def council_words(view: GameQueries, entry: dict[str, Any]) -> str:
     """Describe a logged order that tables, reduces or postpones a motion. Empty for other orders."""
     kind, option, subject, names = entry["kind"], str(entry["option"]), int(entry.get("subject", 0)), view.game.names
     if kind == "propose":
-        template = BUSINESS[names.language][deals.BUSINESS.index(option)]
-        what = template.format(state=view.state_name(entry["state"]), named=view.state_name(entry.get("whom")))
+        template = BUSINESS[deals.BUSINESS.index(option)]
+        what = translate(template, state=view.state_name(entry["state"]), named=view.state_name(entry.get("whom")))
         return translate("Motion: {what}", what=what)
     if kind == "amend" and option == "table_amendment":
         what = describe_clause(subject, float(entry["value"]), names, names.language, is_brief=True)
