@@ -55,14 +55,13 @@ def theatre_of(space: StateBuffer, serial: int) -> int:
 
 def commands_of(space: StateBuffer, theatre: int, state: int) -> list[int]:
     """Return the formations that a state commands in a theatre: its own, and those in a force that it leads."""
-    world, found = space.world, []
-    for index in range(words.FORMATIONS):
-        formation = world.formations[theatre, index]
-        if float(formation.men) <= 0.0:
-            continue
-        if int(formation.owner) == state or (int(formation.guest) and leads(space, int(formation.deployment), state)):
-            found.append(index)
-    return found
+    rows = space.world.formations[theatre]
+    columns = zip(*(rows[name].tolist() for name in ("men", "owner", "guest", "deployment")), strict=True)
+    return [
+        index
+        for index, (men, owner, guest, force) in enumerate(columns)
+        if men > 0.0 and (owner == state or (guest and leads(space, force, state)))
+    ]
 
 
 def leads(space: StateBuffer, serial: int, state: int) -> bool:

@@ -16,6 +16,7 @@ from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.theatre.losses import theatre_is_pogrom
+from sim.utils.messages import Message
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.layout import World
@@ -169,14 +170,15 @@ def seen_places(world: World, slot: int, called: list[str]) -> list[PlaceSeen]:
     ]
 
 
-CROWDS = {words.PROTEST: "protesters", words.RAID: "fighters", words.POWER: "rebels"}
+CROWDS = {words.PROTEST: Message("protesters"), words.RAID: Message("fighters"), words.POWER: Message("rebels")}
 """Names for a challenger that is not led by a state or a named group, by aim."""
 
 
 def seen_side(world: World, slot: int, side: int, names: Names, language: str) -> SideSeen:
     """Return the view of one side."""
     row = world.theatre_sides[slot, side]
-    name = CROWDS.get(int(world.theatres["aim"][slot]), "attackers") if not call(theatre_is_pogrom, world, slot) else "crowds"
+    name: str = CROWDS.get(int(world.theatres["aim"][slot]), Message("attackers"))
+    name = Message("crowds") if call(theatre_is_pogrom, world, slot) else name
     if int(row.state) >= 0:
         name = names.text("states", int(row.state), language)
     elif int(row.actor) >= 0:

@@ -4,20 +4,19 @@ The names and their order are part of the environment's version: changing them m
 """
 
 import math
-from collections.abc import Mapping, Sequence
-from weakref import WeakKeyDictionary
+from collections.abc import Mapping
+from functools import partial
 
 import numpy as np
 
-from sim.game.battles.battle import Battle
 from sim.game.core.goals import score_of
 from sim.game.session import Game
-from sim.game.turns import descriptions, estimates
-from sim.game.turns.fight_descriptions import positions
+from sim.game.turns import estimates
 from sim.game.turns.questions import DECISION, FIGHT, VOTE, Facts, Move, Question
 from sim.game.turns.table import Table
+from sim.game.view.seat import SeatView
 from sim.vocab import kinds
-from sim.vocab.theatre import FREE_COMMANDS
+from sim.vocab.theatre import CONTESTED, FREE_COMMANDS, HELD
 
 Features = dict[str, float]
 GOALS = 6
@@ -58,8 +57,6 @@ MOVE_FEATURES = (
 )  # fmt: skip
 _HEAD = {name: index for index, name in enumerate((*SEAT_FEATURES, *QUESTION_FEATURES))}
 _COLUMN = {name: index for index, name in enumerate(MOVE_FEATURES)}
-_matters: WeakKeyDictionary[Question, Facts] = WeakKeyDictionary()
-"""The facts of open questions, which all their pages share."""
 
 
 def size_for(slots: int) -> int:
@@ -78,7 +75,8 @@ def encode(table: Table, seat: str, moves: Mapping[int, Move], slots: int) -> np
     vector, question = np.zeros(size_for(slots), np.float32), table.advance()
     head = seat_features(table.game, seat)
     if question is not None and moves:
-        matter, month = matter_of(table, question), table.game.cabinets[seat].month_money
+        matter = table.game.cached((read_matter, question.turn), partial(read_matter, table, question))
+        month = table.game.cabinets[seat].month_money
         head |= question_features(table.game, question, matter)
         rows = vector[len(_HEAD) :].reshape(slots, -1)
         for slot, move in moves.items():
@@ -110,18 +108,20 @@ def seat_features(game: Game, seat: str) -> Features:
     return found
 
 
-def matter_of(table: Table, question: Question) -> Facts:
-    """Return the facts of a question's matter that the features use. The staff's advice would double the time of a fight."""
-    if question not in _matters:
-        game, seat, subject = table.game, question.seat, question.turn.subject
-        if question.kind == FIGHT:
-            _matters[question] = positions(game, Battle(game, int(subject), seat)).facts
-        elif question.kind == VOTE:
-            _matters[question] = estimates.motion(game, seat, int(subject))
-        else:
-            decision = table.schedule.decision_of(question.turn) if question.kind == DECISION else None
-            _matters[question] = {} if decision is None else descriptions.decision(game, decision).facts
-    return _matters[question]
+def read_matter(table: Table, question: Question) -> Facts:
+    """Return what the features use of a question's matter. The staff's advice would double the time of a fight."""
+    game, seat, subject = table.game, question.seat, question.turn.subject
+    if question.kind == FIGHT:
+        field = SeatView(game, seat).fights.battlefield(int(subject))
+        units = {unit.row: round(unit.men) for unit in field.units}
+        enemies = sum(round(location.enemies) for location in field.locations.values())
+        return {"battlefield": field, "units": units, "all_troops": max(1, sum(units.values()) + enemies)}
+    if question.kind == VOTE:
+        return estimates.motion(game, seat, int(subject))
+    decision = table.schedule.decision_of(question.turn) if question.kind == DECISION else None
+    if decision is None:
+        return {}
+    return {"decision": decision.kind, "deal": game.deal(decision.subject) if decision.kind in ("deal", "keep") else None}
 
 
 def question_features(game: Game, question: Question, matter: Facts) -> Features:
@@ -137,28 +137,17 @@ def question_features(game: Game, question: Question, matter: Facts) -> Features
         found |= {f"motion_promised_{promise['vote']}": 1.0 for promise in matter["promised"]}
     elif question.kind == DECISION:
         found[f"decision_{matter['decision']}"] = 1.0
-        if deal := matter.get("deal"):
-            found |= {
-                "deal_giver": deal["giver"] == seat,
-                "deal_money": deal["million"] / game.cabinets[seat].month_money / MONEY,
-            }
+        if (deal := matter["deal"]) is not None:
+            found |= {"deal_giver": deal.giver == seat, "deal_money": deal.money / game.cabinets[seat].month_money / MONEY}
     elif question.kind == FIGHT:
-        places = matter["places"]
+        field = matter["battlefield"]
         found |= {
-            "fight_defends": matter["defends"], "fight_dead": math.log1p(matter["dead"]) / math.log1p(MOST_DEAD),
-            "fight_ground": sum(place["status"] == "yours" for place in places) / len(places),
-            "fight_strength": sum(unit["men"] for unit in matter["units"]) / _all_troops(matter),
-            "fight_free_orders": matter["free_orders"] / FREE_COMMANDS,
+            "fight_defends": not field.is_challenger, "fight_dead": math.log1p(round(field.dead)) / math.log1p(MOST_DEAD),
+            "fight_ground": sum(location.status == HELD for location in field.locations.values()) / len(field.locations),
+            "fight_strength": sum(matter["units"].values()) / matter["all_troops"],
+            "fight_free_orders": field.free_orders / FREE_COMMANDS,
         }  # fmt: skip
     return found
-
-
-def _all_troops(fight: Facts) -> float:
-    return max(1, sum(unit["men"] for unit in fight["units"]) + sum(place["enemy"] for place in fight["places"]))
-
-
-def _with(items: Sequence[Facts], key: str, value: int) -> Facts | None:
-    return next((item for item in items if item[key] == value), None)
 
 
 def move_features(game: Game, seat: str, move: Move, matter: Facts, month: float) -> Features:
@@ -184,9 +173,13 @@ def move_features(game: Game, seat: str, move: Move, matter: Facts, month: float
         if "give" in numbers:
             found |= {f"give_{numbers['give']}": 1.0, f"get_{numbers['get']}": 1.0}
             found["acceptance"] = 0.0 if is_player else numbers["acceptance"]
-    if "place" in numbers and (place := _with(matter["places"], "place", numbers["place"])):
-        found |= {f"place_{place['status']}": 1.0, "place_threatened": place["threatened"]}
-        found["place_enemy"] = place["enemy"] / _all_troops(matter)
-    if "unit" in numbers and (unit := _with(matter["units"], "unit", numbers["unit"])):
-        found["unit_troops"] = unit["men"] / _all_troops(matter)
+    if "place" in numbers:
+        field = matter["battlefield"]
+        location = field.locations[numbers["place"]]
+        found |= {
+            "place_yours": location.status == HELD, "place_contested": location.status == CONTESTED,
+            "place_threatened": numbers["place"] == field.target, "place_enemy": round(location.enemies) / matter["all_troops"],
+        }  # fmt: skip
+    if "unit" in numbers:
+        found["unit_troops"] = matter["units"].get(numbers["unit"], 0) / matter["all_troops"]
     return found

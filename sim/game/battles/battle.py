@@ -4,24 +4,23 @@ The player is asked only if some order clearly beats the local commanders' plan.
 order of each turn that costs no influence. Forecasts come from `sim.game.forecasting.crisis_outcomes`.
 """
 
-from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple, cast
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, cast
 
 import numpy as np
 
-from sim.batch.intervals import Estimate
 from sim.compiler import call
+from sim.game.battles.outlook import GROUND, Outlook
 from sim.game.core.forks import fork_with_orders
 from sim.game.core.protocols import GameView
 from sim.game.diplomacy.available_orders import refusal_of
-from sim.game.forecasting.crisis_outcomes import LIVES, Fight, FightForecast
+from sim.game.forecasting.crisis_outcomes import LIVES, Fight
 from sim.orders.card_actions import POINT
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
-from sim.orders.troop_orders import commands_of, free_orders, packed, side_of, theatre_of
+from sim.orders.troop_orders import Aimed, check_task, commands_of, free_orders, packed, side_of, theatre_of
 from sim.report.standoffs import read_standoff
 from sim.theatre.commands import obey
-from sim.theatre.order_preview import KEPT, LEFT, PLACE
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -34,19 +33,6 @@ FEW = 80
 """Rollouts for screening every order."""
 MATTERS = 3.0
 """Points by which the best order must beat the commanders' own plans for the player to be asked."""
-WORTHS = {
-    "held": (1.0, 0.0), "settled": (0.8, 0.5), "frozen_line": (0.45, 0.8), "territory_lost": (0.1, 1.0),
-    "government_fallen": (0.0, 1.0), "running": (0.4, 0.4),
-}  # fmt: skip
-"""The value of each outcome to the holder and to the challenger (a judgement)."""
-GROUND = 0.5
-"""The weight of the ground held when an order expires, relative to the final outcome."""
-LIFE = 20.0
-"""The weight of deaths in points. The usual toll costs half of it and half that toll a third, so halving is worth 3 points."""
-ALL_THAT_COUNTS = 60.0
-"""Replaces `LIFE` where territory is not at stake, as in communal violence, and only survival counts."""
-FEW_DEAD = 20.0
-"""A floor on the death toll used for scaling, so that one death out of two does not dominate the score."""
 INFLUENCE = 3.0 / POINT
 """The opportunity cost of the influence that an extra order takes, if a whole card point is worth 3 points (a judgement)."""
 HANDED_OVER, TAKEN_OVER = "staff", "lead"
@@ -55,50 +41,15 @@ STAYS, HARDLY = "stand", 0.5
 """The order by which the staff drops its plan, and the minimum gain in points for it."""
 CLEARLY = 2.0
 """The final gain in points required for the staff to abandon a threatened location without a fight."""
-STAFF_MAY = ("guard", "assault", "evacuate", "reinforce")
+TASKS = ("guard", "assault", "evacuate")
+"""The tasks that `Battle.choices` tries at each location."""
+STAFF_MAY = (*TASKS, "reinforce")
 HELPS = 0.03
 """The minimum gain in a location's probability that justifies an order for it."""
 STAFF_ACTS = 1.0
 """The minimum gain in points for the General Staff to give an order."""
 RESERVES = 0.25
 """The fraction of the reserves called up by one order."""
-
-
-class Outlook(NamedTuple):
-    """The expected results of some orders."""
-
-    ends: dict[str, Estimate]
-    """The probability of each outcome (`theatre.OUTCOMES`)."""
-    places: tuple[tuple[float, float, float], ...]
-    """Each location's probabilities of being lost, contested and held after this turn, from the holder's side."""
-    targets: dict[int, float]
-    """The probability of each enemy target this turn; -1 means none."""
-    dead: float
-    """The mean total deaths by the end."""
-    lost: float
-    """The side's mean losses by the end."""
-    worth: float
-    """The mean value of the outcome to the side, from 0 to 100."""
-    ground: float
-    """The side's part of the ground when an order expires, from 0 to 100."""
-    soon: float
-    """The mean deaths until the order expires."""
-    unsure: float
-    """The standard error of `dead`."""
-    kept: float = 0.0
-    """The side's part of the ground at the end, from 0 to 100."""
-    fates: dict[str, tuple[str, ...]] = {}  # noqa: RUF012 (a tuple's default is never written to)
-    """Each location's most frequent fate (`sim.game.cards.battle_summary.FATES`) under each possible outcome."""
-    ended: tuple[int, ...] = ()
-    """Each rollout's outcome, as an index into `theatre.OUTCOMES`."""
-    keeps: tuple[float, ...] = ()
-    """The side's final part of the ground in each rollout, from 0 to 1."""
-
-    def points(self, usual: "Outlook", is_for_land: bool) -> float:
-        """Return the value of outcome and ground minus the cost of deaths, which are scaled by those of `usual`."""
-        if not is_for_land:
-            return self.worth - ALL_THAT_COUNTS * self.dead / max(FEW_DEAD, self.dead + usual.dead)
-        return (1.0 - GROUND) * self.worth + GROUND * self.ground - LIFE * self.soon / max(FEW_DEAD, self.soon + usual.soon)
 
 
 def fights_of(space: StateBuffer, state: int) -> list[int]:
@@ -181,15 +132,17 @@ class Battle:
 
     def __init__(self, game: "Game", serial: int, state: str) -> None:
         """Fork the game. Raises ValueError if the state has no part in the fight (`has_part`)."""
-        self.space, self.setting, self.names = game.space.fork(), game.setting, game.names
+        self.setting, self.names = game.setting, game.names
         self.serial, self.state, self.place = serial, state, game.names.state(state)
-        if not has_part(self.space, serial, self.place):
+        if not has_part(game.space, serial, self.place):
             raise ValueError(f"{state} has no units in crisis {serial}")
-        self.slot = theatre_of(self.space, serial)
-        if has_dropped(self.space, serial):
+        self.fight = cast(Fight, Fight.of(game, serial, state))
+        self.space, self.slot = self.fight.space, theatre_of(game.space, serial)
+        self.has_dropped = has_dropped(self.space, serial)
+        """Whether the side's commanders have dropped their plan. The side's orders so far then apply in `space` already."""
+        if self.has_dropped:
             call(obey, self.space.world, self.setting)  # evaluate the plan that is now in force
         world = self.space.world
-        self.fight = cast(Fight, Fight.of(game, serial, state))._replace(space=self.space)
         self.side, self.is_party = self.fight.side, side_of(self.space, self.slot, self.place) >= 0
         self.units = commands_of(self.space, self.slot, self.place)
         self.places = [place for place in range(words.PLACES) if float(world.theatre_places["worth"][self.slot, place]) > 0.0]
@@ -221,17 +174,27 @@ class Battle:
             return 0.0
         return float(int(RESERVES * float(self.space.world.theatre_sides["reserve"][self.slot, self.side])))
 
-    def choices(self, before: tuple[Order, ...] = ()) -> Iterator[Order]:
-        """Yield every valid order after the orders `before`: those of the whole side, and each unit's tasks at each location."""
-        space = self.with_orders(before) if before else self.space
+    def choices(self, before: tuple[Order, ...] = ()) -> list[Order]:
+        """Return every valid order after the orders `before`: the whole side's, and each unit's tasks at each location."""
+        return self.valid_orders(self.with_orders(before) if before else self.space)
+
+    def valid_orders(self, space: StateBuffer) -> list[Order]:
+        """Return the orders of `choices` that a world state with this fight would accept."""
+
+        def is_valid(order: Order) -> bool:
+            return refusal_of(space, self.setting, self.names, order) is None
+
         offered = [self.order("talks"), self.order("reinforce", self.reserves())]
-        offered += [self.order("assign", float(place)) for place in self.places]
+        valid = [*filter(is_valid, offered + [self.order("assign", float(place)) for place in self.places])]
         for unit in self.units:
-            offered.append(self.home(unit))
-            offered += [self.task(task, unit, place) for place in self.places for task in ("guard", "assault", "evacuate")]
-        for order in dict.fromkeys(offered):
-            if refusal_of(space, self.setting, self.names, order) is None:
-                yield order
+            valid += filter(is_valid, [self.home(unit)])
+            tasks = [
+                self.task(task, unit, place) for place in self.places for task in TASKS
+                if check_task(space, self.setting, Aimed(self.slot, words.COMMANDS.index(task), unit, place)) is None
+            ]  # fmt: skip
+            if tasks and is_valid(tasks[0]):  # the other checks of a task depend only on the unit
+                valid += tasks
+        return [*dict.fromkeys(valid)]
 
     def home(self, unit: int) -> Order:
         """Return the order that pulls a unit out. Allied units withdraw as a contingent; others rejoin the reserve."""
@@ -244,8 +207,8 @@ class Battle:
         """Return the outlook of some orders. Equal `fresh` gives equal seeds. Raises ValueError for a refusal."""
         key = (orders, lives, fresh)
         if key not in self.known:
-            seen = self.fight._replace(space=self.with_orders(orders)).rollouts(lives, fresh)
-            self.known[key] = read(seen, self.side, self.places)
+            fight = self.fight._replace(space=self.with_orders(orders)) if orders else self.fight
+            self.known[key] = Outlook(fight.rollouts(lives, fresh), self.side, self.places)
         return self.known[key]
 
     def gain(self, orders: tuple[Order, ...], before: tuple[Order, ...] = (), lives: int = LIVES, fresh: int = 0) -> float:
@@ -254,10 +217,14 @@ class Battle:
         after, now = (self.outlook(one, lives, fresh).points(usual, self.is_for_land) for one in (orders, before))
         return after - now - price
 
+    @cached_property
+    def _free_orders(self) -> int:
+        return max(0, free_orders(self.space, self.slot, self.place))
+
     def price(self, orders: tuple[Order, ...]) -> int:
         """Return the total influence cost of some orders."""
         brigades = sum(order.option == "assign" for order in orders)
-        return brigades + max(0, len(orders) - max(0, free_orders(self.space, self.slot, self.place)) - brigades)
+        return brigades + max(0, len(orders) - self._free_orders - brigades)
 
     def best(self, before: tuple[Order, ...] = ()) -> tuple[Order | None, float]:
         """Return the best order and its gain in points over doing nothing.
@@ -345,44 +312,15 @@ class Battle:
         return (orders[-place], gain) if gain > 0.0 else (None, 0.0)
 
 
-def read(seen: np.ndarray, side: int, places: list[int]) -> Outlook:
-    """Summarise the rows of `look_ahead` as an outlook."""
-    lives, forecast = len(seen), FightForecast.of(seen)
-    ends = np.bincount(seen[:, 0].astype(int), minlength=len(words.OUTCOMES))
-    worths = np.array([100.0 * WORTHS[end][side] for end in words.OUTCOMES])[seen[:, 0].astype(int)]
-    held = seen[:, 8] if side == words.HOLDER else 1.0 - seen[:, 8]
-    targets = np.bincount(seen[:, 6].astype(int) + 1, minlength=words.PLACES + 1) / lives
-    after = seen[:, PLACE:KEPT].astype(int)
-    keeps = seen[:, KEPT] if side == words.HOLDER else 1.0 - seen[:, KEPT]
-    return Outlook(
-        forecast.ends,
-        tuple(tuple(float(np.mean(after[:, place] == status)) for status in range(3)) for place in places),  # type: ignore[misc]
-        {place - 1: float(part) for place, part in enumerate(targets) if part > 0.0},
-        forecast.dead,
-        float(seen[:, 5].mean()),
-        float(worths.mean()),
-        float(np.where(seen[:, 8] < 0.0, worths, 100.0 * held).mean()),
-        float(seen[:, 7].mean()),
-        float(seen[:, 2].std()) / lives**0.5,
-        100.0 * float(np.mean(keeps)),
-        {end: fates_under(seen[seen[:, 0] == number], places) for number, end in enumerate(words.OUTCOMES) if ends[number]},
-        tuple(seen[:, 0].astype(int).tolist()),
-        tuple(keeps.tolist()),
-    )
-
-
-def fates_under(seen: np.ndarray, places: list[int]) -> tuple[str, ...]:
-    """Return each location's most frequent final status in some rollouts."""
-    left = seen[:, LEFT:].astype(int)
-    return tuple(words.STATUSES[int(np.bincount(left[:, place]).argmax())] for place in places)
+def battle_of(game: "Game", serial: int, state: str) -> Battle:
+    """Return the one `Battle` of the game's present position, so that its outlooks are computed once."""
+    return game.cached((Battle, serial, state), partial(Battle, game, serial, state))
 
 
 def steady(game: "Game", serial: int, state: str) -> None:
     """Make a state's commanders drop their plan for the next turn if a simpler one is better. A standoff has no plans."""
-    if has_dropped(game.space, serial) or read_standoff(game.space.world, theatre_of(game.space, serial)) is not None:
-        return
-    battle = Battle(game, serial, state)
-    if battle.is_party:
+    battle = battle_of(game, serial, state)
+    if battle.is_party and not battle.has_dropped and read_standoff(game.space.world, battle.slot) is None:
         for order in battle.steadiest(is_left(game, serial, state)):
             game.give(order._replace(by="policy"))
 

@@ -4,9 +4,7 @@ If two rollouts in 300 end worse and one better, the order has changed nothing. 
 attack that wins a location.
 """
 
-import numpy as np
-
-from sim.game.battles.battle import WORTHS, Outlook
+from sim.game.battles.outlook import WORTHS, Outlook
 from sim.vocab import theatre as words
 
 SURE = 2.0
@@ -18,14 +16,14 @@ WELCOME = 0.5
 def moved(before: Outlook, after: Outlook, end: str) -> float:
     """Return the change in an outcome's probability (-1 to 1), or 0 if it is not significant."""
     number = words.OUTCOMES.index(end)
-    old, new = (np.array(one.ended) == number for one in (before, after))
+    old, new = (one.ended == number for one in (before, after))
     more, fewer = int((new & ~old).sum()), int((old & ~new).sum())
     return (more - fewer) / len(old) if abs(more - fewer) > SURE * (more + fewer) ** 0.5 else 0.0
 
 
 def keeps_otherwise(before: Outlook, after: Outlook) -> bool:
     """Return whether the side's final part of the ground changes significantly."""
-    change = np.array(after.keeps) - np.array(before.keeps)
+    change = after.keeps - before.keeps
     return bool(abs(change.mean()) > SURE * change.std() / len(change) ** 0.5)
 
 

@@ -4,7 +4,8 @@ from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 from threading import Lock
 
-from sim.game.battles.battle import LIVES, Battle, Outlook
+from sim.game.battles.battle import LIVES, Battle
+from sim.game.battles.outlook import Outlook
 from sim.orders.order import Order
 
 

@@ -210,6 +210,15 @@ def available_orders(space: StateBuffer, setting: Setting, names: Names, state: 
     catalogue, world = OrderCatalogue(space, setting, names, state), space.world
     for motion in world.proposals[world.proposals["stage"] == kinds.PROPOSAL_OPEN]:
         yield from on_motion(catalogue, motion)
+    yield from diplomatic_orders(catalogue)
+    price = Price(0.0, 0.0, Message("two orders a turn are free; each extra one costs a point of influence"))
+    yield from (catalogue.action(order, "forces", label, price) for order, label in commands(space, names, state))
+    yield catalogue.readiness(max(1.0, float(math.floor(BUDGET * catalogue.free_money()))))
+
+
+def diplomatic_orders(catalogue: OrderCatalogue) -> Iterator[Action]:
+    """Yield the actions of the groups `diplomacy` and `membership`: rewards, pressure, mediation and changes of a seat."""
+    world, names = catalogue.space.world, catalogue.names
     for whom in range(len(names.states)):
         if whom != catalogue.index and world.states["present"][whom] != 0:
             if catalogue.may_reward(whom):
@@ -221,9 +230,6 @@ def available_orders(space: StateBuffer, setting: Setting, names: Names, state: 
     for organisation in sorted(range(len(names.organisations)), key=lambda index: index != focus):
         if world.organisations["present"][organisation] != 0:
             yield from (catalogue.membership(organisation, move) for move in sorted(MOVES))
-    price = Price(0.0, 0.0, Message("two orders a turn are free; each extra one costs a point of influence"))
-    yield from (catalogue.action(order, "forces", label, price) for order, label in commands(space, names, state))
-    yield catalogue.readiness(max(1.0, float(math.floor(BUDGET * catalogue.free_money()))))
 
 
 def on_motion(catalogue: OrderCatalogue, motion: np.record) -> Iterator[Action]:

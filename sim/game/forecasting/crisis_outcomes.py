@@ -14,7 +14,7 @@ from sim.compiler import call
 from sim.engine.council_days import answer_ahead
 from sim.game.core.protocols import GameView
 from sim.game.forecasting.hidden_information import fork_rng_key, seeds_of
-from sim.orders.prices import open_crisis_index
+from sim.orders.prices import open_crisis_index, rows_of
 from sim.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.theatre.briefing import brief
 from sim.theatre.commands import obey
@@ -81,13 +81,22 @@ class Fight(NamedTuple):
 
     @classmethod
     def of(cls, game: GameView, serial: int, state: str | None = None) -> "Fight | None":
-        """Return a crisis's fight, or None if it has no theatre. A state without troops in it sees what the holder sees."""
+        """Return a crisis's fight, or None if it has no theatre. A state without troops in it sees what the holder sees.
+
+        It holds a copy of the world state, in which a `state` does not find the orders that its enemies have given today.
+        """
         slot = theatre_of(game.space, serial)
         if slot < 0:
             return None
         side = words.HOLDER if state is None else side_seen_by(game.space, slot, game.names.state(state))
         first = fork_rng_key(game.setup.seed, game.course.number, game.day, f"operations {serial}") >> 2
-        return cls(game.space, game.setting, serial, side, first)
+        space = game.space.fork()
+        if state is not None:
+            rows = space.world.decisions
+            for row in np.flatnonzero(rows_of(space, kinds.COMMAND) & (rows["subject"] == serial)):
+                if side_seen_by(space, slot, int(rows["state"][row])) != side:
+                    rows["serial"][row] = 0
+        return cls(space, game.setting, serial, side, first)
 
     def rollouts(self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None) -> np.ndarray:
         """Return one row of `order_preview.SEEN` per rollout, without changing the world.

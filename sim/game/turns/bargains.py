@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from functools import cache, cached_property, partial
 
-from sim.game.diplomacy.available_orders import Action
+from sim.game.diplomacy.available_orders import Action, OrderCatalogue, diplomatic_orders
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.diplomacy.offers import Offer, OfferDesk
 from sim.game.session import Game
@@ -104,7 +104,7 @@ def action_moves(game: Game, actions: Iterable[Action]) -> Iterator[Move]:
 def initiatives(game: Game, seat: str) -> Iterator[Move]:
     """Yield what a seat can do at any time: table a motion, give aid, press, mediate, change its seat or bid for another's."""
     yield from proposals(game, seat)
-    yield from action_moves(game, (one for one in game.actions(seat) if one.group in ("diplomacy", "membership")))
+    yield from action_moves(game, diplomatic_orders(OrderCatalogue(game.space, game.setting, game.names, seat)))
     for whom in game.snapshot.members():
         for offer in game.membership_offers(seat, whom) if whom != seat else ():
             if offer.refusal is None:

@@ -15,23 +15,20 @@ from sim.game.diplomacy.available_orders import Action, answer_order
 from sim.game.diplomacy.motion_view import MotionReading
 from sim.game.diplomacy.offers import Offer
 from sim.game.session import Game
+from sim.game.turns import fight_descriptions
 from sim.game.turns.questions import Description, Facts
+from sim.game.view.fights import Fights
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.report.deals import term_words
 from sim.report.names import display_name
-from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction, read_relief
+from sim.report.standoffs import is_reaction
 from sim.scenario.models.cards import AnswerEntry
 from sim.utils.placeholders import fill_placeholders
 from sim.vocab import deals
 from sim.vocab.cards import ASKED, LEVELS
 
 NO_EFFECT = "no immediate effect"
-ARRANGEMENTS = {
-    "no_caveat": "let your troops take any task", "guard_only": "forbid your troops to attack",
-    "no_combat": "keep your troops out of combat", "offer_lift": "offer to fly the troops of {whom}",
-    "withdraw_lift": "withdraw the offer to fly the troops of {whom}", "unit": "choose what to send: {label}",
-}  # fmt: skip
 
 
 def state_name(game: Game, state: str) -> str:
@@ -206,21 +203,10 @@ def decision(game: Game, decision: OpenDecision) -> Description:
         terms = {"giver": deal.giver, "taker": deal.taker, "give": deal.give, "get": deal.get, "million": deal.money}
         question = "Do you accept?" if decision.kind == "deal" else "Do you keep your promise?"
         return Description(f"{deal.text.rstrip('.')}. {question}", {**facts, "deal": terms})
-    if decision.kind == "contribute":
-        force = [
-            {"state": one.state, "troops": round(one.troops), "caveat": one.caveat, "arrives": one.arrives.isoformat()}
-            for one in game.contingents(decision.subject)
-        ]
-        lines = [
-            f"You are asked for {decision.value:.0f} troops, which cost money and readiness while they are away.",
-            "If all send theirs:",
-        ]
-        lines += ["{state}: {troops} troops, {caveat}, arriving {arrives}.".format(**one) for one in force]
-        return Description("\n".join(map(display_name, lines)), {**facts, "contingents": force})
-    if is_reaction(decision.kind, decision.organisation):
-        relief = read_relief(game.space.world, decision.subject)
-        text = f"The state that you attack has its answer: {relief.text}. What do you do?"
-        return Description(text, {**facts, "reaction": {"troops": round(relief.troops), "days_away": relief.days_away}})
+    if decision.kind == "contribute" or is_reaction(decision.kind, decision.organisation):
+        describe = fight_descriptions.describe_request if decision.kind == "contribute" else fight_descriptions.describe_reaction
+        text, details, _ = describe(Fights(game, str(decision.state)), decision)
+        return Description(text, {**facts, **details})
     where = f" ({decision.organisation})" if decision.organisation else ""
     return Description(f"Decide: {display_name(decision.kind)}{where}.", facts)
 
@@ -229,12 +215,6 @@ def decision_on_card(game: Game, asked: OpenDecision, card: str) -> Description:
     """Describe a decision and the card that presents it."""
     on_card, terms = cards(game.cabinets[str(asked.state)], card), decision(game, asked)
     return on_card.then(terms) if "contingents" in terms.facts else on_card._replace(facts={**on_card.facts, **terms.facts})
-
-
-def arrangement(game: Game, order: Order, label: str) -> Description:
-    """Describe a change to a contingent. For a choice of unit, `label` is its name."""
-    words = ARRANGEMENTS.get(order.option, "{label}").format(whom=state_name(game, order.whom or order.state), label=label)
-    return Description(f"before you answer, {words}", {})
 
 
 def offer(game: Game, offer: Offer) -> Description:
@@ -303,10 +283,10 @@ def motion(game: Game, seat: str, serial: int) -> Description:
     return Description("\n".join([*lines, odds]), {"motion": facts, "promised": promised}, plain)
 
 
-def option(order: Order) -> Description:
+def option(order: Order, language: str) -> Description:
     """Describe an answer to a decision."""
     if is_reaction(order.kind, order.organisation):
-        return Description(f"{REACTIONS[order.option]}: {REACTION_MEANINGS[order.option]}", {})
+        return fight_descriptions.describe_reaction_option(order.option, language)
     words = {"yes": "vote yes", "no": "vote no", "absent": "stay away from the vote"} if order.kind == "vote" else {}
     return Description(words.get(order.option, display_name(order.option)), {})
 

@@ -1,119 +1,93 @@
-"""A turn of a fight and its orders as plain text and as data, limited to what the battle screen shows."""
+"""Fights, contingents and an attacker's reaction as plain text and as data, from the seat's view (`sim.game.view.fights`)."""
 
-from typing import Any
+from datetime import date
 
-from sim.game.battles.battle import MATTERS, Battle
-from sim.game.session import Game
-from sim.game.turns.questions import Description
+from sim.game.turns.questions import Description, Facts
+from sim.game.view.battlefield import Battlefield, advised_order, likely_ends
+from sim.game.view.fights import CAVEAT_TITLES, Fights
+from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
-from sim.orders.troop_orders import free_orders
-from sim.report.names import display_name
-from sim.report.theatres import TheatreView
+from sim.report.standoffs import REACTION_MEANINGS, REACTIONS
+from sim.utils.messages import Message, join_messages
+from sim.utils.translation import format_number, translate, translate_message
 from sim.vocab import theatre as words
 
 COMMANDS = {
-    "talks": "offer talks, and make no attacks meanwhile",
-    "reinforce": "call up {men:,.0f} reserves",
-    "assign": "send a brigade from the barracks to {place}",
-    "recall": "unit {unit} leaves the fight and rejoins the reserve",
-    "withdraw": "bring your contingent home",
-    "guard": "unit {unit} guards {place}",
-    "assault": "unit {unit} attacks {place}",
-    "evacuate": "unit {unit} evacuates people from {place}",
+    "talks": Message("offer talks, and make no attacks meanwhile"),
+    "reinforce": Message("call up {men} reserves"),
+    "assign": Message("send a brigade from the barracks to {place}"),
+    "recall": Message("unit {unit} leaves the fight and rejoins the reserve"),
+    "withdraw": Message("bring your contingent home"),
+    "guard": Message("unit {unit} guards {place}"),
+    "assault": Message("unit {unit} attacks {place}"),
+    "evacuate": Message("unit {unit} evacuates people from {place}"),
 }
 ENDS = {
-    "held": "the defender holds", "settled": "a settlement", "frozen_line": "a frozen front line",
-    "territory_lost": "the defender loses territory", "government_fallen": "the defender's government falls",
-    "running": "no end in sight",
+    "held": Message("the defender holds"), "settled": Message("a settlement"), "frozen_line": Message("a frozen front line"),
+    "territory_lost": Message("the defender loses territory"), "government_fallen": Message("the defender's government falls"),
+    "running": Message("no end in sight"),
 }  # fmt: skip
-RARE = 0.02
-"""Ends with a lower chance are not listed."""
+STATUSES = (Message("the enemy's"), Message("contested", context="location"), Message("yours", context="location"))
+"""Who controls a location, by its status for the seat. The English texts are also values of the data."""
+ARRANGEMENTS = {
+    "no_caveat": Message("let your troops take any task"), "guard_only": Message("forbid your troops to attack"),
+    "no_combat": Message("keep your troops out of combat"), "offer_lift": Message("offer to fly the troops of {whom}"),
+    "withdraw_lift": Message("withdraw the offer to fly the troops of {whom}"), "unit": Message("choose what to send: {label}"),
+}  # fmt: skip
 
 
-def theatre_of(game: Game, battle: Battle) -> TheatreView:
-    """Return the view of a battle's theatre. Raises ValueError if its crisis has none."""
-    seen = game.theatre(battle.serial)
-    if seen is None:
-        raise ValueError(f"crisis {battle.serial} has no fight")
-    return seen
-
-
-def status_of(status: str, side: int) -> str:
-    """Return who controls a location, from the point of view of a side."""
-    if status == "contested":
-        return status
-    return "yours" if (status == "held") == (side == words.HOLDER) else "the enemy's"
-
-
-def orders_today(game: Game, battle: Battle) -> list[Order]:
-    """Return the commands that the seat's player has given in a fight today."""
-    today = (entry for entry in game.course.orders_on(game.day) if entry["kind"] == "command" and entry["by"] == "person")
-    own = (entry for entry in today if (entry["state"], entry["subject"]) == (battle.state, battle.serial))
-    return [battle.order(entry["option"], entry["value"]) for entry in own]
-
-
-def theatre(game: Game, battle: Battle) -> Description:
+def describe_fight(field: Battlefield) -> Description:
     """Describe a fight's positions and, before the first order of a turn, the staff's forecast and advice."""
-    text, facts, _ = positions(game, battle)
-    if facts["orders"]:  # the advice takes thousands of rollouts, so it is given once a turn
+    text, facts, _ = describe_positions(field)
+    if field.given:  # the advice takes thousands of rollouts, so it is given once a turn
         return Description(text, {"fight": facts})
-    staff = staff_report(battle)
-    return Description(f"{text}\n{staff.text}", {"fight": {**facts, **staff.facts}}, text)
+    outlook, order = field.battle.outlook(), advised_order(field.battle.best())
+    ends, advice = {end: outlook.ends[end].value for end in likely_ends(outlook)}, order and command_id(order)
+    chances = join_messages(", ", (join_messages(" ", (ENDS[end], f"{chance:.0%}")) for end, chance in ends.items()))
+    report = [Message("Forecast: {}. Further deaths expected: {:,.0f}.", chances, outlook.dead)]
+    report += [field.assumption] if field.assumption else []
+    report.append(Message("The staff advises {}.", advice) if advice else Message("The staff advises no change."))
+    staff = {"ends": {end: round(ends[end], 2) for end in words.OUTCOMES if end in ends}, "advice": advice}
+    sentences = translate_message(join_messages(" ", report), field.battle.names.language)
+    return Description(f"{text}\n{sentences}", {"fight": {**facts, **staff}}, text)
 
 
-def positions(game: Game, battle: Battle) -> Description:
+def describe_positions(field: Battlefield) -> Description:
     """Describe a fight's locations with the enemy last seen there, and the units of the seat's side."""
-    seen, rows = theatre_of(game, battle), battle.space.world.formations[battle.slot]
-    is_enemy = rows["side"] == 1 - battle.side
-    places = [
-        {
-            "place": place, "name": one.name, "status": status_of(one.status, battle.side),
-            "threatened": place == battle.threatened,
-            "enemy": round(float(rows["men"][is_enemy & (rows["stood"] == place)].sum())),
-        }
-        for place, one in zip(battle.places, seen.places, strict=True)
-    ]  # fmt: skip
-    units: list[dict[str, Any]] = [
-        {"unit": one.row, "owner": one.owner, "men": round(one.men), "place": one.place, "task": one.task}
-        for one in seen.formations
-        if not is_enemy[one.row]
-    ]
-    free, defends = max(0, free_orders(game.space, battle.slot, battle.place)), battle.side == words.HOLDER
-    lines = [
-        f"Fight{f' ({seen.title})' if seen.title else ''}: you {'defend' if defends else 'attack'}, "
-        f"against {seen.sides[1 - battle.side].name}. Turn {seen.turn + 1}, {seen.dead:,.0f} dead so far."
-    ]
-    if seen.standoff is not None:
-        lines.append(f"Standoff: {seen.standoff.text}. Nobody fights meanwhile, unless a side orders an assault.")
-    lines += [
-        "Location {place}, {name}: {status}, {enemy:,} enemy troops".format(**one)
-        + (", reported to be the enemy's next target." if one["threatened"] else ".")
-        for one in places
-    ]
-    lines += ["Unit {unit} ({owner}): {men:,} troops; its commanders' plan: {task}, {place}.".format(**one) for one in units]
-    given = orders_today(game, battle)
-    lines += [f"Your orders in this turn, which replace those plans: {', '.join(map(command_id, given))}."] if given else []
-    lines.append(f"Free orders left in this turn: {free}. Orders take effect when you pass.")
+    names, theatre = field.battle.names, field.theatre
+    title = Message("Fight ({})", theatre.title) if theatre.title else Message("Fight")
+    role = Message("{}: you attack, against {}.") if field.is_challenger else Message("{}: you defend, against {}.")
+    turn = Message("Turn {}, {:,.0f} dead so far.", theatre.turn + 1, field.dead)
+    lines = [join_messages(" ", (role.fill(title, theatre.sides[1 - field.battle.side].name), turn))]
+    if theatre.standoff is not None:
+        lines.append(Message("Standoff: {}. Nobody fights meanwhile, unless a side orders an assault.", theatre.standoff.text))
+    places, units, given = [], [], [*map(command_id, field.given)]
+    for place, location in field.locations.items():
+        name, status, enemy = field.location_name(place), STATUSES[location.status], round(location.enemies)
+        places.append({"place": place, "name": name, "status": str(status), "threatened": place == field.target, "enemy": enemy})
+        warning = Message(", reported to be the enemy's next target") if place == field.target else ""
+        lines.append(Message("Location {}, {}: {}, {:,} enemy troops{}.", place, name, status, enemy, warning))
+    for unit in field.units:
+        owner, place = names.text("states", names.state(unit.state)) if unit.state else "", field.location_name(unit.place)
+        units.append({"unit": unit.row, "owner": owner, "men": round(unit.men), "place": place, "task": unit.task})
+        name = owner or field.unit_name(unit.row)
+        lines.append(
+            Message("Unit {} ({}): {:,.0f} troops; its commanders' plan: {}, {}.", unit.row, name, unit.men, unit.task, place)
+        )
+    lines += [Message("Your orders in this turn, which replace those plans: {}.", ", ".join(given))] if given else []
+    lines.append(Message("Free orders left in this turn: {}. Orders take effect when you pass.", field.free_orders))
     facts = {
-        "crisis": battle.serial, "defends": defends, "dead": round(seen.dead), "places": places, "units": units,
-        "orders": [*map(command_id, given)], "free_orders": free, "standoff": seen.standoff and seen.standoff.awaits,
+        "crisis": field.battle.serial, "defends": not field.is_challenger, "dead": round(field.dead), "places": places,
+        "units": units, "orders": given, "free_orders": field.free_orders,
+        "standoff": theatre.standoff and theatre.standoff.awaits,
     }  # fmt: skip
-    return Description("\n".join(lines), facts)
-
-
-def staff_report(battle: Battle) -> Description:
-    """Describe how the fight is expected to end under the commanders' plan, and the order that the staff advises."""
-    ends = {end: round(one.value, 2) for end, one in battle.outlook().ends.items() if one.value >= RARE}
-    best, gain = battle.best()
-    advice = command_id(best) if best is not None and gain >= MATTERS else None
-    forecast = ", ".join(f"{ENDS[end]} {chance:.0%}" for end, chance in sorted(ends.items(), key=lambda end: -end[1]))
-    return Description(f"Forecast: {forecast}. The staff advises {advice or 'no change'}.", {"ends": ends, "advice": advice})
+    return Description(translate_message(join_messages("\n", lines), names.language), facts)
 
 
 def unit_and_place(order: Order) -> dict[str, int]:
     """Return the unit and the location that a military command names, where it has them."""
     unit, place = divmod(int(order.value), words.PACKED)
-    if order.option in ("guard", "assault", "evacuate"):
+    if order.option in words.FORMATION_TASKS:
         return {"unit": unit, "place": place}
     return {"assign": {"place": place}, "recall": {"unit": unit}}.get(order.option, {})
 
@@ -123,9 +97,51 @@ def command_id(order: Order) -> str:
     return ":".join([order.option, *map(str, unit_and_place(order).values())])
 
 
-def command(game: Game, battle: Battle, order: Order, price: int) -> Description:
+def command_facts(order: Order, price: int) -> Facts:
+    """Return the unit, the location and the price in influence of a military command."""
+    return {**unit_and_place(order), "influence": price}
+
+
+def describe_command(field: Battlefield, order: Order, price: int) -> Description:
     """Describe a military command."""
-    named = unit_and_place(order)
-    place = theatre_of(game, battle).places[battle.places.index(named["place"])].name if "place" in named else ""
-    text = COMMANDS.get(order.option, display_name(order.option)).format(unit=named.get("unit"), place=place, men=order.value)
-    return Description(text + (f" (costs {price} influence)" if price else ""), {**named, "influence": price})
+    facts, language = command_facts(order, price), field.battle.names.language
+    place, men = field.location_name(facts["place"]) if "place" in facts else "", format_number(order.value, language)
+    text = translate(COMMANDS[order.option], language, unit=facts.get("unit"), place=place, men=men)
+    return Description(translate("{order} (costs {n} influence)", language, order=text, n=price) if price else text, facts)
+
+
+def describe_request(fights: Fights, request: OpenDecision) -> Description:
+    """Describe a request for troops, with every member's contingent."""
+    names, force = fights.game.names, fights.contingents(request.subject)
+    lines = [
+        Message("You are asked for {:,.0f} troops, which cost money and readiness while they are away.", request.value),
+        Message("If all send theirs:"),
+    ]
+    for one in force:
+        journey = fights.describe_journey(one, date.isoformat)
+        lines.append(Message("{}: {:,.0f} troops. {}. {}", one.state, one.troops, CAVEAT_TITLES[one.caveat], journey))
+    facts = [
+        {"state": one.state, "troops": round(one.troops), "caveat": one.caveat, "arrives": one.arrives.isoformat()}
+        for one in force
+    ]
+    return Description(translate_message(join_messages("\n", lines), names.language), {"contingents": facts})
+
+
+def describe_arrangement(fights: Fights, order: Order, label: str) -> Description:
+    """Describe a change to a contingent. For a choice of unit, `label` is its name."""
+    names = fights.game.names
+    whom = names.text("states", names.state(order.whom or order.state))
+    change = translate(ARRANGEMENTS[order.option], names.language, whom=whom, label=label)
+    return Description(translate("before you answer, {change}", names.language, change=change), {})
+
+
+def describe_reaction(fights: Fights, decision: OpenDecision) -> Description:
+    """Describe what an attacker faces after a council's answer."""
+    relief, language = fights.relief(decision.subject), fights.game.names.language
+    text = translate("The state that you attack has its answer: {relief}. What do you do?", language, relief=relief.text)
+    return Description(text, {"reaction": {"troops": round(relief.troops), "days_away": relief.days_away}})
+
+
+def describe_reaction_option(option: str, language: str) -> Description:
+    """Describe one of an attacker's reactions."""
+    return Description(translate_message(join_messages(": ", (REACTIONS[option], REACTION_MEANINGS[option])), language), {})

@@ -3,13 +3,14 @@
 from collections.abc import Iterable, Iterator
 from functools import cache, partial
 
-from sim.game.battles.battle import Battle, fight
+from sim.game.battles.battle import fight
 from sim.game.cards.cabinet import Cabinet
-from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion, refusal_of
+from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion
 from sim.game.session import Game
 from sim.game.turns import descriptions, estimates, fight_descriptions
 from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.questions import FIGHT, VOTE, Move
+from sim.game.view.fights import Fights
 from sim.orders.dispatch import OpenDecision
 from sim.orders.prices import open_motion_index
 from sim.vocab.cards import DECLINES
@@ -43,7 +44,7 @@ def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
     """Yield the answers to an open decision."""
     for option in decision.options:
         order = answer_order(decision, option)
-        category, describe = CATEGORIES.get(decision.kind, "decision"), partial(descriptions.option, order)
+        category, describe = CATEGORIES.get(decision.kind, "decision"), partial(descriptions.option, order, game.names.language)
         yield Move(
             f"{decision.kind}:{option}", category, partial(game.give, order), describe, order, ends_turn=True, option=option
         )
@@ -67,11 +68,12 @@ def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move
                 yield action_move(game, action)
         yield from vote_bargains(game, seat, decision.subject)
     elif decision is not None and decision.kind == "contribute":
-        for order, label, refusal in game.contingent_moves(decision.subject, str(decision.state)):
+        fights = Fights(game, str(decision.state))
+        for order, label, refusal in fights.arrangements(decision.subject):
             if not refusal:
                 about = [order.whom] if order.whom else [f"{order.value:g}"] if order.value else []
-                id, describe = ":".join((order.kind, order.option, *about)), partial(descriptions.arrangement, game, order, label)
-                yield Move(id, "contingent", partial(game.give, order), describe, order)
+                describe = partial(fight_descriptions.describe_arrangement, fights, order, label)
+                yield Move(":".join((order.kind, order.option, *about)), "contingent", partial(game.give, order), describe, order)
 
 
 def action_move(game: Game, action: Action) -> Move:
@@ -81,15 +83,11 @@ def action_move(game: Game, action: Action) -> Move:
     return Move(id, "offer", partial(game.give, order), partial(descriptions.action, game, action), order)
 
 
-def fight_moves(game: Game, battle: Battle) -> Iterator[Move]:
+def fight_moves(fights: Fights, crisis: int) -> Iterator[Move]:
     """Yield the orders of a fight that the seat can give and pay for."""
-    cabinet = game.cabinets.get(battle.state)
-    given = fight_descriptions.orders_today(game, battle)
-    for order in battle.choices():
-        price = battle.price((order,))
-        if order in given or refusal_of(game.space, game.setting, game.names, order) is not None:
-            continue  # the battle already shows today's new units, which take no orders yet
-        if cabinet is None or price <= max(0, cabinet.ledger.left):
-            make = partial(fight, game, battle.serial, battle.state, (order,))
-            describe = partial(fight_descriptions.command, game, battle, order, price)
-            yield Move(fight_descriptions.command_id(order), FIGHT, make, describe, order)
+    field = fights.battlefield(crisis)
+    for order, price in fights.legal_orders(crisis).items():
+        make = partial(fight, fights.game, crisis, order.state, (order,))
+        describe = partial(fight_descriptions.describe_command, field, order, price)
+        numbers = partial(fight_descriptions.command_facts, order, price)
+        yield Move(fight_descriptions.command_id(order), FIGHT, make, describe, order, estimate=numbers)

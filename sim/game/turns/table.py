@@ -6,7 +6,6 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from sim.game.battles.battle import Battle
 from sim.game.core.bookmarks import FIRST_DAY
 from sim.game.core.failure import SimulationError
 from sim.game.core.players import PERSON
@@ -32,6 +31,7 @@ from sim.game.turns.questions import (
 )
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
+from sim.game.view.fights import Fights
 from sim.utils.messages import Message
 from sim.utils.translation import ENGLISH, names_in, require_language, translate
 
@@ -251,9 +251,10 @@ class Table:
         serial = int(turn.subject)
         if turn.kind == FIGHT:
             self.schedule.fights.prepare(turn)
-            battle = Battle(game, serial, turn.seat)
-            found = moves.fight_moves(game, battle) if self.schedule.fights.needs_player(turn, battle) else ()
-            return found, partial(fight_descriptions.theatre, game, battle)
+            fights = Fights(game, turn.seat)
+            field = fights.battlefield(serial)
+            found = moves.fight_moves(fights, serial) if self.schedule.fights.needs_player(turn, field.battle) else ()
+            return found, partial(fight_descriptions.describe_fight, field)
         decision = self.schedule.decision_of(turn)
         assert decision is not None  # the schedule has just found it open
         if turn.kind == VOTE:

@@ -2,6 +2,7 @@
 
 from sim.game.session import Game
 from sim.game.view.council import Council
+from sim.game.view.fights import Fights
 
 
 class SeatView:
@@ -19,3 +20,8 @@ class SeatView:
     def council(self) -> Council:
         """Motions, offers, deals and initiatives."""
         return Council(self.game, self.seat)
+
+    @property
+    def fights(self) -> Fights:
+        """Battlefields, orders to troops and contingents."""
+        return Fights(self.game, self.seat)

@@ -1,7 +1,7 @@
 """Does it pay to lead a fight oneself? Habits, the General Staff, and a rule that weighs chances, over the fights of the
 bookmarks.
 
-Points are those by which orders are weighed (`sim.game.battles.battle.Outlook.points`): what the end is worth, the ground that
+Points are those by which orders are weighed (`sim.game.battles.outlook.Outlook.points`): what the end is worth, the ground that
 was held on the way, the dead, and the influence that was spent. Who does nothing leaves it to the commanders on the spot; a habit
 gives the same order every turn where it may.
 """
@@ -11,7 +11,8 @@ from statistics import fmean
 
 from bench.measures.figure import Figure, mean_difference, scaled, table
 
-from sim.game.battles.battle import GROUND, INFLUENCE, LIFE, WORTHS, Battle, fight, led_by, next_turn
+from sim.game.battles.battle import INFLUENCE, Battle, fight, led_by, next_turn
+from sim.game.battles.outlook import GROUND, LIFE, WORTHS
 from sim.game.session import Game
 from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of

@@ -2,11 +2,14 @@
 
 from datetime import date
 
+import numpy as np
 import pytest
 
 from sim.game.battles.battle import Battle, led_by
 from sim.game.battles.order_impact import is_welcome, keeps_otherwise, moved
+from sim.game.battles.outlook import Outlook
 from sim.game.session import Game
+from sim.theatre.order_preview import SEEN
 from sim.vocab import theatre as words
 
 
@@ -45,12 +48,16 @@ def test_what_is_his_in_the_end_is_what_the_places_say_life_by_life(invader):
     assert all(kept == 0.0 for kept in given_back), "who signs leaves what he took"
 
 
-def test_a_point_that_may_be_luck_is_no_change_and_a_real_one_is(invader):
-    outlook = battle_with(invader, 4).outlook()
+def test_a_point_that_may_be_luck_is_no_change_and_a_real_one_is():
     held, settled = (words.OUTCOMES.index(end) for end in ("held", "settled"))
-    before = outlook._replace(ended=(held,) * 300, keeps=(0.5, 0.4) * 150)
-    lucky = before._replace(ended=(settled,) * 3 + (held,) * 297, keeps=(0.4, 0.5) * 150)
-    other = before._replace(ended=(settled,) * 30 + (held,) * 270, keeps=(0.7, 0.6) * 150)
+
+    def outlook_with(settlements: int, keeps: tuple[float, float]) -> Outlook:
+        rollouts = np.zeros((300, len(SEEN)))
+        rollouts[:, SEEN.index("outcome")] = (settled,) * settlements + (held,) * (300 - settlements)
+        rollouts[:, SEEN.index("kept")] = keeps * 150
+        return Outlook(rollouts, words.HOLDER, [0])
+
+    before, lucky, other = outlook_with(0, (0.5, 0.4)), outlook_with(3, (0.4, 0.5)), outlook_with(30, (0.7, 0.6))
     assert moved(before, lucky, "settled") == 0.0 and not keeps_otherwise(before, lucky)
     assert moved(before, other, "settled") == pytest.approx(0.1) and moved(before, other, "held") == pytest.approx(-0.1)
     assert keeps_otherwise(before, other)

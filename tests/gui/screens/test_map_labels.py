@@ -37,7 +37,7 @@ def test_the_places_of_a_fight_stand_where_they_lie(size):
     screen = stage.app.top
     front, area = screen.operations.front, screen.layout(stage.ui)["map"]
     centres = {}
-    for place, seen in zip(front.battle.places, front.seen.places, strict=True):
+    for place, seen in zip(front.battle.places, front.theatre.places, strict=True):
         box = stage.ui.place_of(f"operations.map.{place}")
         centres[seen.name] = box.centre
         assert math.dist(box.centre, screen.ground.map.screen_of(stage.ui, area, seen.at)) < 10.0, seen.name

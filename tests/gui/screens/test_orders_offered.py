@@ -28,7 +28,7 @@ def front():
 
 def test_an_order_has_the_same_key_for_every_unit(front):
     keys: dict[tuple[str, str], set[int]] = {}
-    for unit in front.units():
+    for unit in front.drafted_units():
         front.unit = unit.row
         for kind in ("task", "move", "assign"):
             offers = front.offers(kind)
@@ -42,14 +42,15 @@ def test_an_order_has_the_same_key_for_every_unit(front):
 def test_who_is_moved_where_he_was_to_attack_attacks_there(front):
     battle = front.battle
     rows = battle.space.world.formations[battle.slot]
-    unit = next(unit for unit in front.units() if unit.obeys and not unit.is_guest and unit.row % words.EACH_SIDE)
+    unit = next(unit for unit in front.drafted_units() if unit.obeys and not unit.is_guest and unit.row % words.EACH_SIDE)
     goal = next(place for place in battle.places if place != unit.stood and front.status(place) == words.CONTESTED)
     rows["place"][unit.row], rows["task"][unit.row] = goal, words.ASSAULT
-    front.listed, front.unit = None, unit.row
+    del front.units
+    front.unit = unit.row
     front.offered.clear()
     moves = {offer.place: offer for offer in front.offers("move")}
     assert moves[goal].order.option == "assault" and effect(front, moves[goal]) == "as planned"
     rows["task"][unit.row] = words.GUARD
-    front.listed = None
+    del front.units
     front.offered.clear()
     assert next(offer for offer in front.offers("move") if offer.place == goal).order.option == "guard"

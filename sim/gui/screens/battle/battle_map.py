@@ -4,6 +4,7 @@ import math
 from collections.abc import Hashable
 from typing import NamedTuple
 
+from sim.game.view.battlefield import Unit
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -12,7 +13,7 @@ from sim.gui.kit.theme import Colour, Tint, mix_colours, with_alpha
 from sim.gui.map.marker_data import CoveredArea
 from sim.gui.map.marker_layout import FAR, LabelPosition, clear_of, place_marker_labels, separate_markers, shared
 from sim.gui.screens.battle.side_panels import format_frequency, look_of, shared_contingent_name
-from sim.gui.screens.battle.state import BattleView, Unit
+from sim.gui.screens.battle.state import BattleView
 from sim.gui.screens.common.battle_text import PLACE_ICONS, TASK_ICONS, TASK_WORDS, format_troops, status_label
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.report.names import sentence_case
@@ -72,7 +73,7 @@ class TheatreMap:
     def draw(self, ui: Ui, front: BattleView, places: dict[str, Box], state: Hashable) -> None:
         """Move the camera to the theatre, once, and draw the battle."""
         area, free, ground = places["map"], places["free"], self.ground
-        spots = [place.at for place in front.seen.places]
+        spots = [place.at for place in front.theatre.places]
         wanted = (front.serial, front.state, round(free.w), round(free.h))
         if ground.map.camera is None:
             return
@@ -81,7 +82,7 @@ class TheatreMap:
             board = board_of(free)
             room = board.inset(board.w * 0.14, board.h * 0.09)
             ground.map.show(ui, spots, area, room, LEAST)
-        turn = (front.serial, front.state, front.seen.turn)
+        turn = (front.serial, front.state, front.theatre.turn)
         if turn != self.turn:
             self.turn, self.since = turn, ui.instant
         key = (state, ground.map.camera)
@@ -94,8 +95,8 @@ class TheatreMap:
         battle = front.battle
         small = free.w < 700 or free.h < 480
         sizes, board = SMALL if small else FULL, board_of(free)
-        units = front.units()
-        spots = [self.ground.map.screen_of(ui, area, place.at) for place in front.seen.places]
+        units = front.drafted_units()
+        spots = [self.ground.map.screen_of(ui, area, place.at) for place in front.theatre.places]
         near = min((math.dist(a, b) for place, a in enumerate(spots) for b in spots[:place]), default=math.inf)
         sizes = sizes._replace(ring=max(LEAST_RING * sizes.ring, min(sizes.ring, near / 2 - 2.0)))
         ring = sizes.ring + 2.0
@@ -116,10 +117,10 @@ class TheatreMap:
         centres = {place: sign.centre for place, sign in zip(battle.places, signs, strict=True)}
         covered = [
             (place.name, place.at, spot, box)
-            for place, spot, sign, one in zip(front.seen.places, spots, signs, words, strict=True) for box in (sign, one.box)
+            for place, spot, sign, one in zip(front.theatre.places, spots, signs, words, strict=True) for box in (sign, one.box)
         ]  # fmt: skip
         others = (enemy, *(places[panel] for panel in PANELS if panel in places))
-        covered += [("", front.seen.places[0].at, spots[0], box) for box in others]
+        covered += [("", front.theatre.places[0].at, spots[0], box) for box in others]
         self.written = tuple(CoveredArea(name, at, box._replace(x=box.x - x, y=box.y - y)) for name, at, (x, y), box in covered)
         with ui.clip(free):
             self.roads(ui, front, centres, spots, [*taken, enemy], small)
@@ -138,12 +139,12 @@ class TheatreMap:
         far = math.dist((x, y), goal) or 1.0
         return goal[0] + (x - goal[0]) / far * APPROACH, goal[1] + (y - goal[1]) / far * APPROACH
 
-    def room_of(self, ui: Ui, front: BattleView, place: int, units: tuple[Unit, ...], sizes: Sizes, small: bool) -> Point:
+    def room_of(self, ui: Ui, front: BattleView, place: int, units: list[Unit], sizes: Sizes, small: bool) -> Point:
         """Return the size of a location's label: its name, status and units."""
         count = sum(unit.stood == place for unit in units) + (front.enemies_at(place) > 0.0)
         columns = 0 if not count else 1 if count <= ONE_COLUMN else 2
         size = 13 if small else 15
-        wide = ui.text_width(sentence_case(front.name(place)), size, "bold") + 12
+        wide = ui.text_width(sentence_case(front.location_name(place)), size, "bold") + 12
         if not small:
             wide = max(wide, ui.text_width(status_label(front.status(place), front.is_challenger), 13, "medium") + 12)
         plates = -(-count // columns) * (sizes.plate[1] + 3) if columns else 0.0
@@ -153,7 +154,7 @@ class TheatreMap:
         self, ui: Ui, front: BattleView, centres: dict[int, Point], spots: list[Point], taken: list[Box], small: bool
     ) -> None:
         """Draw roads between neighbours, with distances where they fit, and leader lines for displaced markers."""
-        places, seen = front.battle.places, front.seen.places
+        places, seen = front.battle.places, front.theatre.places
         joined = {0}
         while len(joined) < len(places):
             length, one, other = min(
@@ -183,7 +184,7 @@ class TheatreMap:
         place: int,
         at: Point,
         words: LabelPosition,
-        units: tuple[Unit, ...],
+        units: list[Unit],
         sizes: Sizes,
         small: bool,
     ) -> None:
@@ -193,7 +194,7 @@ class TheatreMap:
         if abs(end - x) > ring + FAR / 2 or min(abs(box.y - y), abs(box.bottom - y)) > ring + FAR / 2:
             ui.lines([at, (end, box.y + 10)], (176, 190, 204), 1.0)
         icon, hue = look_of(ui, front.status(place))
-        seen = front.seen.places[front.battle.places.index(place)]
+        seen = front.theatre.places[front.battle.places.index(place)]
         id = f"operations.map.{place}"
         hit = ui.hit(id, Box(x - ring, y - ring, 2 * ring, 2 * ring), focusable=False, text=seen.name)
         if place == front.place:
@@ -234,9 +235,9 @@ class TheatreMap:
     def plate(self, ui: Ui, front: BattleView, unit: Unit, box: Box, small: bool) -> None:
         """Draw a unit's plate: flag, name, task and readiness."""
         c, id = ui.colours, f"operations.unit.{unit.row}"
-        on = unit.row == front.unit
+        on, name = unit.row == front.unit, front.unit_label(unit.row)
         state = "on" if on else "" if unit.obeys else "disabled: " + translate("not under your command")
-        hit = ui.hit(id, box, text=unit.name, state=state, group="operations.units")
+        hit = ui.hit(id, box, text=name, state=state, group="operations.units")
         edge = c.gold if on else c.text if hit.hovered else (c.edge if unit.obeys else c.line)
         ui.box(box, (14, 24, 36, 240) if not on else mix_colours((14, 24, 36), c.gold, 0.16), 5, edge, 1.6 if on else 1.0)
         flag = self.ground.view.flag(unit.state)
@@ -246,18 +247,16 @@ class TheatreMap:
             ui.text(box.x + 28, box.y + 1, format_troops(unit.men), 13, c.text, "medium", most=box.w - 48)
             ui.icon(TASK_ICONS[unit.task], box.right - 18, box.y + 4, 13, c.second)
         else:
-            whose = (
-                shared_contingent_name(self.ground.view, front, unit.row, []) if unit.is_guest and not unit.state else unit.name
-            )
+            whose = shared_contingent_name(self.ground.view, front, unit, []) if unit.is_guest and not unit.state else name
             size = ui.fitting(whose, 13, box.w - 34, "medium", 11)
             ui.text(box.x + 28, box.y + 2, whose, size, c.text, "medium", most=box.w - 34)
             goes = unit.place != unit.stood
             words = (
                 translate("on the way")
                 if unit.arrives
-                else translate("attacks {place}", place=front.name(unit.place))
+                else translate("attacks {place}", place=front.location_name(unit.place))
                 if goes and unit.task == "assault"
-                else translate("goes to {place}", place=front.name(unit.place))
+                else translate("goes to {place}", place=front.location_name(unit.place))
                 if goes
                 else translate(TASK_WORDS[unit.task])
             )
@@ -270,7 +269,7 @@ class TheatreMap:
         if hit.clicked and unit.obeys:
             front.unit, front.chosen = unit.row, ""
 
-    def moves(self, ui: Ui, front: BattleView, units: tuple[Unit, ...], centres: dict[int, Point], sizes: Sizes) -> None:
+    def moves(self, ui: Ui, front: BattleView, units: list[Unit], centres: dict[int, Point], sizes: Sizes) -> None:
         """Draw the routes of moving units, in gold if the player ordered them."""
         ordered = {int(order.value) // 10 for order in front.orders}
         for unit in units:
@@ -289,7 +288,7 @@ class TheatreMap:
         place, chance = second_target(front)
         if place < 0 or small or place == front.feared:
             return
-        words = translate("or {place}, {chance}", place=front.name(place), chance=percent(chance))
+        words = translate("or {place}, {chance}", place=front.location_name(place), chance=percent(chance))
         x, y = box.x + box.w / 2, box.bottom + 2
         wide = ui.text_width(words, 13) + 14
         ui.box((x - wide / 2, y, wide, 21), (12, 18, 26, 225), 5)
@@ -315,13 +314,13 @@ class TheatreMap:
         draw_face(ui, "commander" if army else "armed", hue, at[0] - size / 2, at[1] - size / 2, size, flag)
         label = Box(box.x, box.y, box.w, box.h - size - 4)
         ui.box(label, mix_colours((12, 20, 30), hue, 0.16), 6, hue)
-        first = translate("They are attacking {place}", place=front.name(target)) if target >= 0 else front.waits()
+        first = translate("They are attacking {place}", place=front.location_name(target)) if target >= 0 else front.waits()
         ui.text(
             label.x + 10, label.y + (7 if not small else 2), first, 15 if not small else 13, c.text, "bold", most=label.w - 20
         )
         if not small:
             chance = format_frequency(chances.get(target, 0.0)) if chances else "…"
-            men = format_troops(front.seen.sides[1 - front.battle.side].men)
+            men = format_troops(front.theatre.sides[1 - front.battle.side].men)
             words = (
                 translate("about {n}, {chance} likely", n=men, chance=chance) if target >= 0 else translate("about {n}", n=men)
             )

@@ -1,6 +1,7 @@
 """The battle's order bar: the selected unit, the six order kinds or one kind's options, and the drafted orders."""
 
-from sim.game.battles.battle import MATTERS, Outlook
+from sim.game.battles.outlook import Outlook
+from sim.game.view.battlefield import advised_order
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -22,7 +23,6 @@ from sim.gui.screens.common.battle_text import (
     format_troops,
     status_label,
 )
-from sim.orders.troop_orders import free_orders
 from sim.report.names import sentence_case
 from sim.vocab import theatre as words
 from sim.vocab.number_format import percent
@@ -44,15 +44,10 @@ def orders_bar(ui: Ui, operations: BattleControls, front: BattleView, box: Box) 
     summary(ui, operations, front, Box(inner.right - right, inner.y, right, inner.h))
 
 
-def left_free(front: BattleView) -> int:
-    """Return the number of free orders left this turn."""
-    return free_orders(front.battle.space, front.battle.slot, front.battle.place) - len(front.orders)
-
-
 def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> None:
     """Draw the selected unit."""
     c, view = ui.colours, operations.view
-    unit = next((one for one in front.units() if one.row == front.unit), None)
+    unit = next((one for one in front.drafted_units() if one.row == front.unit), None)
     tall = box.h >= 130
     size = min(98.0, box.h - 20) if box.w >= 300 else 0.0
     x = box.x + (size + 16 if size else 0)
@@ -62,7 +57,7 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         return
     if size:
         draw_face(ui, "commander", c.gold, box.x, box.y + 2, size, view.flag(unit.state))
-    ui.text(x, box.y, unit.name, 18 if tall else 15, c.text, "bold", most=wide)
+    ui.text(x, box.y, front.unit_label(unit.row), 18 if tall else 15, c.text, "bold", most=wide)
     rest = translate("rested") if unit.ready >= 0.85 else translate("tired") if unit.ready >= 0.45 else translate("worn out")
     y = box.y + (27 if tall else 21)
     ui.text(x, y, translate("{n} men · {rest}", n=format_troops(unit.men), rest=rest), 14 if tall else 13, c.second, most=wide)
@@ -71,7 +66,7 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         line = commander_words(unit.ready, unit.lost, unit.arrives, threatened)
         ui.text(x, y + 24, line, 14, c.gold, most=wide)
     y = box.bottom - (48 if tall else 40)
-    free = left_free(front)
+    free = front.free_orders - len(front.orders)
     for place in range(words.FREE_COMMANDS):
         spent = place >= max(0, free)
         ui.box((x + 24 * place, y + 4, 18, 11), c.gold if not spent else c.raised, 3, c.gold if not spent else c.edge)
@@ -194,7 +189,7 @@ def effect(front: BattleView, offer: OrderOption) -> str:
 
 def change_at(front: BattleView, place: int, before: Outlook, after: Outlook) -> tuple[str, bool]:
     """Describe how orders change a location's chances, or else the deaths, and return whether that is an improvement."""
-    one, other = front.held(before, place), front.held(after, place)
+    one, other = front.chances_at(before, place), front.chances_at(after, place)
     status, gained, saved = words.HELD, abs(other[words.HELD] - one[words.HELD]), abs(other[words.LOST] - one[words.LOST])
     if max(gained, saved) < UNMOVED:
         return lives_words(before, after), after.dead <= before.dead
@@ -235,11 +230,10 @@ def ends_words(front: BattleView, offer: OrderOption) -> str:
 
 def advice(ui: Ui, front: BattleView, box: Box) -> None:
     """Draw the General Staff's advice, which a click drafts, or a note that the commanders' plan stands."""
-    c, best = ui.colours, front.weighing.best
-    if best is None or best[0] is None or best[1] < MATTERS:
+    c, order = ui.colours, advised_order(front.weighing.best)
+    if order is None:
         ui.text(box.x, box.y, translate("Your commanders follow their plan."), 13, c.second, most=box.w)
         return
-    order = best[0]
     words_ = translate("The staff advises: {what}", what=front.said(order))
     hit = ui.hit("operations.advice", box._replace(h=20), text=words_)
     ui.icon("star", box.x, box.y + 3, 13, c.gold)
@@ -274,7 +268,9 @@ def summary(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> 
     if not front.orders:
         ui.text(box.x, y, translate("No orders"), 15, c.text, "medium", most=box.w)
         if room >= 2 and front.given_up >= 0:
-            told = translate("Your commanders give up {place} to hold more in the end.", place=front.name(front.given_up))
+            told = translate(
+                "Your commanders give up {place} to hold more in the end.", place=front.location_name(front.given_up)
+            )
             ui.paragraph(Box(box.x, y + 20, box.w, 36), told, 13, c.gold)
         elif room >= 2:
             advice(ui, front, Box(box.x, y + 22, box.w, 36))
@@ -282,14 +278,14 @@ def summary(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> 
         plain, ordered = front.plain, front.ordered
         if plain is not None and ordered is not None:
             change, better = change_at(front, front.place, plain, ordered)
-            told = translate("{place}: {what}", place=sentence_case(front.name(front.place)), what=change)
+            told = translate("{place}: {what}", place=sentence_case(front.location_name(front.place)), what=change)
             if ui.text_width(told, 12, "medium") > box.w:  # drop the name; the location is marked on the map
                 told = sentence_case(change)
             hue = c.good if better else c.bad
             ui.text(box.x, y, told, ui.fitting(told, 14, box.w, "medium", 12), hue, "medium", most=box.w)
     spot = Box(box.x, box.bottom - high, box.w, high)
-    title = begin_words(front.seen.turn_days) if operations.view.fight_waits else translate("Give the orders")
+    title = begin_words(front.theatre.turn_days) if operations.view.fight_waits else translate("Give the orders")
     if button(
-        ui, "operations.begin", spot, title, "moon" if front.seen.turn_days == 1 else "play", primary=True, action="", size=16
+        ui, "operations.begin", spot, title, "moon" if front.theatre.turn_days == 1 else "play", primary=True, action="", size=16
     ):
         operations.begin()

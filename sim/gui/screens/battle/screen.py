@@ -120,16 +120,20 @@ class Operations:
         """Load today's state of a battle, after its commanders have dropped any plan that is worse than holding position."""
         if next_turn(self.view.game, serial) <= self.view.game.day and not self.view.game.is_past:
             self.view.schedule.fights.prepare(Turn(state, FIGHT, serial))
-        key = (*self.turn(serial, state), self.view.game.given_today)
-        if self.front is not None and self.front_of == key:
+        turn = self.turn(serial, state)
+        if self.front is not None and self.front_of == (turn, self.view.game.revision):
             return
-        before, self.front_of = self.front, key
+        before, is_same_turn = self.front, self.front_of[:1] == (turn,)
         self.close()
-        self.front = BattleView(self.view.game, serial, state, self.view.guided)
+        front = self.front = BattleView(self.view.game, serial, state, self.view.guided)
+        self.front_of = (turn, self.view.game.revision)
         if before is not None and (before.serial, before.state) == (serial, state):
-            self.front.unit, self.front.place = before.unit, before.place
-        if key[:-1] not in self.news:
-            self.news[key[:-1]] = news_of(self.front, self.before.get((serial, state)))
+            front.unit, front.place = before.unit, before.place
+            for order in before.orders if is_same_turn else ():  # the draft outlasts a change of language, or another order
+                if order not in front.given and not front.battle.refusal(order, front.orders):
+                    front.orders += (order,)
+        if turn not in self.news:
+            self.news[turn] = news_of(front, self.before.get((serial, state)))
 
     # -- what the player does -----------------------------------------------------------------------------------------
     def begin(self) -> None:
@@ -142,7 +146,7 @@ class Operations:
         if refusal is not None:
             view.tell(translate_term(refusal.text), "refusal")
             return
-        self.before[front.serial, front.state] = front.seen
+        self.before[front.serial, front.state] = front.theatre
         view.schedule.close(Turn(front.state, FIGHT, front.serial))
         self.go_on(is_due)
 
@@ -267,7 +271,7 @@ class Operations:
         front = self.front
         if front is None:
             return {"screen": screen, "map": screen, "free": screen}
-        guests = sum(unit.is_guest for unit in front.units())
+        guests = sum(unit.is_guest for unit in front.drafted_units())
         return battle_layout(screen, len(front.battle.places), guests, len(front.ends()))
 
     def draw(self, ui: Ui, places: dict[str, Box]) -> None:
@@ -293,7 +297,7 @@ class Operations:
                 is_new = id not in ui.layers.blocks  # new panels appear one per frame, to avoid a stall
                 ui.layers.retain(id, places[name], state, draw, view.tick(), is_new)
         if front.weighing.best is not None and not ui.layers.has_new:
-            prepare(ui, front.seen)
+            prepare(ui, front.theatre)
         turn = self.turn(front.serial, front.state)
         news = self.news.get(turn)
         if news is not None and not front.orders and not view.guided:  # giving an order dismisses the news

@@ -1,12 +1,11 @@
 """Battle side panels: locations and allies on the left, the enemy's move and possible outcomes on the right."""
 
-import numpy as np
-
-from sim.game.battles.battle import Outlook
 from sim.game.battles.order_impact import is_welcome, keeps_otherwise, moved
+from sim.game.battles.outlook import Outlook
 from sim.game.cards.battle_summary import on_the_way
+from sim.game.view.battlefield import Unit
 from sim.gui.date_format import format_day
-from sim.gui.i18n import translate, translate_plural
+from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.portraits import draw_face
@@ -30,9 +29,7 @@ from sim.gui.view_state import View
 from sim.gui.vote_stakes import END_MEANINGS, LOOKS
 from sim.report.names import sentence_case
 from sim.report.theatres import POGROM
-from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
 from sim.vocab.number_format import percent
 
 TAKER_MEANINGS = {
@@ -60,7 +57,7 @@ def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
     ui.block("operations.places", box)
     x, wide, low = box.x + 16, box.w - 32, box.h < 300
     ui.icon("flame", x, box.y + 13, 15, c.danger)
-    called = front.seen.title or translate("The fight")
+    called = front.theatre.title or translate("The fight")
     if ui.text_width(called.upper(), 13, "bold") + 0.8 * len(called) <= wide - 22:
         ui.text(x + 22, box.y + 11, called.upper(), 13, c.second, "bold", spacing=0.8)
     else:  # shrink a long name instead of truncating it
@@ -81,7 +78,7 @@ def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
         ui.box(bar, look_of(ui, front.status(place))[1], 2.5)
     y += 14
     high = min(56.0, (box.bottom - 6 - y) / len(battle.places))
-    for place, seen in zip(battle.places, front.seen.places, strict=True):
+    for place, seen in zip(battle.places, front.theatre.places, strict=True):
         icon, hue = look_of(ui, front.status(place))
         row, id = Box(box.x + 7, y, box.w - 14, high - 3), f"operations.place.{place}"
         on = place == front.place
@@ -107,20 +104,20 @@ def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
 
 def place_tip(front: BattleView, place: int) -> Tip:
     """What is known of a place."""
-    row = front.battle.space.world.theatre_places[front.battle.slot, place]
-    mine = sum(unit.men for unit in front.units() if unit.stood == place and not unit.arrives)
+    location = front.locations[place]
+    mine = sum(unit.men for unit in front.drafted_units() if unit.stood == place and not unit.arrives)
     rows = [
-        TipRow(translate("Share of what is at stake"), percent(float(row.worth))),
+        TipRow(translate("Share of what is at stake"), percent(location.worth)),
         TipRow(translate("Our troops there"), format_troops(mine)),
         TipRow(translate("Enemy, as last seen"), format_troops(front.enemies_at(place))),
     ]
-    gate = translate("Their supply route: hold it to cut them off.") if int(row.use) == words.GATE else ""
-    return Tip(sentence_case(front.name(place)), status_label(front.status(place), front.is_challenger), rows, gate)
+    gate = translate("Their supply route: hold it to cut them off.") if location.is_supply_route else ""
+    return Tip(sentence_case(front.location_name(place)), status_label(front.status(place), front.is_challenger), rows, gate)
 
 
 def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
     """Draw the allied contingents with their strength and conditions."""
-    c, guests = ui.colours, [unit for unit in front.units() if unit.is_guest]
+    c, guests = ui.colours, [unit for unit in front.drafted_units() if unit.is_guest]
     ui.panel(box)
     ui.block("operations.allies", box)
     x, wide = box.x + 16, box.w - 32
@@ -128,10 +125,8 @@ def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
     if not guests:
         ui.paragraph(Box(x, box.y + 40, wide, box.h - 50), awaited_words(view, front), 14, c.second)
         return
-    world = front.battle.space.world
-    force = deployment_slot_of(front, guests[0].row)
-    if force >= 0:
-        until = translate("until {day}", day=format_day(int(world.deployments["mandate_until"][force]), False))
+    if (mandate := front.mandate(guests[0])) is not None:
+        until = translate("until {day}", day=format_day(mandate.until, False))
         ui.text(box.right - 16, box.y + 11, until, 13, c.gold, align="right")
     high = min(62.0, (box.h - 44) / len(guests))
     for place, unit in enumerate(guests):
@@ -140,21 +135,17 @@ def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
         draw_face(ui, "commander", c.blue if unit.obeys else c.good, x, y, size, view.flag(unit.state))
         room = wide - size - 14
         men = ui.text(box.right - 16, y, format_troops(unit.men), 15, c.text, "bold", "right")
-        name = view.state_name(unit.state) or shared_contingent_name(view, front, unit.row, [one.state for one in guests])
+        name = view.state_name(unit.state) or shared_contingent_name(view, front, unit, [one.state for one in guests])
         ui.text(x + size + 14, y, name, ui.fitting(name, 15, room - men - 8, "medium", 11), c.text, "medium", most=room - men - 8)
         if high >= 40:
-            terms = condition(front, unit.row)
+            terms = describe_conditions(front, unit)
             ui.text(x + size + 14, y + 20, terms, ui.fitting(terms, 13, room, least=11), c.second, most=room)
 
 
-def shared_contingent_name(view: View, front: BattleView, row: int, named: list[str | None]) -> str:
+def shared_contingent_name(view: View, front: BattleView, unit: Unit, named: list[str | None]) -> str:
     """Name the states in a shared contingent: the force's contributors without a unit of their own."""
-    force, world = deployment_slot_of(front, row), front.battle.space.world
-    if force < 0:
-        return translate("Several")
-    sent = np.flatnonzero((world.contingents["answer"][force] == 1) & (world.contingents["troops"][force] > 0.0))
-    found = [front.battle.names.states[int(place)] for place in sent]
-    return ", ".join(view.state_name(state) for state in found if state not in named) or translate("Several")
+    senders = mandate.senders if (mandate := front.mandate(unit)) is not None else ()
+    return ", ".join(view.state_name(state) for state in senders if state not in named) or translate("Several")
 
 
 def awaited_words(view: View, front: BattleView) -> str:
@@ -164,36 +155,23 @@ def awaited_words(view: View, front: BattleView) -> str:
         first = min(day for _, day in coming.values())
         who = ", ".join(f"{view.state_name(state)} {format_troops(men)}" for state, (men, _) in coming.items())
         return translate("On the way: {who}. The first arrive on {day}.", who=who, day=format_day(first, False))
-    forces = front.battle.space.world.deployments
-    if ((forces["crisis"] == front.serial) & (forces["serial"] > 0)).any():
+    if front.has_force:
         return translate("The council has agreed. Your allies are deciding on troops.")
-    if front.battle.space.world.theatres["reacts_on"][front.battle.slot] == NEVER:
-        return translate("The defender has asked for troops, and the council is deciding.")
-    if front.battle.is_party and front.battle.side == words.CHALLENGER:
+    if front.assumption:
+        return translate("The defender has asked for help, and the council is deciding.")
+    if front.battle.is_party and front.is_challenger:
         return translate("No treaty obliges allies to join a war you wage abroad.")
     return translate("Nobody yet. The council can send a force, if your allies agree.")
 
 
-def deployment_slot_of(front: BattleView, row: int) -> int:
-    """Return the deployment row of a unit, or -1."""
-    serial = int(front.battle.space.world.formations["deployment"][front.battle.slot, row])
-    found = np.flatnonzero(front.battle.space.world.deployments["serial"] == serial)
-    return int(found[0]) if serial and len(found) else -1
-
-
-def condition(front: BattleView, row: int) -> str:
+def describe_conditions(front: BattleView, unit: Unit) -> str:
     """Return an allied unit's conditions: what its mandate forbids and the losses at which it withdraws."""
-    world, p = front.battle.space.world, front.battle.setting.parameters[0]
-    one, force = world.formations[front.battle.slot, row], deployment_slot_of(front, row)
-    if force < 0 or int(one.owner) < 0:
+    mandate = front.mandate(unit)
+    if mandate is None or mandate.loss_limit is None:
         return translate("“We do what the mandate says.”")
-    deployment = world.deployments[force]
-    borne = float(p.patience) * (float(p.patience_unfree) - float(world.states["democracy"][int(one.owner)]))
-    borne *= 2.0 if int(world.organisations["leading"][int(deployment.organisation)]) == int(one.owner) else 1.0
-    most = max(1, round(borne * float(one.men + one.lost)))
-    if int(deployment.instrument) == kinds.PEACEKEEPERS and not front.orders:
-        return translate("“No attacks. We leave if {n} fall.”", n=format_troops(most))
-    return translate("“{n} lost, and we go home.”", n=format_troops(most))
+    if mandate.is_peacekeeping and not front.orders:
+        return translate("“No attacks. We leave if {n} fall.”", n=format_troops(mandate.loss_limit))
+    return translate("“{n} lost, and we go home.”", n=format_troops(mandate.loss_limit))
 
 
 # -- what is coming ------------------------------------------------------------------------------------------------------------
@@ -201,13 +179,13 @@ def condition(front: BattleView, row: int) -> str:
 
 def coming_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> None:
     """Draw the enemy's reported move, the selected location's outlook, and the outcomes with their chances."""
-    c, seen = ui.colours, front.seen
+    c, seen = ui.colours, front.theatre
     ui.panel(box)
     ui.block("operations.coming", box)
     x, wide, low = box.x + 16, box.w - 32, box.w < 400
     ui.text(x, box.y + 11, turn_words(seen.turn_days).upper(), 13, c.danger, "bold", spacing=1.4)
     target = front.target
-    title = translate("They are attacking {place}", place=front.name(target)) if target >= 0 else front.waits()
+    title = translate("They are attacking {place}", place=front.location_name(target)) if target >= 0 else front.waits()
     if seen.standoff is not None:
         title = translate(STANDOFF_TITLES[seen.standoff.awaits])
     else:
@@ -235,7 +213,7 @@ def coming_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box
 
 def report(operations: BattleControls, front: BattleView) -> str:
     """What has changed since the last turn, and how many are on the other side."""
-    before, seen = operations.before.get((front.serial, front.state)), front.seen
+    before, seen = operations.before.get((front.serial, front.state)), front.theatre
     if seen.standoff is not None:
         return translate("The attacker holds what it has taken, and nobody fights. An ordered assault ends the standoff.")
     parts = []
@@ -254,7 +232,9 @@ def report(operations: BattleControls, front: BattleView) -> str:
     theirs = seen.sides[1 - front.battle.side]
     if not parts or len(parts) < 3:
         target = front.target
-        here = sum(unit.men for unit in front.units() if unit.place == target and not unit.arrives) if target >= 0 else 0.0
+        here = (
+            sum(unit.men for unit in front.drafted_units() if unit.place == target and not unit.arrives) if target >= 0 else 0.0
+        )
         if target >= 0:
             parts.append(
                 translate(
@@ -279,7 +259,15 @@ def by_morning(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, order
     c, step = ui.colours, 20.0 if low else 25.0
     first, second, wide = box.right - box.w * 0.44, box.right - box.w * 0.2, box.w * 0.18
     y = box.y
-    ui.text(box.x, y, morning_words(front.name(front.place), front.seen.turn_days), 13, c.text, "medium", most=first - box.x - 8)
+    ui.text(
+        box.x,
+        y,
+        morning_words(front.location_name(front.place), front.theatre.turn_days),
+        13,
+        c.text,
+        "medium",
+        most=first - box.x - 8,
+    )
     ui.text(first, y, translate("current"), 13, c.second, most=wide)
     ui.text(second, y, translate("ordered"), 13, c.gold, most=wide + 8)
     y += 22
@@ -291,7 +279,7 @@ def by_morning(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, order
             if outlook is None:
                 ui.text(at, y, "…", 14, c.third)
                 continue
-            part = front.held(outlook, front.place)[status]
+            part = front.chances_at(outlook, front.place)[status]
             bold = at == second and front.orders
             ui.text(at, y - 1, format_frequency(part), 15, c.text if bold else c.second, "bold" if bold else "medium")
             if not low:
@@ -310,7 +298,7 @@ def format_frequency(part: float) -> str:
 def lives(ui: Ui, front: BattleView, box: Box, plain: Outlook, ordered: Outlook) -> None:
     """Draw the expected deaths and own casualties and, in a war over land, the share held at the end."""
     c, y = ui.colours, box.y
-    if front.seen.aim == "land":
+    if front.theatre.aim == "land":
         before, after = (percent(one.kept / 100) for one in (plain, ordered))
         ui.icon("map-pin", box.x, y + 3, 14, c.third)
         same = before == after or not keeps_otherwise(plain, ordered)
@@ -344,6 +332,8 @@ def ends(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, ordered: Ou
     n = next(iter(plain.ends.values())).n
     ui.text(box.right, y, translate("{n} simulations", n=n), 13, c.third, align="right", most=box.w * 0.5)
     y += 24
+    if front.assumption:
+        y += ui.paragraph(Box(box.x, y - 4, box.w, 36), translate_term(front.assumption), 13, c.gold)
     found = front.ends()
     high = min(74.0, (box.bottom - y) / max(1, len(found)))
     fits = max(1, int((box.bottom - y) // max(30.0, high)))
@@ -355,14 +345,14 @@ def ends(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, ordered: Ou
 
 def end_row(ui: Ui, front: BattleView, end: str, box: Box, plain: Outlook, ordered: Outlook) -> None:
     """Draw one outcome."""
-    c, aim = ui.colours, front.seen.aim
+    c, aim = ui.colours, front.theatre.aim
     (icon, colour), meaning = LOOKS[end], END_MEANINGS.get(f"{aim} {end}", END_MEANINGS[end])
     if front.is_challenger and end in TAKER_MEANINGS:
         colour, meaning = "danger" if end == "held" else "good", TAKER_MEANINGS[end]
     hue: Colour = getattr(c, colour)
     meaning = TAKER_MEANINGS.get(f"{aim} {end}", meaning) if front.is_challenger else meaning
     chance, gain = ordered.ends[end], round(100 * moved(plain, ordered, end))
-    title, id = end_title(front.seen, end, front.is_challenger, plain.fates.get(end, ())), f"operations.end.{end}"
+    title, id = end_title(front.theatre, end, front.is_challenger, plain.fates_under(end)), f"operations.end.{end}"
     ui.hit(id, box, focusable=False, text=f"{title}: {percent(chance.value)} ({100 * chance.low:.0f}–{100 * chance.high:.0f})")
     ui.box(box, c.bar, 5, c.line)
     ui.fill((box.x, box.y + 2, 3, box.h - 4), hue)

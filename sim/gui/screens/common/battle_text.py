@@ -52,19 +52,6 @@ ORDER_MEANINGS = {
     "home": "while you still can", "talks": "no attacks meanwhile",
 }  # fmt: skip
 
-OWN_WORDS = {
-    "police": ("Police", "Interior troops", "Special police"),
-    "border": ("Border guards", "Mobile group", "Reserve company"),
-    "army": ("Garrison", "First brigade", "Second brigade"),
-}
-"""Names of a side's three formations, by type of force."""
-
-
-def own_name(aim: str, order: int) -> str:
-    """Return the name of one of a side's three formations, based on the battle's aim."""
-    sort = {"protest": "police", "clash": "border"}.get(aim, "army")
-    return translate(OWN_WORDS[sort][order])
-
 
 def format_troops(men: float) -> str:
     """Format a troop count, rounded as in a field report."""

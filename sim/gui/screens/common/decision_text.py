@@ -14,7 +14,7 @@ from sim.report.choices import option_index, scripted_choice
 from sim.report.deals import BUSINESS, payment_words, term_words
 from sim.report.motions import describe_motion
 from sim.report.names import describe_clause, sentence_case
-from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction, read_relief
+from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction
 from sim.vocab import deals
 
 if TYPE_CHECKING:
@@ -253,7 +253,7 @@ def story_of(view: View, one: "OpenDecision") -> str:
     if one.kind in ("deal", "keep"):
         return sentence_case(view.game.deal(one.subject).text) + "."
     if is_reaction(one.kind, one.organisation):
-        return sentence_case(translate_term(read_relief(view.snapshot.world, one.subject).text)) + "."
+        return sentence_case(translate_term(view.seen.fights.relief(one.subject).text)) + "."
     if one.kind in ("appeal", "escalate"):
         place = view.crisis_place(one.subject)
         if place >= 0:

@@ -4,15 +4,12 @@ from functools import partial
 
 from sim.game.cards.membership_feedback import feared_by, what_parts, who_comes
 from sim.game.diplomacy.available_orders import Action
-from sim.game.forecasting.crisis_outcomes import Fight
 from sim.gui.i18n import translate
 from sim.gui.screens.common.icons import points
 from sim.gui.view_state import View
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
 
-AGREED = ("settled", "frozen_line")
-"""Battle outcomes that both sides agree to."""
 MILLION, SMALLEST_ARMY = 1.0e6, 1000.0
 """As in `sim.dynamics.diplomacy`, which carries the measures out."""
 
@@ -57,17 +54,18 @@ def effect_preview(view: View, action: Action, value: float) -> str:
 
 def talks(view: View, crisis: int) -> str:
     """Describe the chance that mediation succeeds and its effect on the battle's outcome."""
-    game, parameters = view.game, view.game.setting.parameters[0]
+    parameters = view.game.setting.parameters[0]
     share, part = percent(float(parameters["mediation_success"])), percent(float(parameters["mediation_effect"]))
-    now, fight = game.ends(crisis, view.seat), Fight.of(game, crisis, view.seat)
-    if fight is None:
+    chances = view.latest(view.seen.fights.mediation_effect(crisis))
+    if chances is None:
+        return translate("Your staff is estimating the outcomes …")
+    if not chances:
         return translate(
             "{share} of such talks succeed, cutting the intensity by {part}. Otherwise you only pay the cost.",
             share=share,
             part=part,
         )
-    then = view.read(("heard", crisis), lambda: fight.mediated().forecast().likeliest())
-    before, after = (percent(sum(ends.get(end, 0.0) for end in AGREED)) for ends in (now, then))
+    before, after = map(percent, chances)
     if before == after:
         return translate(
             "{share} of such talks succeed and are remembered. They would barely change how this fight ends.", share=share

@@ -181,10 +181,10 @@ def in_fight(screen: TutorialHost) -> Advice | None:
     front = screen.operations.front
     if front is None or front.weighing.best is None:
         return None
-    if front.seen.turn >= NIGHTS:
+    if front.theatre.turn >= NIGHTS:
         return Advice("fight", translate("You know the basics. Your General Staff can do the rest."), "operations.staff", False)
     order = front.weighing.best[0]
-    planned = {(unit.row, unit.task, unit.place) for unit in front.units()}
+    planned = {(unit.row, unit.task, unit.place) for unit in front.drafted_units()}
     if order is None or front.orders or (front.unit_of(order), order.option, int(order.value) % PACKED) in planned:
         return Advice("fight", translate("Start the night."), "operations.begin")
     unit = front.unit_of(order)

@@ -2,21 +2,17 @@
 
 from typing import TYPE_CHECKING
 
-from sim.game.core.forks import fork_with_orders
-from sim.game.diplomacy.contingents import CAVEAT_TITLES, Contingent, available_units, contingent_of, has_promised_troops
-from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
+from sim.game.view.fights import CAVEAT_TITLES, Contingent, FightForecast
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.widgets import button, choice_chip, drop_down, slider
-from sim.gui.number_format import format_number
 from sim.gui.screens.common.battle_result_text import end_title
 from sim.gui.screens.common.decision_text import story_of, subject_of, title_of
 from sim.gui.screens.common.icons import men
 from sim.gui.view_state import View
-from sim.orders.contingent_orders import force_being_raised
 from sim.orders.order import Order
 from sim.report.names import sentence_case
 from sim.utils.messages import Message
@@ -39,7 +35,7 @@ CAVEAT_MEANINGS = {
 
 def contingent_dialog(ui: Ui, view: View, serial: int) -> None:
     """Draw the dialog of the force with this serial. A state that is not asked for troops sees only the others' contingents."""
-    all_of_them = view.read(("contingents", serial), lambda: view.game.contingents(serial))
+    all_of_them = view.seen.fights.contingents(serial)
     if view.seat is None or not all_of_them:
         view.dialog = None
         return
@@ -75,20 +71,19 @@ def heading(ui: Ui, box: Box, y: float, text: str) -> float:
 
 def our_contingent(ui: Ui, view: View, asked: "OpenDecision", box: Box) -> Order | None:
     """Draw our contingent with its controls, the forecast and both answers. Return the answer that was chosen."""
-    c, game, seat, serial = ui.colours, view.game, str(asked.state), asked.subject
-    force, state = force_being_raised(game.space, serial), game.names.state(seat)
+    c, fights, seat, serial = ui.colours, view.seen.fights, str(asked.state), asked.subject
     ui.text(box.x, box.y, subject_of(view, asked), 16, c.text, "medium", most=box.w)
     ui.paragraph(Box(box.x, box.y + 26, box.w, 40), story_of(view, asked), 13, c.second)
     y = heading(ui, box, box.y + 74, translate("Our contingent"))
     unit_list(ui, view, serial, Box(box.x, y, box.w, 32))
-    most = view.read(("contingent", serial), lambda: contingent_of(game, force, state)).troops
+    most = fights.own_contingent(serial).troops
     key = f"decision.troops.{asked.serial}"
     known = ui.memory.get(key, most)
     troops = min(most, float(known)) if isinstance(known, (int, float)) else most
     step = max(1.0, round(most / 20))
     troops = slider(ui, "decision.troops", Box(box.x, y + 38, box.w, 34), troops, min(step, most), most, step, men(troops))
     ui.memory[key] = troops if troops < most else asked.value
-    ours = view.read(("contingent", serial, troops), lambda: contingent_of(game, force, state, troops))
+    ours = fights.own_contingent(serial, troops)
     x = box.x
     for caveat, title in CAVEAT_TITLES.items():
         pressed, wide = choice_chip(ui, f"decision.{caveat}", x, y + 80, translate_term(title), caveat == ours.caveat, 26)
@@ -96,11 +91,11 @@ def our_contingent(ui: Ui, view: View, asked: "OpenDecision", box: Box) -> Order
             view.give(Order(seat, "contribute", caveat, serial))
         x += wide + 8
     ui.paragraph(Box(box.x, y + 112, box.w, 40), translate_term(CAVEAT_MEANINGS[ours.caveat]), 13, c.second)
-    ui.paragraph(Box(box.x, y + 154, box.w, 44), journey_words(view, ours), 14, c.gold)
+    ui.paragraph(Box(box.x, y + 154, box.w, 44), translate_term(fights.describe_journey(ours, short_day)), 14, c.gold)
     yes = Order(seat, "contribute", "yes", serial, troops, None, str(asked.organisation))
     no = yes._replace(option="no", value=0.0)
-    forecast(ui, view, force, (yes, no), Box(box.x, y + 210, box.w, 150))
-    if view.read(("promised troops", serial), lambda: has_promised_troops(game, force, state)):
+    draw_forecasts(ui, view, (yes, no), Box(box.x, y + 210, box.w, 150))
+    if fights.has_promised_troops(serial):
         warning = translate("You promised troops. If you send none, every member will trust you less.")
         ui.paragraph(Box(box.x, box.bottom - 80, box.w, 40), warning, 14, c.gold, "medium")
     wide, answer = (box.w - 8) / 2, None
@@ -113,73 +108,40 @@ def our_contingent(ui: Ui, view: View, asked: "OpenDecision", box: Box) -> Order
 
 def unit_list(ui: Ui, view: View, serial: int, box: Box) -> None:
     """Draw the list of the units that we could send, and give the order for one that is picked."""
-    game, seat = view.game, str(view.seat)
-    units, rows = [-1, *view.read(("units", serial), lambda: available_units(game, serial, seat))], game.space.world.units
+    names, units = view.game.names, view.seen.fights.available_units(serial)
     labels = [translate("Troops from the whole army")] + [
-        translate(
-            "{n} · {ready} ready · {unit}", n=men(float(rows["personnel"][unit])), ready=percent(float(rows["readiness"][unit])),
-            unit=game.names.text("units", unit),
-        )
-        for unit in units[1:]
-    ]  # fmt: skip
-    now = int(game.space.world.contingents["unit"][force_being_raised(game.space, serial), game.names.state(seat)])
-    reason = "" if len(units) > 1 else translate("we have assigned no unit to this force")
-    chosen = units[drop_down(ui, "decision.unit", box, labels, units.index(now) if now in units else 0, reason)]
-    if chosen != now and now in units:
-        view.give(Order(seat, "contribute", "unit", serial, chosen + 1.0))
-
-
-def journey_words(view: View, one: Contingent) -> str:
-    """Describe when and how a contingent would arrive."""
-    day = short_day(one.arrives)
-    if one.route == "in_country":
-        return translate("Deploys from a base in the country on {day}.", day=day)
-    if one.carried is not None:
-        if one.carried <= 0.0:
-            return translate("No transport is free, or no route is open: the troops would have to wait.")
-        short = (
-            translate("Transport is free for only {n} troops.", n=format_number(one.carried)) if one.carried < one.troops else ""
-        )
-        return f"{translate('Arrives by sea on {day}.', day=day)} {short}".strip()
-    text = translate("Arrives overland on {day}.", day=day)
-    if one.route == "air":
-        text = translate("Arrives by air on {day}.", day=day)
-    if one.complete > one.arrives:
-        text = f"{text} {translate('Complete on {day}.', day=short_day(one.complete))}"
-    if one.lifter is not None and one.route == "air":
-        text = f"{text} {translate('Lift: {state}.', state=view.state_name(one.lifter))}"
-    if one.closed_airspace is not None:
-        text = f"{text} {translate('Airspace closed: {state}.', state=view.state_name(one.closed_airspace))}"
-    return text
-
-
-def forecast(ui: Ui, view: View, force: int, answers: tuple[Order, Order], box: Box) -> None:
-    """Draw the likeliest outcomes and the deaths for each answer that is open to us, if the crisis is a fight."""
-    c, game = ui.colours, view.game
-    crisis = int(game.space.world.deployments["crisis"][force])
-    fight, seen = Fight.of(game, crisis, view.seat), view.read(("theatre", crisis), lambda: game.theatre(crisis))
-    if fight is None or seen is None:
-        return
-
-    def after(order: Order) -> FightForecast:
-        return fight._replace(space=fork_with_orders(game.space, game.setting, game.names, [order])).forecast()
-
-    titles = (translate("if we send"), translate("if we do not"))
-    columns = [
-        (box.right - 110 * (1 - index), title, view.read(("contingent forecast", order), lambda order=order: after(order)))
-        for index, (title, order) in enumerate(zip(titles, answers, strict=True))
-        if not view.refusal(order)
+        translate("{n} · {ready} ready · {unit}", n=men(personnel), ready=percent(readiness), unit=names.text("units", row))
+        for row, personnel, readiness in units
     ]
-    if not columns:
+    ids, own = [None, *(names.units[unit.row] for unit in units)], view.seen.fights.own_contingent(serial).unit
+    reason = "" if units else translate("we have assigned no unit to this force")
+    chosen = drop_down(ui, "decision.unit", box, labels, ids.index(own) if own in ids else 0, reason)
+    if ids[chosen] != own and own in ids:
+        view.give(Order(str(view.seat), "contribute", "unit", serial, units[chosen - 1].row + 1.0 if chosen else 0.0))
+
+
+def draw_forecasts(ui: Ui, view: View, answers: tuple[Order, Order], box: Box) -> None:
+    """Draw the likeliest outcomes and the deaths for each answer that is open to us, if the crisis is a fight."""
+    c, crisis = ui.colours, view.seen.fights.crisis_of(answers[0].subject)
+    theatre = view.read(("theatre", crisis), lambda: view.game.theatre(crisis))
+    columns: list[tuple[float, str, FightForecast]] = []
+    for x, title, order in zip(
+        (box.right - 110, box.right), (translate("if we send"), translate("if we do not")), answers, strict=True
+    ):
+        if theatre is not None and not view.refusal(order):
+            key = f"decision.forecast.{order.subject}.{order.option}"  # the last one stays while the slider moves
+            forecast = ui.memory[key] = view.latest(view.seen.fights.answer_forecast(order)) or ui.memory.get(key)
+            columns += [(x, title, forecast)] if isinstance(forecast, FightForecast) else []
+    if theatre is None or not columns:
         return
     y = heading(ui, box._replace(w=box.w - 220), box.y, translate("Possible outcomes"))
     ends = list(columns[0][2].likeliest())[:ENDS]
-    labels = [*(end_title(seen, end, False) for end in ends), translate("Further deaths expected")]
+    labels = [*(end_title(theatre, end, False) for end in ends), translate("Further deaths expected")]
     for line, label in enumerate(labels):
         ui.text(box.x, y + 26 * line, label, 14, c.text, most=box.w - 190)
-    for x, title, found in columns:
+    for x, title, forecast in columns:
         ui.text(x, box.y, title, 13, c.third, align="right", most=106)
-        for line, figure in enumerate([*(percent(found.chance(end).value) for end in ends), men(found.dead)]):
+        for line, figure in enumerate([*(percent(forecast.chance(end).value) for end in ends), men(forecast.dead)]):
             ui.text(x, y + 26 * line, figure, 14, c.text, "bold", "right")
 
 
@@ -205,7 +167,8 @@ def contingent_row(ui: Ui, view: View, one: Contingent, box: Box) -> None:
     name, chance = view.state_name(one.state), percent(one.chance)
     said = translate("{state}: {n} troops, {chance} likely", state=name, n=men(one.troops), chance=chance)
     ui.text(box.x + 26, box.y, said, 14, ui.colours.text, "medium", most=box.w - 142)
-    ui.paragraph(Box(box.x + 26, box.y + 24, box.w - 26, ROW - 24), journey_words(view, one), 13, ui.colours.second)
+    journey = translate_term(view.seen.fights.describe_journey(one, short_day))
+    ui.paragraph(Box(box.x + 26, box.y + 24, box.w - 26, ROW - 24), journey, 13, ui.colours.second)
 
 
 def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> None:
@@ -215,7 +178,7 @@ def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> Non
     if button(ui, "decision.back", Box(box.right - 110, y - 2, 110, 26), translate("Back"), size=13):
         ui.memory[f"decision.partner.{serial}"] = None
     y += ROW + 8
-    for move in view.read(("contingent moves", serial), lambda: game.contingent_moves(serial, seat)):
+    for move in view.seen.fights.arrangements(serial):
         if move.order.whom == one.state:
             text = translate("Offer lift") if move.order.option == "offer_lift" else translate("Withdraw our offer of lift")
             reason = translate_term(move.refusal) if move.refusal else ""

@@ -4,7 +4,7 @@ from datetime import date
 
 import numpy as np
 
-from sim.game.diplomacy.contingents import CAVEAT_TITLES
+from sim.game.view.fights import CAVEAT_TITLES
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box

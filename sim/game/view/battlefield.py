@@ -1,0 +1,204 @@
+"""One fight as a seat with a part in it knows it: locations, own and allied units, and the enemy as last seen."""
+
+from collections.abc import Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.game.battles.battle import MATTERS, battle_of
+from sim.game.battles.outlook import Outlook
+from sim.game.session import Game
+from sim.orders.order import Order
+from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_bound
+from sim.report.names import sentence_case
+from sim.report.theatres import TheatreView, seen_theatre
+from sim.utils.messages import Message
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
+
+RARE = 0.02
+"""The chance below which an outcome is not listed."""
+UNIT_NAMES = {
+    words.PROTEST: (Message("Police"), Message("Interior troops"), Message("Special police")),
+    words.CLASH: (Message("Border guards"), Message("Mobile group"), Message("Reserve company")),
+    words.LAND: (Message("Garrison"), Message("First brigade"), Message("Second brigade")),
+}
+"""The names of a side's three formations by the challenger's aim. Other aims use those of a war over land."""
+
+
+class Location(NamedTuple):
+    """A location that is fought over. `status` is from the seat's side, and `enemies` are the troops last seen there."""
+
+    status: int
+    worth: float
+    enemies: float
+    is_supply_route: bool
+
+
+class Unit(NamedTuple):
+    """A unit that is not the enemy's. It is at the location `stood`, and carries out its `task` at `place`."""
+
+    row: int
+    state: str | None
+    obeys: bool
+    is_guest: bool
+    men: float
+    ready: float
+    lost: float
+    """The share of its troops that it has lost."""
+    stood: int
+    place: int
+    task: str
+    arrives: int
+    """Days until it is there."""
+
+
+class Mandate(NamedTuple):
+    """The terms of an allied unit. `loss_limit` is the loss at which it leaves, or None if several governments share it."""
+
+    until: int
+    is_peacekeeping: bool
+    loss_limit: int | None
+    senders: tuple[str, ...]
+    """All states that have sent troops to its force."""
+
+
+class Battlefield:
+    """One position of a fight. It holds copies, so it does not change when the game moves on.
+
+    Attributes:
+        battle: Checks and weighs orders. Its world state is not for display, because it has the enemy's plans.
+        target: The location that the enemy is reported to attack next, or -1.
+        given: The commands that the seat's player has given today. They take effect when the turn begins.
+    """
+
+    def __init__(self, game: Game, serial: int, seat: str) -> None:
+        """Read the fight of the crisis with this serial. Raises ValueError if the seat has no part in it."""
+        self.battle = battle = battle_of(game, serial, seat)
+        self._game, self._world = game, battle.space.world
+        self._theatre, self._plans = self._world.theatres[battle.slot], self._world.formations[battle.slot]
+        self._troops = game.space.world.formations[battle.slot].copy()  # before today's orders, which `battle` may have obeyed
+        self.is_challenger, self.target = battle.side == words.CHALLENGER, battle.threatened
+        self.dead = float(self._theatre["dead"] + self._theatre["civilians"])
+        self.free_orders = max(0, free_orders(game.space, battle.slot, battle.place))
+        today = (entry for entry in game.course.orders_on(game.day)[: game.given_today] if entry["kind"] == "command")
+        own = (entry for entry in today if (entry["state"], entry["subject"], entry["by"]) == (seat, serial, "person"))
+        self.given = [battle.order(entry["option"], entry["value"]) for entry in own]
+
+    @cached_property
+    def locations(self) -> dict[int, Location]:
+        """The locations by index."""
+        rows, enemy = self._world.theatre_places[self.battle.slot], self._troops[self._troops["side"] == 1 - self.battle.side]
+        statuses = words.HELD - rows["status"] if self.is_challenger else rows["status"]
+        enemies, worths, uses = np.bincount(enemy["stood"], enemy["men"], words.PLACES), rows["worth"], rows["use"]
+        return {
+            place: Location(int(statuses[place]), float(worths[place]), float(enemies[place]), int(uses[place]) == words.GATE)
+            for place in self.battle.places
+        }
+
+    @cached_property
+    def units(self) -> tuple[Unit, ...]:
+        """The units, with the plan that is in force."""
+        battle, today, units = self.battle, int(self._world.now["day"][0]), []
+        for row in np.flatnonzero((self._troops["men"] > 0.0) & (self._troops["side"] != 1 - battle.side)).tolist():
+            unit = self._troops[row]
+            plan, men, lost = self._plans[row] if self._plans["men"][row] > 0.0 else unit, float(unit["men"]), float(unit["lost"])
+            units.append(
+                Unit(
+                    row, (*battle.names.states, None)[unit["owner"]], row in battle.units, bool(unit["guest"]), men,
+                    float(unit["ready"]), lost / max(1.0, lost + men), int(unit["stood"]), int(plan["place"]),
+                    words.FORMATION_TASKS[plan["task"]], max(0, int(unit["arrives"]) - today),
+                )
+            )  # fmt: skip
+        return tuple(units)
+
+    @cached_property
+    def theatre(self) -> TheatreView:
+        """The names and totals of the fight. Plans, morale, reserves and `next_turn`, which may be a recorded end, are blank."""
+        names = self.battle.names
+        seen = seen_theatre(self._world, self.battle.slot, names, self._game.place_names, names.language)
+        holder, challenger = (side._replace(will=0.0, reserve=0.0) for side in seen.sides)
+        return seen._replace(sides=(holder, challenger), formations=(), next_turn=0)
+
+    @property
+    def enemy_state(self) -> str:
+        """The state whose army the seat faces, or "" for a crowd or an armed band."""
+        state = int(self._world.theatre_sides["state"][self.battle.slot, 1 - self.battle.side])
+        return self.battle.names.states[state] if state >= 0 and self._theatre["aim"] in (words.LAND, words.CLASH) else ""
+
+    def location_name(self, place: int) -> str:
+        """Return the name of the location with this index."""
+        return self.theatre.places[self.battle.places.index(place)].name
+
+    def unit_name(self, row: int) -> str:
+        """Return a unit's name from the scenario, or else a generic one for its role."""
+        if row < words.FIRST[2]:
+            return UNIT_NAMES.get(int(self._theatre["aim"]), UNIT_NAMES[words.LAND])[row % words.EACH_SIDE]
+        owner, force = (int(self._troops[column][row]) for column in ("owner", "deployment"))
+        listed, today = self._world.units, int(self._world.now["day"][0])
+        serving = (listed["owner"] == owner) & (listed["since"] <= today) & (listed["until"] >= today)
+        if force:
+            serving &= listed["force"] == instrument_of(self.battle.space, force)
+            serving &= np.isin(listed["deployment"], (0, force))  # a unit cannot be in two places
+        largest = sorted(np.flatnonzero(serving), key=lambda unit: -float(listed["personnel"][unit]))
+        rank = 0 if force else row - words.FIRST[2]
+        if owner < 0 or rank >= len(largest):
+            return Message("Contingent") if force else Message("Army brigade")
+        return sentence_case(self.battle.names.text("units", int(largest[rank])).partition(",")[0])
+
+    def is_bound(self, unit: Unit) -> bool:
+        """Return whether a unit is a garrison that may not leave its location."""
+        return is_bound(self.battle.space, self.battle.slot, unit.row)
+
+    def allows(self, unit: Unit, task: str) -> bool:
+        """Return whether a task can ever apply to a unit, as a combatant or under its mandate."""
+        if not unit.is_guest:
+            return task not in ("separate", "train")
+        instrument = instrument_of(self.battle.space, int(self._troops["deployment"][unit.row]))
+        return words.FORMATION_TASKS.index(task) in BY_MANDATE.get(instrument, ())
+
+    def mandate(self, unit: Unit) -> Mandate | None:
+        """Return the terms of an allied unit, or None if its force has been dissolved."""
+        world, parameters, troops = self._world, self.battle.setting.parameters[0], self._troops[unit.row]
+        forces = np.flatnonzero((world.deployments["serial"] == troops["deployment"]) & (world.deployments["serial"] > 0))
+        if not len(forces):
+            return None
+        force, contingents, owner, limit = world.deployments[forces[0]], world.contingents[forces[0]], troops["owner"], None
+        if owner >= 0:
+            share = parameters["patience"] * (parameters["patience_unfree"] - world.states["democracy"][owner])
+            share *= 2.0 if world.organisations["leading"][force["organisation"]] == owner else 1.0
+            limit = max(1, round(share * (troops["men"] + troops["lost"])))
+        sent = np.flatnonzero((contingents["answer"] == 1) & (contingents["troops"] > 0.0))
+        senders = tuple(self.battle.names.states[state] for state in sent)
+        return Mandate(int(force["mandate_until"]), int(force["instrument"]) == kinds.PEACEKEEPERS, limit, senders)
+
+    @property
+    def has_force(self) -> bool:
+        """Whether a council has voted a force for this crisis."""
+        forces = self._world.deployments
+        return bool(((forces["crisis"] == self.battle.serial) & (forces["serial"] > 0)).any())
+
+    @property
+    def assumption(self) -> str:
+        """What an outlook assumes while a council has yet to answer, unlike the stakes of the vote; otherwise empty."""
+        motions = self._world.proposals
+        is_tabled = ((motions["crisis"] == self.battle.serial) & (motions["stage"] == kinds.PROPOSAL_OPEN)).any()
+        is_awaited = is_tabled or self._theatre["reacts_on"] == NEVER
+        return Message("The council has yet to answer; this forecast assumes no help from it.") if is_awaited else ""
+
+    def chances_at(self, outlook: Outlook, place: int) -> Sequence[float]:
+        """Return the chances that a location is lost, contested and held for the seat after this turn."""
+        return outlook.places[self.battle.places.index(place)][:: -1 if self.is_challenger else 1]
+
+
+def likely_ends(*outlooks: Outlook) -> list[str]:
+    """Return the outcomes that are not rare in some of the outlooks, likeliest first by the first of them."""
+    ends = [end for end in words.OUTCOMES if max(outlook.ends[end].value for outlook in outlooks) >= RARE]
+    return sorted(ends, key=lambda end: -outlooks[0].ends[end].value)
+
+
+def advised_order(best: tuple[Order | None, float] | None) -> Order | None:
+    """Return the order of `Battle.best` if its gain is worth the player's attention."""
+    return best[0] if best is not None and best[1] >= MATTERS else None
