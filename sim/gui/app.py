@@ -51,6 +51,7 @@ from sim.gui import display  # noqa: E402
 from sim.gui.display import SMALLEST as SMALLEST  # noqa: E402
 from sim.gui.i18n import choose, translate  # noqa: E402
 from sim.gui.kit.core import Ui  # noqa: E402
+from sim.gui.kit.fonts import can_draw  # noqa: E402
 from sim.gui.kit.keys import KeyMap, layout_labels  # noqa: E402
 from sim.gui.kit.press_queue import PressQueue  # noqa: E402
 from sim.gui.kit.theme import SCALES, Theme  # noqa: E402
@@ -59,6 +60,7 @@ from sim.gui.memory_tuning import bound_heap  # noqa: E402
 from sim.gui.recovery import Recovery, collecting_thread_errors, recover  # noqa: E402
 from sim.gui.settings import Settings, load_settings, save_settings  # noqa: E402
 from sim.gui.sound import Sounds  # noqa: E402
+from sim.utils.alphabet import ALPHABET  # noqa: E402
 
 
 class Screen(Protocol):
@@ -118,6 +120,7 @@ class App:
         self.waits_for_queries = headless
         """Whether a paused game computes slow queries while it draws, so that screenshots and tests get complete frames."""
         self.settings = settings if settings is not None else load_settings()
+        ALPHABET.limit_to(can_draw)
         choose(self.settings.language, self.settings.scenario_language)
         if headless:
             os.environ["SDL_VIDEODRIVER"] = "dummy"
@@ -366,6 +369,7 @@ class App:
         while self.stack:
             self.stack.pop().close()
         self.sounds.close()
+        ALPHABET.limit_to(None)
 
     def settle(self, frames: int = 3, now: float | None = None) -> None:
         """Draw at least `frames` frames without events, until the layout is stable and complete. For screenshots and tests."""

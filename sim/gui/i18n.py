@@ -11,6 +11,7 @@ from babel import Locale, UnknownLocaleError
 from sim.orders.citations import citation
 from sim.report.names import sentence_case
 from sim.utils import translation
+from sim.utils.alphabet import ALPHABET
 
 chosen = {"language": "en", "scenario": ""}
 
@@ -26,11 +27,13 @@ def text_languages() -> str:
 
 
 def language_name(code: str) -> str:
-    """Return what a language calls itself, or its code if Babel does not know it."""
+    """Return what a language calls itself, in English if the fonts cannot draw that, or its code if Babel does not know it."""
     try:
-        return sentence_case(Locale.parse(code).get_language_name(code) or code)
+        locale = Locale.parse(code)
     except (UnknownLocaleError, ValueError):
         return code
+    name = locale.get_language_name(code) or code
+    return (locale.english_name or code) if ALPHABET.find_missing(name) else sentence_case(name)
 
 
 def translate(text: str, /, *, context: str = "", **values: object) -> str:

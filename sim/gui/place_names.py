@@ -8,6 +8,7 @@ from sim.gui.i18n import chosen
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.utils.alphabet import ALPHABET
 from sim.utils.translation import names_in
 
 
@@ -20,6 +21,7 @@ def localised_name(text: Mapping[Any, str] | str | None) -> str:
     """Return the interface-language version of a scenario's multilingual name."""
     if text is None or isinstance(text, str):
         return translate_place(text or "")
+    text = ALPHABET.filter_text(text, chosen.values())
     own = text.get(chosen["scenario"]) or text.get(chosen["language"])
     return own or translate_place(text.get("en") or next(iter(text.values()), ""))
 
@@ -42,4 +44,5 @@ def towns_in(scenario: Scenario) -> Mapping[str, str]:
     texts = [*(state.capital.name for state in states), *(town.name for state in states for town in state.towns.values())]
     texts += [one.name for one in scenario.map.former_capitals.values()]
     texts += [text for dated in scenario.map.place_names.values() for text in dated.values()]
-    return {text["en"]: text[language] for text in texts if "en" in text and language in text}
+    shown = (ALPHABET.filter_text(text, (language,)) for text in texts)
+    return {text["en"]: text[language] for text in shown if "en" in text and language in text}

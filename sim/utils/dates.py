@@ -4,6 +4,7 @@ from datetime import date
 
 from babel.dates import DateTimeFormat
 
+from sim.utils.alphabet import ALPHABET
 from sim.utils.catalogues import parse_template
 from sim.utils.translation import ENGLISH, get_language, translate
 
@@ -16,6 +17,8 @@ def format_date(day: date | int, layout: str, language: str) -> str:
         layout: A `Message` whose placeholders are CLDR date fields, such as `{d} {MMMM} {y}`.
         language: The code of the language.
     """
-    locale = get_language(language).locale or ENGLISH
-    fields = DateTimeFormat(day if isinstance(day, date) else date.fromordinal(int(day)), locale)
+    day = day if isinstance(day, date) else date.fromordinal(int(day))
+    fields = DateTimeFormat(day, get_language(language).locale or ENGLISH)
+    if ALPHABET.find_missing(fields["MMMM"]):
+        fields = DateTimeFormat(day, ENGLISH)
     return translate(layout, language, **{str(part.key): fields[str(part.key)] for part in parse_template(layout) if part.key})

@@ -19,6 +19,7 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from sim.utils.alphabet import ALPHABET
 from sim.utils.asset_paths import asset_folder
 from sim.utils.catalogues import NUMBER_CLASSES, Catalogue, load_catalogue, parse_template
 from sim.utils.grammar import Grammar, GrammarError, join_names, read_grammar
@@ -79,7 +80,7 @@ class Language:
     def catalogue(self) -> Catalogue:
         """The translations of the program's messages."""
         path = find_text_file(f"{self.code}.po") if self.is_translated else None
-        return load_catalogue(path, self.grammar) if path else Catalogue()
+        return ALPHABET.filter_catalogue(load_catalogue(path, self.grammar), path) if path else Catalogue()
 
     @cached_property
     def locale(self) -> "Locale | None":
@@ -99,7 +100,9 @@ class Language:
         countries = {}
         if self.locale is not None:
             english, own = type(self.locale).parse(ENGLISH).territories, self.locale.territories
-            countries = {name: own[code] for code, name in english.items() if code in own}
+            countries = {
+                name: own[code] for code, name in english.items() if code in own and not ALPHABET.find_missing(own[code])
+            }
         return countries | {name: text for (context, name), text in self.catalogue.texts.items() if context == NAME_CONTEXT}
 
     @cached_property
@@ -183,13 +186,13 @@ def _as_text(value: object) -> str:
 
 
 @cache
-def _load_language(code: str, _own_folder: str | None) -> Language:
+def _load_language(code: str, _own_folder: str | None, _can_draw: object) -> Language:
     return Language(code)
 
 
 def get_language(code: str) -> Language:
-    """Return a language. Its files are read once for each value of `ARTICLE4_TEXTS`."""
-    return _load_language(code, None if code == ENGLISH else os.environ.get("ARTICLE4_TEXTS"))
+    """Return a language. Its files are read once for each value of `ARTICLE4_TEXTS` and each alphabet."""
+    return _load_language(code, None if code == ENGLISH else os.environ.get("ARTICLE4_TEXTS"), ALPHABET.can_draw)
 
 
 def translate(text: str, language: str, /, *, context: str = "", **values: object) -> str:

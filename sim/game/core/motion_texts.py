@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
+from sim.game.core.objectives import localised_text
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.effects.organisations import Propose
 from sim.scenario.models.name_index import Names
@@ -36,5 +37,5 @@ def written_motion(scenario: Scenario, names: Names, told: Sequence[np.record], 
         for body in (effect.body() for effect in effects):
             if isinstance(body, Propose) and body.text and body.about == about:
                 if names.organisation(body.organisation) == motion.organisation:
-                    return body.text.get(names.language) or next(iter(body.text.values()))
+                    return localised_text(body.text, "", names.language)
     return ""

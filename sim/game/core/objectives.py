@@ -15,6 +15,7 @@ from sim.game.core.monthly_samples import History
 from sim.scenario.build import Start
 from sim.scenario.evaluate import read_out
 from sim.scenario.models.schema import Scenario
+from sim.utils.alphabet import ALPHABET
 from sim.utils.messages import Message
 from sim.world.layout import World
 
@@ -93,7 +94,7 @@ def localised_text(text: object, otherwise: str, language: str = "en") -> str:
     """
     if isinstance(text, str):
         return text
-    texts = dict(text or {})  # type: ignore[call-overload]
+    texts = ALPHABET.filter_text(dict(text or {}), language.split(":"))  # type: ignore[call-overload]
     return next(filter(None, map(texts.get, language.split(":"))), None) or next(iter(texts.values()), otherwise)
 
 

@@ -5,16 +5,17 @@ arrows. Characters missing from both appear as the missing-glyph box, so any tex
 """
 
 import re
-from functools import lru_cache
+from functools import cache, lru_cache
 
 import pygame
+import pygame.freetype
 
 from sim.gui.kit.graphemes import clean_line, is_right_to_left, split_graphemes
 from sim.gui.kit.theme import Colour
 from sim.utils.asset_paths import asset
 
 WEIGHTS = {"regular": "Regular", "medium": "Medium", "bold": "SemiBold"}
-FALLBACK = "DejaVuSans.ttf"
+MAIN, FALLBACK = "IBMPlexSansCondensed-{}.woff", "DejaVuSans.ttf"
 NO_LETTER = "\uffff"
 SINGLE = re.compile("[ -~°±·×\u0410-\u044f\u0401\u0451–—‘’“”„…→−«»]+")
 """Matches left-to-right text without combining characters, in the Latin and Cyrillic alphabets."""
@@ -23,7 +24,7 @@ SINGLE = re.compile("[ -~°±·×\u0410-\u044f\u0401\u0451–—‘’“”„�
 @lru_cache(maxsize=96)
 def font(pixels: int, weight: str) -> pygame.font.Font:
     """Return the main font at a size in device pixels."""
-    return pygame.font.Font(str(asset("fonts", f"IBMPlexSansCondensed-{WEIGHTS[weight]}.woff")), pixels)
+    return pygame.font.Font(str(asset("fonts", MAIN.format(WEIGHTS[weight]))), pixels)
 
 
 @lru_cache(maxsize=64)
@@ -52,6 +53,18 @@ def has_glyph(letter: str) -> bool:
     white = (255, 255, 255)
     images = [pygame.image.tobytes(plain.render(one, True, white), "RGBA") for one in (letter, NO_LETTER)]
     return images[0] != images[1]
+
+
+@cache
+def can_draw(letter: str) -> bool:
+    """Return whether either font has a character, or it needs no glyph. Unlike `has_glyph`, this needs no window."""
+    return not letter.isprintable() or any(face.get_metrics(letter)[0] for face in _open_faces())
+
+
+@cache
+def _open_faces() -> tuple[pygame.freetype.Font, ...]:
+    pygame.freetype.init()
+    return tuple(pygame.freetype.Font(asset("fonts", name), 16) for name in (MAIN.format(WEIGHTS["regular"]), FALLBACK))
 
 
 def runs(text: str) -> list[tuple[str, bool]]:
@@ -93,6 +106,7 @@ def caret_x(text: str, place: int, pixels: int, weight: str = "regular") -> int:
 
 def render_text(text: str, pixels: int, weight: str, colour: Colour, spacing: int = 0) -> pygame.Surface:
     """Render text on a transparent surface, with `spacing` device pixels between letters."""
+    spacing = 0 if is_right_to_left(text) else spacing  # single letters would lose their joins and their order
     pieces = [run for letter in split_graphemes(text) for run in runs(letter)] if spacing else runs(text)
     faces = [(part, font_of(part, has, pixels, weight)) for part, has in pieces]
     images = [face.render(part, True, colour) for part, face in faces if face.size(part)[0] > 0]
@@ -142,5 +156,5 @@ def wrapped(text: str, pixels: int, weight: str, most: int) -> tuple[str, ...]:
 
 def forget() -> None:
     """Clear the font caches. Call this before pygame's font module is shut down."""
-    for cached in (font, fallback, has_glyph, width, shortened, wrapped):
+    for cached in (font, fallback, _open_faces, has_glyph, width, shortened, wrapped):
         cached.cache_clear()

@@ -15,6 +15,7 @@ from sim.scenario.models.effects import choice_in, messages
 from sim.scenario.models.effects.states import renames_in
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.script import opcodes
+from sim.utils.alphabet import ALPHABET
 from sim.vocab import kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.tables.quantities import RESOURCE_SORTS
@@ -166,6 +167,7 @@ class Names:
 
         def with_it(text: Any) -> Any:
             if isinstance(text, Mapping):
+                text = ALPHABET.filter_text(text, (preferred, language))
                 if preferred in text:
                     return {**text, language: text[preferred]}
                 if language not in text and text.get("en") in known:
