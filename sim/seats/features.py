@@ -15,6 +15,7 @@ from sim.game.turns import estimates
 from sim.game.turns.questions import DECISION, FIGHT, VOTE, Facts, Move, Question
 from sim.game.turns.table import Table
 from sim.game.view.seat import SeatView
+from sim.game.view.situation import Situation
 from sim.vocab import kinds
 from sim.vocab.theatre import CONTESTED, FREE_COMMANDS, HELD
 
@@ -94,10 +95,11 @@ def _fill(row: np.ndarray, places: Mapping[str, int], features: Features) -> Non
 
 def seat_features(game: Game, seat: str) -> Features:
     """Return the `SEAT_FEATURES` that are not zero."""
-    ledger, goals = game.cabinets[seat].ledger, game.goals(seat)
-    found = {name: level / 100 for name, level in zip(METERS, ledger.levels, strict=True)}
+    situation = Situation(game, seat)
+    resources, goals = situation.resources(), situation.goals()
+    found = {name: level / 100 for name, level in situation.meters().items()}
     found |= {
-        "influence": ledger.influence / INFLUENCE, "money": ledger.money / MONEY, "score": score_of(goals) / 100,
+        "influence": resources.influence / INFLUENCE, "money": resources.money / MONEY, "score": score_of(goals) / 100,
         "time_elapsed": (game.day - game.first_day) / (game.last_day + 1 - game.first_day), "in_office": game.in_office(seat),
         "is_member": int(game.space.world.seats["status"][game.space.world.now["focus"][0], game.names.state(seat)]) in kinds.IN,
     }  # fmt: skip

@@ -11,7 +11,9 @@ from sim.game.cards.ledger import CardResult
 from sim.game.core.objectives import localised_text
 from sim.game.diplomacy.deal_view import Deal
 from sim.game.session import Game
-from sim.game.turns.descriptions import changes_text, goal_facts, state_name
+from sim.game.turns.descriptions import state_name
+from sim.game.view.meters import describe_changes
+from sim.game.view.situation import Situation, describe_result
 from sim.orders.prices import open_motion_index
 from sim.report.events import COUNTED, ChronicleEvent
 from sim.report.motions import describe_motion
@@ -49,7 +51,7 @@ def cursor_now(game: Game, seat: str, messages: int) -> Cursor:
         results=len(results_of(game, seat)),
         messages=messages,
         deals=[deal.number for deal in game.deals(seat) if deal.stage in ANSWERED],
-        goals=[goal.name for goal in game.goals(seat) if not goal.is_open],
+        goals=[goal.name for goal in Situation(game, seat).goals() if not goal.is_open],
     )
 
 
@@ -67,9 +69,9 @@ def news(game: Game, seat: str, since: Cursor, numbers: bool) -> list[Item]:
         left_out = {"kind": "event", "text": f"({len(events) - MOST_EVENTS} earlier events are left out.)"}
         events = [{"day": events[0]["day"], **left_out}, *events[-MOST_EVENTS:]]
     found += events
-    for goal in game.goals(seat):
+    for goal in Situation(game, seat).goals():
         if goal.decided is not None and goal.name not in since.goals:
-            text = f"Goal {'reached' if goal.is_won else 'missed'}: {goal_facts(game, goal)['title']}."
+            text = f"{describe_result(game.names, goal)}."
             found.append({"day": goal.decided.isoformat(), "kind": "goal", "text": text})
     return sorted(found, key=lambda item: item["day"])
 
@@ -83,7 +85,7 @@ def result_item(game: Game, result: CardResult, numbers: bool) -> Item:
     """Describe the result of an answer."""
     words = {"whom": with_article(state_name(game, result.whom)) if result.whom else "", "what": ""}
     title, text = (filled(localised_text(one, "", game.names.language), words) for one in (result.title, result.text))
-    moved = changes_text(result.moves, result.season) if numbers else ""
+    moved = describe_changes(result.moves, result.season) if numbers else ""
     text = f'Result of "{title}": {text}' + (f" ({moved})" if moved else "")
     return {"day": date.fromordinal(result.day).isoformat(), "kind": "result", "text": text}
 

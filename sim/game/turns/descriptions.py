@@ -1,6 +1,5 @@
 """Questions and moves as plain text and as data, limited to what the seat's screen shows. Fights are in `fight_descriptions`."""
 
-import math
 from collections.abc import Iterable
 from typing import Any, cast
 
@@ -10,7 +9,6 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.ledger import season_price
 from sim.game.core.goals import Goal
-from sim.game.core.objectives import localised_text
 from sim.game.diplomacy.available_orders import Action, answer_order
 from sim.game.diplomacy.motion_view import MotionReading
 from sim.game.diplomacy.offers import Offer
@@ -18,13 +16,23 @@ from sim.game.session import Game
 from sim.game.turns import fight_descriptions
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.fights import Fights
+from sim.game.view.meters import METER_NAMES, describe_changes
+from sim.game.view.situation import (
+    Situation,
+    describe_condition,
+    describe_deadline,
+    format_indicator,
+    format_points,
+    goal_text,
+    localise,
+)
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.report.deals import term_words
 from sim.report.names import display_name
 from sim.report.standoffs import is_reaction
 from sim.scenario.models.cards import AnswerEntry
-from sim.utils.placeholders import fill_placeholders
+from sim.utils.translation import format_number, translate
 from sim.vocab import deals
 from sim.vocab.cards import ASKED, LEVELS
 
@@ -38,72 +46,49 @@ def state_name(game: Game, state: str) -> str:
 
 def situation(game: Game, seat: str) -> Description:
     """Describe the date and a seat's meters, resources, indicators, open goals and debts."""
-    goals = [goal_facts(game, goal) for goal in game.goals(seat)]
-    lines = [f"{game.today}. You govern {state_name(game, seat)} ({seat})."]
-    facts: dict[str, Any] = {"score": round(game.score(seat), 1), "goals": goals, "owed": owed(game, seat)}
-    if (cabinet := game.cabinets.get(seat)) is not None:
-        ledger = cabinet.ledger
-        meters = {name: round(float(level), 1) for name, level in zip(LEVELS, ledger.levels, strict=True)}
-        influence = math.floor(10 * ledger.influence + 1e-6) / 10  # rounded down, as in the top bar
-        lines[0] += f" {', '.join(f'{name.capitalize()} {level:.0f}' for name, level in meters.items())}."
-        lines[0] += f" Influence {influence:g}. Money {ledger.money:.1f} (1 is {amount(cabinet.month_money)} million USD)."
-        facts |= {"meters": meters, "influence": influence, "money": round(float(ledger.money), 2)}
-    if shown := indicators(game, seat):
-        lines.append(" ".join(f"{one['label']}: {one['text']}." for one in shown))
-        facts["indicators"] = shown
-    lines += [goal_line(goal) for goal in goals if goal["result"] == "open"]
-    lines += [f"You still owe your part of this deal, which runs until {one['until']}: {one['text']}." for one in facts["owed"]]
+    seen, names, language = Situation(game, seat), game.names, game.names.language
+    debts = [{"deal": deal.number, "text": deal.text.rstrip("."), "until": deal.due.isoformat()} for deal in seen.debts()]
+    facts: dict[str, Any] = {
+        "score": round(seen.score(), 1),
+        "goals": [goal_facts(game, one) for one in seen.goals()],
+        "owed": debts,
+    }
+    lines = [translate("{day}. You govern {state} ({id}).", language, day=game.today, state=state_name(game, seat), id=seat)]
+    if seat in game.cabinets:
+        resources = seen.resources()
+        readings = (f"{translate(METER_NAMES[name], language)} {level:.0f}" for name, level in seen.shown_meters().items())
+        lines[0] += " " + translate(
+            "{meters}. Influence {influence}. Money {money} (1 is {million} million USD).", language,
+            meters=", ".join(readings), influence=format_points(resources.shown_influence, language),
+            money=format_points(resources.money, language),
+            million=format_number(resources.month_money, language, int(resources.month_money < 10)),
+        )  # fmt: skip
+        meters = {name: round(float(level), 1) for name, level in seen.meters().items()}
+        facts |= {"meters": meters, "influence": resources.shown_influence, "money": round(float(resources.money), 2)}
+    if seen.indicators():
+        facts["indicators"] = [
+            {"label": localise(names, one.entry.label), "value": round(one.value, 2), "text": format_indicator(names, one)}
+            for one in seen.indicators()
+        ]
+        lines.append(" ".join("{label}: {text}.".format(**one) for one in facts["indicators"]))
+    for goal, shown in zip(seen.goals(), facts["goals"], strict=True):
+        if goal.is_open:
+            line = translate("Goal (weight {weight:g}): {title}. {condition}.", language, **shown)
+            lines.append(f"{line} {describe_deadline(names, goal, shown['due'])}")
+    lines += [
+        translate("You still owe your part of this deal, which runs until {until}: {text}.", language, **one) for one in debts
+    ]
     return Description("\n".join(lines), facts)
-
-
-def indicators(game: Game, seat: str) -> list[Facts]:
-    """Return the scenario's own indicators, each with its value as a number and as text."""
-    found: list[Facts] = []
-    for one in game.indicators(seat) if game.scenario.indicators else ():
-        label, unit = (localised_text(text, "", game.names.language) for text in (one.entry.label, one.entry.unit))
-        total = "" if one.out_of is None else f" of {round(one.out_of, 1):g}"
-        text = ("yes" if one.value else "no") if one.is_truth else f"{round(one.value, 1):g}{total} {unit}".strip()
-        found.append({"label": label, "value": round(one.value, 2), "text": text})
-    return found
 
 
 def goal_facts(game: Game, goal: Goal) -> Facts:
     """Return a goal's title, condition, deadline and state."""
-    entry = goal.entry
-
-    def worded(texts: object) -> str:
-        words = localised_text(texts, "", game.names.language)
-        return fill_placeholders(words, {"rival": state_name(game, goal.rival)}) if goal.rival else words
-
-    if entry.text is not None:
-        condition = worded(entry.text)
-    elif entry.level is None:
-        condition = entry.expression(goal.state)
-    elif entry.at_most is not None:
-        condition = f"{entry.level.capitalize()} is {entry.at_most:.0f} or less"
-    else:
-        condition = f"{entry.level.capitalize()} is {entry.at_least:.0f} or more"
     return {
-        "title": worded(goal.title), "condition": condition.rstrip("."), "weight": goal.weight, "due": goal.day.isoformat(),
-        "judged": "until" if entry.always else "by" if entry.by is not None else "on", "result": goal.result, "holds": goal.holds,
+        "title": goal_text(game.names, goal, goal.title), "condition": describe_condition(game.names, goal).rstrip("."),
+        "weight": goal.weight, "due": goal.day.isoformat(),
+        "judged": "until" if goal.entry.always else "by" if goal.entry.by is not None else "on",
+        "result": goal.result, "holds": goal.holds,
     }  # fmt: skip
-
-
-def goal_line(goal: Facts) -> str:
-    """Describe an open goal, given as `goal_facts` returns it."""
-    when = {"until": "Must stay true until", "by": "Must come true by", "on": "Must be true on"}[goal["judged"]]
-    today = "true today" if goal["holds"] else "not true today"
-    return f"Goal (weight {goal['weight']:g}): {goal['title']}. {goal['condition']}. {when} {goal['due']}; {today}."
-
-
-def owed(game: Game, seat: str) -> list[Facts]:
-    """Return the deals in which a seat still owes its part."""
-    agreed = (one for one in game.deals(seat) if one.stage == "agreed")
-    return [
-        {"deal": one.number, "text": one.text.rstrip("."), "until": one.due.isoformat()}
-        for one in agreed
-        if (one.give_status if one.giver == seat else one.get_status) == "owed"
-    ]
 
 
 def amount(value: float) -> str:
@@ -114,12 +99,6 @@ def amount(value: float) -> str:
 def changes(moves: tuple[float, float, float]) -> dict[str, float]:
     """Return the changes of the meters by name."""
     return {name: round(float(by), 1) for name, by in zip(LEVELS, moves, strict=True)}
-
-
-def changes_text(moves: tuple[float, float, float], influence: int = 0) -> str:
-    """Return the changes of the meters and of influence in words; "" if there are none."""
-    found = {**{name.capitalize(): by for name, by in changes(moves).items()}, "influence": influence}
-    return ", ".join(f"{name} {by:+.0f}" for name, by in found.items() if round(by))
 
 
 def listed(parts: Iterable[str]) -> str:
@@ -146,7 +125,7 @@ def left_text(card: DealtCard) -> str:
     if card.name.startswith(ASKED):
         return "your ministers decide"
     money = f"money -{amount(card.left_price)}" if card.left_price > 0 else ""
-    effects = listed((*card.left_effects, changes_text(card.left, card.left_season), money))
+    effects = listed((*card.left_effects, describe_changes(card.left, card.left_season), money))
     said = card.say(card.entry.leave.says).rstrip(".")
     return f"{said} ({effects})" if said else effects
 
@@ -179,8 +158,8 @@ def answer(cabinet: Cabinet, name: str, answer: str) -> Description:
     terms += [f"result on {offer.day}"] if entry.days and not is_appeal else []
     label = card.say(entry.title) + (f" ({', '.join(terms)})" if terms else "")
     later = f" Later: {card.say(entry.later)}" if entry.later is not None else ""
-    works = listed((*offer.effects[int(is_appeal) :], changes_text(offer.works, entry.works.season)))
-    fails = listed((*offer.effects_on_failure, changes_text(offer.fails, entry.fails.season if entry.fails else 0)))
+    works = listed((*offer.effects[int(is_appeal) :], describe_changes(offer.works, entry.works.season)))
+    fails = listed((*offer.effects_on_failure, describe_changes(offer.fails, entry.fails.season if entry.fails else 0)))
     if is_appeal and works == fails == NO_EFFECT:
         effects = f" The council grants it with chance {chance:.0%}."
     elif is_appeal or chance < 1.0:

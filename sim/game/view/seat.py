@@ -3,6 +3,7 @@
 from sim.game.session import Game
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
+from sim.game.view.situation import Situation
 
 
 class SeatView:
@@ -25,3 +26,8 @@ class SeatView:
     def fights(self) -> Fights:
         """Battlefields, orders to troops and contingents."""
         return Fights(self.game, self.seat)
+
+    @property
+    def situation(self) -> Situation:
+        """Meters, resources, indicators, goals and debts."""
+        return Situation(self.game, self.seat)

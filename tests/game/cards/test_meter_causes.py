@@ -8,7 +8,9 @@ import pytest
 
 from sim.game.cards.meter_causes import UNEXPLAINED, causes, of_level, since
 from sim.game.session import Game
-from sim.gui.screens.common.cause_text import last_month
+from sim.game.view.situation import (
+    Situation,
+)
 from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.vocab.cards import LEVELS
 
@@ -55,11 +57,11 @@ def test_since_last_month_is_what_the_bar_shows(game):
 
 def test_the_rounded_shares_add_up(game):
     for month in range(1, 8):
-        for moved in last_month(game.cabinet, month):
+        for moved in Situation(game, "ARM").meter_changes(month):
             assert sum(by for _, by in moved.shares()) == sum(by for _, by in moved.shares(1)) == moved.by
             assert not [words for words, _ in moved.shares() if "{" in words]
     for level, reading in zip(LEVELS, game.meters("ARM"), strict=True):
-        tip = meter_tip(game.cabinet, level)
+        tip = meter_tip(Situation(game, "ARM"), level)
         assert sum(int(row.value.replace("\N{MINUS SIGN}", "-")) for row in tip.rows if row.value) == round(reading)
         assert all(row.tip().rows for row in tip.rows if row.tip is not None)
 
@@ -81,4 +83,6 @@ def test_a_government_without_territory_has_causes_too():
         game.pass_time(date(1992, 2, 2), answers=False)
     for state in game.names.states:
         assert sums(game.meter_causes(state)) == pytest.approx(game.meters(state), abs=1e-6), state
-    assert not of_level(causes(game.cabinet, 1), "home") and all(one.level != "home" for one in last_month(game.cabinet))
+    assert not of_level(causes(game.cabinet, 1), "home") and all(
+        one.level != "home" for one in Situation(game, game.at_table).meter_changes()
+    )

@@ -7,8 +7,11 @@ from gui.stage import Stage
 
 from sim.game.turns.baselines import RandomPlayer
 from sim.game.turns.table import Table
-from sim.gui.screens.common.card_text import LEVEL_WORDS
-from sim.gui.screens.common.cause_text import last_month
+from sim.game.view.meters import METER_NAMES
+from sim.game.view.situation import (
+    Situation,
+)
+from sim.gui.screens.common.cause_text import fit_causes
 from sim.gui.screens.common.icons import signed
 
 SHARE = re.compile(r"([+−]\d+)(?=,|$)")
@@ -26,15 +29,15 @@ def test_what_is_listed_beside_a_level_adds_up_to_its_change(bookmark, seat):
     player, seen, months = RandomPlayer(7), 0, set()
     while (question := table.question) is not None and len(months) < MONTHS:
         month = question.day.replace(day=1)
-        changes = [] if month in months else last_month(table.game.cabinet)
+        changes = [] if month in months else Situation(table.game, seat).meter_changes()
         months.add(month)
         table.play(player(table))
         if table.question is None and table.game.cabinet.follow() is None:  # random answers may cost the office
             table.refresh()
         for moved in changes:
-            beside = INNER - 34 - ui.text_width(f"{LEVEL_WORDS[moved.level]} {signed(moved.by, 0)}", 14, "medium")
+            beside = INNER - 34 - ui.text_width(f"{METER_NAMES[moved.level]} {signed(moved.by, 0)}", 14, "medium")
             for most in (1, 2, 3):
-                lines = moved.why_in(ui, beside, 14, most)
+                lines = fit_causes(ui, moved, beside, 14, most)
                 shares = [int(one.replace("−", "-")) for one in SHARE.findall(" ".join(lines))]
                 assert sum(shares) == moved.by, f"{moved.level} {moved.by}: {lines}"
                 for line in lines:

@@ -6,6 +6,7 @@ from functools import partial
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard, Offer
+from sim.game.view.seat import SeatView
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.illustration_choice import in_climate, scene_of
@@ -17,7 +18,7 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
 from sim.gui.portrait_choice import face_of
-from sim.gui.screens.cards.answer_odds import answer_words
+from sim.gui.screens.cards.answer_odds import answer_words, describe_foresight
 from sim.gui.screens.cards.card_history import TOLD, draw_events, draw_story, led_to, story_of
 from sim.gui.screens.common.card_text import (
     by_words,
@@ -51,7 +52,7 @@ class EventCard:
     """The card on the table that is being answered."""
 
     def __init__(self, view: View, cabinet: Cabinet) -> None:
-        self.view, self.cabinet = view, cabinet
+        self.view, self.cabinet, self.seen = view, cabinet, SeatView(view.game, cabinet.state)
         self.card = self.was_open = ""
         self.chosen = 0
         self.answers = 0
@@ -316,8 +317,11 @@ class EventCard:
             ui.icon("calendar", box.x, y + 2, 16, c.second)
             ui.text(box.x + 26, y, later, ui.fitting(later, size, box.w - 26), c.text, most=box.w - 26)
             y += step
-        words = "" if offer.refusal or card.settled is not None else answer_words(self.view, self.cabinet, card.name, offer.name)
-        if words:
+        is_open = not offer.refusal and card.settled is None
+        if words := is_open and answer_words(self.view, self.seen.situation, card.name, offer.name):
+            row = Box(box.x, y, box.w, 20)
+            ui.hit("event.goal", row, focusable=False)
+            explain(ui, "event.goal", row, partial(Tip, translate("Your goals"), note=describe_foresight()))
             ui.icon("target", box.x, y + 2, 16, c.gold)
             ui.text(box.x + 26, y, words, ui.fitting(words, size, box.w - 26, "medium"), c.gold, "medium", most=box.w - 26)
 

@@ -11,6 +11,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.meters import unit
 from sim.game.core.goals import Goal
+from sim.game.view.seat import SeatView
 from sim.gui.background import start_background_thread
 from sim.gui.date_format import month_name
 from sim.gui.i18n import text_languages, translate
@@ -55,7 +56,7 @@ class CardTable:
     """One government's card table."""
 
     def __init__(self, view: View, ground: MapLayer, cabinet: Cabinet) -> None:
-        self.view, self.cabinet = view, cabinet
+        self.view, self.cabinet, self.seen = view, cabinet, SeatView(view.game, cabinet.state)
         self.raised = 0
         self.settled = 0
         """How many cards were settled when the selection last moved by itself."""

@@ -3,15 +3,21 @@
 from functools import partial
 
 from sim.game.core.goals import Goal
-from sim.game.forecasting.goal_chances import GoalOdds
+from sim.game.view.situation import (
+    GoalOdds,
+    Situation,
+    describe_condition,
+    describe_deadline,
+    goal_text,
+)
 from sim.gui.date_format import format_day, format_month
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
+from sim.gui.screens.cards.answer_odds import describe_foresight
 from sim.gui.screens.common.card_text import odds_colour
-from sim.gui.screens.common.objective_text import fact_words, goal_text, truth_words, when_words
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
 
@@ -30,26 +36,21 @@ class GoalWatch:
     """One government's goals, with their chances from the game's forecasting service. Nothing is forecast while time runs."""
 
     def __init__(self, view: View, state: str) -> None:
-        self.view, self.state = view, state
+        self.view, self.state, self.situation = view, state, Situation(view.game, state)
         self.odds: GoalOdds | None = None
         self.known: dict[str, float] = {}
 
-    def goals(self) -> tuple[Goal, ...]:
-        """Return all of the government's goals so far."""
-        found: tuple[Goal, ...] = self.view.read(("goals", self.state), partial(self.view.game.goals, self.state))
-        return found
-
     def shown(self) -> list[Goal]:
         """Return the open goals, and the most recently set of the others while there is room."""
-        goals = self.goals()
+        goals = self.situation.goals()
         decided = [goal for goal in reversed(goals) if not goal.is_open][: max(0, SHOWN - sum(goal.is_open for goal in goals))]
         return [goal for goal in goals if goal.is_open or goal in decided]
 
     def chances(self) -> dict[str, float]:
         """Return the latest known chance of each goal, and start a forecast if the game is paused at a new position."""
         view = self.view
-        if view.paused and not view.game.is_over and any(goal.is_open for goal in self.goals()):
-            self.odds = view.read(("goal odds", self.state), partial(view.game.foresight.goal_odds, self.state))
+        if view.paused and not view.game.is_over and any(goal.is_open for goal in self.situation.goals()):
+            self.odds = view.read(("goal odds", self.state), self.situation.forecast_goals)
         if self.odds is not None and self.odds.ticket.progress >= ENOUGH:
             self.known = view.foreseen(f"goals of {self.state}", self.odds.ticket, self.odds.chances)
         return self.known
@@ -62,10 +63,12 @@ class GoalWatch:
 
 def goal_tip(view: View, goal: Goal) -> Tip:
     """Return a tooltip with a goal's fact, its present truth, when it is judged and where its chance comes from."""
-    lines = [fact_words(view.game, goal), when_words(goal)]
+    names, day = view.game.names, format_day(goal.day)
+    lines = [describe_condition(names, goal), describe_deadline(names, goal, day)]
     if goal.is_open:
-        lines += [truth_words(goal), translate("The chance assumes that your ministers decide everything from today.")]
-    return Tip(goal_text(view.game, goal, goal.title), format_day(goal.day), note="\n".join(line for line in lines if line))
+        lines.append(translate("The chance assumes that your ministers decide everything from today."))
+        lines.append(describe_foresight())
+    return Tip(goal_text(names, goal, goal.title), day, note="\n".join(lines))
 
 
 def goals_box(watch: GoalWatch, ui: Ui, box: Box) -> None:
@@ -83,11 +86,11 @@ def goals_box(watch: GoalWatch, ui: Ui, box: Box) -> None:
 def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, box: Box) -> None:
     """Draw one goal. Its fact gets as many lines as the row has room for, and is always in the tooltip."""
     c, game = ui.colours, watch.view.game
-    title, when = goal_text(game, goal, goal.title), format_month(goal.decided or goal.day)
+    title, when = goal_text(game.names, goal, goal.title), format_month(goal.decided or goal.day)
     room = box.w - ui.text_width(when, 13) - 8
     ui.text(box.x, box.y, title, ui.fitting(title, 15, room, "medium", 12), c.text, "medium", most=room)
     ui.text(box.right, box.y + 1, when, 13, c.third, align="right")
-    fits, lines = int((box.h - LEAST) // 15), ui.lines_of(fact_words(game, goal), box.w, 12)
+    fits, lines = int((box.h - LEAST) // 15), ui.lines_of(describe_condition(game.names, goal), box.w, 12)
     shown = [*lines[: fits - 1], " ".join(lines[fits - 1 :])] if len(lines) > fits > 0 else lines[:fits]
     for place, line in enumerate(shown):
         ui.text(box.x, box.y + 20 + 15 * place, line, 12, c.second, most=box.w)

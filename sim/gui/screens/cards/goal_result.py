@@ -2,6 +2,7 @@
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.core.goals import Goal
+from sim.game.view.situation import describe_condition, describe_result, goal_text
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.illustration_choice import bookmark_scene
@@ -10,7 +11,6 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import draw_scene
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
-from sim.gui.screens.common.objective_text import fact_words, goal_text
 from sim.gui.screens.common.war_text import meanwhile_words
 from sim.gui.view_state import View
 
@@ -49,13 +49,13 @@ def aim_dialog(ui: Ui, view: View, goal: Goal) -> None:
         due = format_day(goal.decided or goal.day)
         told = translate("Reached on {day}", day=due) if won else translate("Missed on {day}", day=due)
         ui.text(middle, box.y + 206, told, 15, hue, "medium", "middle")
-        title = goal_text(view.game, goal, goal.title)
-        title = title if won else translate("Goal missed: {what}", what=title)  # on its own, a title reads like news
+        names = view.game.names
+        title = goal_text(names, goal, goal.title) if won else describe_result(names, goal)  # alone, a title reads like news
         ui.text(middle, box.y + 226, title, ui.fitting(title, 34, box.w - 60, "bold"), c.text, "bold", "middle", most=box.w - 60)
-        words = goal_text(view.game, goal, goal.won if won else goal.lost)
+        words = goal_text(names, goal, goal.won if won else goal.lost)
         for place, line in enumerate(ui.lines_of(words, box.w - 120, 18)[:2]):
             ui.text(middle, box.y + 278 + 25 * place, line, 18, c.text, align="middle")
-        fact = translate("The goal: {fact}", fact=fact_words(view.game, goal))
+        fact = translate("The goal: {fact}", fact=describe_condition(names, goal))
         ui.text(middle, box.y + 330, fact, ui.fitting(fact, 14, box.w - 60, least=11), c.second, align="middle", most=box.w - 60)
         ui.text(middle, box.y + 352, meanwhile_words(cabinet), 15, c.bad, align="middle", most=box.w - 60)
         pressed = button(ui, f"{NAME}.on", Box(middle - 110, box.bottom - 62, 220, 46), translate("Continue"), "arrow-right",

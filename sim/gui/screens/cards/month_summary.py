@@ -5,26 +5,24 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from sim.game.cards.ledger import CardResult
-from sim.game.diplomacy.deal_view import Deal
+from sim.game.view.meters import METER_NAMES
+from sim.game.view.situation import (
+    describe_result,
+)
 from sim.gui.date_format import format_day, month_name
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.tooltips import Tip, TipRow
+from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
 from sim.gui.screens.cards.front_line import fronts
 from sim.gui.screens.cards.goal_result import fallen_due
 from sim.gui.screens.cards.protocols import TableControls
 from sim.gui.screens.cards.results import asked_for, result_words, went_well
-from sim.gui.screens.common.card_text import (
-    LEVEL_WORDS,
-    format_meter_changes,
-    meters_of,
-)
-from sim.gui.screens.common.cause_text import ICONS, MeterChange, colour_of, grave_meters, last_month
+from sim.gui.screens.common.card_text import format_meter_changes
+from sim.gui.screens.common.cause_text import ICONS, change_tip, colour_of, count_cause_rows, fit_causes, grave_meters
 from sim.gui.screens.common.icons import signed
 from sim.gui.screens.common.meter_tooltips import risk_words
-from sim.gui.screens.common.objective_text import goal_text
 from sim.vocab.cards import LEFT
 
 if TYPE_CHECKING:
@@ -67,30 +65,23 @@ def warnings(cabinet: "Cabinet") -> list[str]:
     return [translate(WARNING_WORDS[level], risk=risk_words(points)) for level, points in grave.items()]
 
 
-def promises_of(table: TableControls) -> list[Deal]:
-    """Return the deals in which the government still owes something, the first to end first."""
-    state, deals = table.cabinet.state, table.view.game.deals(table.cabinet.state)
-    owed = [
-        one for one in deals if one.stage == "agreed" and (one.give_status if one.giver == state else one.get_status) == "owed"
-    ]
-    return sorted(owed, key=lambda one: one.due)
-
-
 def month_height(table: TableControls, ui: Ui, width: float) -> float:
     """Return the height that the month box needs."""
     cabinet, room = table.cabinet, width - 60.0
-    lines = len(fallen_due(cabinet)) + min(2, len(promises_of(table)))
+    lines = len(fallen_due(cabinet)) + min(2, len(table.seen.situation.debts()))
     told = sum(1 + len(lines_in(ui, result_words(table.view, one), room)) for one in recent(cabinet))
     lines += len(LEVEL_MEANINGS) if is_first(cabinet) else max(1, told)
     lines += sum(len(lines_in(ui, one, room, "medium")) for one in warnings(cabinet))
     lines += sum(len(lines_in(ui, one, room)) for one in fronts(table.view))
-    return 188.0 + 22 * (lines + sum(moved.rows for moved in last_month(cabinet))) if table.covers else 62.0 + 22 * lines
+    if not table.covers:
+        return 62.0 + 22 * lines
+    return 188.0 + 22 * (lines + sum(map(count_cause_rows, table.seen.situation.meter_changes())))
 
 
 def month_box(table: TableControls, ui: Ui, box: Box) -> None:
     """Draw the time left for cards, last month's results and the button that starts the month."""
     c, cabinet, today = ui.colours, table.cabinet, table.view.game.today
-    ledger, inner = cabinet.ledger, box.inset(18, 14)
+    ledger, situation, inner = cabinet.ledger, table.seen.situation, box.inset(18, 14)
     ui.panel(box._replace(h=box.h - 62 if table.covers else box.h), 8)
     ui.block("table.month", box)
     ui.icon("calendar-days", inner.x, inner.y + 1, 17, c.gold)
@@ -111,17 +102,9 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         y += 56
     room = int(((box.bottom - 62 if table.covers else box.bottom) - 12 - y) // 22)
     for ended in fallen_due(cabinet)[:room]:
-        title, won = goal_text(table.view.game, ended, ended.title), ended.is_won
-        colour = c.gold if won else c.danger
-        ui.icon("star" if won else "x", inner.x, y + 3, 14, colour)
-        ui.text(
-            inner.x + 24,
-            y,
-            translate("Goal reached: {what}", what=title) if won else translate("Goal missed: {what}", what=title),
-            14,
-            colour,
-            most=inner.w - 24,
-        )
+        colour = c.gold if ended.is_won else c.danger
+        ui.icon("star" if ended.is_won else "x", inner.x, y + 3, 14, colour)
+        ui.text(inner.x + 24, y, describe_result(table.view.game.names, ended), 14, colour, most=inner.w - 24)
         y, room = y + 22, room - 1
     for warning in warnings(cabinet)[: max(0, room)]:
         ui.icon("triangle-alert", inner.x, y + 3, 14, c.danger)
@@ -130,7 +113,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
                 inner.x + 24, y, line, ui.fitting(line, 14, inner.w - 24, "medium", 12), c.danger, "medium", most=inner.w - 24
             )
             y, room = y + 22, room - 1
-    for owed in promises_of(table)[: min(2, max(0, room - 1))]:
+    for owed in sorted(situation.debts(), key=lambda deal: deal.due)[: min(2, max(0, room - 1))]:
         ui.icon("signature", inner.x, y + 3, 14, c.gold)
         until = ui.text(inner.right, y, format_day(owed.due, False), 13, c.third, align="right")
         wide = inner.w - 34 - until
@@ -142,7 +125,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
             ui.text(inner.x + 24, y, line, ui.fitting(line, 14, inner.w - 24, least=12), c.text, most=inner.w - 24)
             y, room = y + 22, room - 1
     told = recent(cabinet)
-    changes = last_month(cabinet)[: max(0, room)] if table.covers else []
+    changes = situation.meter_changes()[: max(0, room)] if table.covers else []
     needs = {id(one): len(lines_in(ui, result_words(table.view, one), inner.w - 24)) for one in told}
     spare = room - len(changes) - sum(needs.values()) - len(told)  # results of answers take priority over causes
     is_titled = spare >= 0  # omit the answers' titles if space is short
@@ -150,16 +133,16 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
     for moved in changes:
         hue = colour_of(ui, moved)
         ui.icon(ICONS[moved.level], inner.x, y + 3, 14, hue)
-        name = f"{translate(LEVEL_WORDS[moved.level])} {signed(moved.by, 0)}"
+        name = f"{translate(METER_NAMES[moved.level])} {signed(moved.by, 0)}"
         used = ui.text(inner.x + 24, y, name, 14, hue, "medium")
         beside = inner.w - 34 - used
-        written = moved.why_in(ui, beside, 14, min(moved.rows, 1 + max(0, spare)))
+        written = fit_causes(ui, moved, beside, 14, min(count_cause_rows(moved), 1 + max(0, spare)))
         for line in written:
             ui.text(inner.x + 32 + used, y, line, ui.fitting(line, 14, beside, least=12), c.second, most=beside)
             y += 22
         row = Box(inner.x, y - 22 * len(written), inner.w, 22.0 * len(written))
         ui.hit(f"table.moved.{moved.level}", row, focusable=False)
-        explain(ui, f"table.moved.{moved.level}", row, partial(moved_tip, moved))
+        explain(ui, f"table.moved.{moved.level}", row, partial(change_tip, moved, translate("in a month")))
         room, spare = room - len(written), spare - len(written) + 1
     for one in reversed(told):
         rows = needs[id(one)] + is_titled
@@ -168,7 +151,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         told_rows(table, ui, one, Box(inner.x, y, inner.w, 22.0 * rows), is_titled)
         y, room = y + 22 * rows, room - rows
     if is_first(cabinet) and room >= len(LEVEL_MEANINGS):
-        y = meanings(ui, meters_of(cabinet), Box(inner.x, y, inner.w, 0))
+        y = meanings(ui, tuple(situation.shown_meters()), Box(inner.x, y, inner.w, 0))
     elif not told and room > 0:
         coming = ledger.due and translate_plural("{n} result is pending.", "{n} results are pending.", len(ledger.due))
         ui.text(inner.x, y, coming or translate("No recent results."), 14, c.third, most=inner.w)
@@ -193,7 +176,7 @@ def meanings(ui: Ui, meters: tuple[str, ...], box: Box) -> float:
     y = box.y
     for level in meters:
         ui.icon(ICONS[level], box.x, y + 3, 14, ui.colours.second)
-        used = ui.text(box.x + 24, y, translate(LEVEL_WORDS[level]), 14, ui.colours.text, "medium")
+        used = ui.text(box.x + 24, y, translate(METER_NAMES[level]), 14, ui.colours.text, "medium")
         words, room = translate(LEVEL_MEANINGS[level]), box.w - 34 - used
         ui.text(box.x + 32 + used, y, words, ui.fitting(words, 14, room, least=12), ui.colours.second, most=room)
         y += 22
@@ -224,14 +207,3 @@ def told_tip(cabinet: "Cabinet", one: CardResult, title: str, words: str) -> Tip
     """Return a tooltip with a card's result and its meter changes."""
     note = " ".join(filter(None, (words, format_meter_changes(one.moves, one.season))))
     return Tip(title, format_day(date.fromordinal(one.day), False), note=note)
-
-
-def moved_tip(moved: MeterChange) -> Tip:
-    """Return a tooltip with all causes of a meter's monthly change."""
-    rows = [TipRow(words, signed(by, 0)) for words, by in moved.shares()]
-    return Tip(
-        translate(LEVEL_WORDS[moved.level]),
-        translate("what changed it"),
-        rows,
-        total=(translate("in a month"), signed(moved.by, 0)),
-    )

@@ -3,6 +3,7 @@
 from typing import Protocol
 
 from sim.game.cards.cabinet import Cabinet
+from sim.game.view.seat import SeatView
 from sim.gui.kit.core import Ui
 from sim.gui.screens.cards.card_detail import EventCard
 from sim.gui.view_state import View
@@ -13,6 +14,7 @@ class TableControls(Protocol):
 
     view: View
     cabinet: Cabinet
+    seen: SeatView
     event: EventCard
     raised: int
 

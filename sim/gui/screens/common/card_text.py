@@ -8,13 +8,16 @@ from sim.game.cards.hand import DealtCard, Offer, filled
 from sim.game.cards.ledger import CardResult
 from sim.game.cards.subjects import is_ally
 from sim.game.core.objectives import localised_text
+from sim.game.view.meters import describe_changes
+from sim.game.view.situation import (
+    describe_story,
+    format_points,
+)
 from sim.gui.date_format import format_day
-from sim.gui.i18n import chosen, text_languages, translate
+from sim.gui.i18n import chosen, text_languages, translate, translate_term
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
-from sim.gui.number_format import format_number
 from sim.gui.portrait_choice import flag_beside
-from sim.gui.screens.common.icons import dollars
 from sim.gui.view_state import View
 from sim.report.phrases import with_article
 from sim.scenario.models.bookmarks import BookmarkEntry
@@ -28,7 +31,6 @@ OFFICE_WORDS = {
     "ambassador": "Ambassador", "secretary general": "Secretary General", "commander": "Commander",
     "foreign minister": "Foreign Minister", "envoy": "Envoy", "president": "President", "armed": "A man with a rifle",
 }  # fmt: skip
-LEVEL_WORDS = {"threat": "Threat", "home": "Home", "trust": "Trust"}
 LIKELY = 0.65
 """The chance from which something is called likely."""
 SEASON_WORDS = {0: "winter", 1: "spring", 2: "summer", 3: "autumn"}
@@ -40,12 +42,8 @@ def scenario_text(text: object, otherwise: str = "") -> str:
 
 
 def story_text(bookmark: BookmarkEntry) -> str:
-    """Return a bookmark's briefing, after a warning if it was written for a history that the scenario changes."""
-    story = scenario_text(bookmark.story)
-    if bookmark.differs_since is None:
-        return story
-    warning = translate("This scenario changes history from {year} on. In the original:", year=bookmark.differs_since.year)
-    return f"{warning} {story}"
+    """Return a bookmark's story in the interface language."""
+    return describe_story(bookmark, chosen["language"], text_languages())
 
 
 def past_card_text(names: "Names", text: object, whom: str = "") -> str:
@@ -94,16 +92,9 @@ def matter_of(ui: Ui, cabinet: Cabinet, card: DealtCard) -> tuple[str, Colour]:
     return (translate("Alliance"), c.violet) if whom == cabinet.state else (translate("Ally"), c.good)
 
 
-def format_meter_changes(moves: tuple[float, float, float], season: int = 0) -> str:
-    """Format meter changes, such as `Home +2, Trust +4`, and influence. Changes that round to 0 are omitted."""
-    parts = []
-    for level, by in zip(LEVEL_WORDS, moves, strict=True):
-        if round(by):
-            parts.append(f"{translate(LEVEL_WORDS[level])} {'+' if by > 0 else '−'}{abs(round(by))}")
-    if season:
-        n = f"{'+' if season > 0 else '−'}{abs(season)}"
-        parts.append(translate("influence {n}", n=n))
-    return ", ".join(parts)
+def format_meter_changes(moves: tuple[float, float, float], influence: int = 0) -> str:
+    """Format changes of the meters and of influence in the interface language."""
+    return translate_term(describe_changes(moves, influence))
 
 
 def came_words(told: CardResult) -> str:
@@ -113,13 +104,7 @@ def came_words(told: CardResult) -> str:
 
 def format_budget(months: float) -> str:
     """Format money in the top bar's unit, where 1 is a government's monthly discretionary budget whatever its size."""
-    return translate("< 0.1") if 0.0 < months < 0.05 else format_number(months, 0 if abs(months - round(months)) < 0.05 else 1)
-
-
-def money_words(cabinet: Cabinet, months: float) -> str:
-    """Format months of budget as dollars."""
-    million = abs(months) * cabinet.month_money
-    return dollars(million) if million >= 10 else translate("${n} m", n=format_number(million, 1))
+    return format_points(months, chosen["language"])
 
 
 def price_ranges(card: DealtCard) -> list[tuple[str, str]]:
@@ -147,8 +132,3 @@ def odds_colour(ui: Ui, chance: float) -> Colour:
     """Return the colour for a chance."""
     c = ui.colours
     return c.good if chance >= LIKELY else c.gold if chance >= 0.35 else c.bad
-
-
-def meters_of(cabinet: Cabinet) -> tuple[str, ...]:
-    """Return the meters that a government is shown. One without territory cannot be invaded or overthrown."""
-    return tuple(LEVEL_WORDS) if cabinet.game.scenario.states[cabinet.state].territory else ("trust",)

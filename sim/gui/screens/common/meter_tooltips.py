@@ -2,20 +2,20 @@
 
 from functools import partial
 
-from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.meter_causes import of_level, since
-from sim.game.core.meters import Cause, causes_of, explain_meters
-from sim.game.core.trust_ledger import AllyAccount, TrustLedger, trust_ledger
+from sim.game.core.trust_ledger import AllyAccount
+from sim.game.view.meters import METER_NAMES, describe_cause
+from sim.game.view.situation import (
+    Situation,
+)
 from sim.gui.date_format import format_day
-from sim.gui.i18n import translate
+from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.tooltips import Tip, TipRow
-from sim.gui.screens.common.card_text import LEVEL_WORDS
-from sim.gui.screens.common.cause_text import cause_words, labelled, shared_out, weightiest
+from sim.gui.screens.common.cause_text import change_tip
 from sim.gui.screens.common.icons import TERM_WORDS, signed
 from sim.orders.meter_readings import risk_of
 from sim.report.claims import motive_name
+from sim.scenario.models.name_index import Names
 from sim.vocab import history
-from sim.vocab.cards import LEVELS
 from sim.vocab.number_format import percent
 
 SEEN = 0.05
@@ -28,33 +28,27 @@ def risk_words(points: float) -> str:
     return percent(risk, 1 if risk < 0.1 else 0)
 
 
-def meter_tip(cabinet: Cabinet, level: str) -> Tip:
+def meter_tip(situation: Situation, level: str) -> Tip:
     """Return a meter's tooltip. Its rows add up to the reading, and the last one opens the changes since last month."""
-    game, ledger, name = cabinet.game, cabinet.ledger, translate(LEVEL_WORDS[level])
-    if ledger.is_recorded:
+    names, name = situation.game.names, translate(METER_NAMES[level])
+    if situation.game.cabinets[situation.state].ledger.is_recorded:
         return Tip(name, note=translate("Recorded by an earlier version. It is converted when you play on."))
-    place, trust = LEVELS.index(level), trust_ledger(game.space, game.setting, game.names, cabinet.state)
-    reading = round(ledger.levels[place])
-    found = of_level(causes_of(explain_meters(game.space, game.setting, game.names, cabinet.state)), level)
-    accounts = {ally.state: ally for ally in trust.allies} if level == "trust" else {}
-    found += [Cause(level, "ally", ally, 0.0) for ally in accounts if all(cause[1:3] != ("ally", ally) for cause in found)]
+    trust, reading = situation.trust_ledger(), round(situation.meters()[level])
+    accounts = {ally.state: partial(ally_tip, names, ally, trust.upheld is not None) for ally in trust.allies}
     rows = [
-        TipRow(
-            cause_words(cabinet, cause), signed(by, 0),
-            tip=partial(ally_tip, cabinet, accounts[cause.about], trust.upheld is not None) if cause.sort == "ally" else None,
-        )
-        for cause, by in zip(found, shared_out(found, reading), strict=True) if by or cause.sort == "ally" or not reading
-    ]  # fmt: skip
-    moved = reading - round(ledger.past[max(0, len(ledger.past) - 2)][1][place])
-    if moved:
-        words = translate("change since last month: {by}", by=signed(moved, 0))
-        rows.append(TipRow(words, tip=partial(change_tip, cabinet, level, moved)))
-    return Tip(name, translate("what it is made of"), rows, meaning(cabinet, level, trust), total=(name, str(reading)))
+        TipRow(translate_term(describe_cause(names, cause)), signed(by, 0), tip=accounts[cause.about] if is_ally else None)
+        for cause, by in situation.meter_causes(level)
+        if (is_ally := cause.sort == "ally") or by or not reading
+    ]
+    if (change := situation.recent_change(level)).by:
+        label = translate("change since last month: {by}", by=signed(change.by, 0))
+        rows.append(TipRow(label, tip=partial(change_tip, change, translate("since last month"))))
+    return Tip(name, translate("what it is made of"), rows, describe_meter(situation, level), total=(name, str(reading)))
 
 
-def meaning(cabinet: Cabinet, level: str, trust: TrustLedger) -> str:
+def describe_meter(situation: Situation, level: str) -> str:
     """Return what a meter measures, with today's probability."""
-    levels, names = cabinet.ledger.levels, cabinet.game.names
+    meters, trust, names = situation.meters(), situation.trust_ledger(), situation.game.names
     if level == "trust":
         if not trust.organisation:
             return translate("The chance that allies send troops if you are attacked. You have no allies.")
@@ -71,41 +65,32 @@ def meaning(cabinet: Cabinet, level: str, trust: TrustLedger) -> str:
     if level == "threat":
         words = translate(
             "The risk of an invasion or a rising within a year, with the fighting under way: {risk}.",
-            risk=risk_words(levels.threat),
+            risk=risk_words(meters["threat"]),
         )
     else:
         words = translate(
             "Your hold on power. The risk of being overthrown or voted out within a year is {risk}.",
-            risk=risk_words(100.0 - levels.home),
+            risk=risk_words(100.0 - meters["home"]),
         )
-        if (day := next_election(cabinet)) is not None:
+        if (day := next_election(situation)) is not None:
             words += " " + translate("Your term ends with an election on {date}.", date=format_day(day))
     words += " " + translate("50 points are a risk of 1 in 20, and twice the risk is about 10 points.")
-    if cabinet.game.setting.history["mode"][0] == history.SCRIPTED:
+    if situation.game.setting.history["mode"][0] == history.SCRIPTED:
         words += " " + translate("This scenario follows its script, so the risk is only an estimate.")
     return words
 
 
-def next_election(cabinet: Cabinet) -> int | None:
+def next_election(situation: Situation) -> int | None:
     """Return the day of the next regular election in the player's state, or None if it holds none."""
-    game = cabinet.game
+    game = situation.game
     if game.setting.history["mode"][0] != history.LIVING:
         return None
-    government = game.space.world.governments[game.names.state(cabinet.state)]
+    government = game.space.world.governments[game.names.state(situation.state)]
     return int(government["next_election"]) if government["regime"] == history.DEMOCRACY else None
 
 
-def change_tip(cabinet: Cabinet, level: str, moved: int) -> Tip:
-    """Return the causes of a meter's change since the start of last month."""
-    shares = weightiest(labelled(cabinet, of_level(since(cabinet), level), moved))
-    rows = [TipRow(words, signed(by, 0)) for words, by in shares]
-    total = translate("since last month"), signed(moved, 0)
-    return Tip(translate(LEVEL_WORDS[level]), translate("what changed it"), rows, total=total)
-
-
-def ally_tip(cabinet: Cabinet, ally: AllyAccount, is_ruling: bool = False) -> Tip:
+def ally_tip(names: Names, ally: AllyAccount, is_ruling: bool = False) -> Tip:
     """Return an ally's ledger: every motive of its vote on troops or their ruling, and what lies behind the personal ones."""
-    names = cabinet.game.names
     terms = sorted(((motive_name(name, is_ruling), by) for name, by in ally.terms.items()), key=lambda term: -abs(term[1]))
     rows = [TipRow(translate(TERM_WORDS.get(name, name)), signed(by, 1)) for name, by in terms if abs(by) >= SEEN]
     note = translate(

@@ -1,15 +1,11 @@
-"""Descriptions of goals and objectives: what is measured, and when."""
+"""Descriptions of objectives: what is measured, and when."""
 
 from datetime import date
 
-from sim.game.core.goals import Goal
-from sim.game.core.objectives import Objective, localised_text, objectives_of
-from sim.game.session import Game
-from sim.gui.date_format import format_day, short_day
-from sim.gui.i18n import chosen, text_languages, translate, translate_term
-from sim.gui.screens.common.card_text import LEVEL_WORDS
+from sim.game.core.objectives import Objective, objectives_of
+from sim.gui.date_format import short_day
+from sim.gui.i18n import chosen, translate, translate_term
 from sim.scenario.models.schema import Scenario
-from sim.utils.placeholders import fill_placeholders
 
 
 def moment_words(moment: str) -> str:
@@ -43,37 +39,3 @@ def describe_objective(scenario: Scenario, state: str, aim: Objective) -> str:
     times = translate("Counts twice.") if aim.weight == 2.0 else translate("Counts {n} times.", n=f"{aim.weight:g}")
     weight = times if aim.weight != 1.0 else ""
     return " ".join(part for part in (words, how, weight) if part)
-
-
-def goal_text(game: Game, goal: Goal, texts: object) -> str:
-    """Return one of a goal's texts in the interface language, with `{rival}` replaced by its opponent's name; "" for None."""
-    words = localised_text(texts, "", text_languages())
-    return fill_placeholders(words, {"rival": game.names.text("states", game.names.state(goal.rival))}) if goal.rival else words
-
-
-def fact_words(game: Game, goal: Goal) -> str:
-    """Return what must be true: the author's text, a meter's threshold, or else the condition as it is written."""
-    entry = goal.entry
-    if entry.text is not None:
-        return goal_text(game, goal, entry.text)
-    if entry.level is None:
-        return entry.expression(goal.state)
-    level = translate(LEVEL_WORDS[entry.level])
-    if entry.at_most is not None:
-        return translate("{level} is {line} or less.", level=level, line=f"{entry.at_most:.0f}")
-    return translate("{level} is {line} or more.", level=level, line=f"{entry.at_least:.0f}")
-
-
-def when_words(goal: Goal) -> str:
-    """Say when a goal's fact must be true."""
-    day = format_day(goal.day)
-    if goal.entry.always:
-        return translate("It must stay true until {day}.", day=day)
-    if goal.entry.by is not None:
-        return translate("It must come true by {day}.", day=day)
-    return translate("It must be true on {day}.", day=day)
-
-
-def truth_words(goal: Goal) -> str:
-    """Say whether a goal's fact is true today."""
-    return translate("It is true today.") if goal.holds else translate("It is not true today.")

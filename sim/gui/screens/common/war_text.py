@@ -4,10 +4,10 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.core.monthly_samples import TerritorialWar
 from sim.game.review.epilogue import deadliest_war, greatest_war
 from sim.game.session import Game
+from sim.game.view.situation import goal_text
 from sim.gui.i18n import chosen, translate
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import scenario_text
-from sim.gui.screens.common.objective_text import goal_text
 from sim.report.phrases import with_article
 from sim.scenario.models.name_index import Names
 
@@ -34,14 +34,14 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
     decided = [goal for goal in (game.goals(state) if state else ()) if not goal.is_open]
     named = max(decided, key=lambda goal: (goal.headline is not None, goal.is_won, goal.weight), default=None)
     closing = None if named is None else named.won if named.is_won else named.lost
-    words = goal_text(game, named, closing) if named is not None and closing is not None else ""
+    words = goal_text(game.names, named, closing) if named is not None and closing is not None else ""
     if place >= 0 and (war := deadliest_war(game, place)) is not None:
         other = other_side(game.names, place, war)
         is_mine = war.by == place
         headline = translate("Your war in {state}", state=other) if is_mine else translate("War with {state}", state=other)
         return headline, f"{dead_words(war.dead)} {words}".strip()
     if named is not None and (title := named.headline if named.is_won else named.missed) is not None:
-        return goal_text(game, named, title), words
+        return goal_text(game.names, named, title), words
     if ending is not None and ending.words:
         return ending.words, words
     return translate("The history you made") if game.is_over and state else translate("The history so far"), words

@@ -7,6 +7,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import Fall
 from sim.game.review.downfall import Misstep, last_hold, missteps
 from sim.game.session import Game
+from sim.game.view.meters import METER_NAMES, describe_cause
 from sim.gui.date_format import format_day, format_month
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.illustration_choice import bookmark_scene
@@ -20,8 +21,8 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import localised_name
-from sim.gui.screens.common.card_text import LEVEL_WORDS, past_card_text, scenario_text
-from sim.gui.screens.common.cause_text import ICONS, cause_words
+from sim.gui.screens.common.card_text import past_card_text, scenario_text
+from sim.gui.screens.common.cause_text import ICONS, format_causes
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.common.icons import signed
 from sim.gui.screens.common.meter_tooltips import risk_words
@@ -120,8 +121,8 @@ class Downfall:
         c, level = ui.colours, HOME
         name, hue = LEVELS[level], c.danger
         ui.text(box.x, box.y, translate("Turning points").upper(), 14, c.gold, "bold", spacing=1.4)
-        ui.icon(ICONS[name], box.right - 20 - ui.text_width(translate(LEVEL_WORDS[name]), 14), box.y + 2, 14, hue)
-        ui.text(box.right, box.y, translate(LEVEL_WORDS[name]), 14, hue, "medium", "right")
+        ui.icon(ICONS[name], box.right - 20 - ui.text_width(translate(METER_NAMES[name]), 14), box.y + 2, 14, hue)
+        ui.text(box.right, box.y, translate(METER_NAMES[name]), 14, hue, "medium", "right")
         rows = 58.0 * len(self.steps) or 24.0  # without cards, one line says so
         chart = Box(box.x + 40, box.y + 32, box.w - 56, box.h - 32 - rows - 34)
         if not low and chart.h > 60:
@@ -167,7 +168,7 @@ class Downfall:
         ui.text(box.x + 24, box.y + 16, str(place + 1), 15, c.dark, "bold", "middle")
         back = Box(box.right - 184, box.y + 10, 174, 32)
         level = LEVELS[HOME]
-        lost = f"{translate(LEVEL_WORDS[level])} {signed(step.by, 0)}"
+        lost = f"{translate(METER_NAMES[level])} {signed(step.by, 0)}"
         used = ui.text(back.x - 14, box.y + 16, lost, 15, c.bad, "bold", "right")
         room = back.x - 28 - used - box.x - 48
         ui.text(box.x + 48, box.y + 5, title, ui.fitting(title, 16, room, "medium", 13), c.text, "medium", most=room)
@@ -287,7 +288,7 @@ def why_words(cabinet: Cabinet, fall: Fall) -> str:
         home=f"{home:.0f}",
         risk=risk_words(100.0 - home),
     )
-    against = ", ".join(f"{cause_words(cabinet, cause)} {signed(cause.by, 0)}" for cause in causes[:CAUSES])
+    against = format_causes((describe_cause(cabinet.game.names, cause), round(cause.by)) for cause in causes[:CAUSES])
     return f"{words} {translate('Against you: {causes}.', causes=against)}" if against else words
 
 

@@ -13,6 +13,9 @@ from sim.game.core.bookmarks import FIRST_DAY
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import GOAL, Alternatives, DecisionPoint, Outcome, play_on_from
 from sim.game.session import Game
+from sim.game.view.situation import (
+    goal_text,
+)
 from sim.gui.article_file import write_article
 from sim.gui.background import start_background_thread
 from sim.gui.date_format import format_month, short_day
@@ -29,7 +32,6 @@ from sim.gui.picture_file import save_picture
 from sim.gui.save_slots import save_folder
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.emblem import emblem
-from sim.gui.screens.common.objective_text import goal_text
 from sim.gui.screens.common.war_text import headline_words
 from sim.gui.screens.flow.epilogue_maps import AllianceMaps
 from sim.gui.screens.flow.epilogue_table import Row, columns, draw_cause, draw_rows, histories, rows_of
@@ -174,7 +176,7 @@ class Epilogue:
         """Draw a goal's result and, if the ministers would have had another, the decision that settled it."""
         c = ui.colours
         colour = {"won": c.good, "lost": c.danger, "open": c.second}[goal.result]
-        title, key = goal_text(self.game, goal, goal.title), (GOAL, self.state, goal.name)
+        title, key = goal_text(self.game.names, goal, goal.title), (GOAL, self.state, goal.name)
         ui.panel(box, 8)
         ui.fill((box.x, box.y + 10, 4, box.h - 20), colour)
         ui.hit(f"epilogue.goal.{place}", box._replace(h=box.h - 56), text=title, group="epilogue.goals")
@@ -185,7 +187,7 @@ class Epilogue:
         ui.text(box.x + 62 + used, y, short_day(goal.decided or goal.day), 14, c.second)
         foot = Box(box.x + 20, box.bottom - 54, box.w - 30, 52)
         if (closing := {"won": goal.won, "lost": goal.lost}.get(goal.result)) is not None:
-            ui.paragraph(Box(foot.x, y + 24, foot.w, foot.y - y - 22), goal_text(self.game, goal, closing), 14, c.second)
+            ui.paragraph(Box(foot.x, y + 24, foot.w, foot.y - y - 22), goal_text(self.game.names, goal, closing), 14, c.second)
         if not self.histories or goal.is_open:
             return
         if self.alternatives.ministers.value(key) == goal.result:

@@ -22,7 +22,7 @@ from sim.gui.screens.flow.tutorial_steps import TAUGHT_FIGHT
 from sim.gui.screens.hud.council_layout import council_layout
 from sim.gui.screens.hud.event_log import Log, event_log
 from sim.gui.screens.hud.handover import handover
-from sim.gui.screens.hud.indicators import STRIP, indicator_strip, indicators_of
+from sim.gui.screens.hud.indicators import STRIP, indicator_strip
 from sim.gui.screens.hud.map_layer import WIDE, MapLayer
 from sim.gui.screens.hud.outliner import outliner
 from sim.gui.screens.hud.sound_cues import SoundTriggers
@@ -198,7 +198,7 @@ class GameScreen:
         """Return the boxes of the screen's parts by name, omitting those that do not fit the window."""
         screen = ui.screen
         wide, high = screen.w, screen.h
-        strip = {"indicators": Box(0, HEIGHT, wide, STRIP)} if indicators_of(self.view) else {}
+        strip = {"indicators": Box(0, HEIGHT, wide, STRIP)} if self.view.seen.situation.indicators() else {}
         top = HEIGHT + STRIP * len(strip)
         if self.table is not None and not self.view.panel and not self.outliner_open:
             table = Box(0, top, wide, high - top)

@@ -4,7 +4,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.painter import overlap
 from sim.gui.screens.flow.dialogs import SCENES
-from sim.gui.screens.hud.indicators import STRIP, indicators_of
+from sim.gui.screens.hud.indicators import STRIP
 from sim.gui.screens.hud.topbar import HEIGHT
 from sim.gui.view_state import NOTE_SECONDS, View
 
@@ -18,7 +18,7 @@ def draw_messages(ui: Ui, view: View) -> None:
     if view.dialog is not None and view.dialog[0] in SCENES:
         view.messages.clear()  # no notifications over a scene
     view.messages = [message for message in view.messages if view.app.now - message.since < NOTE_SECONDS]
-    y = HEIGHT + 14.0 + (STRIP if indicators_of(view) else 0.0)
+    y = HEIGHT + 14.0 + (STRIP if view.seen.situation.indicators() else 0.0)
     c = ui.colours
     others = [other for name in READ_FIRST if (other := ui.place_of(name)) is not None]
     coming, orders = ui.place_of("operations.coming"), ui.place_of("operations.orders")

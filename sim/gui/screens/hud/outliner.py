@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import numpy as np
 
-from sim.game.forecasting.service import YEARS
+from sim.game.view.situation import FORECAST_YEARS
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
@@ -94,8 +94,8 @@ def section(ui: Ui, view: View, name: str, wide: float) -> tuple[str, str, str, 
         "units": translate("Assigned units · {name}", name=translate_term(view.focus)),
         "members": translate("Members · {name}", name=translate_term(view.focus)), "bases": translate("Foreign bases"),
         "forecasts": (
-            translate_plural("Odds for the next {n} year", "Odds for the next {n} years", YEARS, n=f"{YEARS:g}")
-            if view.game.day + 365 * YEARS <= view.game.last_day
+            translate_plural("Odds for the next {n} year", "Odds for the next {n} years", FORECAST_YEARS, n=f"{FORECAST_YEARS:g}")
+            if view.game.day + 365 * FORECAST_YEARS <= view.game.last_day
             else translate("Odds until the end")
         ),
     }  # fmt: skip

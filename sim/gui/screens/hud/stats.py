@@ -1,6 +1,5 @@
 """The statistics in the top bar: their values, history, tooltips and drawing."""
 
-import math
 from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
@@ -11,6 +10,8 @@ from sim.compiler import call
 from sim.dynamics.economy import influence_income
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import season_price
+from sim.game.view.meters import METER_NAMES
+from sim.game.view.situation import Situation
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import spark
@@ -19,9 +20,9 @@ from sim.gui.kit.theme import Colour
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.number_format import format_number
-from sim.gui.screens.common.card_text import LEVEL_WORDS, format_budget, meters_of, money_words
+from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.common.cause_text import ICONS, grave_meters
-from sim.gui.screens.common.icons import signed
+from sim.gui.screens.common.icons import dollars, signed
 from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
@@ -80,7 +81,7 @@ def stats(ui: Ui, view: View) -> list[Stat]:
                 past,
                 0,
                 True,
-                lambda: tip_of(view, "influence"),
+                partial(Tip, "influence"),
             )
         )
         past = series(history.state("treasury", place))
@@ -98,7 +99,7 @@ def stats(ui: Ui, view: View) -> list[Stat]:
                 past,
                 0,
                 True,
-                lambda: tip_of(view, "treasury"),
+                partial(Tip, "treasury"),
             )
         )
     else:
@@ -140,23 +141,20 @@ def diamonds(ui: Ui, x: float, y: float, left: int, capacity: int, room: float) 
 
 def month_stats(ui: Ui, view: View, cabinet: Cabinet) -> list[Stat]:
     """Return a card game's statistics: influence, Threat, Home, Trust and money."""
-    c, ledger = ui.colours, cabinet.ledger
-    past, name = [levels for _, levels in ledger.past][-MONTHS:], translate("Influence")
-    shown = format_number(math.floor(10 * ledger.influence + 1e-6) / 10, 1)
-    tell = partial(influence_tip, cabinet)
-    found = [Stat("influence", name, "landmark", c.gold, float(ledger.left), shown, [], 0, True, tell, ledger.capacity)]
-    for place, (level, colour) in enumerate(zip(LEVEL_WORDS, (c.bad, c.blue, c.good), strict=True)):
-        if level not in meters_of(cabinet):
-            continue
-        value, series = ledger.levels[place], [levels[place] for levels in past]
-        found.append(
+    c, ledger, situation = ui.colours, cabinet.ledger, Situation(view.game, cabinet.state)
+    resources, colours = situation.resources(), {"threat": c.bad, "home": c.blue, "trust": c.good}
+    name, shown, tell = translate("Influence"), format_number(resources.shown_influence, 1), partial(influence_tip, cabinet)
+    row = [Stat("influence", name, "landmark", c.gold, float(ledger.left), shown, [], 0, True, tell, resources.capacity)]
+    for level, value in situation.shown_meters().items():
+        series = [getattr(levels, level) for _, levels in ledger.past[-MONTHS:]]
+        row.append(
             Stat(
-                level, translate(LEVEL_WORDS[level]), ICONS[level], colour, value, f"{value:.0f}", series, 0, level != "threat",
-                partial(meter_tip, cabinet, level), is_grave=level in grave_meters(ledger.levels),
+                level, translate(METER_NAMES[level]), ICONS[level], colours[level], value, f"{value:.0f}", series, 0,
+                level != "threat", partial(meter_tip, situation, level), is_grave=level in grave_meters(ledger.levels),
             )
         )  # fmt: skip
-    shown, tell = format_budget(ledger.money), partial(money_tip, cabinet)
-    return [*found, Stat("treasury", translate("Money"), "coins", c.violet, ledger.money, shown, [], 0, True, tell)]
+    shown, tell = format_budget(resources.money), partial(money_tip, situation)
+    return [*row, Stat("treasury", translate("Money"), "coins", c.violet, resources.money, shown, [], 0, True, tell)]
 
 
 def influence_tip(cabinet: Cabinet) -> Tip:
@@ -173,12 +171,13 @@ def influence_tip(cabinet: Cabinet) -> Tip:
     return Tip(translate("Influence"), translate("points"), rows, note)
 
 
-def money_tip(cabinet: Cabinet) -> Tip:
+def money_tip(situation: Situation) -> Tip:
     """Explain money in months of budget."""
-    kept = float(cabinet.game.space.world.retention["treasury"][0])
+    kept, million = float(situation.game.space.world.retention["treasury"][0]), situation.resources().month_money
+    income = dollars(million) if million >= 10 else translate("${n} m", n=format_number(million, 1))
     note = translate(
         "Your treasury for foreign policy. 1 point is a month's income: {money}. Each month, {share} of what is unspent returns "
-        "to the general budget.", money=money_words(cabinet, 1.0), share=percent(1.0 - kept),
+        "to the general budget.", money=income, share=percent(1.0 - kept),
     )  # fmt: skip
     return Tip(translate("Money"), note=note)
 
@@ -188,11 +187,6 @@ def stat(id: str, name: str, icon: str, colour: Colour, share: float, past: list
     return Stat(
         id, name, icon, colour, 100 * share, f"{100 * share:.0f}", [100 * value for value in past], 1, rising, lambda: Tip(name)
     )
-
-
-def tip_of(view: View, id: str) -> Tip:
-    """Return a placeholder tooltip."""
-    return Tip(id)
 
 
 def tell_of(view: View, stat: Stat) -> Callable[[], Tip]:

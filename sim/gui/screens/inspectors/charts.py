@@ -6,7 +6,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.game.core.monthly_samples import STATE_COLUMNS
-from sim.game.forecasting.service import BRANCHES
+from sim.game.view.situation import FORECAST_RUNS
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import Span, axis, fan, line_chart, span_of
@@ -115,7 +115,7 @@ def over_time(ui: Ui, view: View, area: Box, what: ChartQuantity) -> None:
     ends: list[float] = []
     high = 34.0 if any(found is not None for found in ahead) else 17.0
     if high > 17.0:
-        words = translate("likely range, from {n} simulations", n=BRANCHES)
+        words = translate("likely range, from {n} simulations", n=FORECAST_RUNS)
         ui.text(chart.right, chart.y + 2, words, 13, ui.colours.third, align="right")
     for (name, colour, (days, found)), coming in zip(lines, ahead, strict=True):
         if coming is not None and len(coming[0]) > 1:

@@ -1,0 +1,197 @@
+"""A seat's own position: its meters, money, influence, indicators, goals, debts and score."""
+
+import math
+from typing import NamedTuple
+
+from sim.game.cards import meter_causes
+from sim.game.core.goals import Goal
+from sim.game.core.meters import Cause, causes_of, explain_meters
+from sim.game.core.objectives import localised_text
+from sim.game.core.story_readings import Indicator
+from sim.game.core.trust_ledger import TrustLedger
+from sim.game.diplomacy.deal_view import Deal
+from sim.game.forecasting.goal_chances import GoalOdds
+from sim.game.forecasting.service import BRANCHES, YEARS
+from sim.game.view.meters import METER_NAMES, MeterChange, round_causes
+from sim.game.view.subject import Subject, cached_until_change
+from sim.scenario.models.bookmarks import BookmarkEntry
+from sim.scenario.models.name_index import Names
+from sim.utils.placeholders import fill_placeholders
+from sim.utils.translation import format_number, translate
+
+FORECAST_YEARS, FORECAST_RUNS = YEARS, BRANCHES
+"""How far the standing forecast of the outliner and the charts looks, and its number of rollouts."""
+
+
+class Resources(NamedTuple):
+    """What a government with cards has to spend.
+
+    Attributes:
+        influence: In card points, of which it can save up `capacity`.
+        money: In months of its budget, each of which is `month_money` million USD.
+    """
+
+    influence: float
+    capacity: int
+    money: float
+    month_money: float
+
+    @property
+    def shown_influence(self) -> float:
+        """The influence to one decimal. It is rounded down, so that a price of as much can be paid."""
+        return math.floor(10 * self.influence + 1e-6) / 10
+
+
+class Situation(Subject):
+    """A seat's own position. Meters and resources exist only in a game with cards."""
+
+    @property
+    def state(self) -> str:
+        """The id of the seat's state, or "" for a spectator."""
+        return self.seat or ""
+
+    def meters(self) -> dict[str, float]:
+        """Return Threat, Home and Trust by id, each from 0 to 100."""
+        return dict(zip(METER_NAMES, self.game.cabinets[self.state].ledger.levels, strict=True))
+
+    def shown_meters(self) -> dict[str, float]:
+        """Return the `meters` that matter to the seat. A state without territory cannot be invaded or overthrown."""
+        meters = self.meters()
+        return meters if self.game.scenario.states[self.state].territory else {"trust": meters["trust"]}
+
+    def meter_causes(self, level: str) -> list[tuple[Cause, int]]:
+        """Return what a meter is made of, in points that add up to its reading. Trust lists every ally, even with none."""
+        game = self.game
+        causes = meter_causes.of_level(causes_of(explain_meters(game.space, game.setting, game.names, self.state)), level)
+        listed = {cause.about for cause in causes if cause.sort == "ally"}
+        allies = [ally.state for ally in self.trust_ledger().allies] if level == "trust" else []
+        causes += [Cause(level, "ally", ally, 0.0) for ally in allies if ally not in listed]
+        return round_causes(causes, round(self.meters()[level]))
+
+    @cached_until_change
+    def trust_ledger(self) -> TrustLedger:
+        """Return how each ally would vote on troops if the state were attacked, and why."""
+        return self.game.trust_ledger(self.state)
+
+    @cached_until_change
+    def meter_changes(self, month: int | None = None) -> list[MeterChange]:
+        """Return the meters that changed during the month before month `month` of the game, by default the present one."""
+        cabinet = self.game.cabinets[self.state]
+        past = cabinet.ledger.past
+        month = len(past) - 1 if month is None else month
+        if not 0 < month < len(past):
+            return []
+        causes = meter_causes.causes(cabinet, month)
+        readings = zip(METER_NAMES, map(round, past[month - 1][1]), map(round, past[month][1]), strict=True)
+        return [MeterChange.of(self.game.names, level, new - old, causes) for level, old, new in readings if new != old]
+
+    def recent_change(self, level: str) -> MeterChange:
+        """Return a meter's change from the start of last month until today."""
+        cabinet = self.game.cabinets[self.state]
+        _, before = cabinet.ledger.past[-2:][0]
+        by = round(self.meters()[level]) - round(getattr(before, level))
+        return MeterChange.of(self.game.names, level, by, meter_causes.since(cabinet) if by else ())
+
+    def resources(self) -> Resources:
+        """Return the seat's influence and money, less what today's orders have used."""
+        cabinet = self.game.cabinets[self.state]
+        return Resources(cabinet.ledger.influence, cabinet.ledger.capacity, cabinet.ledger.money, cabinet.month_money)
+
+    @cached_until_change
+    def indicators(self) -> tuple[Indicator, ...]:
+        """Return the scenario's own indicators that the seat, or a spectator, is shown."""
+        return self.game.indicators(self.state) if self.game.scenario.indicators else ()
+
+    @cached_until_change
+    def goals(self) -> tuple[Goal, ...]:
+        """Return the seat's goals so far, oldest first."""
+        return self.game.goals(self.state)
+
+    def forecast_goals(self, answer: tuple[str, str | None] | None = None) -> GoalOdds:
+        """Start a forecast of the goals in the background.
+
+        Unlike the rest of the view it allows for the scenario's coming events, so programs are not shown it.
+
+        Args:
+            answer: A card with an answer that has worked, or with None if ministers have settled it.
+        """
+        world = None if answer is None else self.game.cabinets[self.state].world_after(*answer)
+        return self.game.foresight.goal_odds(self.state, world)
+
+    def score(self) -> float:
+        """Return the score so far, from 0 to 100."""
+        return self.game.score(self.state)
+
+    @cached_until_change
+    def debts(self) -> list[Deal]:
+        """Return the deals in which the seat still owes its part."""
+        agreed = (deal for deal in self.game.deals(self.state) if deal.stage == "agreed")
+        return [deal for deal in agreed if (deal.give_status if deal.giver == self.state else deal.get_status) == "owed"]
+
+
+def localise(names: Names, text: object) -> str:
+    """Return a scenario's text in the language of the names; "" for None."""
+    return localised_text(text, "", names.text_languages)
+
+
+def format_points(points: float, language: str) -> str:
+    """Format influence, or money in months of a government's budget, with one decimal unless it is whole."""
+    if 0.0 < points < 0.05:
+        return translate("< 0.1", language)
+    return format_number(points, language, 0 if abs(points - round(points)) < 0.05 else 1)
+
+
+def format_indicator(names: Names, indicator: Indicator) -> str:
+    """Format an indicator's value with its total and unit. Small numbers that are not whole get one decimal."""
+    if indicator.is_truth:
+        return translate("yes" if indicator.value else "no", names.language)
+    numbers = (number for number in (indicator.value, indicator.out_of) if number is not None)
+    amounts = (format_number(one, names.language, int(abs(one) < 100.0 and round(one, 1) != round(one))) for one in numbers)
+    return f"{' / '.join(amounts)} {localise(names, indicator.entry.unit)}".strip()
+
+
+def describe_story(bookmark: BookmarkEntry, language: str, text_languages: str) -> str:
+    """Return a bookmark's story, after a warning if it was written for a history that the scenario changes."""
+    story = localised_text(bookmark.story, "", text_languages)
+    if bookmark.differs_since is None:
+        return story
+    year = bookmark.differs_since.year
+    return f"{translate('This scenario changes history from {year} on. In the original:', language, year=year)} {story}"
+
+
+def goal_text(names: Names, goal: Goal, text: object) -> str:
+    """Return one of a goal's texts, such as its title, with its rival's name filled in; "" for None."""
+    words = localise(names, text)
+    return fill_placeholders(words, {"rival": names.text("states", names.state(goal.rival))}) if goal.rival else words
+
+
+def describe_condition(names: Names, goal: Goal) -> str:
+    """Return what must be true: the author's text, a meter's threshold, or else the condition as it is written."""
+    entry = goal.entry
+    if entry.text is not None:
+        return goal_text(names, goal, entry.text)
+    if entry.level is None:
+        return entry.expression(goal.state)
+    level = METER_NAMES[entry.level]
+    if entry.at_most is not None:
+        return translate("{level} is {line} or less.", names.language, level=level, line=f"{entry.at_most:.0f}")
+    return translate("{level} is {line} or more.", names.language, level=level, line=f"{entry.at_least:.0f}")
+
+
+def describe_deadline(names: Names, goal: Goal, day: str) -> str:
+    """Say when a goal's condition must be true and, if it is open, whether it is today. `day` is its deadline, formatted."""
+    if goal.entry.always:
+        when = translate("It must stay true until {day}.", names.language, day=day)
+    elif goal.entry.by is not None:
+        when = translate("It must come true by {day}.", names.language, day=day)
+    else:
+        when = translate("It must be true on {day}.", names.language, day=day)
+    if not goal.is_open:
+        return when
+    return f"{when} {translate('It is true today.' if goal.holds else 'It is not true today.', names.language)}"
+
+
+def describe_result(names: Names, goal: Goal) -> str:
+    """Say that a decided goal was reached or missed."""
+    title = goal_text(names, goal, goal.title)
+    return translate("Goal reached: {what}" if goal.is_won else "Goal missed: {what}", names.language, what=title)
