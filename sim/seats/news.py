@@ -6,18 +6,15 @@ from typing import Any
 
 from pydantic import BaseModel, NonNegativeInt
 
-from sim.game.cards.hand import filled
 from sim.game.cards.ledger import CardResult
-from sim.game.core.objectives import localised_text
 from sim.game.diplomacy.deal_view import Deal
 from sim.game.session import Game
-from sim.game.turns.descriptions import state_name
+from sim.game.view.cards import past_card_text
 from sim.game.view.meters import describe_changes
 from sim.game.view.situation import Situation, describe_result
 from sim.orders.prices import open_motion_index
 from sim.report.events import COUNTED, ChronicleEvent
 from sim.report.motions import describe_motion
-from sim.report.phrases import with_article
 from sim.vocab import kinds
 from sim.vocab.cards import ASKED, LEFT
 
@@ -83,8 +80,7 @@ def is_reported(result: CardResult) -> bool:
 
 def result_item(game: Game, result: CardResult, numbers: bool) -> Item:
     """Describe the result of an answer."""
-    words = {"whom": with_article(state_name(game, result.whom)) if result.whom else "", "what": ""}
-    title, text = (filled(localised_text(one, "", game.names.language), words) for one in (result.title, result.text))
+    title, text = (past_card_text(game.names, one, result.whom) for one in (result.title, result.text))
     moved = describe_changes(result.moves, result.season) if numbers else ""
     text = f'Result of "{title}": {text}' + (f" ({moved})" if moved else "")
     return {"day": date.fromordinal(result.day).isoformat(), "kind": "result", "text": text}

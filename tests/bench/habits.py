@@ -11,6 +11,7 @@ from sim.game.turns.moves import card_moves
 from sim.game.turns.questions import FIGHT, KINDS, VOTE, Move
 from sim.game.turns.search import Search
 from sim.game.turns.table import Player, Table
+from sim.game.view.cards import Cards
 
 WITHOUT_FIGHTS = tuple(kind for kind in KINDS if kind != FIGHT)
 ROLLOUTS = Search.rollouts
@@ -67,7 +68,7 @@ def score(game: Game) -> float:
 
 def played(cabinet: Cabinet, _habit: object = None) -> None:
     """Answer the cards in hand as `judgement` would, for tests that run the clock themselves."""
-    while moves := [*card_moves(cabinet)]:
+    while moves := [*card_moves(Cards(cabinet.game, cabinet.state))]:
         best = max(moves, key=partial(printed_worth, cabinet.game, cabinet.state))
         assert best.make() is None, best.id
 

@@ -1,22 +1,21 @@
 """Questions and moves as plain text and as data, limited to what the seat's screen shows. Fights are in `fight_descriptions`."""
 
 from collections.abc import Iterable
-from typing import Any, cast
+from typing import Any
 
-from sim.game.ai.appeal_preview import Prospect, tabled
-from sim.game.ai.vote_prediction import Rehearsal
-from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard
+from sim.game.cards.hand import Offer as CardOffer
 from sim.game.cards.ledger import season_price
 from sim.game.core.goals import Goal
-from sim.game.diplomacy.available_orders import Action, answer_order
+from sim.game.diplomacy.available_orders import Action
 from sim.game.diplomacy.motion_view import MotionReading
 from sim.game.diplomacy.offers import Offer
 from sim.game.session import Game
 from sim.game.turns import fight_descriptions
 from sim.game.turns.questions import Description, Facts
+from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
 from sim.game.view.fights import Fights
-from sim.game.view.meters import METER_NAMES, describe_changes
+from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import (
     Situation,
     describe_condition,
@@ -31,12 +30,9 @@ from sim.orders.order import Order
 from sim.report.deals import term_words
 from sim.report.names import display_name
 from sim.report.standoffs import is_reaction
-from sim.scenario.models.cards import AnswerEntry
-from sim.utils.translation import format_number, translate
+from sim.utils.translation import format_number, translate, translate_message
 from sim.vocab import deals
 from sim.vocab.cards import ASKED, LEVELS
-
-NO_EFFECT = "no immediate effect"
 
 
 def state_name(game: Game, state: str) -> str:
@@ -91,87 +87,85 @@ def goal_facts(game: Game, goal: Goal) -> Facts:
     }  # fmt: skip
 
 
-def amount(value: float) -> str:
-    """Format a price with two significant digits, or all the digits before the point."""
-    return f"{value:.2g}" if abs(value) < 10 else f"{value:,.0f}"
-
-
 def changes(moves: tuple[float, float, float]) -> dict[str, float]:
     """Return the changes of the meters by name."""
     return {name: round(float(by), 1) for name, by in zip(LEVELS, moves, strict=True)}
 
 
-def listed(parts: Iterable[str]) -> str:
+def list_effects(effects: Iterable[str], language: str) -> str:
     """Join the effects of an outcome."""
-    return "; ".join(filter(None, parts)) or NO_EFFECT
+    return "; ".join(filter(None, effects)) or translate("no immediate effect", language)
 
 
-def cards(cabinet: Cabinet, only: str = "") -> Description:
+def cards(seen: Cards, only: str = "") -> Description:
     """Describe the unanswered cards in hand, or the card `only`."""
-    ledger = cabinet.ledger
-    names = [name for name in ledger.hand if name not in ledger.settled and only in ("", name)]
-    hand = [cabinet.dealt(name, ledger.whom[name]) for name in names]
-    found = [
+    language = seen.game.names.language
+    hand = [card for card in ([seen.card(only)] if only else seen.hand()) if card.settled is None]
+    facts = [
         {"id": card.name, "title": card.say(card.entry.title), "text": card.say(card.entry.text), "if_left": changes(card.left)}
         for card in hand
     ]
-    plain = ["Card [{id}] {title}\n{text}".format(**one) for one in found]
-    full = [f"{text}\nIf you pass: {left_text(card)}." for text, card in zip(plain, hand, strict=True)]
-    return Description("\n".join(full), {"cards": found}, "\n".join(plain))
+    plain = [f"{translate('Card [{id}] {title}', language, **one)}\n{one['text']}" for one in facts]
+    full = [f"{text}\n{describe_if_left(card, language)}" for text, card in zip(plain, hand, strict=True)]
+    return Description("\n".join(full), {"cards": facts}, "\n".join(plain))
 
 
-def left_text(card: DealtCard) -> str:
+def describe_if_left(card: DealtCard, language: str) -> str:
     """Describe what happens to a card that is left to ministers."""
     if card.name.startswith(ASKED):
-        return "your ministers decide"
-    money = f"money -{amount(card.left_price)}" if card.left_price > 0 else ""
-    effects = listed((*card.left_effects, describe_changes(card.left, card.left_season), money))
-    said = card.say(card.entry.leave.says).rstrip(".")
-    return f"{said} ({effects})" if said else effects
+        return translate("If you pass: your ministers decide.", language)
+    effects = list_effects((*card.left_effects, describe_cost_if_left(card, language)), language)
+    text = card.say(card.entry.leave.says).rstrip(".")
+    return translate("If you pass: {result}.", language, result=f"{text} ({effects})" if text else effects)
 
 
-def appeal_prospect(game: Game, cabinet: Cabinet, entry: AnswerEntry) -> Prospect | None:
-    """Return what the council would make of an answer that appeals to it, or None for any other answer."""
-    asked, order = cabinet.asked(entry), entry.order
-    if asked is None or order is None or not order.asks_council:
-        return None
-    appeal = answer_order(asked, order.option)
-    return tabled(Rehearsal(game), game.levels, appeal, lambda rows: rows["crisis"] == asked.subject)
-
-
-def answer(cabinet: Cabinet, name: str, answer: str) -> Description:
-    """Describe an answer to a card."""
-    game, card = cast(Game, cabinet.game), cabinet.dealt(name, cabinet.ledger.whom[name])
-    offer = next(one for one in card.offers if one.name == answer)
-    entry, chance, note = offer.entry, offer.chance, ""
-    is_appeal = entry.order is not None and entry.order.asks_council
-    if (found := appeal_prospect(game, cabinet, entry)) is not None and entry.order is not None:
-        chance = found.chance if found.instrument == entry.order.option else 0.0
-        if found.instrument != entry.order.option:
-            note = f" The law rules this out; the council would vote on {display_name(found.instrument)} ({found.chance:.0%})."
-        else:
-            notes = (found.ruling, found.against and f"{state_name(game, found.against)} would block it.")
-            note = "".join(f" {text}" for text in notes if text)
-    costs = [f"{amount(by)} {what}" for what, by in (("influence", offer.influence), ("money", offer.treasury)) if by > 0]
-    terms = [f"costs {' and '.join(costs)}"] if costs else []
-    terms += [f"brings {amount(-offer.treasury)} money"] if offer.treasury < 0 else []
-    terms += [f"result on {offer.day}"] if entry.days and not is_appeal else []
-    label = card.say(entry.title) + (f" ({', '.join(terms)})" if terms else "")
-    later = f" Later: {card.say(entry.later)}" if entry.later is not None else ""
-    works = listed((*offer.effects[int(is_appeal) :], describe_changes(offer.works, entry.works.season)))
-    fails = listed((*offer.effects_on_failure, describe_changes(offer.fails, entry.fails.season if entry.fails else 0)))
-    if is_appeal and works == fails == NO_EFFECT:
-        effects = f" The council grants it with chance {chance:.0%}."
-    elif is_appeal or chance < 1.0:
-        effects = f" If {'the council grants it' if is_appeal else 'it works'} (chance {chance:.0%}): {works}. If not: {fails}."
-    else:
-        effects = "" if works == NO_EFFECT and name.startswith(ASKED) else f" Effect: {works}."  # there, the title is the effect
-    facts = {
-        "card": name, "influence": offer.influence, "money": offer.treasury, "chance": round(chance, 3),
-        "works": changes(offer.works), "fails": changes(offer.fails), "if_left": changes(card.left),
-        "days": entry.days, "effects": list(offer.effects),
+def answer_numbers(seen: Cards, name: str, answer: str) -> Facts:
+    """Return the facts of an answer to a card, except the `effects`, which are words."""
+    terms = seen.terms(name, answer)
+    return {
+        "card": name, "influence": terms.influence, "money": terms.money, "chance": round(seen.outlook(name, answer).chance, 3),
+        "works": changes(terms.works), "fails": changes(terms.fails), "if_left": changes(seen.changes_if_left(name)),
+        "days": terms.days,
     }  # fmt: skip
-    return Description(f"{label}.{effects}{note}{later}", facts, f"{label}.{later}")
+
+
+def describe_price(offer: CardOffer, language: str) -> list[str]:
+    """Return the phrases on what an answer costs or brings in."""
+    influence, money = (format_points(abs(points), language) for points in (offer.influence, offer.treasury))
+    if offer.influence > 0 and offer.treasury > 0:
+        return [translate("costs {influence} influence and {money} money", language, influence=influence, money=money)]
+    phrases = [translate("costs {n} influence", language, n=influence)] if offer.influence > 0 else []
+    if offer.treasury:
+        phrases.append(translate("costs {n} money" if offer.treasury > 0 else "brings {n} money", language, n=money))
+    return phrases
+
+
+def answer(seen: Cards, name: str, answer: str) -> Description:
+    """Describe an answer to a card."""
+    card, outlook, language = seen.card(name), seen.outlook(name, answer), seen.game.names.language
+    offer = next(one for one in card.offers if one.name == answer)
+    entry, chance = offer.entry, f"{outlook.chance:.0%}"
+    is_appeal = entry.order is not None and entry.order.asks_council
+    terms = describe_price(offer, language)
+    terms += [translate("result on {day}", language, day=offer.day)] if entry.days and not is_appeal else []
+    label = card.say(entry.title) + (f" ({', '.join(terms)})." if terms else ".")
+    on_success, on_failure = describe_outcomes(offer, language)
+    good, ill = (*offer.effects[int(is_appeal) :], on_success), (*offer.effects_on_failure, on_failure)
+    values = {"chance": chance, "works": list_effects(good, language), "fails": list_effects(ill, language)}
+    if is_appeal and not any((*good, *ill)):
+        effects = translate("The council grants it with chance {chance}.", language, chance=chance)
+    elif is_appeal:
+        effects = translate("If the council grants it (chance {chance}): {works}. If not: {fails}.", language, **values)
+    elif outlook.chance < 1.0:
+        effects = translate("If it works (chance {chance}): {works}. If not: {fails}.", language, **values)
+    else:  # on the card of a decision, the title is the effect
+        effects = translate("Effect: {works}.", language, **values) if any(good) or not name.startswith(ASKED) else ""
+    notes = [translate_message(outlook.note or "", language)]
+    if outlook.prospect is not None and outlook.prospect.against and not outlook.instead:
+        notes.append(translate("{state} would block it.", language, state=state_name(seen.game, outlook.prospect.against)))
+    later = translate("Later: {text}", language, text=card.say(entry.later)) if entry.later is not None else ""
+    facts = {**answer_numbers(seen, name, answer), "effects": list(offer.effects)}
+    return Description(" ".join(filter(None, (label, effects, *notes, later))), facts, f"{label} {later}".rstrip())
 
 
 def decision(game: Game, decision: OpenDecision) -> Description:
@@ -192,7 +186,7 @@ def decision(game: Game, decision: OpenDecision) -> Description:
 
 def decision_on_card(game: Game, asked: OpenDecision, card: str) -> Description:
     """Describe a decision and the card that presents it."""
-    on_card, terms = cards(game.cabinets[str(asked.state)], card), decision(game, asked)
+    on_card, terms = cards(Cards(game, str(asked.state)), card), decision(game, asked)
     return on_card.then(terms) if "contingents" in terms.facts else on_card._replace(facts={**on_card.facts, **terms.facts})
 
 

@@ -1,15 +1,15 @@
 """The legal moves of each kind of turn. Listing is cheap; wording and chances wait until someone reads them."""
 
 from collections.abc import Iterable, Iterator
-from functools import cache, partial
+from functools import partial
 
 from sim.game.battles.battle import fight
-from sim.game.cards.cabinet import Cabinet
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion
 from sim.game.session import Game
-from sim.game.turns import descriptions, estimates, fight_descriptions
+from sim.game.turns import descriptions, fight_descriptions
 from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.questions import FIGHT, VOTE, Move
+from sim.game.view.cards import Cards
 from sim.game.view.fights import Fights
 from sim.orders.dispatch import OpenDecision
 from sim.orders.prices import open_motion_index
@@ -22,21 +22,21 @@ CATEGORIES = {
 """The category of a move by the kind of order that it gives."""
 
 
-def card_moves(cabinet: Cabinet, only: str = "") -> Iterator[Move]:
+def card_moves(seen: Cards, only: str = "") -> Iterator[Move]:
     """Yield the available answers to the unanswered cards in hand, or to the card `only`."""
+    cabinet = seen.game.cabinets[str(seen.seat)]
     ledger = cabinet.ledger
     for name in (only,) if only else ledger.hand:
         if name in ledger.settled or name not in ledger.hand:
             continue
         orders = (one.order.kind for one in cabinet.cards[name].answers.values() if one.order is not None)
         asked = next((kind for kind in orders if kind in DECLINES), "")  # an answer without an order declines it
-        left = cache(partial(estimates.if_left, cabinet, name))
         for answer, entry in cabinet.answers(name).items():
             if not cabinet.refusal(name, answer):
                 category = CATEGORIES.get(entry.order.kind if entry.order is not None else asked, "card")
-                describe = partial(descriptions.answer, cabinet, name, answer)
+                describe = partial(descriptions.answer, seen, name, answer)
                 make, option = partial(cabinet.take, name, answer), entry.order.option if entry.order is not None else ""
-                numbers = partial(estimates.answer, cabinet, name, answer, left)
+                numbers = partial(descriptions.answer_numbers, seen, name, answer)
                 yield Move(f"{name}:{answer}", category, make, describe, ends_turn=bool(only), option=option, estimate=numbers)
 
 

@@ -31,6 +31,7 @@ from sim.game.turns.questions import (
 )
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
+from sim.game.view.cards import Cards
 from sim.game.view.fights import Fights
 from sim.utils.messages import Message
 from sim.utils.translation import ENGLISH, names_in, require_language, translate
@@ -238,16 +239,15 @@ class Table:
 
     def _listing(self, turn: Turn, card: str) -> Listing:
         """Return a turn's moves, and the function that describes its matter."""
-        game = self.game
+        game, cards = self.game, Cards(self.game, turn.seat)
         if card and turn.kind == DECISION and (decision := self.schedule.decision_of(turn)) is not None:
-            cabinet = game.cabinets[turn.seat]
-            found = moves.lawful(game, decision, moves.card_moves(cabinet, card))
+            found = moves.lawful(game, decision, moves.card_moves(cards, card))
             return found, partial(descriptions.decision_on_card, game, decision, card)
         if card or turn.kind == HAND:
             cabinet = game.cabinets[turn.seat]
             if turn.kind == HAND and not cabinet.ledger.is_dealt:
                 cabinet.deal_cards()
-            return moves.card_moves(cabinet, card), partial(descriptions.cards, cabinet, card)
+            return moves.card_moves(cards, card), partial(descriptions.cards, cards, card)
         serial = int(turn.subject)
         if turn.kind == FIGHT:
             self.schedule.fights.prepare(turn)

@@ -1,6 +1,7 @@
 """One seat's view of a game. The window draws it, the text seat prints it and the environment encodes it."""
 
 from sim.game.session import Game
+from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
 from sim.game.view.situation import Situation
@@ -31,3 +32,8 @@ class SeatView:
     def situation(self) -> Situation:
         """Meters, resources, indicators, goals and debts."""
         return Situation(self.game, self.seat)
+
+    @property
+    def cards(self) -> Cards:
+        """The hand, with the price, chance and effects of each answer."""
+        return Cards(self.game, self.seat)

@@ -6,6 +6,7 @@ from functools import partial
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard, Offer
+from sim.game.view.cards import Outlook, describe_cost_if_left, describe_outcomes
 from sim.game.view.seat import SeatView
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
@@ -24,7 +25,6 @@ from sim.gui.screens.common.card_text import (
     by_words,
     flag_of,
     format_budget,
-    format_meter_changes,
     matter_of,
     odds_colour,
     speaker_of,
@@ -58,8 +58,8 @@ class EventCard:
         self.answers = 0
         self.is_warned = False
         """Whether the player has been warned that this card will not return."""
-        self.chances: tuple[float | None, ...] = ()
-        """The answers' chances as last drawn. Those of appeals are computed in the background."""
+        self.outlooks: dict[str, Outlook | None] = {}
+        """The outlook of each answer of the open card."""
         self.larger = 0
         """Font size increase for answers when there is space."""
 
@@ -97,7 +97,7 @@ class EventCard:
 
     def draw(self, ui: Ui, stay: Stay, card: DealtCard, area: Box) -> None:
         """Draw the card on the right and the events that led to it on the left."""
-        self.chances = tuple(self.chance(offer) for offer in card.offers)
+        self.outlooks = {offer.name: self.find_outlook(card, offer) for offer in card.offers}
         wide = min(960.0, area.w * 0.56)
         box = Box(area.right - 34 - wide, area.y + 16, wide, area.h - 46)
         stay(ui, "event", box, lambda: self.panel(ui, card, box))
@@ -205,7 +205,7 @@ class EventCard:
             size = ui.fitting(title, 18, box.w - 66, "bold")
         ui.text(box.x + 54, box.y + (5 if narrow else 7), title, size, ink, "bold", most=box.w - 66 if narrow else beside)
         room = beside if narrow else box.w - 66  # the space below the cost is free
-        moved = summary_words(offer, with_effects=not chosen)
+        moved = summary_words(offer, self.view.game.names.language, with_effects=not chosen)
         if not titled:
             ink = c.third if offer.refusal else c.second
             ui.text(box.x + 54, box.y + 30 + more, moved, ui.fitting(moved, 14 + more, room), ink, most=room)
@@ -219,10 +219,9 @@ class EventCard:
             ui.text(columns[1], y + 10, why, ui.fitting(why, 14, room, "medium", 11), c.bad, "medium", most=room)
         else:
             ui.text(columns[1], y + 9, by_words(offer, self.view.game.today), 15, c.text, "medium", most=112)
-            chance = self.chance(offer)
-            if chance is None:
+            if (outlook := self.outlooks[offer.name]) is None:
                 ui.text(columns[2], y + 9, "…", 15, c.second)
-            elif chance >= 1.0:
+            elif (chance := outlook.chance) >= 1.0:
                 ui.text(columns[2], y + 9, translate("certain"), 15, c.second)
             else:
                 colour = odds_colour(ui, chance)
@@ -240,35 +239,10 @@ class EventCard:
             if hit.double and not card.entry.is_by_itself:  # a stray double click must not confirm a one-time card
                 self.give(ui, card)
 
-    def chance(self, offer: Offer) -> float | None:
-        """Return an answer's chance. For an appeal it is the chance of a grant, or None while that is being computed."""
-        decision = self.cabinet.asked(offer.entry)
-        if decision is None or offer.entry.order is None:
-            return offer.chance
-        option = offer.entry.order.option
-        found = self.view.appeal_chance(decision, option)
-        if found is None:
-            return None if self.view.is_trying(decision, option) else offer.chance
-        return found.chance if found.instrument == option else 0.0
-
-    def instead(self, offer: Offer) -> str:
-        """Describe what the council would vote on in place of the request, or before it. Empty if it votes on that."""
-        decision, order = self.cabinet.asked(offer.entry), offer.entry.order
-        found = self.view.appeal_chance(decision, order.option) if decision is not None and order is not None else None
-        if found is None or order is None:
-            return ""
-        if found.instrument == order.option:
-            return translate_term(found.ruling or "")
-        what = translate_term(found.instrument)
-        return translate(
-            "The treaty rules this out; the council would vote on {what}: {chance}.", what=what, chance=percent(found.chance)
-        )
-
-    def doomed(self, offer: Offer) -> str:
-        """Say who would block the request and what would change that. Empty if it has a chance."""
-        decision, order = self.cabinet.asked(offer.entry), offer.entry.order
-        found = self.view.appeal_chance(decision, order.option) if decision is not None and order is not None else None
-        return lost_words(self.view, found) if found is not None else ""
+    def find_outlook(self, card: DealtCard, offer: Offer) -> Outlook | None:
+        """Return an answer's outlook. That of an appeal is computed in the background, and is None until it first arrives."""
+        query = self.seen.cards.appeal_outlook(card.name, offer.name, advice=True)
+        return self.seen.cards.outlook(card.name, offer.name) if query is None else self.view.latest(query)
 
     def price(self, ui: Ui, offer: Offer, x: float, y: float) -> None:
         """Draw an answer's cost as in the top bar: diamonds for influence and coins for money."""
@@ -299,13 +273,14 @@ class EventCard:
         for line in written:
             ui.text(box.x + 26, y, line, 14, c.gold, most=box.w - 26)
             y += min(step, 20.0)
-        lower = self.instead(offer)
+        outlook = self.outlooks[offer.name] or Outlook(offer.chance)
+        lower = translate_term(outlook.note or "")
         good = lower or card.say(entry.works.says)  # the meter changes are shown above
         if good != card.say(entry.title):  # an option of a choice may have no text but its title
             ui.icon("scale" if lower else "check", box.x, y + 2, 16, c.gold if lower else c.good)
             ui.text(box.x + 26, y, good, ui.fitting(good, size, box.w - 26), c.text, most=box.w - 26)
             y += step
-        lost = self.doomed(offer)
+        lost = lost_words(self.view, outlook.prospect) if outlook.prospect is not None else ""
         if entry.fails is not None or lost:
             ill = lost or card.say(entry.fails.says if entry.fails is not None else "")
             ill = ill if lost else " ".join(filter(None, (ill, sentence_of(offer.effects_on_failure))))
@@ -328,7 +303,7 @@ class EventCard:
     def foot(self, ui: Ui, card: DealtCard, box: Box) -> None:
         """Draw the result of not answering, and the confirm button."""
         c, offer = ui.colours, card.offers[min(self.chosen, len(card.offers) - 1)]
-        moved = sentence_of((*card.left_effects, format_meter_changes(card.left, card.left_season)))
+        moved = sentence_of((*card.left_effects, describe_cost_if_left(card, self.view.game.names.language)))
         left = " ".join(filter(None, (card.say(card.entry.leave.says), moved)))
         words = translate("If you do not answer, your ministers decide: {what}", what=left)
         size = next((size for size in (14, 13, 12) if len(ui.lines_of(words, box.w - 320, size)) <= 2), 11)
@@ -370,13 +345,8 @@ def sentence_of(phrases: Iterable[str]) -> str:
     return said[:1].upper() + said[1:]
 
 
-def summary_words(offer: Offer, with_effects: bool) -> str:
-    """Describe an answer in one line: the changes of the readings, then its order and effects."""
-    return sentence_of((both_words(offer), *(offer.effects if with_effects else ())))
-
-
-def both_words(offer: Offer) -> str:
-    """Describe an answer's meter changes on success and on failure."""
-    good = format_meter_changes(offer.works, offer.entry.works.season)
-    ill = format_meter_changes(offer.fails, offer.entry.fails.season) if offer.entry.fails is not None else ""
-    return translate("{good}; otherwise {ill}", good=good, ill=ill) if good and ill else good
+def summary_words(offer: Offer, language: str, with_effects: bool) -> str:
+    """Describe an answer in one line: the changes of the meters on success and on failure, then its order and effects."""
+    good, ill = describe_outcomes(offer, language)
+    changes = translate("{good}; otherwise {ill}", good=good, ill=ill) if good and ill else good
+    return sentence_of((changes, *(offer.effects if with_effects else ())))

@@ -210,7 +210,7 @@ class CardTable:
         if self.is_away:
             self.is_away, self.map.shown_for = False, None
         event, view = self.event, self.view
-        known = tuple(self.watch.chances().values()), self.event.chances
+        known = tuple(self.watch.chances().values()), [*self.event.outlooks.values()]
         state = (view.stamp(), self.raised, event.card, event.chosen, known, self.covers, self.asked_at)
 
         def stay(ui: Ui, id: str, box: Box, draw: Callable[[], None]) -> None:
@@ -305,5 +305,5 @@ def cards_for_display(view: View, cabinet: Cabinet) -> tuple[DealtCard, ...]:
         card._replace(
             spot=card.spot._replace(name=towns.get(card.spot.name) or translate_place(card.spot.name)), offers=mixed_up(card)
         )
-        for card in cabinet.hand
+        for card in SeatView(view.game, cabinet.state).cards.hand()
     )

@@ -4,6 +4,7 @@ import re
 from datetime import date
 
 from sim.game.cards.hand import DealtCard
+from sim.game.view.cards import describe_cost_if_left
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
@@ -13,7 +14,7 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
 from sim.gui.portrait_choice import face_of
 from sim.gui.screens.cards.protocols import TableControls
-from sim.gui.screens.common.card_text import flag_of, format_budget, format_meter_changes, matter_of, price_ranges, speaker_of
+from sim.gui.screens.common.card_text import flag_of, matter_of, price_ranges, speaker_of
 
 LOW = 400.0
 """Height below which a card has a small portrait, to leave space for its text."""
@@ -108,10 +109,8 @@ def open_card(ui: Ui, table: TableControls, card: DealtCard, box: Box) -> None:
 
 def left_words(table: TableControls, card: DealtCard) -> str:
     """Describe the result of ignoring a card, with the numbers first so that they survive truncation."""
-    moved = format_meter_changes(card.left, card.left_season)
-    said = card.say(card.entry.leave.says)
-    money = translate("Money −{n}", n=format_budget(card.left_price)) if card.left_price > 0 else ""
-    return " ".join(filter(None, (", ".join(filter(None, (moved, money))) + ("." if moved or money else ""), said)))
+    cost = describe_cost_if_left(card, table.view.game.names.language)
+    return ". ".join(filter(None, (cost, card.say(card.entry.leave.says))))
 
 
 def settled(ui: Ui, table: TableControls, card: DealtCard, box: Box) -> None:

@@ -4,10 +4,11 @@ from typing import NamedTuple
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import CardResult
+from sim.game.view.cards import past_card_text
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import with_alpha
-from sim.gui.screens.common.card_text import came_words, past_card_text
+from sim.gui.screens.common.card_text import came_words
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.view_state import View
 from sim.scenario.bytecode.compile_cards import spot_of

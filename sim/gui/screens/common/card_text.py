@@ -1,10 +1,9 @@
 """Text for cards: the speaker, the topic, and each answer's effects, costs and results."""
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.hand import DealtCard, Offer, filled
+from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.ledger import CardResult
 from sim.game.cards.subjects import is_ally
 from sim.game.core.objectives import localised_text
@@ -17,14 +16,12 @@ from sim.gui.date_format import format_day
 from sim.gui.i18n import chosen, text_languages, translate, translate_term
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
+from sim.gui.number_format import format_number
 from sim.gui.portrait_choice import flag_beside
+from sim.gui.screens.common.icons import dollars
 from sim.gui.view_state import View
-from sim.report.phrases import with_article
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.vocab.cards import asked_kind
-
-if TYPE_CHECKING:
-    from sim.scenario.models.name_index import Names
 
 OFFICE_WORDS = {
     "chief of staff": "Chief of the General Staff", "minister": "Minister", "minister of energy": "Minister of Energy",
@@ -44,15 +41,6 @@ def scenario_text(text: object, otherwise: str = "") -> str:
 def story_text(bookmark: BookmarkEntry) -> str:
     """Return a bookmark's story in the interface language."""
     return describe_story(bookmark, chosen["language"], text_languages())
-
-
-def past_card_text(names: "Names", text: object, whom: str = "") -> str:
-    """Return a past card's text in the interface language, with its subject state filled in."""
-    words = scenario_text(text)
-    if "{" not in words:
-        return words
-    state = names.text("states", names.state(whom)) if whom else ""
-    return filled(words, {"whom": with_article(state) if chosen["language"] == "en" else state, "what": ""})
 
 
 def season_of(day: date) -> str:
@@ -105,6 +93,12 @@ def came_words(told: CardResult) -> str:
 def format_budget(months: float) -> str:
     """Format money in the top bar's unit, where 1 is a government's monthly discretionary budget whatever its size."""
     return format_points(months, chosen["language"])
+
+
+def money_words(cabinet: Cabinet, months: float) -> str:
+    """Format months of budget as dollars."""
+    million = abs(months) * cabinet.month_money
+    return dollars(million) if million >= 10 else translate("${n} m", n=format_number(million, 1))
 
 
 def price_ranges(card: DealtCard) -> list[tuple[str, str]]:

@@ -5,9 +5,9 @@ A scripted choice uses its author's text and a list of its effects. The text of 
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from sim.game.view.cards import past_card_text
 from sim.gui.game_reader import GameQueries
 from sim.gui.i18n import translate, translate_term
-from sim.gui.screens.common.card_text import past_card_text
 from sim.gui.screens.common.icons import CHOICE_WORDS, men
 from sim.gui.view_state import View
 from sim.report.choices import option_index, scripted_choice

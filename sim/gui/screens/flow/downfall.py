@@ -7,6 +7,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import Fall
 from sim.game.review.downfall import Misstep, last_hold, missteps
 from sim.game.session import Game
+from sim.game.view.cards import past_card_text
 from sim.game.view.meters import METER_NAMES, describe_cause
 from sim.gui.date_format import format_day, format_month
 from sim.gui.i18n import translate, translate_plural
@@ -21,7 +22,7 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import localised_name
-from sim.gui.screens.common.card_text import past_card_text, scenario_text
+from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.cause_text import ICONS, format_causes
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.common.icons import signed

@@ -20,9 +20,9 @@ from sim.gui.kit.theme import Colour
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.number_format import format_number
-from sim.gui.screens.common.card_text import format_budget
+from sim.gui.screens.common.card_text import format_budget, money_words
 from sim.gui.screens.common.cause_text import ICONS, grave_meters
-from sim.gui.screens.common.icons import dollars, signed
+from sim.gui.screens.common.icons import signed
 from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
@@ -153,7 +153,7 @@ def month_stats(ui: Ui, view: View, cabinet: Cabinet) -> list[Stat]:
                 level != "threat", partial(meter_tip, situation, level), is_grave=level in grave_meters(ledger.levels),
             )
         )  # fmt: skip
-    shown, tell = format_budget(resources.money), partial(money_tip, situation)
+    shown, tell = format_budget(resources.money), partial(money_tip, cabinet)
     return [*row, Stat("treasury", translate("Money"), "coins", c.violet, resources.money, shown, [], 0, True, tell)]
 
 
@@ -171,13 +171,12 @@ def influence_tip(cabinet: Cabinet) -> Tip:
     return Tip(translate("Influence"), translate("points"), rows, note)
 
 
-def money_tip(situation: Situation) -> Tip:
+def money_tip(cabinet: Cabinet) -> Tip:
     """Explain money in months of budget."""
-    kept, million = float(situation.game.space.world.retention["treasury"][0]), situation.resources().month_money
-    income = dollars(million) if million >= 10 else translate("${n} m", n=format_number(million, 1))
+    kept = float(cabinet.game.space.world.retention["treasury"][0])
     note = translate(
         "Your treasury for foreign policy. 1 point is a month's income: {money}. Each month, {share} of what is unspent returns "
-        "to the general budget.", money=income, share=percent(1.0 - kept),
+        "to the general budget.", money=money_words(cabinet, 1.0), share=percent(1.0 - kept),
     )  # fmt: skip
     return Tip(translate("Money"), note=note)
 

@@ -1,0 +1,133 @@
+"""A seat's cards: what each answer costs, how likely it is to work, what it changes, and what ministers would do instead."""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from sim.game.ai.appeal_preview import Prospect
+from sim.game.cards import previews
+from sim.game.cards.cabinet import Cabinet
+from sim.game.cards.hand import DealtCard, Offer, filled
+from sim.game.view.council import Council
+from sim.game.view.meters import describe_changes
+from sim.game.view.situation import format_points, localise
+from sim.game.view.slow_query import SlowQuery, slow_query
+from sim.game.view.subject import Subject, cached_until_change
+from sim.orders.dispatch import OpenDecision
+from sim.report.names import display_name
+from sim.report.phrases import with_article
+from sim.scenario.models.name_index import Names
+from sim.utils.messages import Message
+from sim.utils.translation import translate, translate_message
+from sim.vocab.number_format import percent
+
+
+class Terms(NamedTuple):
+    """An answer's price, the days until its result, and its changes of Threat, Home and Trust if it works and if it fails."""
+
+    influence: float
+    money: float
+    days: int
+    works: previews.Moves
+    fails: previews.Moves
+
+
+class Outlook(NamedTuple):
+    """How likely an answer is to work. An appeal works if the council grants what it asks for.
+
+    Attributes:
+        prospect: For an appeal, what the council would make of it.
+        instead: If the law rules an appeal out, what the council would vote on in its place.
+    """
+
+    chance: float
+    prospect: Prospect | None = None
+    instead: str = ""
+
+    @property
+    def note(self) -> Message | None:
+        """A sentence on what the council would vote on instead of an appeal, or before it."""
+        if self.prospect is None:
+            return None
+        if not self.instead:
+            return self.prospect.ruling
+        chance = percent(self.prospect.chance)
+        return Message("The treaty rules this out; the council would vote on {}: {}.", display_name(self.instead), chance)
+
+
+class Cards(Subject):
+    """The cards of a seat in a game with cards. Methods take the id of a card in hand, and that of one of its answers."""
+
+    @property
+    def _cabinet(self) -> Cabinet:
+        return self.game.cabinets[str(self.seat)]
+
+    def hand(self) -> tuple[DealtCard, ...]:
+        """Return the cards in hand, with their texts and the effects of their answers in words."""
+        return self._cabinet.hand
+
+    def card(self, card: str) -> DealtCard:
+        """Return one card of `hand`."""
+        return self._cabinet.dealt(card, self._cabinet.ledger.whom[card])
+
+    def terms(self, card: str, answer: str) -> Terms:
+        """Return the numbers of an answer, without wording the card."""
+        cabinet, whom = self._cabinet, self._cabinet.ledger.whom[card]
+        works, fails = (
+            previews.changes(cabinet, previews.outcome_act(cabinet, card, answer, way, whom)) for way in ("works", "fails")
+        )
+        return Terms(*cabinet.cost(card, answer, whom), cabinet.cards[card].answers[answer].days, works, fails)
+
+    @cached_until_change
+    def changes_if_left(self, card: str) -> previews.Moves:
+        """Return the changes of the meters if ministers settle a card."""
+        cabinet = self._cabinet
+        return previews.changes(cabinet, cabinet.ministers_act(card, cabinet.ledger.whom[card]))
+
+    def outlook(self, card: str, answer: str) -> Outlook:
+        """Return an answer's chance. For an appeal that takes a forecast; see `appeal_outlook`."""
+        query = self.appeal_outlook(card, answer)
+        return Outlook(self._own_chance(card, answer)) if query is None else query.result()
+
+    def appeal_outlook(self, card: str, answer: str, advice: bool = False) -> SlowQuery[Outlook] | None:
+        """Return the query behind the `outlook` of an appeal, or None for another answer. `advice` is that of its prospect."""
+        entry = self._cabinet.cards[card].answers[answer]
+        if entry.order is None or not entry.order.asks_council or (decision := self._cabinet.asked(entry)) is None:
+            return None
+        return self._forecast_appeal(decision, entry.order.option, self._own_chance(card, answer), advice)
+
+    @slow_query
+    def _forecast_appeal(self, decision: OpenDecision, option: str, own_chance: float, advice: bool) -> Callable[[], Outlook]:
+        find_prospect = Council(self.game, self.seat).appeal_prospect(decision, option, advice=advice).job()
+
+        def compute() -> Outlook:
+            if (prospect := find_prospect()) is None:  # the request needs no vote
+                return Outlook(own_chance)
+            return Outlook(prospect.chance_of(option), prospect, "" if prospect.instrument == option else prospect.instrument)
+
+        return compute
+
+    def _own_chance(self, card: str, answer: str) -> float:
+        cabinet = self._cabinet
+        return cabinet.chance(cabinet.cards[card], cabinet.cards[card].answers[answer], cabinet.ledger.whom[card])
+
+
+def describe_outcomes(offer: Offer, language: str) -> tuple[str, str]:
+    """Describe an answer's changes of the meters and of influence if it works, and if it fails."""
+    works = describe_changes(offer.works, offer.entry.works.season)
+    fails = describe_changes(offer.fails, offer.entry.fails.season if offer.entry.fails else 0)
+    return translate_message(works, language), translate_message(fails, language)
+
+
+def describe_cost_if_left(card: DealtCard, language: str) -> str:
+    """Describe the changes of the meters, influence and money if ministers settle a card; "" if there are none."""
+    changes = translate_message(describe_changes(card.left, card.left_season), language)
+    money = translate("Money \N{MINUS SIGN}{n}", language, n=format_points(card.left_price, language))
+    return ", ".join(filter(None, (changes, money if card.left_price > 0 else "")))
+
+
+def past_card_text(names: Names, text: object, whom: str = "") -> str:
+    """Return the text of a card that is no longer in hand, with the state that it was about filled in."""
+    words = localise(names, text)
+    if "{" not in words:
+        return words
+    return filled(words, {"whom": with_article(names.text("states", names.state(whom))) if whom else "", "what": ""})
