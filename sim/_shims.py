@@ -1,7 +1,8 @@
 """Released functions whose successors take other arguments. `aliases.txt` maps the old names here and issues the warning."""
 
+from datetime import date
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from sim.batch.metadata_reader import display_names
 from sim.cli.output import line_of
@@ -16,6 +17,15 @@ from sim.study.verification import differing_files
 from sim.vocab.theatre import HOLDER
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
+
+
+class OrderEffect(NamedTuple):
+    """An order and its effect on a score, as version 0.1.0 reported it. Use `sim.game.review.alternatives`."""
+
+    day: date
+    text: str
+    gain: float
+    fell: int
 
 
 def names_in(summary: dict[str, Any], names: Names) -> dict[str, dict[str, str]]:

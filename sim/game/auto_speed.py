@@ -3,7 +3,7 @@
 from sim.game.battles.battle import led_by, next_turn
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.dealing import next_call
-from sim.game.core.clock import next_month
+from sim.game.core.position import next_month
 
 NEAR = 2
 """Days before something is due at which time slows down again."""

@@ -1,29 +1,34 @@
 """The read-only queries of a game: today's tables, its record so far, meters, motions and fights."""
 
 from collections.abc import Mapping
-from functools import cached_property
+from datetime import date
 from typing import Any
 
 import numpy as np
 
+from sim.game.cards.record import GameRecord
+from sim.game.cards.standings import read_ending
 from sim.game.core import event_details
-from sim.game.core.clock import GameClock
+from sim.game.core.branch import GameBranch
 from sim.game.core.meters import UNEXPLAINED, Cause, causes_of, explain_meters
 from sim.game.core.monthly_samples import History
 from sim.game.core.motion_texts import written_motion
 from sim.game.core.setup import GameStart
 from sim.game.core.snapshot import Snapshot
-from sim.game.core.standings import Standing
+from sim.game.core.story_readings import Indicator, IndicatorReader, NamedEnding, describe_ending
 from sim.game.core.trust_ledger import TrustLedger, trust_ledger
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.actions import AmendableClause, actions, clauses
 from sim.game.diplomacy.agenda import Matter, agenda
 from sim.game.diplomacy.available_orders import Action
 from sim.game.diplomacy.bargains import Bargaining
+from sim.game.diplomacy.contingents import Arrangement, Contingent, contingent_moves, contingents
 from sim.game.diplomacy.levers import Lever, Mover, levers, movers
 from sim.game.diplomacy.motion_view import MotionReading
-from sim.orders.dispatch import OpenDecision, open_decisions
-from sim.orders.meter_readings import Meters, read_meters
+from sim.orders.dispatch import OpenDecision
+from sim.orders.meter_readings import Meters
+from sim.orders.order import Order
+from sim.orders.prices import price_of_reward
 from sim.orders.troop_orders import theatre_of
 from sim.report.events import ChronicleEvent
 from sim.report.motions import describe_motion
@@ -31,63 +36,63 @@ from sim.report.narrator import Narrator
 from sim.report.ruling_view import RulingView, decided
 from sim.report.theatres import TheatreView, dated_place_names, place_names, seen_theatre
 from sim.scenario.models.name_index import Names
+from sim.scenario.models.readings import readings_of
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
 
 
-class GameReadings(Bargaining, GameClock):
+class GameReadings(Bargaining, GameRecord):
     """The part of `sim.game.session.Game` that only reads the world state and the branch."""
 
     def __init__(self, beginning: GameStart, is_blank: bool = False) -> None:
-        """Start with empty caches. The arguments are those of `GameClock`."""
-        self._snapshot: Snapshot | None = None
-        self._told: dict[int, list[ChronicleEvent]] = {}
-        self._narrator: tuple[Narrator, int, int] | None = None
+        """Start with empty caches. The arguments are those of `GameRecord`."""
+        self._events: dict[GameBranch, list[ChronicleEvent]] = {}
+        self._rulings: dict[GameBranch, list[RulingView]] = {}
+        self._narrator: tuple[Narrator, GameBranch, int] | None = None
         """The narrator, the branch that it follows, and how many of its rows it has read."""
-        self._ruled: dict[int, list[RulingView]] = {}
+        self._indicators: dict[str, IndicatorReader] = {}
+        self._places_by_era: dict[tuple[str, ...], Mapping[int, Mapping[Any, str]]] = {}
         super().__init__(beginning, is_blank)
 
     @property
     def snapshot(self) -> Snapshot:
         """A read-only copy of today's tables, cached until the world state changes."""
-        if self._snapshot is None:
-            self._snapshot = Snapshot(self.space, self.names)
-        return self._snapshot
+        return self.cached("snapshot", lambda: Snapshot(self.space, self.names))
 
     @property
     def events(self) -> list[ChronicleEvent]:
         """The events so far on this branch, oldest first."""
-        told = self._told.setdefault(self.course.number, [])
-        del told[self.seen_events :]
-        if len(told) == self.seen_events:
-            return told
+        events = self._events.setdefault(self.branch, [])
+        del events[self.seen_events :]
+        if len(events) == self.seen_events:
+            return events
         motions = self.space.world.proposals
         ruled = {int(row.serial): self.motion_title(row) for row in motions[motions["stage"] == kinds.PROPOSAL_OPEN]}
         ruled |= {one.serial: one.motion for one in self.rulings}
-        narrator = self._narrator_after(len(told))
+        narrator = self._narrator_after(len(events))
         for one in event_details.events_with_context(
-            self.course.events[len(told) : self.seen_events], self.names, ruled, self.rulings, told, narrator
+            self.branch.events[len(events) : self.seen_events], self.names, ruled, self.rulings, events, narrator
         ):
-            told.append(one)
-        self._narrator = narrator, self.course.number, len(told)
-        return told
+            events.append(one)
+        self._narrator = narrator, self.branch, len(events)
+        return events
 
     def _narrator_after(self, count: int) -> Narrator:
         """Return a narrator that has followed the first `count` rows of this branch."""
         cached, self._narrator = self._narrator, None
-        if cached is not None and cached[1:] == (self.course.number, count):
+        if cached is not None and cached[1:] == (self.branch, count):
             return cached[0]
         narrator = Narrator(self.scenario, self.names, self.beginning.setup.seed, self.beginning.start.space.world)
-        for row in self.course.events[:count]:
+        for row in self.branch.events[:count]:
             narrator.follow(row, self.names)
         return narrator
 
     @property
     def rulings(self) -> list[RulingView]:
         """The council rulings so far on this branch, oldest first."""
-        ruled = self._ruled.setdefault(self.course.number, [])
+        ruled = self._rulings.setdefault(self.branch, [])
         del ruled[self.seen_rulings :]
-        for one in self.course.rulings[len(ruled) : self.seen_rulings]:
+        for one in self.branch.rulings[len(ruled) : self.seen_rulings]:
             seen = decided(one, self.names)
             ruled.append(seen._replace(motion=self._written(one.ruling, seen.asked_on) or seen.motion))
         return ruled
@@ -97,26 +102,26 @@ class GameReadings(Bargaining, GameClock):
         return self._written(row, int(row.opened)) or describe_motion(row, self.names)
 
     def _written(self, motion: np.record, tabled: int) -> str:
-        return written_motion(self.scenario, self.names, self.course.events, motion, tabled)
+        return written_motion(self.scenario, self.names, self.branch.events, motion, tabled)
 
     @property
     def history(self) -> History:
         """The monthly samples so far on this branch."""
-        return History(self.course.samples[: self.seen_samples])
+        return History(self.branch.samples[: self.seen_samples])
 
     def waiting(self, state: str | None = None) -> list[OpenDecision]:
         """Return the open decisions of one state, or of all human-controlled states, by deadline."""
         states = self.seats.people if state is None else (state,)
-        found = [one for who in states for one in open_decisions(self.space, self.names, self.names.state(who))]
-        return sorted(found, key=lambda decision: (decision.deadline, decision.serial))
+        decisions = [one for who in states for one in self.decisions_of(who)]
+        return sorted(decisions, key=lambda decision: (decision.deadline, decision.serial))
 
     def speak(self, names: Names) -> None:
         """Switch the display language, given the same scenario's names in that language."""
         if names.text_languages == self.names.text_languages:
             return
         self._use_names(names)
-        self._told.clear()
-        self._ruled.clear()
+        self._events.clear()
+        self._rulings.clear()
         self._moved()
 
     def digest(self) -> str:
@@ -126,11 +131,7 @@ class GameReadings(Bargaining, GameClock):
     def meters(self, state: str) -> Meters:
         """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.living.meters`)."""
         saved = self._saved_standing(state)
-        return (saved and saved.meters) or read_meters(self.space.world, self.setting, self.names.state(state))
-
-    def _saved_standing(self, state: str) -> Standing | None:
-        saved = self.saved_standings
-        return saved.players.get(state) if saved is not None else None
+        return (saved and saved.meters) or self.measure_meters(state)
 
     def meter_causes(self, state: str) -> list[Cause]:
         """Return what makes up a state's meters today. The causes of each meter add up to its reading."""
@@ -146,7 +147,7 @@ class GameReadings(Bargaining, GameClock):
     def motions(self) -> list[int]:
         """Return the serials of the open motions."""
         rows = self.space.world.proposals
-        return [int(rows["serial"][place]) for place in self.snapshot.open_rows("proposals")]
+        return [int(rows["serial"][row]) for row in self.snapshot.open_rows("proposals")]
 
     def seen_by(self, state: str | None) -> StateBuffer:
         """Return the world state as a player may see it: with the other players' ballots not yet cast. Do not modify it."""
@@ -185,10 +186,6 @@ class GameReadings(Bargaining, GameClock):
         slot = theatre_of(self.space, crisis)
         return None if slot < 0 else seen_theatre(self.space.world, slot, self.names, self.place_names, self.names.language)
 
-    @cached_property
-    def _places_by_era(self) -> dict[tuple[str, ...], Mapping[int, Mapping[Any, str]]]:
-        return {}
-
     @property
     def place_names(self) -> Mapping[int, Mapping[Any, str]]:
         """Today's names of the theatre locations, by index."""
@@ -206,3 +203,44 @@ class GameReadings(Bargaining, GameClock):
         """Return the charter clauses that a state could amend. `organisation` defaults to the one in focus."""
         whose = organisation or self.names.organisations[self.snapshot.focus]
         return clauses(self.space, self.setting, self.names, state, whose)
+
+    @property
+    def named_ending(self) -> NamedEnding | None:
+        """The first of the scenario's `endings` that holds, once the game is over; otherwise None."""
+        if not self.is_over or self.failure is not None:
+            return None
+        saved = self.saved_standings
+        name = read_ending(self, self.space.world) if saved is None else saved.ending
+        return describe_ending(self.beginning.start, name, date.fromordinal(self.day - 1))
+
+    def indicators(self, state: str = "") -> tuple[Indicator, ...]:
+        """Return today's values of the scenario's `indicators` for a state's player, or for a spectator."""
+        if state not in self._indicators:
+            self._indicators[state] = IndicatorReader(self.beginning.start, state)
+        return self._indicators[state].read(self.space.world)
+
+    def too_dear(self, order: Order) -> str:
+        """Return why a state cannot pay the influence for an order; "" if it can. `try_order` reports every refusal."""
+        refusal = self.try_order(order)
+        return refusal.text if refusal is not None and "influence" in refusal.text else ""
+
+    def money_for(self, order: Order) -> float:
+        """Return an order's cost to the treasury, in million USD."""
+        if order.kind == "pay" and order.whom is not None:
+            return price_of_reward(self.space, self.setting, self.names.state(order.whom), order.value)
+        return order.value if order.kind == "budget" else 0.0
+
+    def contingents(self, force: int) -> list[Contingent]:
+        """Return the contingents of the force with this serial while it is being raised."""
+        return contingents(self, force)
+
+    def contingent_moves(self, force: int, state: str) -> list[Arrangement]:
+        """Return the changes of unit, caveat and lift that a state could make to a force that is being raised."""
+        return contingent_moves(self, force, state)
+
+    def reading_place(self, state: str, objective: str) -> int:
+        """Return the index of a state's objective among the readings. Raises ValueError if it does not exist."""
+        for index, reading in enumerate(readings_of(self.scenario)):
+            if reading.path[:4] == ("states", state, "objectives", objective):
+                return index
+        raise ValueError(f"{state} has no objective {objective!r}")

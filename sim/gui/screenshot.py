@@ -7,7 +7,7 @@ from typing import NamedTuple
 import pygame
 
 from sim.game.battles.battle import led_by
-from sim.game.cards.battle_summary import aftermath, ended_fights
+from sim.game.battles.battle_summary import aftermath, ended_fights
 from sim.game.cards.generic_cards import generic_cards
 from sim.game.cards.hand import DealtCard
 from sim.game.core.bookmarks import FIRST_DAY, bookmarks_of

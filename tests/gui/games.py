@@ -24,7 +24,7 @@ def lived(day: str, seats: tuple[str, ...], seed: int) -> tuple[GameBranch, list
     """What the real timeline lives until a morning, and in words: once for all tests that begin there."""
     game = Game.start("real-timeline", seed, dict.fromkeys(seats, "person"))
     game.pass_time(date.fromisoformat(day), answers=False)
-    return game.course, game.events, game.rulings
+    return game.branch, game.events, game.rulings
 
 
 def game_on(day: str = "2022-01-04", seat: str | tuple[str, ...] | None = "KAZ", seed: int = 7) -> Game:
@@ -32,12 +32,12 @@ def game_on(day: str = "2022-01-04", seat: str | tuple[str, ...] | None = "KAZ",
     seats = (seat,) if isinstance(seat, str) else seat or ()
     past, events, rulings = lived(day, seats, seed)
     game = Game.start("real-timeline", seed, dict.fromkeys(seats, "person"))
-    tip, own = past.tip, game.course
-    game.course = past.branch(own.number, own.name, tip.day, tip.events, tip.rulings, tip.samples, 0)
-    game.course.parent, game.course.forked_on, game.course.tip = own.parent, own.forked_on, tip
-    game.courses = [game.course]
+    tip, own = past.tip, game.branch
+    game.branch = past.branch(own.number, own.name, tip.day, tip.events, tip.rulings, tip.samples, 0)
+    game.branch.parent, game.branch.forked_on, game.branch.tip = own.parent, own.forked_on, tip
+    game.branches = [game.branch]
     game.switch(own.number)
-    game._told[own.number], game._ruled[own.number] = [*events], [*rulings]
+    game._events[game.branch], game._rulings[game.branch] = [*events], [*rulings]
     return game
 
 

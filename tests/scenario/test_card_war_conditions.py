@@ -22,7 +22,7 @@ def in_april(kyiv: int) -> Game:
     game.pass_time(date(2022, 4, 4), answers=False)
     places = game.space.world.theatre_places
     places["status"][places["number"] == hash_id("kyiv")] = kyiv
-    game.cabinet._past = None  # the world was changed behind its back
+    game._moved()  # the world was changed behind its back
     return game
 
 

@@ -12,8 +12,9 @@ from collections.abc import Mapping
 
 from sim.game.ai.planner import preferred
 from sim.game.ai.plans import plans_on
+from sim.game.core.branch import GameBranch
 from sim.game.core.forks import give_order
-from sim.game.core.protocols import Numbered, Played
+from sim.game.core.protocols import Played
 from sim.game.diplomacy.motion_view import Aims, nobodys_aims
 from sim.orders.dispatch import OpenDecision, open_decisions
 from sim.orders.edits import Refusal
@@ -38,7 +39,7 @@ class Rehearsal:
         self.desk = Desk(self.space, self.setting, self.names, Orders())
 
     @property
-    def course(self) -> Numbered:
+    def course(self) -> GameBranch:
         """The branch of the game."""
         return self.branch
 

@@ -12,7 +12,7 @@ import numpy as np
 from sim.compiler import call
 from sim.game.battles.outlook import GROUND, Outlook
 from sim.game.core.forks import fork_with_orders
-from sim.game.core.protocols import GameView
+from sim.game.core.position import GamePosition
 from sim.game.diplomacy.available_orders import refusal_of
 from sim.game.forecasting.crisis_outcomes import LIVES, Fight
 from sim.orders.card_actions import POINT
@@ -85,7 +85,7 @@ def pending_commands(space: StateBuffer, serial: int, option: int) -> np.ndarray
     return rows[(rows["serial"] > 0) & (rows["kind"] == kinds.COMMAND) & (rows["subject"] == serial) & (rows["option"] == option)]
 
 
-def given(game: GameView, serial: int, state: str) -> list[str]:
+def given(game: GamePosition, serial: int, state: str) -> list[str]:
     """Return the player's own commands in a fight so far on this branch, oldest first."""
     course = game.course
     past = course.entries[: course.orders_before(game.day) + game.given_today]
@@ -95,7 +95,7 @@ def given(game: GameView, serial: int, state: str) -> list[str]:
     ]  # fmt: skip
 
 
-def is_left(game: GameView, serial: int, state: str) -> bool:
+def is_left(game: GamePosition, serial: int, state: str) -> bool:
     """Return whether a state has delegated a fight to its General Staff."""
     return given(game, serial, state)[-1:] == [HANDED_OVER]
 
@@ -110,13 +110,13 @@ def has_ordered(game: "Game", serial: int, state: str) -> bool:
     )
 
 
-def next_turn(game: GameView, serial: int) -> int:
+def next_turn(game: GamePosition, serial: int) -> int:
     """Return the day of a fight's next turn, or `NEVER`."""
     slot = theatre_of(game.space, serial)
     return int(game.space.world.theatres["next_turn"][slot]) if slot >= 0 else NEVER
 
 
-def led_by(game: GameView, state: str) -> list[int]:
+def led_by(game: GamePosition, state: str) -> list[int]:
     """Return the fights that a state commands itself, soonest turn first."""
     mine = [serial for serial in fights_of(game.space, game.names.state(state)) if not is_left(game, serial, state)]
     return sorted(mine, key=lambda serial: (next_turn(game, serial), serial))

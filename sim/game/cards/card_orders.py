@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.game.cards.protocols import AdvisersView
+from sim.game.cards.government import Government
 from sim.game.diplomacy.available_orders import STRENGTH, Action, OrderCatalogue, answer_order
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
@@ -42,7 +42,7 @@ class CardOrder(NamedTuple):
     """Describes an initiative."""
 
 
-def option_of(cabinet: AdvisersView, entry: OrderEntry) -> str:
+def option_of(cabinet: Government, entry: OrderEntry) -> str:
     """Return the engine's name for an order's option."""
     if entry.kind != "choose":
         return entry.option
@@ -51,7 +51,7 @@ def option_of(cabinet: AdvisersView, entry: OrderEntry) -> str:
     return f"option_{list(choice.options).index(entry.option) + 1}"
 
 
-def crises_of(cabinet: AdvisersView, event: str) -> list[int]:
+def crises_of(cabinet: Government, event: str) -> list[int]:
     """Return the serials of an event's open crises."""
     rows = cabinet.game.space.world.crises
     return rows["serial"][(rows["stage"] == kinds.CRISIS_OPEN) & (rows["event"] == cabinet.game.names.event(event))].tolist()
@@ -62,7 +62,7 @@ def urgency(decision: OpenDecision) -> tuple[date, int]:
     return decision.deadline, decision.serial
 
 
-def decision_for(cabinet: AdvisersView, entry: OrderEntry) -> OpenDecision | None:
+def decision_for(cabinet: Government, entry: OrderEntry) -> OpenDecision | None:
     """Return the most urgent open decision of the kind and on the subject that an order names, or None."""
     found = [one for one in cabinet.waiting() if one.kind == entry.kind]
     if found and entry.of is not None and entry.kind == "choose":
@@ -74,7 +74,7 @@ def decision_for(cabinet: AdvisersView, entry: OrderEntry) -> OpenDecision | Non
     return min(found, key=urgency, default=None)
 
 
-def order_of(cabinet: AdvisersView, entry: OrderEntry, whom: str) -> CardOrder:
+def order_of(cabinet: Government, entry: OrderEntry, whom: str) -> CardOrder:
     """Return the order for an answer on a card about `whom`. Declining a decision that is not open needs no order."""
     decision = decision_for(cabinet, entry)
     if decision is not None and (option := option_of(cabinet, entry)) in decision.options:
@@ -93,7 +93,7 @@ def order_of(cabinet: AdvisersView, entry: OrderEntry, whom: str) -> CardOrder:
     return CardOrder(None, "" if entry.declines or entry.option == "stay" else Message("that decision is not open today"))
 
 
-def initiative(cabinet: AdvisersView, entry: OrderEntry, whom: str) -> Action | str:
+def initiative(cabinet: Government, entry: OrderEntry, whom: str) -> Action | str:
     """Return an initiative with its price and refusal, or the reason why it has no object."""
     game, names = cabinet.game, cabinet.game.names
     catalogue = OrderCatalogue(game.space, game.setting, names, cabinet.state)
@@ -123,7 +123,7 @@ def initiative(cabinet: AdvisersView, entry: OrderEntry, whom: str) -> Action | 
     return catalogue.reward(other, entry.option, entry.value or usual)
 
 
-def fitting_requests(cabinet: AdvisersView, decision: OpenDecision) -> set[str]:
+def fitting_requests(cabinet: Government, decision: OpenDecision) -> set[str]:
     """Return what the generic appeal offers: no appeal, words, supplies, and the lawful force that suits the crisis."""
     rows = cabinet.game.space.world.crises
     kind = int(rows["kind"][open_crisis_index(cabinet.game.space, decision.subject)])

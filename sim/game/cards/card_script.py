@@ -2,12 +2,11 @@
 
 from collections.abc import Mapping
 from itertools import islice, takewhile
-from typing import Protocol
 
 import numpy as np
 
 from sim.compiler import call
-from sim.game.core.protocols import GameView
+from sim.game.core.position import GamePosition
 from sim.orders.card_actions import Act
 from sim.scenario.bytecode.compile_cards import Deck, Key
 from sim.scenario.bytecode.compile_script import to_diagnostic
@@ -30,7 +29,7 @@ _DECKS: dict[tuple[int, str, int], Deck] = {}
 KEPT_DECKS = 16
 
 
-def deck_for(game: GameView, state: str) -> Deck:
+def deck_for(game: GamePosition, state: str) -> Deck:
     """Return a government's deck. Games of one scenario share it, so that each card is compiled once."""
     key = id(game.scenario), state, len(game.setting.instructions)  # the deck keeps the scenario alive
     if key not in _DECKS:
@@ -43,7 +42,7 @@ def deck_for(game: GameView, state: str) -> Deck:
 class CardScript:
     """The compiled cards of one government. Their instructions follow the scenario's, in a copy of the static data."""
 
-    def __init__(self, game: GameView, state: str, cards: Mapping[str, CardEntry]) -> None:
+    def __init__(self, game: GamePosition, state: str, cards: Mapping[str, CardEntry]) -> None:
         """Prepare to compile `cards` on demand, with `me` standing for `state`."""
         self.game, self.cards, self.deck = game, cards, deck_for(game, state)
         self.setting: Setting = game.setting
@@ -129,29 +128,22 @@ class CardScript:
         return next((names.event(id) for id in ids if names.knows("events", id)), -1)
 
 
-class HasScript(Protocol):
-    """A government with compiled cards."""
-
-    @property
-    def script(self) -> CardScript: ...
-
-
 class SeatScripts:
     """Gives each card act the effects compiled for the government that made it."""
 
-    def __init__(self, cabinets: Mapping[str, HasScript]) -> None:
-        """Wrap the cabinets by state id."""
-        self.cabinets = cabinets
+    def __init__(self, scripts: Mapping[str, CardScript]) -> None:
+        """Wrap the compiled cards by state id."""
+        self.scripts = scripts
 
     def effects_of(self, act: Act) -> tuple[Setting, int]:
         """See `CardScript.effects_of`. Raises ValueError for a state that is not played with cards."""
-        if act.state not in self.cabinets:
+        if act.state not in self.scripts:
             raise ValueError(f"{act.state} is not played with cards")
-        return self.cabinets[act.state].script.effects_of(act)
+        return self.scripts[act.state].effects_of(act)
 
     def event_of(self, act: Act) -> int:
         """See `CardScript.event_of`."""
-        return self.cabinets[act.state].script.event_of(act)
+        return self.scripts[act.state].event_of(act)
 
 
 def is_idle_amendment(world: World, row: Instruction) -> bool:

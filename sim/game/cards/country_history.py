@@ -6,7 +6,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.game.cards.catalog import IN_TROUBLE, hottest
-from sim.game.core.protocols import GameView
+from sim.game.core.position import GamePosition
 from sim.scenario.models.cards import PastEntry
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -14,7 +14,7 @@ from sim.world.rng import hash_id
 
 OUT = (kinds.E_LEFT, kinds.E_NOT_RENEWED, kinds.E_EXPELLED)
 """The events that end a membership."""
-TOLD = frozenset((*OUT, kinds.E_APPEAL, kinds.E_ARRIVED, kinds.E_OUTCOME))
+RELEVANT = frozenset((*OUT, kinds.E_APPEAL, kinds.E_ARRIVED, kinds.E_OUTCOME))
 """The events that card conditions read."""
 GIVEN_UP = (words.TERRITORY_LOST, words.GOVERNMENT_FALLEN)
 """The outcomes that are a defeat for the holder."""
@@ -72,49 +72,50 @@ class Past(NamedTuple):
 class History:
     """Keeps the events of a branch that concern one state, so that each is read once."""
 
-    def __init__(self, place: int) -> None:
-        """Start with no events for the state with this index."""
-        self.place, self.branch, self.read = place, -1, 0
+    def __init__(self, game: GamePosition, state_index: int) -> None:
+        """Start with no events."""
+        self.game, self.state_index, self.branch, self.read = game, state_index, game.branch, 0
         self.rows: list[np.record] = []
 
-    def past(self, game: GameView) -> Past:
+    def read_past(self) -> Past:
         """Return the state's history up to today."""
-        if game.course.number != self.branch or game.seen_events < self.read:
-            self.branch, self.read, self.rows = game.course.number, 0, []
-        fresh = game.course.events[self.read : game.seen_events]
-        self.rows += [row for row in fresh if row["kind"] in TOLD and self.place in (row["who"], row["whom"])]
+        game = self.game
+        if game.branch is not self.branch or game.seen_events < self.read:
+            self.branch, self.read, self.rows = game.branch, 0, []
+        fresh = game.branch.events[self.read : game.seen_events]
+        self.rows += [row for row in fresh if row["kind"] in RELEVANT and self.state_index in (row["who"], row["whom"])]
         self.read = game.seen_events
-        return past_of(game, self.place, self.rows)
+        return past_of(game, self.state_index, self.rows)
 
 
-def past_of(game: GameView, place: int, events: Iterable[np.record] | None = None) -> Past:
+def past_of(game: GamePosition, state_index: int, events: Iterable[np.record] | None = None) -> Past:
     """Return the history of a state, by index, up to today. `events` may hold only those that concern it."""
     world = game.space.world
     focus = int(world.now["focus"][0])
-    member = int(world.seats["status"][focus, place]) in (*kinds.IN, kinds.SIGNATORY)
+    member = int(world.seats["status"][focus, state_index]) in (*kinds.IN, kinds.SIGNATORY)
     left, called, came, sent, dead, fight, lost = False, False, set(), set(), 0.0, "", False
     for row in game.course.events[: game.seen_events] if events is None else events:
         kind = int(row["kind"])
-        if kind in OUT and int(row["who"]) == place and int(row["organisation"]) == focus:
+        if kind in OUT and int(row["who"]) == state_index and int(row["organisation"]) == focus:
             left = not member
-        elif kind == kinds.E_APPEAL and int(row["who"]) == place:
+        elif kind == kinds.E_APPEAL and int(row["who"]) == state_index:
             called = called or int(row["detail"]) in kinds.TROOPS
-        elif kind == kinds.E_ARRIVED and int(row["whom"]) == place:
+        elif kind == kinds.E_ARRIVED and int(row["whom"]) == state_index:
             came.add(game.names.states[int(row["who"])])
-        elif kind == kinds.E_ARRIVED and int(row["who"]) == place:
+        elif kind == kinds.E_ARRIVED and int(row["who"]) == state_index:
             sent.add(game.names.states[int(row["whom"])])
-        elif kind == kinds.E_OUTCOME and int(row["who"]) == place:
+        elif kind == kinds.E_OUTCOME and int(row["who"]) == state_index:
             dead += float(row["value"])
             is_lost = int(row["detail"]) in GIVEN_UP
             lost = lost or is_lost
             if int(row["day"]) > game.day - FELT and float(row["value"]) >= HARD:
                 fight = "lost" if is_lost or fight == "lost" else "held"
-    fights = (world.theatres["crisis"] > 0) & (world.theatre_sides["state"][:, 0] == place)
+    fights = (world.theatres["crisis"] > 0) & (world.theatre_sides["state"][:, 0] == state_index)
     dead += float(np.sum(world.theatres["dead"][fights] + world.theatres["civilians"][fights]))
-    if fights.any() and hottest(world, place) >= IN_TROUBLE:
+    if fights.any() and hottest(world, state_index) >= IN_TROUBLE:
         fight = "on"
     forces = world.deployments
-    guests = bool(((forces["serial"] > 0) & (forces["host"] == place) & (forces["stage"] == kinds.IN_PLACE)).any())
+    guests = bool(((forces["serial"] > 0) & (forces["host"] == state_index) & (forces["stage"] == kinds.IN_PLACE)).any())
     grounds = world.theatre_places[world.theatres["crisis"] > 0]
     fallen = frozenset(grounds["number"][(grounds["worth"] > 0.0) & (grounds["status"] == words.LOST)].tolist())
     return Past(called, frozenset(came), round(dead), member, left, fight, lost, frozenset(sent), guests, fallen)

@@ -8,16 +8,15 @@ from collections import Counter
 from collections.abc import Iterator
 from datetime import date
 
-from sim.game.cards.card_orders import decision_for
 from sim.game.cards.catalog import hottest
-from sim.game.cards.generic_cards import CHOICE, FoundCard
+from sim.game.cards.evaluation import Advisers
+from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.meters import unit
-from sim.game.cards.protocols import AdvisersView
 from sim.game.cards.roles import Roles
-from sim.game.core.clock import next_month
+from sim.game.core.position import next_month
 from sim.scenario.models.cards import CardEntry
 from sim.vocab.calendar import NEVER
-from sim.vocab.cards import ASKED, INITIATIVES, LEFT, ROLES, WHOM
+from sim.vocab.cards import LEFT
 
 HAND = 3
 """The most cards that are dealt in a month."""
@@ -35,39 +34,39 @@ RESTS, BACK, AGAIN, ANEW = 6, 9, 15, 36
 """Months until a card may return: with a new wording, after being left to ministers, a generic one, and any other."""
 
 
-def chosen(cabinet: AdvisersView) -> list[tuple[str, str]]:
+def chosen(cabinet: Advisers) -> list[tuple[str, str]]:
     """Return this month's cards, the most pressing first, each with the state that it is about."""
-    game, ledger = cabinet.game, cabinet.ledger
+    game, log = cabinet.game, cabinet.card_log
     today, seed, drawn = game.today, game.setup.seed, []
     for name, card in cabinet.dealable.items():
         if in_time(card, today) and not rests(cabinet, name):
             chance = monthly_chance(cabinet, name, today)
-            draw = unit(seed, "deal", cabinet.state, ledger.month, name)
+            draw = unit(seed, "deal", cabinet.state, log.month, name)
             if draw < chance:
                 drawn.append((not opens(cabinet, card), name not in cabinet.own, draw / chance if not card.opens else 0.0, name))
-    found: list[tuple[str, str]] = []
-    roles = Roles(game.space.world, game.setting, cabinet.place)
+    hand: list[tuple[str, str]] = []
+    roles = Roles(game.space.world, game.setting, cabinet.state_index)
     for *_, name in sorted(drawn, key=lambda one: one[:3]):
-        if len(found) == HAND:
+        if len(hand) == HAND:
             break
-        if cabinet.cards[name].minor and not has_room_for_minor(cabinet, [name, *(other for other, _ in found)]):
+        if cabinet.cards[name].minor and not has_room_for_minor(cabinet, [name, *(other for other, _ in hand)]):
             continue
-        if not has_room_for_generic(cabinet, name, [other for other, _ in found]):
+        if not has_room_for_generic(cabinet, name, [other for other, _ in hand]):
             continue
-        whom = binding(cabinet, name, roles)
+        whom = cabinet.find_subject(name, roles)
         if whom is not None:
-            found.append((name, whom))
-    return found
+            hand.append((name, whom))
+    return hand
 
 
-def candidates(cabinet: AdvisersView) -> list[tuple[str, str]]:
+def candidates(cabinet: Advisers) -> list[tuple[str, str]]:
     """Return every card that could be dealt today, each with the state that it is about."""
-    roles, today = Roles(cabinet.game.space.world, cabinet.game.setting, cabinet.place), cabinet.game.today
+    roles, today = Roles(cabinet.game.space.world, cabinet.game.setting, cabinet.state_index), cabinet.game.today
     names = [name for name, card in cabinet.dealable.items() if in_time(card, today) and not rests(cabinet, name)]
-    return [(name, whom) for name in names if (whom := binding(cabinet, name, roles)) is not None]
+    return [(name, whom) for name in names if (whom := cabinet.find_subject(name, roles)) is not None]
 
 
-def monthly_chance(cabinet: AdvisersView, name: str, today: date) -> float:
+def monthly_chance(cabinet: Advisers, name: str, today: date) -> float:
     """Return the chance that a card is dealt this month if its facts hold. It is certain in the last month of its period."""
     card = cabinet.cards[name]
     if opens(cabinet, card):
@@ -80,26 +79,26 @@ def monthly_chance(cabinet: AdvisersView, name: str, today: date) -> float:
     return usual * (SEEN if usual < 1.0 and name in cabinet.game.setup.known else 1.0)
 
 
-def has_room_for_minor(cabinet: AdvisersView, more: list[str]) -> bool:
+def has_room_for_minor(cabinet: Advisers, more: list[str]) -> bool:
     """Return whether the answers dealt so far and those of the cards `more` are mostly real ones (`REAL`)."""
     real = total = 0
-    for name, times in (*cabinet.ledger.times.items(), *((name, 1) for name in more)):
+    for name, times in (*cabinet.card_log.times.items(), *((name, 1) for name in more)):
         answers = cabinet.cards[name].answers.values() if name in cabinet.cards else ()
         real, total = real + times * sum(one.is_real for one in answers), total + times * len(answers)
     return real >= REAL * total
 
 
-def _is_rationed(cabinet: AdvisersView, name: str) -> bool:
+def _is_rationed(cabinet: Advisers, name: str) -> bool:
     """Return whether a card counts against a bookmark's limit on generic cards. Seats without own cards have no limit."""
     is_generic = bool(cabinet.own) and name not in cabinet.own and (cabinet.cards[name].rate or 0.0) < URGENT
     return is_generic and cabinet.game.scenario.bookmarks[cabinet.bookmark].more_share < 1.0
 
 
-def has_room_for_generic(cabinet: AdvisersView, name: str, hand: list[str]) -> bool:
+def has_room_for_generic(cabinet: Advisers, name: str, hand: list[str]) -> bool:
     """Return whether a card may join a hand under the bookmark's limit on generic cards."""
     if not _is_rationed(cabinet, name):
         return True
-    dealt = Counter(cabinet.ledger.times) + Counter([name, *hand])
+    dealt = Counter(cabinet.card_log.times) + Counter([name, *hand])
     generic = sum(times for other, times in dealt.items() if other not in cabinet.own and not other.startswith(CHOICE))
     return generic <= cabinet.game.scenario.bookmarks[cabinet.bookmark].more_share * dealt.total()
 
@@ -109,114 +108,78 @@ def in_time(card: CardEntry, day: date) -> bool:
     return (card.since is None or day >= card.since) and (card.until is None or day <= card.until)
 
 
-def subjects(cabinet: AdvisersView, name: str, roles: Roles | None = None) -> list[str]:
-    """Return the existing states that a card could be about, the best fit first; `[""]` for a card about no other state."""
-    game, card = cabinet.game, cabinet.cards[name]
-    about = card.about
-    if card.follows is not None and about not in game.scenario.states:
-        about = cabinet.ledger.answered_on.get(card.follows.card, (0, ""))[1] or about
-    if about in game.scenario.states:
-        if about == cabinet.state:
-            return [about if card.whom else ""]
-        return [about] if game.space.world.states["present"][game.names.state(about)] else []
-    if about not in ROLES:
-        return [""]
-    roles = roles or Roles(game.space.world, game.setting, cabinet.place)
-    found = [game.names.states[state] for state in roles.states(about)]
-    # another player speaks for himself
-    return [state for state in found if card.speaker.of != WHOM or state not in game.beginning.seats.people]
-
-
-def binding(cabinet: AdvisersView, name: str, roles: Roles | None = None) -> str | None:
-    """Return the state for which a card's facts hold today ("" if it is about none), or None if it cannot be dealt."""
-    card, script = cabinet.cards[name], cabinet.script
-    is_peaceful = (card.calm or card.minor) and not name.startswith(ASKED)
-    if not cabinet.past.has(card.past, cabinet.ledger.answers) or (is_peaceful and cabinet.past.fight in ("on", "lost")):
-        return None
-    decided = [one.order for one in card.answers.values() if one.order is not None and one.order.kind not in INITIATIVES]
-    needed = [order for order in decided if not order.declines]
-    if needed and not card.is_by_itself and not any(decision_for(cabinet, order) for order in needed):
-        return None
-    for whom in subjects(cabinet, name, roles):
-        if isinstance(card, FoundCard) and not script.suits(name, whom):
-            continue
-        if script.holds(name, whom, ("facts",)) and script.holds(name, whom) and cabinet.is_answerable(name, whom):
-            return whom
-    return None
-
-
-def fits(cabinet: AdvisersView, name: str) -> bool:
+def fits(cabinet: Advisers, name: str) -> bool:
     """Return whether a card's dates, condition and history requirements hold today."""
-    return in_time(cabinet.cards[name], cabinet.game.today) and binding(cabinet, name) is not None
+    return in_time(cabinet.cards[name], cabinet.game.today) and cabinet.find_subject(name) is not None
 
 
-def calls(cabinet: AdvisersView) -> Iterator[tuple[int, str]]:
+def calls(cabinet: Advisers) -> Iterator[tuple[int, str]]:
     """Yield (day, card) for the dated and follow-up cards that have not appeared yet."""
-    ledger = cabinet.ledger
-    yield from ((day, name) for day, name in cabinet.calls if name not in ledger.dealt)
+    log = cabinet.card_log
+    yield from ((day, name) for day, name in cabinet.calls if name not in log.dealt)
     for name, follows in cabinet.sequels:
-        went = follows.went is None or ledger.went.get(follows.card, LEFT) in (follows.went, LEFT)  # or not known yet
-        is_void = ledger.went.get(follows.card) == "dropped"
-        if name not in ledger.dealt and went and not is_void and ledger.answers.get(follows.card) in follows.after:
-            yield ledger.answered_on[follows.card][0] + follows.days, name
+        went = follows.went is None or log.went.get(follows.card, LEFT) in (follows.went, LEFT)  # or not known yet
+        is_void = log.went.get(follows.card) == "dropped"
+        if name not in log.dealt and went and not is_void and log.answers.get(follows.card) in follows.after:
+            yield log.answered_on[follows.card][0] + follows.days, name
 
 
-def called(cabinet: AdvisersView) -> str:
+def called(cabinet: Advisers) -> str:
     """Return a card that appears by itself today and has not done so yet, or ""."""
     today = cabinet.game.day
     due = [*(name for day, name in calls(cabinet) if day == today), *after_fight(cabinet)]
-    return next((name for name in due if binding(cabinet, name) is not None), "")
+    return next((name for name in due if cabinet.find_subject(name) is not None), "")
 
 
-def after_fight(cabinet: AdvisersView) -> list[str]:
+def after_fight(cabinet: Advisers) -> list[str]:
     """Return the cards that are due because allied troops have outstayed a fight, or one's own have come home."""
-    past, ledger, world = cabinet.past, cabinet.ledger, cabinet.game.space.world
+    past, log, world = cabinet.past, cabinet.card_log, cabinet.game.space.world
     if not (past.guests or past.sent):
         return []
     cards = {name: cabinet.cards[name] for name in cabinet.aftermaths}
     returns = {name: card.past.sent for name, card in cards.items() if card.past is not None and card.past.sent}
     guests = [name for name in cards if name not in returns]
-    is_serving = (world.deployments["serial"] > 0) & (world.contingents["troops"][:, cabinet.place] > 0.0)
+    is_serving = (world.deployments["serial"] > 0) & (world.contingents["troops"][:, cabinet.state_index] > 0.0)
     abroad = {cabinet.game.names.states[host] for host in world.deployments["host"][is_serving]}
-    due = [name for name, hosts in returns.items() if name not in ledger.dealt and abroad.isdisjoint(hosts)]
-    is_fresh = all(ledger.month - ledger.dealt[name] >= RESTS for name in guests if name in ledger.dealt)
-    return due + guests if past.guests and is_fresh and hottest(world, cabinet.place) == 0.0 else due
+    due = [name for name, hosts in returns.items() if name not in log.dealt and abroad.isdisjoint(hosts)]
+    is_fresh = all(log.month - log.dealt[name] >= RESTS for name in guests if name in log.dealt)
+    return due + guests if past.guests and is_fresh and hottest(world, cabinet.state_index) == 0.0 else due
 
 
-def next_call(cabinet: AdvisersView) -> int:
+def next_call(cabinet: Advisers) -> int:
     """Return the next day on which a dated or follow-up card may appear, or `NEVER`."""
     today = cabinet.game.day
     return min((day for day, _ in calls(cabinet) if day > today), default=NEVER)
 
 
-def rests(cabinet: AdvisersView, name: str) -> bool:
+def rests(cabinet: Advisers, name: str) -> bool:
     """Return whether a card was dealt too recently to return."""
-    ledger = cabinet.ledger
-    last = ledger.dealt.get(name)
+    log = cabinet.card_log
+    last = log.dealt.get(name)
     if last is None:
         return False
-    if ledger.times[name] % (1 + len(cabinet.cards[name].again)):
+    if log.times[name] % (1 + len(cabinet.cards[name].again)):
         rest = RESTS
     elif _is_rationed(cabinet, name):
-        rest = ANEW * ledger.times[name]  # or the few that fit a seat would fill the whole share
+        rest = ANEW * log.times[name]  # or the few that fit a seat would fill the whole share
     else:
-        rest = AGAIN if name not in cabinet.own else BACK if ledger.answers.get(name) == LEFT else ANEW
-    return cabinet.cards[name].once or ledger.month - last < rest
+        rest = AGAIN if name not in cabinet.own else BACK if log.answers.get(name) == LEFT else ANEW
+    return cabinet.cards[name].once or log.month - last < rest
 
 
-def wording(cabinet: AdvisersView, name: str, whom: str) -> str:
+def wording(cabinet: Advisers, name: str, whom: str) -> str:
     """Return the wording to deal: the first variant that fits this game, otherwise the next in rotation."""
-    card, ledger = cabinet.cards[name], cabinet.ledger
-    for place, variant in enumerate(card.variants):
-        if cabinet.script.holds(name, whom, ("variants", str(place))) and cabinet.past.has(variant.past, ledger.answers):
-            return f"variants {place}"
-    time = ledger.times.get(name, 0) % (1 + len(card.again))
+    card, log = cabinet.cards[name], cabinet.card_log
+    for number, variant in enumerate(card.variants):
+        if cabinet.script.holds(name, whom, ("variants", str(number))) and cabinet.past.has(variant.past, log.answers):
+            return f"variants {number}"
+    time = log.times.get(name, 0) % (1 + len(card.again))
     return f"again {time - 1}" if time else ""
 
 
-def opens(cabinet: AdvisersView, card: CardEntry) -> bool:
+def opens(cabinet: Advisers, card: CardEntry) -> bool:
     """Return whether an opening card is due: in the first month of the game or of the card's period."""
     if not card.opens:
         return False
-    past = cabinet.ledger.past
+    past = cabinet.card_log.past
     return len(past) == 1 or (card.since is not None and card.since.toordinal() > past[-2][0])

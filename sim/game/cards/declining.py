@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from sim.game.cards.card_orders import decision_for
-from sim.game.cards.protocols import AdvisersView, CabinetView
+from sim.game.cards.government import Government
 from sim.game.diplomacy.available_orders import answer_order
 from sim.orders.order import Order
 from sim.scenario.models.cards import CardEntry, OrderEntry
@@ -18,7 +18,7 @@ def passed_over(card: CardEntry, answer: str) -> list[OrderEntry]:
     return [order for order in others if chosen is None or chosen.kind != order.kind]
 
 
-def implied_refusals(cabinet: AdvisersView, card: CardEntry, answer: str) -> Iterator[Order]:
+def implied_refusals(cabinet: Government, card: CardEntry, answer: str) -> Iterator[Order]:
     """Yield the orders that decline the open decisions which a card offers and the chosen answer ignores."""
     for decision in {decision_for(cabinet, order) for order in passed_over(card, answer)} - {None}:
         if decision is not None and DECLINES[decision.kind] in decision.options:
@@ -35,7 +35,7 @@ def declines_appeal(card: CardEntry, answer: str) -> bool:
     )
 
 
-def keep_refusals(cabinet: CabinetView, is_asked: bool) -> bool:
+def keep_refusals(cabinet: Government, is_asked: bool) -> bool:
     """Decline today's appeal decisions for the crises in which the player has declined to appeal.
 
     Args:
@@ -45,9 +45,9 @@ def keep_refusals(cabinet: CabinetView, is_asked: bool) -> bool:
     Returns:
         Whether such a crisis is still open, so that this has to be repeated tomorrow.
     """
-    game, ledger = cabinet.game, cabinet.ledger
+    game, log = cabinet.game, cabinet.card_log
     rows = game.space.world.crises
-    mine = (rows["stage"] == kinds.CRISIS_OPEN) & (rows["target"] == cabinet.place)
+    mine = (rows["stage"] == kinds.CRISIS_OPEN) & (rows["target"] == cabinet.state_index)
     if not mine.any():
         return False
     last = {
@@ -55,9 +55,7 @@ def keep_refusals(cabinet: CabinetView, is_asked: bool) -> bool:
         for entry in game.course.entries
         if entry["kind"] == "appeal" and entry["state"] == cabinet.state and entry["by"] == "person"
     }
-    days = [
-        ledger.answered_on[name][0] for name, answer in ledger.answers.items() if declines_appeal(cabinet.cards[name], answer)
-    ]
+    days = [log.answered_on[name][0] for name, answer in log.answers.items() if declines_appeal(cabinet.cards[name], answer)]
     refused = set()
     for serial, opened in zip(rows["serial"][mine].tolist(), rows["opened"][mine].tolist(), strict=True):
         if last[serial]["option"] == DECLINES["appeal"] if serial in last else any(day >= opened for day in days):

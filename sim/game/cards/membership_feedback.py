@@ -9,10 +9,10 @@ import numpy as np
 
 from sim.compiler import call
 from sim.game.cards.generic_cards import who_comes_words
-from sim.game.cards.protocols import AdvisersView
+from sim.game.cards.government import Government
 from sim.game.cards.subjects import feared_by
 from sim.game.core.objectives import localised_text
-from sim.game.core.protocols import GameView
+from sim.game.core.position import GamePosition
 from sim.game.forecasting.rollouts import Rollouts
 from sim.utils.placeholders import fill_placeholders
 from sim.vocab import kinds
@@ -46,7 +46,7 @@ class Coming(NamedTuple):
     rising: float
 
 
-def who_comes(game: GameView, state: str, organisation: str, status: int) -> Coming:
+def who_comes(game: GamePosition, state: str, organisation: str, status: int) -> Coming:
     """Estimate synchronously the help that a state would get with another membership status (`kinds.SEAT_STATUSES`)."""
     place, fork = game.names.state(state), game.space.fork()
     fork.world.seats["status"][game.names.organisations.index(organisation), place] = status
@@ -56,7 +56,9 @@ def who_comes(game: GameView, state: str, organisation: str, status: int) -> Com
     ))  # fmt: skip
 
 
-def soldiers_come(game: GameView, space: StateBuffer, place: int, trouble: tuple[int, float, float, float], enemy: int) -> float:
+def soldiers_come(
+    game: GamePosition, space: StateBuffer, place: int, trouble: tuple[int, float, float, float], enemy: int
+) -> float:
     """Return the proportion of rollouts in which a force is mobilised for the state; 0 for an attack with no attacker."""
     kind, intensity, external, clarity = trouble
     if kind == kinds.AGGRESSION and enemy < 0:
@@ -67,17 +69,17 @@ def soldiers_come(game: GameView, space: StateBuffer, place: int, trouble: tuple
     return forecast.chance("force mobilised", game.names.states[place]).value
 
 
-def seat_words(cabinet: AdvisersView, organisation: str | None) -> dict[str, str]:
+def seat_words(cabinet: Government, organisation: str | None) -> dict[str, str]:
     """Return the placeholders of a membership card: the alliance, its members and the likelihood of help."""
     game = cabinet.game
     place = game.names.organisations.index(organisation) if organisation else int(game.space.world.now["focus"][0])
     name = game.names.organisations[place]
     others = np.isin(game.space.world.seats["status"][place], kinds.IN)
-    others[cabinet.place] = False
+    others[cabinet.state_index] = False
     members = [game.names.text("states", int(state)) for state in np.flatnonzero(others)]
     inside, outside = (who_comes(game, cabinet.state, name, status) for status in (kinds.MEMBER, kinds.LEFT))
     found = {"war_in": inside.attacked, "war_out": outside.attacked, "home_in": inside.rising, "home_out": outside.rising}
-    words = {"feared": game.names.text("states", feared_by(game, cabinet.place))}
+    words = {"feared": game.names.text("states", feared_by(game, cabinet.state_index))}
     words |= {word: f"{100 * share:.0f}" for word, share in found.items()}
     templates = (localised_text(who_comes_words()[part], "", cabinet.language) for part in what_parts(inside, outside))
     said = [fill_placeholders(template, words) for template in templates]

@@ -2,7 +2,7 @@
 
 from weakref import WeakKeyDictionary
 
-from sim.game.cards.protocols import CabinetView
+from sim.game.cards.government import Government
 from sim.game.core.meters import UNEXPLAINED, Cause, Explanation, causes_of_change, explain_meters
 from sim.game.core.monthly_samples import Sample
 from sim.orders.meter_readings import Meters
@@ -13,7 +13,7 @@ SAME = 1e-6
 _explained: WeakKeyDictionary[Sample, dict[str, tuple[Explanation, ...]]] = WeakKeyDictionary()
 
 
-def causes(cabinet: CabinetView, month: int) -> list[Cause]:
+def causes(cabinet: Government, month: int) -> list[Cause]:
     """Return the causes of the changes between the start of month `month` of the game and of the previous one.
 
     For each meter they add up to its change. The first month has none.
@@ -24,7 +24,7 @@ def causes(cabinet: CabinetView, month: int) -> list[Cause]:
     return _between(past[month - 1][1], at_start_of(cabinet, month - 1), past[month][1], at_start_of(cabinet, month))
 
 
-def since(cabinet: CabinetView) -> list[Cause]:
+def since(cabinet: Government) -> list[Cause]:
     """Return the causes of the changes since the start of last month, or of the game."""
     game, ledger = cabinet.game, cabinet.ledger
     month = max(0, len(ledger.past) - 2)
@@ -37,7 +37,7 @@ def of_level(found: list[Cause], level: str) -> list[Cause]:
     return [cause for cause in found if cause.level == level]
 
 
-def at_start_of(cabinet: CabinetView, month: int) -> tuple[Explanation, ...]:
+def at_start_of(cabinet: Government, month: int) -> tuple[Explanation, ...]:
     """Return the explanations of the meters at the start of month `month` of the game."""
     game = cabinet.game
     sample = game.course.samples[month]

@@ -10,9 +10,9 @@ from sim.dynamics.diplomacy import apply_due_initiatives
 from sim.game.cards.card_orders import order_of, urgency
 from sim.game.cards.catalog import REACTION, WORD
 from sim.game.cards.declining import declines_appeal
+from sim.game.cards.evaluation import Advisers
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.membership_feedback import seat_words
-from sim.game.cards.protocols import AdvisersView
 from sim.game.cards.subjects import spot_in, worst_crisis_title
 from sim.game.core.forks import give_order
 from sim.game.core.objectives import localised_text
@@ -34,7 +34,7 @@ from sim.world.buffer import StateBuffer
 Moves = tuple[float, float, float]
 
 
-def presented(cabinet: AdvisersView, name: str, whom: str) -> DealtCard:
+def presented(cabinet: Advisers, name: str, whom: str) -> DealtCard:
     """Return a card with its answers evaluated in today's world."""
     game, ledger = cabinet.game, cabinet.ledger
     card, settled = cabinet.cards[name].worded(ledger.words.get(name, "")), ledger.settled.get(name)
@@ -59,7 +59,7 @@ def presented(cabinet: AdvisersView, name: str, whom: str) -> DealtCard:
     )  # fmt: skip
 
 
-def speaker_of(cabinet: AdvisersView, name: str, card: CardEntry, whom: str) -> SpeakerEntry:
+def speaker_of(cabinet: Advisers, name: str, card: CardEntry, whom: str) -> SpeakerEntry:
     """Return a card's speaker with the id of the state represented. An envoy on an engine decision comes from the other state."""
     speaker = card.speaker
     is_foreign = name.startswith(ASKED) and speaker.office in ("envoy", "ambassador")
@@ -67,55 +67,62 @@ def speaker_of(cabinet: AdvisersView, name: str, card: CardEntry, whom: str) -> 
     return speaker.model_copy(update={"of": state if state not in ("", WHOM) else cabinet.state})
 
 
-def outcome_act(cabinet: AdvisersView, name: str, answer: str, way: str, whom: str) -> Act | None:
+def outcome_act(cabinet: Advisers, name: str, answer: str, way: str, whom: str) -> Act | None:
     """Return the act for an answer's success (`works`) or failure (`fails`), or None if it cannot fail."""
     outcome = getattr(cabinet.cards[name].answers[answer], way)
     return Act(cabinet.state, name, answer, way, whom, *outcome.moves) if outcome is not None else None
 
 
-def world_after(cabinet: AdvisersView, act: Act) -> StateBuffer:
+def world_after(cabinet: Advisers, act: Act) -> StateBuffer:
     """Return a copy of the world in which an outcome has happened and its answer's order has been given."""
     game, space = cabinet.game, cabinet.game.space.fork()
-    entry = cabinet.cards[act.card].answers.get(act.answer)
-    order = order_of(cabinet, entry.order, act.whom).order if entry is not None and entry.order is not None else None
+    is_answer = act.answer in cabinet.cards[act.card].answers
+    order = cabinet.order_for(act.card, act.answer, act.whom).order if is_answer else None
     if order is not None:
         give_order(Desk(space, game.setting, game.names, Orders()), order)
-    carry(space, cabinet, tuple(game.names.states), act)
+    carry(space, cabinet.script, tuple(game.names.states), act)
     return space
 
 
-def changes(cabinet: AdvisersView, act: Act | None) -> Moves:
+def world_after_answer(cabinet: Advisers, name: str, answer: str | None) -> StateBuffer:
+    """Return a copy of the world in which an answer has succeeded or, for None, ministers have settled the card."""
+    whom = cabinet.whom_of(name)
+    act = outcome_act(cabinet, name, answer, "works", whom) if answer is not None else None
+    return world_after(cabinet, act or cabinet.ministers_act(name, whom))
+
+
+def changes(cabinet: Advisers, act: Act | None) -> Moves:
     """Return the changes of threat, home and trust that an outcome would cause today."""
     game = cabinet.game
-    if act is None or not (any(act.moves) or cabinet.effects_of(act)[1] or has_initiative(cabinet, act)):
+    if act is None or not (any(act.moves) or cabinet.script.effects_of(act)[1] or has_initiative(cabinet, act)):
         return 0.0, 0.0, 0.0
-    space, before = world_after(cabinet, act), game.space
+    space, before, index = world_after(cabinet, act), game.space, cabinet.state_index
     if has_initiative(cabinet, act):
         before = before.fork()  # today's other orders are not this answer's doing
         for one in (space, before):
             call(apply_due_initiatives, one.world, game.setting)
-    return read_meters(space.world, game.setting, cabinet.place).since(read_meters(before.world, game.setting, cabinet.place))
+    return read_meters(space.world, game.setting, index).since(read_meters(before.world, game.setting, index))
 
 
-def has_initiative(cabinet: AdvisersView, act: Act) -> bool:
+def has_initiative(cabinet: Advisers, act: Act) -> bool:
     """Return whether an act's answer gives an order with a certain, immediate effect."""
     entry = cabinet.cards[act.card].answers.get(act.answer)
     return entry is not None and entry.order is not None and entry.order.kind in ("pay", "press", "budget")
 
 
-def effects_of(cabinet: AdvisersView, act: Act | None) -> tuple[str, ...]:
+def effects_of(cabinet: Advisers, act: Act | None) -> tuple[str, ...]:
     """Describe an outcome's effects from their compiled instructions."""
     if act is None:
         return ()
-    setting, first = cabinet.effects_of(act)
-    event = cabinet.event_of(act)
+    setting, first = cabinet.script.effects_of(act)
+    event = cabinet.script.event_of(act)
     lists = (first, int(setting.script["effects"][event]) if event >= 0 else 0)
     return tuple(
-        words for one in lists for words in effects_in_words(setting, cabinet.game.names, one, cabinet.place, cabinet.say)
+        words for one in lists for words in effects_in_words(setting, cabinet.game.names, one, cabinet.state_index, cabinet.say)
     )
 
 
-def what_it_does(cabinet: AdvisersView, name: str, answer: str, whom: str) -> Iterator[str]:
+def what_it_does(cabinet: Advisers, name: str, answer: str, whom: str) -> Iterator[str]:
     """Describe an answer's order and its effects on success."""
     game, card = cabinet.game, cabinet.cards[name]
     entry = card.answers[answer].order
@@ -135,7 +142,7 @@ def what_it_does(cabinet: AdvisersView, name: str, answer: str, whom: str) -> It
     yield from effects_of(cabinet, outcome_act(cabinet, name, answer, "works", whom))
 
 
-def placeholders(cabinet: AdvisersView, name: str, card: CardEntry, whom: str) -> dict[str, str]:
+def placeholders(cabinet: Advisers, name: str, card: CardEntry, whom: str) -> dict[str, str]:
     """Return the values of the placeholders in a card's texts."""
     game, names = cabinet.game, cabinet.game.names
     text = localised_text(card.text, "", cabinet.language)

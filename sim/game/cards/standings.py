@@ -6,7 +6,7 @@ from datetime import date
 from sim.game.cards.ledger import Ledger
 from sim.game.core.branch import GameBranch
 from sim.game.core.goals import Goal, recorded, score_of
-from sim.game.core.protocols import GameView
+from sim.game.core.position import GamePosition
 from sim.game.core.standings import Standing, Standings
 from sim.orders.meter_readings import read_meters
 from sim.scenario.evaluate import read_out
@@ -34,7 +34,7 @@ def forfeit_goals(goals: tuple[Goal, ...], last_day: date | None, today: date) -
     return tuple(goal.forfeited(today) for goal in goals)
 
 
-def read_goals(game: GameView, course: GameBranch, world: World, state: str, ledger: Ledger | None) -> tuple[Goal, ...]:
+def read_goals(game: GamePosition, course: GameBranch, world: World, state: str, ledger: Ledger | None) -> tuple[Goal, ...]:
     """Return a player's goals at a checkpoint with this world state and, in a game with cards, this ledger."""
     goals, last_day = game.beginning.goal_book.read(world, state), None
     if ledger is not None:
@@ -43,12 +43,12 @@ def read_goals(game: GameView, course: GameBranch, world: World, state: str, led
     return forfeit_goals(goals, last_day, date.fromordinal(int(world.now["day"][0]))) if is_out else goals
 
 
-def read_ending(game: GameView, world: World) -> str | None:
+def read_ending(game: GamePosition, world: World) -> str | None:
     """Return the id of the scenario's ending that would apply if the game ended in this world state."""
     return read_out(game.beginning.start, world).ending if game.scenario.endings else None
 
 
-def read_standings(game: GameView, course: GameBranch, world: World, ledgers: Mapping[str, Ledger]) -> Standings:
+def read_standings(game: GamePosition, course: GameBranch, world: World, ledgers: Mapping[str, Ledger]) -> Standings:
     """Return the standings at a checkpoint under the installed rules. `ledgers` are those of the players with cards."""
     players = {}
     for state in game.beginning.seats.people:

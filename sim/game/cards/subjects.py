@@ -5,38 +5,57 @@ from collections.abc import Mapping
 import numpy as np
 
 from sim.game.cards.generic_cards import generic_crisis_titles
-from sim.game.cards.protocols import AdvisersView
+from sim.game.cards.government import Government
+from sim.game.cards.roles import Roles
 from sim.game.core.objectives import localised_text
-from sim.game.core.protocols import GameView
+from sim.game.core.position import GamePosition
 from sim.orders.dispatch import OpenDecision
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.battlefields import distance_degrees
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.schema import StateEntry
 from sim.vocab import kinds
-from sim.vocab.cards import CAPITAL, EDGE
+from sim.vocab.cards import CAPITAL, EDGE, ROLES, WHOM
 
 
-def is_ally(cabinet: AdvisersView, state: str) -> bool:
+def possible_subjects(cabinet: Government, name: str, roles: Roles | None = None) -> list[str]:
+    """Return the existing states that a card could be about, the best fit first; `[""]` for a card about no other state."""
+    game, card = cabinet.game, cabinet.cards[name]
+    about = card.about
+    if card.follows is not None and about not in game.scenario.states:
+        about = cabinet.card_log.answered_on.get(card.follows.card, (0, ""))[1] or about
+    if about in game.scenario.states:
+        if about == cabinet.state:
+            return [about if card.whom else ""]
+        return [about] if game.space.world.states["present"][game.names.state(about)] else []
+    if about not in ROLES:
+        return [""]
+    roles = roles or Roles(game.space.world, game.setting, cabinet.state_index)
+    holders = [game.names.states[state] for state in roles.states(about)]
+    # another player speaks for himself
+    return [state for state in holders if card.speaker.of != WHOM or state not in game.seats.people]
+
+
+def is_ally(cabinet: Government, state: str) -> bool:
     """Return whether a state is a member or signatory of the alliance in focus."""
     world = cabinet.game.space.world
     status = int(world.seats["status"][int(world.now["focus"][0]), cabinet.game.names.state(state)])
     return status in (*kinds.IN, kinds.SIGNATORY)
 
 
-def named(cabinet: AdvisersView, place: int) -> str:
+def named(cabinet: Government, place: int) -> str:
     """Return the id of a state index."""
     return cabinet.game.names.states[place]
 
 
-def leading_power(cabinet: AdvisersView) -> str:
+def leading_power(cabinet: Government) -> str:
     """Return the alliance's leading power, or "" if there is none or it is the state itself."""
     world = cabinet.game.space.world
     place = int(world.organisations["leading"][int(world.now["focus"][0])])
-    return named(cabinet, place) if place not in (-1, cabinet.place) else ""
+    return named(cabinet, place) if place not in (-1, cabinet.state_index) else ""
 
 
-def feared_by(game: GameView, place: int) -> int:
+def feared_by(game: GamePosition, place: int) -> int:
     """Return the index of the most feared neighbour (of any state, for an island), or -1 if there is no other state."""
     world = game.space.world
     others = world.states["present"] == 1
@@ -46,7 +65,7 @@ def feared_by(game: GameView, place: int) -> int:
     return int(np.argmax(threat)) if others.any() else -1
 
 
-def spot_in(cabinet: AdvisersView, state: str, place: str) -> Spot:
+def spot_in(cabinet: Government, state: str, place: str) -> Spot:
     """Return the map location of a card that has none of its own: at home, or in the state that it concerns."""
     if place == EDGE:
         if state not in cabinet.edges:
@@ -74,7 +93,7 @@ def edge_of(states: Mapping[str, StateEntry], state: str) -> Spot:
     return min(towns, key=apart) if towns and abroad else capital
 
 
-def worst_crisis_title(cabinet: AdvisersView, state: str) -> str:
+def worst_crisis_title(cabinet: Government, state: str) -> str:
     """Return the name of a state's worst open crisis, in the cards' language."""
     game, place = cabinet.game, cabinet.game.names.state(state)
     crises = game.space.world.crises
@@ -87,18 +106,18 @@ def worst_crisis_title(cabinet: AdvisersView, state: str) -> str:
     return title or localised_text(generic_crisis_titles()[kinds.CRISIS_KINDS[int(worst["kind"])]], "", cabinet.language)
 
 
-def asked_about(cabinet: AdvisersView, decision: OpenDecision) -> str:
+def asked_about(cabinet: Government, decision: OpenDecision) -> str:
     """Return the other state that an engine decision concerns, or ""."""
     world = cabinet.game.space.world
     if decision.kind == "contribute":
         found = world.deployments["host"][world.deployments["serial"] == decision.subject]
     elif decision.kind in ("deal", "keep"):
         rows = world.deals[world.deals["number"] == decision.subject]
-        found = rows["giver"] + rows["taker"] - cabinet.place
+        found = rows["giver"] + rows["taker"] - cabinet.state_index
     elif decision.kind == "escalate":
         crises = world.crises[world.crises["serial"] == decision.subject]
-        found = crises["target"] + crises["aggressor"] - cabinet.place
+        found = crises["target"] + crises["aggressor"] - cabinet.state_index
     else:
         found = world.decisions["whom"][world.decisions["serial"] == decision.serial]
     place = int(found[0]) if len(found) else -1
-    return named(cabinet, place) if place >= 0 and place != cabinet.place else ""
+    return named(cabinet, place) if place >= 0 and place != cabinet.state_index else ""

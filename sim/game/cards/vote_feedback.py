@@ -1,7 +1,7 @@
 """What a vote on help means for a government's own money."""
 
 from sim.compiler import call
-from sim.game.cards.protocols import CabinetView
+from sim.game.cards.government import Government
 from sim.vocab import kinds
 from sim.world.aid_costs import aid_needed, part_of_bill
 
@@ -11,16 +11,16 @@ def is_on_help(instrument: str) -> bool:
     return kinds.MISSION <= kinds.INSTRUMENTS.index(instrument) <= kinds.COLLECTIVE_DEFENCE
 
 
-def aid_for(cabinet: CabinetView, motion: int) -> float:
+def aid_for(cabinet: Government, motion: int) -> float:
     """Return the aid that the open motion with this serial asks for, in months of the government's budget."""
     game = cabinet.game
     slot = game.space.world.proposals["serial"].tolist().index(motion)
     return float(call(aid_needed, game.space.world, game.setting, slot)) / cabinet.month_money
 
 
-def bill(cabinet: CabinetView, motion: int) -> float:
+def bill(cabinet: Government, motion: int) -> float:
     """Return the government's part of that aid in months of budget, capped at what it has."""
     world = cabinet.game.space.world
     proposal = world.proposals[world.proposals["serial"].tolist().index(motion)]
-    part = float(call(part_of_bill, world, int(proposal["organisation"]), cabinet.place, int(proposal["target"])))
+    part = float(call(part_of_bill, world, int(proposal["organisation"]), cabinet.state_index, int(proposal["target"])))
     return min(cabinet.ledger.money, part * aid_for(cabinet, motion))

@@ -34,9 +34,9 @@ class Ending(NamedTuple):
 
 def ending_of(world: World, names: Names) -> Ending | None:
     """Return the first ending that the scenario has triggered, or None."""
-    now = world.now[0]
-    if int(now.over_on) == 0:
+    if world.now["over_on"].item(0) == 0:
         return None
+    now = world.now[0]
     state, event = int(now.outcome_state), int(now.outcome_event)
     outcome = kinds.OUTCOMES[int(now.outcome)]
     words = names.title(event)
@@ -48,7 +48,7 @@ def ending_of(world: World, names: Names) -> Ending | None:
 
 def end_of_states(world: World, names: Names, people: tuple[str, ...]) -> Ending | None:
     """Return a lost game if the states of all players have ended, or None."""
-    if world.now["states_ended"][0] == 0:
+    if world.now["states_ended"].item(0) == 0:
         return None
     ended = [names.state(state) for state in people if world.states["ended"][names.state(state)]]
     if not ended or len(ended) < len(people):

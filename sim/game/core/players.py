@@ -24,15 +24,12 @@ class Seats:
             NameLookup("states", states).of(state)
             NameLookup("governors", GOVERNORS).of(governor)
         self.governors = dict(governors)
+        self.people = tuple(state for state, governor in governors.items() if governor == PERSON)
+        """The human-controlled states, in the order given."""
 
     def who(self, state: str) -> str:
         """Return the controller of a state (`GOVERNORS`)."""
         return self.governors.get(state, JUDGEMENT)
-
-    @property
-    def people(self) -> tuple[str, ...]:
-        """The human-controlled states, in the order given."""
-        return tuple(state for state, governor in self.governors.items() if governor == PERSON)
 
     def computers(self, *levels: str) -> tuple[str, ...]:
         """Return the states that the AI controls at any of these levels."""

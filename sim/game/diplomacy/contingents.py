@@ -8,7 +8,7 @@ import numpy as np
 
 from sim.compiler import call
 from sim.dynamics.voyages import troops_carried
-from sim.game.core.protocols import GameView
+from sim.game.core.position import GamePosition
 from sim.judgement.contribution import willingness
 from sim.orders.contingent_orders import check_arrangement, force_being_raised
 from sim.orders.initiatives import Ask
@@ -58,7 +58,7 @@ class Arrangement(NamedTuple):
     refusal: str
 
 
-def contingents(game: GameView, serial: int) -> list[Contingent]:
+def contingents(game: GamePosition, serial: int) -> list[Contingent]:
     """Return the contingents of a force that is being raised, largest first. The list is empty once it has set out."""
     force = force_being_raised(game.space, serial)
     if force < 0:
@@ -67,12 +67,12 @@ def contingents(game: GameView, serial: int) -> list[Contingent]:
     return [contingent_of(game, force, int(state)) for state in np.argsort(-asked, kind="stable") if asked[state] > 0.0]
 
 
-def has_promised_troops(game: GameView, force: int, state: int) -> bool:
+def has_promised_troops(game: GamePosition, force: int, state: int) -> bool:
     """Return whether refusing troops for the deployment with index `force` would break a promise of this state."""
     return float(call(pull_to_send, game.space.world, game.setting, state, force)) > 0.0
 
 
-def contingent_of(game: GameView, force: int, state: int, troops: float | None = None) -> Contingent:
+def contingent_of(game: GamePosition, force: int, state: int, troops: float | None = None) -> Contingent:
     """Return one contingent of the deployment with index `force`, with another number of `troops` if given."""
     world, setting, states = game.space.world, game.setting, game.names.states
     row, rows = world.contingents[force, state], world.decisions
@@ -100,7 +100,7 @@ def contingent_of(game: GameView, force: int, state: int, troops: float | None =
     )
 
 
-def carried_by_route(game: GameView, origin: int, force: int, state: int, troops: float) -> float:
+def carried_by_route(game: GamePosition, origin: int, force: int, state: int, troops: float) -> float:
     """Return the troops of a contingent that could set out today by a declared route, with those already in the host."""
     world, setting, host = game.space.world, game.setting, int(game.space.world.deployments["host"][force])
     based = float(call(garrison, world, host, state))
@@ -108,14 +108,14 @@ def carried_by_route(game: GameView, origin: int, force: int, state: int, troops
     return carried + based if carried > 0.0 else 0.0
 
 
-def available_units(game: GameView, serial: int, state: str) -> list[int]:
+def available_units(game: GamePosition, serial: int, state: str) -> list[int]:
     """Return the indices of the units that a state could send to a force that is being raised."""
     force, owner, world = force_being_raised(game.space, serial), game.names.state(state), game.space.world
     own = np.flatnonzero(world.units["owner"] == owner) if force >= 0 else ()
     return [int(unit) for unit in own if call(is_available, world, force, owner, int(unit))]
 
 
-def contingent_moves(game: GameView, serial: int, state: str) -> list[Arrangement]:
+def contingent_moves(game: GamePosition, serial: int, state: str) -> list[Arrangement]:
     """Return every change that a state could make to a force that is being raised. Giving one does not answer the request."""
     names, found = game.names, []
     for order, label in candidates(game, serial, state):
@@ -126,7 +126,7 @@ def contingent_moves(game: GameView, serial: int, state: str) -> list[Arrangemen
     return found
 
 
-def candidates(game: GameView, serial: int, state: str) -> Iterator[tuple[Order, str]]:
+def candidates(game: GamePosition, serial: int, state: str) -> Iterator[tuple[Order, str]]:
     """Yield the arrangements that would change something, with their labels."""
     names = game.names
     for one in contingents(game, serial):

@@ -12,7 +12,7 @@ import numpy as np
 from sim.batch.intervals import Estimate, share
 from sim.compiler import call
 from sim.engine.council_days import answer_ahead
-from sim.game.core.protocols import GameView
+from sim.game.core.protocols import Played
 from sim.game.forecasting.hidden_information import fork_rng_key, seeds_of
 from sim.orders.prices import open_crisis_index, rows_of
 from sim.orders.troop_orders import commands_of, side_of, theatre_of
@@ -80,7 +80,7 @@ class Fight(NamedTuple):
     """The first of the consecutive seeds."""
 
     @classmethod
-    def of(cls, game: GameView, serial: int, state: str | None = None) -> "Fight | None":
+    def of(cls, game: Played, serial: int, state: str | None = None) -> "Fight | None":
         """Return a crisis's fight, or None if it has no theatre. A state without troops in it sees what the holder sees.
 
         It holds a copy of the world state, in which a `state` does not find the orders that its enemies have given today.

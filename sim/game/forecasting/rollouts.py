@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from sim.game.core.forks import fork_with_orders
-from sim.game.core.protocols import GameView, Played
+from sim.game.core.position import GamePosition
+from sim.game.core.protocols import Played
 from sim.game.forecasting.forecast import Prepare, Ticket
 from sim.game.forecasting.hidden_information import MaskedWorld, fork_rng_key, fork_without_script
 from sim.orders.order import Order
@@ -24,7 +25,7 @@ class Rollouts(NamedTuple):
 
     @classmethod
     def of(
-        cls, game: Played | GameView, purpose: str = "forecast", space: StateBuffer | None = None, branch: int | None = None
+        cls, game: Played | GamePosition, purpose: str = "forecast", space: StateBuffer | None = None, branch: int | None = None
     ) -> "Rollouts":
         """Fork a game with the scripted future hidden.
 

@@ -6,12 +6,14 @@ rollout. Pending forecasts are cancelled when the game moves on, except the watc
 
 import threading
 from collections.abc import Callable, Hashable
+from datetime import date
 from typing import NamedTuple, Protocol, TypeVar
 
 import numpy as np
 
 from sim.game.core.forks import fork_with_orders
-from sim.game.core.protocols import GameView
+from sim.game.core.goals import Goal
+from sim.game.core.protocols import Played
 from sim.game.diplomacy.motion_view import Aims, MotionFork, draw_until
 from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
 from sim.game.forecasting.forecast import Forecaster, Prepare, Ticket
@@ -40,9 +42,12 @@ Help has arrived by then, and an urban uprising ends before the next monthly sam
 """
 
 
-class ForecastSource(GameView, Protocol):
+class ForecastSource(Played, Protocol):
     """A game that can predict the votes on a motion (`sim.game.session.Game`)."""
 
+    @property
+    def today(self) -> date: ...
+    def goals(self, state: str) -> tuple[Goal, ...]: ...
     def aims(self, serial: int) -> Aims: ...
     def cached(self, key: Hashable, compute: Callable[[], T]) -> T: ...
     def seen_by(self, state: str) -> StateBuffer: ...

@@ -3,15 +3,15 @@
 from typing import TYPE_CHECKING, NamedTuple
 
 from sim.game.cards.ledger import CardResult, Reached, Turn
-from sim.game.core.clock import next_month
 from sim.game.core.monthly_samples import TerritorialWar, waged
+from sim.game.core.position import next_month
 from sim.scenario.models.bookmarks import AimEntry
 from sim.vocab.cards import LEFT
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet
     from sim.game.cards.ledger import Ledger
-    from sim.game.core.protocols import GameView
+    from sim.game.core.position import GamePosition
     from sim.game.session import Game
 
 BARELY = 4.0
@@ -68,7 +68,7 @@ def greatest_war(cabinet: "Cabinet") -> TerritorialWar | None:
     return deadliest_war(cabinet.game, cabinet.place)
 
 
-def deadliest_war(game: "GameView", place: int) -> TerritorialWar | None:
+def deadliest_war(game: "GamePosition", place: int) -> TerritorialWar | None:
     """Return a state's deadliest interstate war, counting deaths during the game only; None if below `GREAT`."""
     samples = game.course.samples
     first, last = samples[0].waged, dict[int, TerritorialWar]()

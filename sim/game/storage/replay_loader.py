@@ -71,7 +71,7 @@ def lay_branches(game: Game, header: dict[str, Any], name: str) -> None:
         SaveError: If the header is invalid. `name` is the file in the message.
         ValueError: If an order is refused.
     """
-    checked, first = header_from(header, name), game.course
-    game.courses = [laid(first, number, branch) for number, branch in enumerate(checked.branches)]
-    for number in (*range(len(game.courses)), checked.branch):
+    checked, first = header_from(header, name), game.branch
+    game.branches = [laid(first, number, branch) for number, branch in enumerate(checked.branches)]
+    for number in (*range(len(game.branches)), checked.branch):
         game.switch(number)

@@ -13,6 +13,7 @@ from pydantic import ValidationError
 from sim import __version__
 from sim.compiler.sources import rules_digest
 from sim.engine.run import Ruling, Run
+from sim.game.cards.ledger import Ledger
 from sim.game.core.bookmarks import Begun
 from sim.game.core.branch import GameBranch, Keyframe, Origin, with_changes
 from sim.game.core.monthly_samples import Sample, TerritorialWar
@@ -174,7 +175,7 @@ class _Reader:
         now = space.world.now[0]
         if (now["day"], now["last_day"], now["seed"]) != (stored.day, self.game.last_day, self.header.seed):
             raise ValueError("a checkpoint belongs to another day or game")
-        earlier = course.keyframes[-1].ledgers if course.keyframes else [one.book.opened() for one in self.game.cabinets.values()]
+        earlier = course.keyframes[-1].ledgers if course.keyframes else [Ledger() for _ in self.game.cabinets]
         ledgers = tuple(decode_ledger(changes, before) for changes, before in zip(stored.ledgers, earlier, strict=True))
         if "goals" not in self.migration.stored:
             add_goals(self.game.beginning, space.world, dict(zip(self.game.cabinets, ledgers, strict=True)))

@@ -25,9 +25,9 @@ CATEGORIES = {
 def card_moves(seen: Cards, only: str = "") -> Iterator[Move]:
     """Yield the available answers to the unanswered cards in hand, or to the card `only`."""
     cabinet = seen.game.cabinets[str(seen.seat)]
-    ledger = cabinet.ledger
-    for name in (only,) if only else ledger.hand:
-        if name in ledger.settled or name not in ledger.hand:
+    log = cabinet.card_log
+    for name in (only,) if only else log.hand:
+        if name in log.settled or name not in log.hand:
             continue
         orders = (one.order.kind for one in cabinet.cards[name].answers.values() if one.order is not None)
         asked = next((kind for kind in orders if kind in DECLINES), "")  # an answer without an order declines it

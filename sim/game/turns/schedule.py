@@ -4,12 +4,13 @@ from collections.abc import Collection, Iterable, Iterator
 
 from sim.game.battles.battle import next_turn
 from sim.game.cards import dealing
-from sim.game.core.clock import next_month
+from sim.game.core.position import next_month
 from sim.game.session import AN_ANSWER, AT_THE_DAY, AdvanceResult, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, VOTE, Turn
 from sim.game.turns.votes import is_worth_asking
 from sim.orders.dispatch import OpenDecision
+from sim.world.layout import World
 
 
 class Schedule:
@@ -38,11 +39,11 @@ class Schedule:
         return tuple(seat for seat in self.game.seats.people if self.game.in_office(seat))
 
     def _key(self, turn: Turn) -> tuple[int, int, Turn]:
-        return self.game.course.number, self.game.day, turn
+        return self.game.branch.number, self.game.day, turn
 
     def close(self, turn: Turn, day: int | None = None) -> None:
         """Note that a turn needs no more input on `day`, by default today."""
-        self.closed.add((self.game.course.number, day or self.game.day, turn))
+        self.closed.add((self.game.branch.number, day or self.game.day, turn))
         self.closings += 1
         if turn.kind == DECISION:  # it may be the answer to an offer, which the other player wants to know before voting
             for seat in self.seats:
@@ -74,8 +75,8 @@ class Schedule:
         if HAND in self.ask:
             yield from (Turn(cabinet.state, HAND) for cabinet in cabinets if cabinet.is_open)
         for cabinet in cabinets if CARD in self.ask else ():
-            ledger = cabinet.ledger
-            unanswered = [name for name in ledger.hand if name not in ledger.settled and cabinet.cards[name].is_by_itself]
+            log = cabinet.card_log
+            unanswered = [name for name in log.hand if name not in log.settled and cabinet.cards[name].is_by_itself]
             for name in filter(None, (*unanswered, dealing.called(cabinet))):
                 if not self.is_closed(turn := Turn(cabinet.state, CARD, name)):
                     yield turn
@@ -143,24 +144,19 @@ class Schedule:
         game.halted_on = game.day
         if FIGHT in self.ask and seats:
             until = min(until, max(game.day + 1, self.fights.next_day(seats)))
-        before = self._situation()
-        game.interrupts = lambda: self._situation() != before
-        try:
-            return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)))
-        finally:
-            game.interrupts = None
+        return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)), watch=read_military_state)
 
-    def _situation(self) -> tuple[bytes, ...]:
-        """Return a key that changes when a fight or a card may become due: crises, fights, and where troops are."""
-        world = self.game.space.world
-        parts = (
-            world.crises["stage"],
-            world.theatres["crisis"],
-            world.formations["men"] > 0.0,
-            world.states["troops_abroad"] > 0.0,
-            world.deployments["serial"],
-        )
-        return tuple(part.tobytes() for part in parts)
+
+def read_military_state(world: World) -> tuple[bytes, ...]:
+    """Return a key that changes when a fight or a card may become due: crises, fights, and where troops are."""
+    columns = (
+        world.crises["stage"],
+        world.theatres["crisis"],
+        world.formations["men"] > 0.0,
+        world.states["troops_abroad"] > 0.0,
+        world.deployments["serial"],
+    )
+    return tuple(column.tobytes() for column in columns)
 
 
 def turn_of(decision: OpenDecision) -> Turn:

@@ -245,7 +245,7 @@ class Table:
             return found, partial(descriptions.decision_on_card, game, decision, card)
         if card or turn.kind == HAND:
             cabinet = game.cabinets[turn.seat]
-            if turn.kind == HAND and not cabinet.ledger.is_dealt:
+            if turn.kind == HAND and not cabinet.card_log.is_dealt:
                 cabinet.deal_cards()
             return moves.card_moves(cards, card), partial(descriptions.cards, cards, card)
         serial = int(turn.subject)
@@ -266,5 +266,5 @@ class Table:
         cabinet = self.game.cabinets.get(turn.seat)
         if cabinet is not None and turn.kind == HAND:
             cabinet.close()
-        elif cabinet is not None and card and cabinet.cards[card].is_by_itself and card not in cabinet.ledger.settled:
+        elif cabinet is not None and card and cabinet.cards[card].is_by_itself and card not in cabinet.card_log.settled:
             cabinet.leave(card)

@@ -115,7 +115,7 @@ def test_every_plan_is_one_that_law_and_purse_allow_today():
 
 def test_a_plan_that_nobody_asked_for_is_taken_once_a_day():
     game = Game.start(SIX, seed=3, governors={"CEL": LOOK_AHEAD})
-    game.thinks = None
+    game.computer = None
     while not (is_day_of_plans(game.day) and plans_unasked(game, "CEL")):
         game.pass_time()
     assert game.give(plans_unasked(game, "CEL")[-1].orders[0]) is None

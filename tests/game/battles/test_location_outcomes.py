@@ -3,7 +3,7 @@
 import pytest
 
 from sim.game.battles.battle import fights_of
-from sim.game.cards.battle_summary import FATES, aftermath, ended_fights, fates_of
+from sim.game.battles.battle_summary import FATES, aftermath, ended_fights, fates_of
 from sim.game.session import Game
 from sim.gui.screens.common.battle_result_text import END_TITLES, TAKER_TITLES, end_title, fate_look
 from sim.orders.order import Order

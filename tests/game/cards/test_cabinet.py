@@ -7,7 +7,7 @@ from bench.habits import judgement, played
 
 from sim.game.cards.dealing import HAND
 from sim.game.cards.generic_cards import generic_cards
-from sim.game.core.clock import next_month
+from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.autosaves import dealt_lately

@@ -3,10 +3,11 @@
 import pytest
 from bench.habits import lived
 
+from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.country_history import Past, past_of
 from sim.game.cards.dealing import candidates, wording
 from sim.game.cards.generic_cards import ASKED
-from sim.game.core.clock import next_month
+from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.orders.card_actions import KIND
 from sim.scenario.models.cards import PastEntry
@@ -48,13 +49,13 @@ def test_what_was_answered_comes_back(called):
     assert not {"nobody-came", "the-order"} & dealt
 
 
-def test_an_ally_that_did_not_come_is_told_so(called):
+def test_an_ally_that_did_not_come_is_told_so(called, monkeypatch):
     cabinet, card = called.cabinet, called.cabinet.cards["a-word-on-the-war"]
     assert wording(cabinet, "a-word-on-the-war", "RUS") == "variants 0" and "january" not in cabinet.answers("a-word-on-the-war")
     assert "In January you called us" in card.worded("variants 0").speaker.line["en"]
-    before, cabinet._past = cabinet._past, (cabinet._past[0], NOBODY)
+    monkeypatch.setattr(Cabinet, "past", NOBODY)
+    monkeypatch.setattr(called, "_cache", {})
     assert wording(cabinet, "a-word-on-the-war", "RUS") == "variants 1" and "january" in cabinet.answers("a-word-on-the-war")
-    cabinet._past = before
 
 
 def test_the_dead_are_those_of_this_game(called):

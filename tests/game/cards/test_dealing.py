@@ -11,7 +11,7 @@ from sim.game.cards import dealing
 from sim.game.cards.generic_cards import generic_cards
 from sim.game.cards.roles import Roles
 from sim.game.core.bookmarks import FIRST_DAY
-from sim.game.core.clock import next_month
+from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.scenario.bytecode.compile_cards import compile_cards
 from sim.scenario.load import load
@@ -40,7 +40,7 @@ def test_at_most_three_cards_come_and_none_without_a_reason():
 def test_a_role_binds_the_first_state_for_which_the_condition_holds():
     cabinet = january("ARM").cabinet
     add(cabinet, card_with(ARM, whom="ally", when="leads(whom, alliance)"))
-    assert dealing.binding(cabinet, "test") == "RUS"
+    assert cabinet.find_subject("test") == "RUS"
 
 
 def test_roles_are_read_from_the_world():
@@ -56,9 +56,9 @@ def test_no_card_speaks_for_another_player_or_for_a_state_that_does_not_exist():
     cabinet = game.cabinets["ARM"]
     add(cabinet, card_with(ARM, whom="leader", speaker={"office": "envoy", "of": "whom"}), "player")
     add(cabinet, card_with(ARM, speaker={"office": "envoy", "of": "KGZ"}), "gone")
-    assert dealing.binding(cabinet, "player") is None and dealing.binding(cabinet, "gone") == "KGZ"
+    assert cabinet.find_subject("player") is None and cabinet.find_subject("gone") == "KGZ"
     game.space.world.states["present"][game.names.state("KGZ")] = 0
-    assert dealing.binding(cabinet, "gone") is None
+    assert cabinet.find_subject("gone") is None
 
 
 def test_no_peacetime_card_comes_during_a_war_at_home():

@@ -48,7 +48,7 @@ def written(folder: Path, effect: str) -> str:
 def answered(folder: Path, effect: str) -> Game:
     """Return a game in which Hungary has just given the answer with an effect, on a card about Romania."""
     game = Game.start(written(folder, effect), 1, {"HUN": "person"}, bookmark="hot-summer")
-    assert game.cabinet.act(Act("HUN", "test", "a", "works", "ROU")) is None
+    assert game.note_act(Act("HUN", "test", "a", "works", "ROU")) is None
     return game
 
 

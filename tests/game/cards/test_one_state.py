@@ -35,7 +35,7 @@ def test_cards_and_orders_are_paid_from_the_same_stocks():
     game = started("ARM")
     cabinet, states = game.cabinet, game.space.world.states
     money, influence = cabinet.ledger.money, cabinet.ledger.influence
-    assert cabinet.act(Act("ARM", "", "", "spent", influence=2.0, million=cabinet.month_money)) is None
+    assert cabinet.game.note_act(Act("ARM", "", "", "spent", influence=2.0, million=cabinet.month_money)) is None
     assert (cabinet.ledger.money, cabinet.ledger.influence) == pytest.approx((money - 1.0, influence - 2.0))
     assert states["influence"][cabinet.place] == pytest.approx(POINT * (influence - 2.0))
     assert game.give(Order("ARM", "budget", "do", value=cabinet.month_money)) is None
@@ -56,7 +56,7 @@ def test_a_result_records_the_true_change_of_the_meters():
     game = started("ARM")
     name = next(name for name, card in game.cabinet.cards.items() if card.leave.answer is None and not card.leave.do)
     before = game.meters("ARM")
-    assert game.cabinet.act(Act("ARM", name, "", "left", home=-10.0)) is None
+    assert game.note_act(Act("ARM", name, "", "left", home=-10.0)) is None
     moves = game.cabinet.ledger.told[-1].moves
     assert moves == pytest.approx(game.meters("ARM").since(before), abs=0.01) and -10.0 < moves[1] < -2.0
 

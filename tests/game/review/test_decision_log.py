@@ -7,7 +7,7 @@ import pytest
 from bench.habits import played
 
 from sim.cli.app import run_command_line
-from sim.game.core.clock import next_month
+from sim.game.core.position import next_month
 from sim.game.review.decision_log import decisions_in
 from sim.game.session import Game
 from sim.game.storage import saves

@@ -9,11 +9,8 @@ import pytest
 from sim.compiler import call
 from sim.engine import branches
 from sim.engine.branches import RESERVE, RESERVE_MONEY
-from sim.engine.run import drain
-from sim.game.ai.headless_game import LeanGame
 from sim.game.core.objectives import GENERAL, objectives_of, scored, total
 from sim.game.core.setup import GameStart, Setup
-from sim.game.review.order_attribution import effects
 from sim.game.review.scoring import WORDS, verdict
 from sim.game.session import Game
 from sim.orders.order import Order
@@ -106,21 +103,3 @@ def test_the_objectives_of_the_scenario_count_with_their_weights():
     assert one.reading_place("CEL", "inside") == one.reading_place("CEL", "calm") + 1
     with pytest.raises(ValueError, match="no objective 'glory'"):
         one.reading_place("CEL", "glory")
-
-
-def test_each_order_is_weighed_by_leaving_it_out():
-    one = game(kind="membership", option="give_notice", organisation="PACT")
-    before = one.digest()
-    (effect,) = effects(one, "BOR")
-    assert one.digest() == before
-    assert "give notice" in effect.text and effect.day == date(2001, 6, 1) and effect.fell == 0
-    assert effect.gain == pytest.approx(verdict(one, "BOR").won, abs=0.02)
-
-
-def test_a_lean_life_is_the_game():
-    one = game(kind="membership", option="give_notice", organisation="PACT")
-    life = LeanGame(one.beginning)
-    assert life.replay(one.course.entries, one.day) == 0
-    drain(life.space)
-    assert life.space.digest() == one.digest()
-    assert life.general_score("BOR") == pytest.approx(total(scored(one.beginning.start, one.space.world, one.history, "BOR")))

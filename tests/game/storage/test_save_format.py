@@ -8,6 +8,8 @@ import numpy as np
 import pytest
 from gate.cases import variants_for_release
 
+from sim.game.cards.ledger import Ledger
+from sim.game.review.alternatives import play_on_from_deal
 from sim.game.session import Game, next_month
 from sim.game.storage import save_file, saves, world_validation
 from sim.game.storage.contents import Index, join_content, split_content
@@ -54,7 +56,7 @@ def card_game():
             game.cabinet.take(card.name, next(iter(game.cabinet.answers(card.name))))
         game.pass_time(next_month(game.day), answers=False)
     turn = game.cabinet.ledger.turns[4]
-    game.cabinet.play_on(turn.day)
+    play_on_from_deal(game, turn.day)
     game.pass_time(game.day + 50, answers=False)
     game.rewind(turn.day + 9)
     assert game.give(Order("MEX", "budget", "do", value=0.5)) is None
@@ -85,7 +87,7 @@ def test_every_day_of_every_branch_is_as_it_was(card_game, tmp_path, other_rules
 
 def test_a_ledger_is_stored_as_its_changes(card_game):
     ledgers = [frame.ledgers[0] for frame in card_game.course.keyframes]
-    decoded = card_game.cabinet.book.opened()
+    decoded = Ledger()
     for before, ledger in zip([None, *ledgers], ledgers, strict=False):
         changes = encode_ledger(ledger, before)
         decoded = decode_ledger(changes | {"a field that was removed": 1}, decoded)

@@ -3,7 +3,8 @@
 from datetime import date
 
 from sim.game.battles.battle import HANDED_OVER
-from sim.game.cards.battle_summary import Aftermath, Ally, aftermath, ended_fights
+from sim.game.battles.battle_summary import Aftermath, Ally, aftermath, ended_fights
+from sim.game.review.alternatives import play_on_from_commands
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -139,7 +140,7 @@ def fight_again(view: View, after: Aftermath) -> None:
     game, cabinet = view.game, view.game.cabinet
     morning = max(after.began + 1, game.first_day)
     if cabinet is not None:
-        cabinet.fight_on(morning)
+        play_on_from_commands(game, morning)
     else:
         game.rewind(morning)
         game.branch_here()

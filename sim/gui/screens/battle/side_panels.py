@@ -1,8 +1,8 @@
 """Battle side panels: locations and allies on the left, the enemy's move and possible outcomes on the right."""
 
+from sim.game.battles.battle_summary import on_the_way
 from sim.game.battles.order_impact import is_welcome, keeps_otherwise, moved
 from sim.game.battles.outlook import Outlook
-from sim.game.cards.battle_summary import on_the_way
 from sim.game.view.battlefield import Unit
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural, translate_term

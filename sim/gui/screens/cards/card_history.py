@@ -2,7 +2,7 @@
 
 import re
 
-from sim.game.cards.battle_summary import sent_to
+from sim.game.battles.battle_summary import sent_to
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.subjects import towns_of

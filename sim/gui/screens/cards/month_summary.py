@@ -5,6 +5,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from sim.game.cards.ledger import CardResult
+from sim.game.review.alternatives import play_on_from_deal
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import (
     describe_result,
@@ -159,7 +160,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         start = Box(box.x, box.bottom - 52, box.w, 50)
         if table.view.game.is_past:
             if button(ui, "table.again", start, translate("Play on from here"), "git-branch", size=16):
-                cabinet.play_on(table.view.game.day)
+                play_on_from_deal(table.view.game, table.view.game.day)
             return
         why = "" if ledger.is_dealt else translate("the cards are being dealt")
         words = translate("Start {month}", month=month_name(today))

@@ -1,6 +1,6 @@
 """Text for the start and end of a battle: the stakes, the outcome, allies' comments and lasting effects."""
 
-from sim.game.cards.battle_summary import Aftermath, Ally
+from sim.game.battles.battle_summary import Aftermath, Ally
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.number_format import format_number
@@ -18,7 +18,7 @@ TAKER_TITLES = {
 NO_PLACE_TITLES = {"held": "The attackers have left", "territory_lost": "Territory is ceded"}
 """Outcome titles for when no contested location matches the outcome."""
 NAMED = {"held": ("held",), "territory_lost": ("lost", "given_up")}
-"""The location fates (`sim.game.cards.battle_summary.FATES`) that each outcome can be named after."""
+"""The location fates (`sim.game.battles.battle_summary.FATES`) that each outcome can be named after."""
 
 
 def end_title(seen: TheatreView, end: str, is_challenger: bool, fates: tuple[str, ...] = ()) -> str:
@@ -145,7 +145,7 @@ GAVE_UP_WORDS = {
     "streets": "They no longer held any streets.", "guarded": "A policeman stood on every corner.",
     "outmatched": "They had seen the forces against them.", "enough": "They had had enough.",
 }  # fmt: skip
-"""Why they gave up (`sim.game.cards.battle_summary.Last`)."""
+"""Why they gave up (`sim.game.battles.battle_summary.Last`)."""
 
 
 def last_words(after: Aftermath) -> str:
@@ -167,7 +167,7 @@ STOPPED_WORDS = {
     "talks": "The envoys of both sides have agreed to stop.", "quiet": "Nobody had attacked for months.",
     "spent": "One side could not go on.",
 }  # fmt: skip
-"""Why both sides stopped (`sim.game.cards.battle_summary.STOPPED`)."""
+"""Why both sides stopped (`sim.game.battles.battle_summary.STOPPED`)."""
 ATTACK_WORDS = (
     "Your attack on {place} was beaten back.", "Your attack on {place} partly succeeded.", "Your attack on {place} succeeded.",
 )  # fmt: skip

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import Fall
+from sim.game.review.alternatives import play_on_from_deal
 from sim.game.review.downfall import Misstep, last_hold, missteps
 from sim.game.session import Game
 from sim.game.view.cards import past_card_text
@@ -261,7 +262,7 @@ class Downfall:
 
     def play_on(self, step: Misstep) -> None:
         """Rewind to a card's day, with the same cards and random numbers."""
-        self.cabinet.play_on(step.day)
+        play_on_from_deal(self.game, step.day)
         self.app.pop()
 
 

@@ -8,8 +8,8 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
-from sim.game.cards.protocols import CardGameView
 from sim.game.cards.vote_feedback import is_on_help
+from sim.game.session import Game
 from sim.orders.troop_orders import side_of
 from sim.report.ruling_view import RulingView
 from sim.report.theatres import TheatreView, seen_theatre
@@ -129,12 +129,12 @@ class Aftermath(NamedTuple):
         return self.civilians + self.fighters
 
 
-def ended_fights(game: CardGameView, since: int) -> list[np.record]:
+def ended_fights(game: Game, since: int) -> list[np.record]:
     """Return the chronicle rows of fight outcomes from event number `since` onwards."""
     return [row for row in game.course.events[since : game.seen_events] if int(row["kind"]) == kinds.E_OUTCOME]
 
 
-def aftermath(game: CardGameView, row: np.record, state: str) -> Aftermath | None:
+def aftermath(game: Game, row: np.record, state: str) -> Aftermath | None:
     """Return the aftermath for an outcome event.
 
     Returns None if the state led neither side, the fight only escalated into a larger one, or its row has been reused.
@@ -210,7 +210,7 @@ def stopped_by(world: World, slot: int, ended: int) -> str:
     return "quiet" if int(theatre.quiet) >= STALEMATE and (sides["target"] < 0).all() else "talks"
 
 
-def last_attacks(game: CardGameView, slot: int, crisis: int, state: str, ended: int) -> tuple[int, ...]:
+def last_attacks(game: Game, slot: int, crisis: int, state: str, ended: int) -> tuple[int, ...]:
     """Return the indices in `seen` of the locations that the player ordered attacked in the last turn."""
     worths = game.space.world.theatre_places["worth"][slot]
     places = [place for place in range(words.PLACES) if float(worths[place]) > 0.0]
@@ -222,7 +222,7 @@ def last_attacks(game: CardGameView, slot: int, crisis: int, state: str, ended: 
     return tuple(dict.fromkeys(found))
 
 
-def home_moved(game: CardGameView, state: str, since: int) -> int:
+def home_moved(game: Game, state: str, since: int) -> int:
     """Return the change of Home since the start of the month of the day `since`."""
     cabinet = game.cabinets.get(state)
     if cabinet is None:
@@ -232,7 +232,7 @@ def home_moved(game: CardGameView, state: str, since: int) -> int:
     return round(ledger.levels.home) - round(before.home)
 
 
-def guests_of(game: CardGameView, state: str) -> int:
+def guests_of(game: Game, state: str) -> int:
     """Return the number of allied troops in a country or in transit to it."""
     rows, host = game.space.world.deployments, game.names.state(state)
     here = (rows["serial"] > 0) & (rows["host"] == host) & np.isin(rows["stage"], (kinds.MOVING, kinds.IN_PLACE))
@@ -253,7 +253,7 @@ def closed_row(space: StateBuffer, event: np.record) -> int:
     return int(found[np.argmax(rows["opened"][found])]) if len(found) else -1
 
 
-def allies(game: CardGameView, crisis: int, target: int, since: int, teller: str) -> tuple[Ally, ...]:
+def allies(game: Game, crisis: int, target: int, since: int, teller: str) -> tuple[Ally, ...]:
     """Return each member's contribution to a crisis, greatest first, excluding the target and `teller`."""
     host, day = game.names.states[target], game.day
     men: dict[str, float] = {}
@@ -291,7 +291,7 @@ def allies(game: CardGameView, crisis: int, target: int, since: int, teller: str
     return tuple(sorted(found, key=lambda ally: (PARTS.index(ally.part), -ally.men, ally.day or day)))
 
 
-def on_the_way(game: CardGameView, crisis: int) -> dict[str, tuple[float, int]]:
+def on_the_way(game: Game, crisis: int) -> dict[str, tuple[float, int]]:
     """Return (troops, arrival day) by sender for a crisis's contingents that are still in transit."""
     world = game.space.world
     found: dict[str, tuple[float, int]] = {}

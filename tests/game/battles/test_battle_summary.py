@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from sim.game.battles.battle import Battle, fight, led_by
-from sim.game.cards.battle_summary import (
+from sim.game.battles.battle_summary import (
     ENDS_OF_WILL,
     PARTS,
     aftermath,
@@ -18,6 +18,7 @@ from sim.game.cards.battle_summary import (
     last_votes,
 )
 from sim.game.cards.dealing import after_fight, called
+from sim.game.review.alternatives import play_on_from_deal
 from sim.game.session import Game
 from sim.gui.screens.common.battle_result_text import attack_words, last_words, story_words, turned_words
 from sim.report.theatres import seen_theatre
@@ -110,7 +111,7 @@ def test_shooting_that_has_become_an_invasion_has_no_end_to_tell_and_who_orders_
     shelling = next(row for row in ended_fights(game, 0) if game.names.states[int(row["who"])] == "UKR")
     assert goes_on(game.space.world, shelling) and aftermath(game, shelling, "RUS") is None
 
-    game.cabinet.play_on(order.toordinal())
+    play_on_from_deal(game, order.toordinal())
     assert game.cabinet.take("a-date-without-a-year", "barracks") is None
     while game.today < date(2022, 2, 25):
         game.pass_time(answers=False)

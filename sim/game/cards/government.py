@@ -1,0 +1,80 @@
+"""What a government knows when it considers its cards: the deck, its ledger, its history and its open decisions."""
+
+from sim.game.cards.country_history import History, Past
+from sim.game.cards.ledger import CardLog, Funds, Ledger
+from sim.game.cards.record import GameRecord
+from sim.orders.dispatch import OpenDecision
+from sim.scenario.bytecode.compile_cards import Spot
+from sim.utils.translation import translate_message
+
+
+class Government:
+    """A state that is played with cards, at the present position of a game's record.
+
+    Attributes:
+        cards, own, dealable, generic_cards: See `SeatDeck`.
+        calls: (day, card) for the cards that appear on a fixed date.
+        aftermaths: The cards that appear after a fight, the scenario's first.
+        sequels: The follow-up cards, which appear some days after another card is answered.
+        edges: The map location of border cards, cached by state.
+    """
+
+    def __init__(self, game: GameRecord, state: str) -> None:
+        """Take a player's seat. Raises ValueError if the state is not played with cards."""
+        if state not in game.decks:
+            raise ValueError(f"{state} is not played with cards")
+        self.game, self.state, self.bookmark = game, state, game.setup.bookmark
+        self.place = self.state_index = game.names.state(state)
+        self.start = game.scenario.bookmarks[self.bookmark].seats[state]
+        self.script, self.book = game.scripts[state], game.books[state]
+        self.cards, self.own, self.dealable, self.generic_cards = game.decks[state]
+        self.calls = sorted((card.comes.toordinal(), name) for name, card in self.cards.items() if card.comes is not None)
+        own_first = dict.fromkeys([*(name for name in game.scenario.cards if name in self.own), *self.cards])
+        self.aftermaths = [name for name in own_first if self.cards[name].after_fight]
+        self.sequels = [(name, card.follows) for name, card in self.cards.items() if card.follows is not None]
+        self.edges: dict[str, Spot] = {}
+        self._history = History(game, self.state_index)
+
+    @property
+    def language(self) -> str:
+        """The game's display language."""
+        return self.game.names.language
+
+    def say(self, text: str) -> str:
+        """Translate the description of an effect or an order into that language."""
+        return translate_message(text, self.language)
+
+    @property
+    def ledger(self) -> Ledger:
+        """The government's cards, meters, funds, office and goals."""
+        return self.book.ledger()
+
+    @property
+    def card_log(self) -> CardLog:
+        """The part of `ledger` that follows from the orders, for which nothing has to be measured."""
+        return self.game.cached(("card log", self.state), self.book.update)
+
+    @property
+    def funds(self) -> Funds:
+        """The money and influence of `ledger`, without measuring the meters."""
+        return self.game.cached(("funds", self.state), self.book.read_funds)
+
+    @property
+    def month_money(self) -> float:
+        """One month of the state's budget for foreign policy, in million USD."""
+        return self.game.cached(("month money", self.state), lambda: self.book.month_money(self.game.space))
+
+    @property
+    def past(self) -> Past:
+        """The state's history so far, as card conditions see it."""
+        return self.game.cached(("past", self.state), self._history.read_past)
+
+    @property
+    def is_open(self) -> bool:
+        """Whether the month's agenda is waiting for the player: on the first of the month, until the month is started."""
+        log, game = self.card_log, self.game
+        return not log.is_closed and game.day == log.past[-1][0] and not game.is_over and game.in_office(self.state)
+
+    def waiting(self) -> list[OpenDecision]:
+        """Return this government's open decisions in the engine."""
+        return self.game.decisions_of(self.state)
