@@ -42,9 +42,9 @@ def command(
 
 def show_law(world: str, organisation: str | None, on: str | None, as_json: bool) -> int:
     """Print the law of one organisation in a scenario."""
-    from sim.report.law import describe_habits, sentences
+    from sim.report.law import describe_charter_on
+    from sim.scenario.build import build
     from sim.scenario.load import load
-    from sim.scenario.models.amendments import charter_on
 
     loaded = load(world)
     whose = organisation or loaded.scenario.focus
@@ -56,14 +56,14 @@ def show_law(world: str, organisation: str | None, on: str | None, as_json: bool
     except ValueError:
         print_notice(f"error: --on takes a date such as 2011-01-01, not {on}")
         return FAULT
-    told = list(sentences(charter_on(loaded.scenario, whose, day), loaded.names, whose, day.toordinal()))
-    habits = loaded.scenario.organisations[whose].habits
+    charter = describe_charter_on(build(loaded), whose, day)
     if as_json:
-        write_json({"organisation": whose, "on": day.isoformat(), "law": told, "habits": habits.model_dump()})
+        law, habits = [sentence for section in charter for sentence in section], loaded.scenario.organisations[whose].habits
+        write_json({"organisation": whose, "on": day.isoformat(), "law": law, "habits": habits.model_dump()})
         return DONE
     show(f"{loaded.scenario.organisations[whose].name['en']}, {day.isoformat()}")
-    for sentence in (*told, *describe_habits(habits.appeal, habits.help)):
-        show(f"  {sentence}")
+    for line in charter.format_sections(loaded.names.language):
+        show(line)
     return DONE
 
 

@@ -10,8 +10,10 @@ from sim.game.turns import descriptions
 from sim.game.turns.questions import FORECASTS, PASS, VOTE, Description, IllegalMove, Move, Question
 from sim.game.turns.saved_schedule import read_note
 from sim.game.turns.table import Table
+from sim.game.view.law import Law
 from sim.scenario.errors import quote
-from sim.seats import briefing, explanation, law
+from sim.seats import briefing, explanation
+from sim.seats.law import describe_law
 from sim.seats.masking import Mask
 from sim.seats.news import cursor_now, news
 from sim.seats.records import LONGEST_MESSAGE, MOST_MESSAGES, NOTE, Counts, Message, SeatRecord, SessionRecord
@@ -182,11 +184,13 @@ class SeatSession:
         Raises:
             SeatError: There is no such organisation today.
         """
-        known = {self._id(id): id for id in law.organisations(self.game)}
+        who = self._seat(seat)
+        law = Law(self.game, who)
+        known = {self._id(id): id for id in law.organisations()}
         wanted = organisation or self._id(self.game.names.organisations[self.game.snapshot.focus])
         if wanted not in known:
             raise SeatError(f"there is no organisation {quote(wanted)} today; there are: {', '.join(known) or 'none'}")
-        return self._deliver(self._seat(seat), law.charter(self.game, known[wanted]))
+        return self._deliver(who, describe_law(law, known[wanted]))
 
     def explain(self, motion: int | None = None, seat: str | None = None) -> View:
         """Explain a pending or decided motion with each member's motives; by default the one put to the vote, else the latest.

@@ -11,9 +11,8 @@ from sim import __version__
 from sim.batch.data_dictionary import TABLES
 from sim.charter.articles import ARTICLES
 from sim.judgement import interests, terms
-from sim.report.law import describe_habits, sentences
+from sim.report.law import describe_charter_on
 from sim.scenario.build import Start
-from sim.scenario.models.amendments import charter_on
 from sim.study.schedule import order_of_the_day
 from sim.utils.escaping import for_markdown
 from sim.vocab import kinds
@@ -171,11 +170,7 @@ def _submodels(start: Start) -> list[str]:
     scenario = start.scenario
     focus, day = scenario.focus, scenario.span.first
     found = [f"### The law of {focus} on {day}", ""]
-    found += [
-        f"- {for_markdown(text)}" for text in sentences(charter_on(scenario, focus, day), start.names, focus, day.toordinal())
-    ]
-    habits = scenario.organisations[focus].habits
-    found += [f"- {text}" for text in describe_habits(habits.appeal, habits.help)]
+    found += [f"- {for_markdown(text)}" for section in describe_charter_on(start, focus, day) for text in section]
     found += ["", "The articles that the model implements (`article4 rules` lists them clause by clause):", ""]
     found += _table(
         ("article", "title", "how well its text is known"), [(a.label, a.title, a.status.replace("_", " ")) for a in ARTICLES]

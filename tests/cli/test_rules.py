@@ -1,8 +1,11 @@
 """`article4 rules`: the law of any organisation in sentences, each with the article by which it is cited."""
 
 import json
+import re
 
 from sim.cli import main
+from sim.game import Table
+from sim.seats import SeatSession
 
 
 def told(capsys, *arguments):
@@ -14,9 +17,10 @@ def told(capsys, *arguments):
 
 def test_the_law_of_an_organisation_on_a_day(capsys):
     code, before, _ = told(capsys, "real-timeline", "CSTO", "--on", "2009-01-01")
-    assert code == 0 and "by consensus, after request [Treaty 4]" in before and "binding only those who vote yes" not in before
+    assert code == 0 and "collective defence; more than a statement needs the state's request [Treaty 4]" in before
+    assert re.search("On use of force.*: consensus", before) and not re.search("On use of force.*go ahead alone", before)
     _, after, _ = told(capsys, "real-timeline", "--on", "2012-01-01")
-    assert "binding only those who vote yes" in after, (
+    assert re.search("On use of force.*go ahead alone", after), (
         "the limited format of December 2010; the alliance in focus when none is named"
     )
     _, nato, _ = told(capsys, "real-timeline", "NATO")
@@ -24,7 +28,19 @@ def test_the_law_of_an_organisation_on_a_day(capsys):
 
 
 def test_the_power_in_all_other_cases_is_printed(capsys):
-    assert "any other crisis in a member state: up to aid, by consensus" in told(capsys, "real-timeline", "CSTO")[1]
+    assert "a threat: consultation, statement, mission, material aid; more" in told(capsys, "real-timeline", "CSTO")[1]
+
+
+def test_the_command_and_a_seat_read_the_same_law(capsys):
+    table = Table.start("tutorial", "VAL")
+    printed = told(capsys, "tutorial", "--on", table.game.today.isoformat())[1]
+    assert SeatSession(table).law().text.endswith(printed.partition("\n")[2].strip()) and "Other clauses:" in printed
+
+
+def test_organs_and_vetoes_are_named_and_terms_that_do_not_exist_are_not(capsys):
+    text = told(capsys, "real-timeline", "UN")[1]
+    assert "each great power has a veto; decided by the Security Council" in text and "Security Council (seats: 7" in text
+    assert " 0 years" not in text and " 0 months" not in text
 
 
 def test_as_json(capsys):

@@ -15,12 +15,11 @@ from sim.engine import motions
 from sim.orders.edits import Refusal
 from sim.orders.prices import open_crisis_index, open_motion_index
 from sim.report.claims import Claim, motive_name, read_claim
+from sim.report.law import RuleInForce, rule_in_force
 from sim.report.motions import describe_motion
 from sim.report.rulings import AIMS, weight_of_aims
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message, join_messages
 from sim.vocab import kinds, law
-from sim.vocab.number_format import percent
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
@@ -40,17 +39,6 @@ KEY = np.uint64(0x41525449434C4534)
 NO_VOTE = -1
 COALITIONS = 24
 """Samples of who votes for a ruling that is upheld."""
-
-
-class RuleInForce(NamedTuple):
-    """A council's current procedure for a matter, as values and as a sentence, with its article."""
-
-    rule: str
-    article: str
-    text: str
-    majority: float
-    quorum: float
-    limited_format: bool
 
 
 class Voter(NamedTuple):
@@ -291,42 +279,3 @@ def voter(reading: MotionFork, state: int, names: Names, odds: np.ndarray) -> Vo
         kinds.CHOICES[chosen] if chosen else None, utility,
         tuple(sorted(terms, key=lambda term: -abs(term[1]))), float(vote.lobbied), barred,
     )  # fmt: skip
-
-
-SENTENCES = (
-    Message("consensus: it passes when nobody objects"),
-    Message("unanimity: every member must vote yes"),
-    Message("simple majority: more than {} of the counted votes must be yes"),
-    Message("qualified majority: at least {} of the counted votes must be yes"),
-    Message("weighted majority: at least {} of the counted weight must be yes"),
-    Message("the leading power decides"),
-)
-"""A description of each of `kinds.DECISION_RULES`."""
-
-
-def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Names, claim: int = 0) -> RuleInForce:
-    """Return a council's current procedure for a matter, or for a ruling on a `claim`, with its article."""
-    row = space.world.procedures[organisation, matter]
-    is_limited = int(row.limited_format) == 1 and not claim
-    consent = matter == kinds.FOREIGN_BASE and int(space.world.charters["base_consent"][organisation]) == 1
-    sentence = SENTENCES[int(row.rule)]
-    parts = [sentence.fill(percent(float(row.majority))) if "{}" in sentence else sentence]
-    if consent:
-        parts = [Message("consent of all: one objection blocks a foreign base")]
-    if float(row.quorum) > 0.0:
-        parts.append(Message("{} of the votes must be present", percent(float(row.quorum))))
-    if is_limited and not consent:
-        parts.append(Message("if nobody objects, those in favour may go ahead alone"))
-    if claim:
-        parts.append(Message("a ruling binds all members"))
-    if int(row.absence_blocks) == 1:
-        parts.append(Message("absent members count as objecting"))
-    if int(row.abstention_counts) == 1:
-        parts.append(Message("abstentions count towards the total"))
-    if int(row.parties_vote) == 0:
-        parts.append(Message("parties to the dispute do not vote"))
-    if int(row.veto) >= 0:
-        parts.append(Message("{} has a veto", names.text("states", int(row.veto))))
-    rule = kinds.DECISION_RULES[int(row.rule)]
-    article = names.article(organisation, claim or law.OF_MATTER[matter], int(space.world.now["day"][0]))
-    return RuleInForce(rule, article, join_messages("; ", parts), float(row.majority), float(row.quorum), is_limited)

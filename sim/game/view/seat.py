@@ -4,6 +4,7 @@ from sim.game.session import Game
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
+from sim.game.view.law import Law
 from sim.game.view.situation import Situation
 
 
@@ -37,3 +38,8 @@ class SeatView:
     def cards(self) -> Cards:
         """The hand, with the price, chance and effects of each answer."""
         return Cards(self.game, self.seat)
+
+    @property
+    def law(self) -> Law:
+        """The organisations and their charters."""
+        return Law(self.game, self.seat)

@@ -4,6 +4,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import season_price
 from sim.game.diplomacy.actions import AmendableClause
 from sim.game.diplomacy.available_orders import Action
+from sim.game.view.law import sort_clauses
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -15,7 +16,7 @@ from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.common.icons import dollars, money
 from sim.gui.screens.common.measure_text import effect_preview
-from sim.gui.screens.inspectors.organisation import choice_label, clause_sentence, clause_value, key_first
+from sim.gui.screens.inspectors.organisation import choice_label, clause_sentence, clause_value
 from sim.gui.screens.voting.council_levers import lost_words
 from sim.gui.screens.voting.offer_rows import influence_words
 from sim.gui.view_state import View
@@ -247,7 +248,7 @@ def amend_dialog(ui: Ui, view: View, organisation: str) -> None:
         offered = [one for one in view.clauses(organisation) if not one.name.startswith("ladder.none.")]  # that is no measure
         found = [
             clause
-            for clause in key_first(offered)
+            for clause in sort_clauses(offered)
             if words.casefold() in f"{titles[clause.clause]} {clause.name}".replace("_", " ").casefold()
         ]
         area = Box(inner.x, inner.y + 40, LIST, inner.h - 40)

@@ -2,9 +2,7 @@
 
 from functools import partial
 
-from sim.game.diplomacy.actions import AmendableClause
-from sim.game.diplomacy.motion_view import rule_in_force
-from sim.game.diplomacy.tabling import KEY_CLAUSES
+from sim.game.view.law import AmendableClause, sort_clauses
 from sim.gui.game_reader import to_come
 from sim.gui.i18n import translate, translate_citation, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
@@ -27,8 +25,7 @@ SHARES = ("credibility", "cohesion", "interoperability", "budget_paid", "channel
 
 def organisation_panel(ui: Ui, view: View, box: Box) -> None:
     """Draw the panel of the organisation that is shown."""
-    names, world = view.game.names, view.snapshot.world
-    present = [code for place, code in enumerate(names.organisations) if world.organisations["present"][place]]
+    present = view.seen.law.organisations()
     code = view.shown if view.shown in present else view.focus
     if code not in present:
         words = to_come(view.organisation_name(code), day_of_beginning(view.game.scenario, code))
@@ -58,10 +55,10 @@ def organisation_panel(ui: Ui, view: View, box: Box) -> None:
     )
     ui.memory["organisation.tab"] = tab
     with body(ui, f"organisation.{code}.{tab}", box, y + 38, box.bottom - 10) as flow:
-        (standing, members, decisions, law)[tab](ui, view, code, flow)
+        (draw_status, draw_members, draw_voting_rules, draw_clauses)[tab](ui, view, code, flow)
 
 
-def standing(ui: Ui, view: View, code: str, flow: Flow) -> None:
+def draw_status(ui: Ui, view: View, code: str, flow: Flow) -> None:
     """Draw the organisation's indicators, offices and dates."""
     c, names = ui.colours, view.game.names
     for column in SHARES:
@@ -94,7 +91,7 @@ def standing(ui: Ui, view: View, code: str, flow: Flow) -> None:
     flow.fact(translate("in force since"), day_text(since) if since <= view.game.day else translate("not yet in force"))
 
 
-def members(ui: Ui, view: View, code: str, flow: Flow) -> None:
+def draw_members(ui: Ui, view: View, code: str, flow: Flow) -> None:
     """Draw every state that has a membership status."""
     c, names, world = ui.colours, view.game.names, view.snapshot.world
     place = names.organisation(code)
@@ -119,25 +116,24 @@ def members(ui: Ui, view: View, code: str, flow: Flow) -> None:
             view.open("state", name)
 
 
-def decisions(ui: Ui, view: View, code: str, flow: Flow) -> None:
+def draw_voting_rules(ui: Ui, view: View, code: str, flow: Flow) -> None:
     """Draw the current voting rule for each kind of matter."""
-    place = view.game.names.organisation(code)
     for matter, name in enumerate(kinds.MATTERS):
-        rule = rule_in_force(view.game.space, place, matter, view.game.names)
-        flow.title(sentence_case(translate_term(name)), translate_citation(rule.article))
-        flow.words(rule.text, 13)
+        rule, article = view.seen.law.voting_rule(code, matter)
+        flow.title(sentence_case(translate_term(name)), translate_citation(article))
+        flow.words(translate_term(rule), 13)
     if button(ui, "organisation.article", flow.take(34), translate("Read the article"), "book-open", size=14):
         view.open("handbook", "Charter 12")
 
 
-def law(ui: Ui, view: View, code: str, flow: Flow) -> None:
+def draw_clauses(ui: Ui, view: View, code: str, flow: Flow) -> None:
     """Draw the current charter, clause by clause."""
     c = ui.colours
     if view.seat and button(
         ui, "organisation.amend", flow.take(36, 8), translate("Propose an amendment"), "file-pen-line", size=14
     ):
         view.dialog = ("amend", code)
-    for clause in key_first(view.clauses(code)):
+    for clause in sort_clauses(view.clauses(code)):
         row, title = flow.take(22), sentence_case(clause_title(clause.name, view.game.names.language))
         if row.bottom < ui.visible.y or row.y > ui.visible.bottom:
             continue
@@ -146,11 +142,6 @@ def law(ui: Ui, view: View, code: str, flow: Flow) -> None:
         id = f"organisation.clause.{clause.clause}"
         ui.hit(id, row, focusable=False)
         explain(ui, id, row, partial(Tip, title, note=clause_sentence(view, clause, clause.value)))
-
-
-def key_first(clauses: list[AmendableClause]) -> list[AmendableClause]:
-    """Return the clauses with those that matter most at the top."""
-    return sorted(clauses, key=lambda one: KEY_CLAUSES.index(one.name) if one.name in KEY_CLAUSES else len(KEY_CLAUSES))
 
 
 def clause_sentence(view: View, clause: AmendableClause, value: float) -> str:
