@@ -199,22 +199,3 @@ def seen_formations(world: World, slot: int, names: Names, called: list[str], la
             )
         )  # fmt: skip
     return found
-
-
-def as_text(seen: TheatreView, chances: Mapping[str, float] | None = None) -> str:
-    """Format a theatre as text, with the probabilities of its outcomes if `chances` is given."""
-    ours, theirs = seen.sides
-    lines = [
-        f"{seen.title}: day {seen.day}, turn {seen.turn + 1} ({seen.turn_days} days long), {seen.dead:,.0f} dead",
-        (
-            f"  {ours.name}: {ours.men:,.0f} troops, morale {ours.will:.0%}; {theirs.name}: {theirs.men:,.0f} troops, "
-            f"morale {theirs.will:.0%}"
-        ),
-    ]
-    lines += [f"  standoff: {seen.standoff.text}"] if seen.standoff is not None else []
-    for place in seen.places:
-        threat = ", an assault is expected" if place.is_threatened else ""
-        lines.append(f"  {place.name:28s}{place.status:10s}{place.holders:8,.0f} against {place.challengers:8,.0f}{threat}")
-    if chances:
-        lines.append("  how it may end: " + ", ".join(f"{end.replace('_', ' ')} {chance:.0%}" for end, chance in chances.items()))
-    return "\n".join(lines)

@@ -7,7 +7,6 @@ import pytest
 from sim.game.session import Game
 from sim.orders.order import Order
 from sim.orders.troop_orders import packed
-from sim.report.theatres import as_text
 from sim.vocab import theatre as words
 
 
@@ -31,7 +30,7 @@ def test_the_theatre_is_seen_with_names_sides_and_chances(january):
     assert [place.name for place in seen.places] == ["Almaty", "Almaty airport", "Nur-Sultan", "Taraz"]
     assert seen.sides[0].name == "Kazakhstan" and seen.sides[1].name == "protesters"
     assert 0.95 <= sum(ends.values()) <= 1.01 and ends["held"] > 0.4
-    assert "Almaty" in as_text(seen, ends) and "how it may end: held" in as_text(seen, ends)
+    assert seen.places[0].name == "Almaty" and next(iter(ends)) == "held"
 
 
 def test_looking_changes_nothing(january):

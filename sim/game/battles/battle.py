@@ -285,8 +285,10 @@ class Battle:
     def steadiest(self, is_left: bool) -> tuple[Order, ...]:
         """Return the orders that replace the staff's plan if it is unacceptable or worse than standing or falling back; else ().
 
-        If the fight `is_left` to the staff, it may also revoke its own orders.
+        If the fight `is_left` to the staff, it may also revoke its own orders. Allies and a standoff have no such plans.
         """
+        if not self.is_party or self.has_dropped or read_standoff(self.space.world, self.slot) is not None:
+            return ()
         again = (self.order(HANDED_OVER),) if is_left else ()
         tried = [(*again, self.order(STAYS, value)) for value in (0.0, *(place + 1.0 for place in self.places))]
         sound = self.sound([(), *(orders for orders in tried if not self.refusal(orders[-1]))])
@@ -318,11 +320,9 @@ def battle_of(game: "Game", serial: int, state: str) -> Battle:
 
 
 def steady(game: "Game", serial: int, state: str) -> None:
-    """Make a state's commanders drop their plan for the next turn if a simpler one is better. A standoff has no plans."""
-    battle = battle_of(game, serial, state)
-    if battle.is_party and not battle.has_dropped and read_standoff(game.space.world, battle.slot) is None:
-        for order in battle.steadiest(is_left(game, serial, state)):
-            game.give(order._replace(by="policy"))
+    """Make a state's commanders drop their plan for the next turn if a simpler one is better."""
+    for order in battle_of(game, serial, state).steadiest(is_left(game, serial, state)):
+        game.give(order._replace(by="policy"))
 
 
 def fight(game: "Game", serial: int, state: str, orders: tuple[Order, ...]) -> Refusal | None:

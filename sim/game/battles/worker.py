@@ -2,7 +2,6 @@
 
 from collections import deque
 from concurrent.futures import ThreadPoolExecutor
-from threading import Lock
 
 from sim.game.battles.battle import LIVES, Battle
 from sim.game.battles.outlook import Outlook
@@ -22,7 +21,6 @@ class BattleEvaluator:
         """The best order and its gain in points; None until it is known."""
         self.wanted: deque[tuple[Order, ...]] = deque()
         self.asked: set[tuple[Order, ...]] = set()
-        self.lock = Lock()
         self.pool = ThreadPoolExecutor(1, "operations")
         self.first = self.pool.submit(self.find)
         self.jobs = [self.first]
@@ -38,17 +36,14 @@ class BattleEvaluator:
 
     def live(self) -> None:
         """Evaluate the most recently requested orders."""
-        with self.lock:
-            orders = self.wanted.pop()
-        self.battle.outlook(orders)
+        self.battle.outlook(self.wanted.pop())
 
     def look(self, orders: tuple[Order, ...]) -> Outlook | None:
         """Return the outlook of some valid orders, or request it and return None."""
         known = self.battle.known.get((orders, LIVES, 0))
         if known is None and orders not in self.asked:
             self.asked.add(orders)
-            with self.lock:
-                self.wanted.append(orders)
+            self.wanted.append(orders)
             self.jobs.append(self.pool.submit(self.live))
         return known
 

@@ -18,7 +18,6 @@ from sim.vocab import contingents as words
 from sim.vocab import kinds
 from sim.world.journeys import days_to_first_echelon, garrison, is_available, journey, origin_of
 from sim.world.lift import quickest_route
-from sim.world.promises import pull_to_send
 from sim.world.routes import closed_airspace
 
 CAVEAT_TITLES = {"no_caveat": Message("No caveat"), "guard_only": Message("Guard only"), "no_combat": Message("No combat")}
@@ -65,11 +64,6 @@ def contingents(game: GamePosition, serial: int) -> list[Contingent]:
         return []
     asked = game.space.world.contingents["asked"][force]
     return [contingent_of(game, force, int(state)) for state in np.argsort(-asked, kind="stable") if asked[state] > 0.0]
-
-
-def has_promised_troops(game: GamePosition, force: int, state: int) -> bool:
-    """Return whether refusing troops for the deployment with index `force` would break a promise of this state."""
-    return float(call(pull_to_send, game.space.world, game.setting, state, force)) > 0.0
 
 
 def contingent_of(game: GamePosition, force: int, state: int, troops: float | None = None) -> Contingent:

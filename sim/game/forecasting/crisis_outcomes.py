@@ -83,7 +83,7 @@ class Fight(NamedTuple):
     def of(cls, game: Played, serial: int, state: str | None = None) -> "Fight | None":
         """Return a crisis's fight, or None if it has no theatre. A state without troops in it sees what the holder sees.
 
-        It holds a copy of the world state, in which a `state` does not find the orders that its enemies have given today.
+        It holds a copy of the world state, which for a `state` lacks the enemy's planned moves and today's orders.
         """
         slot = theatre_of(game.space, serial)
         if slot < 0:
@@ -96,6 +96,8 @@ class Fight(NamedTuple):
             for row in np.flatnonzero(rows_of(space, kinds.COMMAND) & (rows["subject"] == serial)):
                 if side_seen_by(space, slot, int(rows["state"][row])) != side:
                     rows["serial"][row] = 0
+            troops = space.world.formations[slot]  # a planned march would decide what is in reach when a rollout plans again
+            troops["place"] = np.where(troops["side"] == 1 - side, troops["stood"], troops["place"])
         return cls(space, game.setting, serial, side, first)
 
     def rollouts(self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None) -> np.ndarray:

@@ -99,7 +99,7 @@ class Foresight:
         `state` is the viewer, who knows its own side's plans but not the enemy's. The default is the holder.
         """
         fight = Fight.of(self.game, crisis, state)
-        return None if fight is None else self.game.cached(("fight forecast", crisis, fight.side), fight.forecast)
+        return None if fight is None else self.game.cached(("fight forecast", crisis, state), fight.forecast)
 
     def fight_stakes(
         self, serial: int, state: str | None = None, aims: Aims | None = None

@@ -54,11 +54,14 @@ class Fights:
         """Return the day of the next turn in any fight of some seats, or `NEVER`."""
         return min((next_turn(self.game, int(turn.subject)) for turn in self.of_players(seats)), default=NEVER)
 
+    def is_prepared(self, turn: Turn) -> bool:
+        """Return whether `prepare` has been called for a turn today."""
+        return (self.game.course.number, self.game.day, turn) in self.steadied
+
     def prepare(self, turn: Turn) -> None:
         """Have the commanders drop a plan that is worse than holding position, once a turn."""
-        key = (self.game.course.number, self.game.day, turn)
-        if key not in self.steadied:
-            self.steadied.add(key)
+        if not self.is_prepared(turn):
+            self.steadied.add((self.game.course.number, self.game.day, turn))
             steady(self.game, int(turn.subject), turn.seat)
 
     def needs_player(self, turn: Turn, battle: Battle, best: Best | None = None) -> bool:

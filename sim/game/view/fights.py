@@ -2,10 +2,13 @@
 
 from collections.abc import Callable
 from datetime import date
+from functools import partial
 from typing import NamedTuple
 
 import numpy as np
 
+from sim.compiler import call
+from sim.game.battles.battle import battle_of, is_left
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy import contingents
 from sim.game.diplomacy.contingents import CAVEAT_TITLES as CAVEAT_TITLES
@@ -18,6 +21,7 @@ from sim.orders.contingent_orders import force_being_raised
 from sim.orders.order import Order
 from sim.report.standoffs import Relief, read_relief
 from sim.utils.messages import Message, join_messages
+from sim.world.promises import pull_to_send
 
 AGREED = ("settled", "frozen_line")
 """The outcomes to which both sides agree."""
@@ -52,6 +56,12 @@ class Fights(Subject):
         influence = np.inf if cabinet is None else max(0, cabinet.ledger.left)
         return {order: price for order in orders if order not in field.given and (price := battle.price((order,))) <= influence}
 
+    @slow_query
+    def plan_correction(self, crisis: int) -> Callable[[], tuple[Order, ...]]:
+        """The orders by which the seat's commanders drop a bad plan before a turn (`sim.game.battles.battle.steady`)."""
+        game, seat = self.game, str(self.seat)
+        return partial(battle_of(game, crisis, seat).steadiest, is_left(game, crisis, seat))
+
     def relief(self, crisis: int) -> Relief:
         """Return the allied troops that an attacker faces when it reacts to a council's answer."""
         return read_relief(self.game.space.world, crisis)
@@ -76,7 +86,8 @@ class Fights(Subject):
     @cached_until_change
     def has_promised_troops(self, force: int) -> bool:
         """Return whether the seat would break a promise by sending none."""
-        return contingents.has_promised_troops(self.game, *self._indices(force))
+        row, state = self._indices(force)
+        return float(call(pull_to_send, self.game.space.world, self.game.setting, state, row)) > 0.0
 
     @cached_until_change
     def available_units(self, force: int) -> list[AvailableUnit]:

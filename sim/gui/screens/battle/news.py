@@ -2,15 +2,14 @@
 
 from typing import NamedTuple
 
-from sim.gui.i18n import translate, translate_plural, translate_term
+from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
-from sim.gui.number_format import format_number
 from sim.gui.screens.battle.state import BattleView
 from sim.gui.screens.common.battle_result_text import beginning_words, loss_words
-from sim.gui.screens.common.battle_text import PLACE_ICONS
+from sim.gui.screens.common.battle_text import PLACE_ICONS, describe_deaths
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView
 from sim.vocab import theatre as words
@@ -47,12 +46,7 @@ def news_of(front: BattleView, before: TheatreView | None) -> News | None:
     lost = [one for one in changed if front.status(one[1]) == words.LOST]
     place = max(lost or changed)[1]
     new = seen.places[front.battle.places.index(place)]
-    dead = round(seen.dead - before.dead)
-    died = (
-        translate_plural("{n} person died.", "{n} people died.", dead, n=format_number(dead))
-        if dead > 0
-        else translate("Nobody died.")
-    )
+    died = describe_deaths(seen.dead - before.dead)
     if seen.dead == before.dead:  # no deaths at all means that the location was undefended
         died = translate("It was undefended, and nobody died.")
     if lost:

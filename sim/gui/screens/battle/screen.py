@@ -8,6 +8,7 @@ before the day is simulated.
 
 from sim.game.battles.battle import HANDED_OVER, Battle, fight, fights_of, is_left, next_turn
 from sim.game.turns.questions import FIGHT, Turn
+from sim.game.view.fights import Fights
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -118,15 +119,21 @@ class Operations:
 
     def face(self, serial: int, state: str) -> None:
         """Load today's state of a battle, after its commanders have dropped any plan that is worse than holding position."""
-        if next_turn(self.view.game, serial) <= self.view.game.day and not self.view.game.is_past:
-            self.view.schedule.fights.prepare(Turn(state, FIGHT, serial))
+        view, due = self.view, Turn(state, FIGHT, serial)
+        if next_turn(view.game, serial) <= view.game.day and not view.game.is_past and not view.schedule.fights.is_prepared(due):
+            view.latest(correction := Fights(view.game, state).plan_correction(serial))
+            if correction.job().is_done:
+                view.schedule.fights.prepare(due)  # the rollouts that it needs are now known
+            elif view.panel != PANEL:
+                self.close()
+                return
         turn = self.turn(serial, state)
-        if self.front is not None and self.front_of == (turn, self.view.game.revision):
+        if self.front is not None and self.front_of == (turn, view.game.revision):
             return
         before, is_same_turn = self.front, self.front_of[:1] == (turn,)
         self.close()
-        front = self.front = BattleView(self.view.game, serial, state, self.view.guided)
-        self.front_of = (turn, self.view.game.revision)
+        front = self.front = BattleView(view.game, serial, state, view.guided)
+        self.front_of = (turn, view.game.revision)
         if before is not None and (before.serial, before.state) == (serial, state):
             front.unit, front.place = before.unit, before.place
             for order in before.orders if is_same_turn else ():  # the draft outlasts a change of language, or another order
@@ -141,13 +148,15 @@ class Operations:
         view, front = self.view, self.front
         if front is None:
             return
-        is_due = next_turn(view.game, front.serial) <= view.game.day
+        turn, is_due = Turn(front.state, FIGHT, front.serial), next_turn(view.game, front.serial) <= view.game.day
+        if is_due:
+            view.schedule.fights.prepare(turn)  # in case the player was quicker than the background
         refusal = fight(view.game, front.serial, front.state, front.orders)
         if refusal is not None:
             view.tell(translate_term(refusal.text), "refusal")
             return
         self.before[front.serial, front.state] = front.theatre
-        view.schedule.close(Turn(front.state, FIGHT, front.serial))
+        view.schedule.close(turn)
         self.go_on(is_due)
 
     def leave_to_staff(self) -> None:

@@ -12,13 +12,13 @@ from sim.gui.kit.portraits import draw_face
 from sim.gui.kit.theme import Colour, mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain, toggle
-from sim.gui.number_format import format_number
 from sim.gui.screens.battle.protocols import BattleControls
 from sim.gui.screens.battle.state import BattleView
 from sim.gui.screens.common.battle_result_text import end_title
 from sim.gui.screens.common.battle_text import (
     PLACE_MEANINGS,
     STATUS_LOOKS,
+    describe_deaths,
     format_troops,
     morning_words,
     status_label,
@@ -218,19 +218,13 @@ def report(operations: BattleControls, front: BattleView) -> str:
         return translate("The attacker holds what it has taken, and nobody fights. An ordered assault ends the standoff.")
     parts = []
     if before is not None and before.turn < seen.turn:
-        for old, new in zip(before.places, seen.places, strict=True):
+        for place, old, new in zip(front.locations, before.places, seen.places, strict=True):
             if old.status != new.status:
-                status = words.STATUSES.index(new.status)
-                stands = status_label(words.HELD - status if front.is_challenger else status, front.is_challenger)
-                parts.append(translate("{place} is {status} now.", place=new.name, status=stands))
-        dead = round(seen.dead - before.dead)
-        parts.append(
-            translate_plural("{n} person died.", "{n} people died.", dead, n=format_number(dead))
-            if dead > 0
-            else translate("Nobody died.")
-        )
+                status = status_label(front.status(place), front.is_challenger)
+                parts.append(translate("{place} is {status} now.", place=new.name, status=status))
+        parts.append(describe_deaths(seen.dead - before.dead))
     theirs = seen.sides[1 - front.battle.side]
-    if not parts or len(parts) < 3:
+    if len(parts) < 3:
         target = front.target
         here = (
             sum(unit.men for unit in front.drafted_units() if unit.place == target and not unit.arrives) if target >= 0 else 0.0

@@ -1,0 +1,120 @@
+"""A seat's view of a fight: it knows neither the script nor the enemy's plans, and its legal orders are the game's."""
+
+import random
+
+import numpy as np
+import pytest
+from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote, request_of
+
+from sim.game.battles.battle import TASKS, Battle, fights_of, led_by
+from sim.game.diplomacy.available_orders import answer_order
+from sim.game.session import Game
+from sim.game.turns.copies import copy_of
+from sim.game.turns.table import Table
+from sim.game.view import battlefield
+from sim.game.view.seat import SeatView
+from sim.orders.order import Order
+from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
+
+FIGHTS = [
+    ("real-timeline", "KAZ", "bloody-january", 3),
+    pytest.param("real-timeline", "ARM", "forty-four-days", 12, marks=pytest.mark.release),
+    pytest.param("real-timeline", "RUS", "bloody-january", 12, marks=pytest.mark.release),
+    pytest.param("siberia", "SIB", "an-ocean-away", 6, marks=pytest.mark.release),
+]
+
+
+def read_fights(game: Game, seat: str) -> list[object]:
+    fights, records = SeatView(game, seat).fights, []
+    for crisis in fights_of(game.space, game.names.state(seat)):
+        field = fights.battlefield(crisis)
+        records += [field.locations, field.units, field.theatre, field.target, field.assumption, fights.legal_orders(crisis)]
+        records += [(field.unit_name(unit.row), field.mandate(unit)) for unit in field.units]
+        records += [field.battle.outlook(lives=40), fights.relief(crisis)]
+    for request in (one for one in game.waiting(seat) if one.kind == "contribute"):
+        records += [read(request.subject) for read in (fights.contingents, fights.available_units, fights.arrangements)]
+        records.append(fights.answer_forecast(answer_order(request, "yes")).result())
+    return records
+
+
+def blind_copy(game: Game) -> Game:
+    """Return a copy without the script and with other random numbers, whose forecasts are sampled with the same seeds."""
+    copy = copy_of(game, blind=True)
+    copy.setup = game.setup
+    assert copy.space.world.now["seed"] != game.space.world.now["seed"]
+    return copy
+
+
+@pytest.mark.parametrize(("world", "seat", "bookmark", "turns"), FIGHTS)
+def test_a_fight_looks_the_same_in_a_blind_copy(world, seat, bookmark, turns):
+    table, has_recorded_end = Table.start(world, seat, bookmark, ask=("fight", "decision", "vote")), False
+    while turns and (question := table.question) is not None:
+        if records := read_fights(table.game, seat):
+            assert records == read_fights(blind_copy(table.game), seat), f"{question.day}, {question.kind}"
+            theatres, turns = table.game.space.world.theatres, turns - 1
+            has_recorded_end |= bool((theatres["until"][theatres["crisis"] > 0] < NEVER).any())
+        table.play("vote:yes" if question.kind == "vote" else "pass")
+    assert not turns and (has_recorded_end or world == "siberia")
+
+
+def test_a_request_for_troops_looks_the_same_in_a_blind_copy():
+    game, _ = after_the_vote("yes", ("RUS",))
+    assert request_of(game) and read_fights(game, "RUS") == read_fights(blind_copy(game), "RUS")
+
+
+def test_where_the_enemy_means_to_march_changes_nothing():
+    game, _, crisis = before_the_vote(("KAZ",))
+    other = copy_of(game)
+    slot = Battle(game, crisis, "KAZ").slot
+    troops, sides = other.space.world.formations[slot], other.space.world.theatre_sides[slot]
+    is_enemy = (troops["side"] == words.CHALLENGER) & (troops["garrison"] == 0)
+    troops["place"][is_enemy], troops["task"][is_enemy], sides["target"][words.CHALLENGER] = 2, words.ASSAULT, 2
+    assert read_fights(other, "KAZ") == read_fights(game, "KAZ")
+
+
+def test_the_orders_of_a_player_on_the_other_side_are_sealed():
+    game = Game.start("real-timeline", 1, {"ARM": "person", "AZE": "person"}, bookmark="forty-four-days")
+    game.advance(answers=False)
+    (crisis,) = set(led_by(game, "ARM")) & set(led_by(game, "AZE"))
+    before, enemy = read_fights(game, "ARM"), Battle(game, crisis, "AZE")
+    for order in (enemy.order("stand"), enemy.order("reinforce", enemy.reserves()), enemy.order("talks")):
+        assert game.give(order) is None
+    assert read_fights(game, "ARM") == before
+    assert Battle(game, crisis, "AZE").outlook(lives=40) != enemy.outlook(lives=40), "its own side knows them"
+
+
+@pytest.mark.parametrize(("world", "seat", "bookmark", "turns"), FIGHTS)
+def test_the_listed_orders_are_those_that_pass_every_check(world, seat, bookmark, turns):
+    table, choose = Table.start(world, seat, bookmark, ask=("fight",)), random.Random(1).choice
+    for _ in range(4 * turns):
+        if (question := table.question) is None:
+            break
+        battle = SeatView(table.game, seat).fights.battlefield(question.turn.subject).battle
+        tasks = [battle.task(task, unit, place) for unit in battle.units for place in battle.places for task in TASKS]
+        assert [one for one in battle.choices() if one.option in TASKS] == [one for one in tasks if not battle.refusal(one)]
+        assert not any(table.game.try_order(move.order) for move in question.answers[1:])
+        table.play(choose(question.answers))
+
+
+def test_the_text_shows_the_plan_in_force_after_the_commanders_have_dropped_theirs():
+    game, _, crisis = before_the_vote(("KAZ",))
+    troops = game.space.world.formations[Battle(game, crisis, "KAZ").slot]
+    troops["task"][1], troops["place"][1] = words.ASSAULT, 1
+    assert game.give(Order("KAZ", "command", "stand", crisis, by="policy")) is None
+    facts = Table(game, ask=("fight",)).question.matter.facts["fight"]
+    assert facts["units"][1]["task"] == "guard" and facts["units"][1]["place"] == facts["places"][troops["stood"][1]]["name"]
+
+
+def test_a_forecast_says_that_it_leaves_out_the_councils_answer():
+    game, _, crisis = before_the_vote(("KAZ",))
+    assert "assumes no help" in Table(game, ask=("fight",)).question.text
+    game, crisis = after_the_vote("yes", ("KAZ",))
+    assert not SeatView(game, "KAZ").fights.battlefield(crisis).assumption
+
+
+def test_a_numeric_player_pays_for_no_words_in_a_fight(monkeypatch):
+    environment = pytest.importorskip("sim.seats.article4_v0").raw_env(ask=("fight",))
+    monkeypatch.setattr(battlefield, "seen_theatre", None)
+    environment.reset(seed=1)
+    assert np.count_nonzero(environment.observe("KAZ")["action_mask"]) > 10
