@@ -15,6 +15,9 @@ speed 5     time passes, 90 days a second: every frame has a new day
 A frame is the whole of it: events, simulation of the days that pass, widgets, painting, handing over to the (dummy) window. `ms`
 is time on the clock, with the map's worker and the forecast threads at work beside it; `CPU` is what the frame's own thread used,
 which a busy machine disturbs less: judge by that. `anew` is the same when everything is drawn and painted anew in every frame.
+
+`bench_frames.py --council [OTHER_PYTHON]` prints the worst frames while bargaining instead (`council_frames.py`). With the
+interpreter of an environment in which another version is installed, it also prints the ratios to that version.
 """
 
 import itertools
@@ -31,6 +34,7 @@ os.environ.setdefault("ARTICLE4_HOME", tempfile.mkdtemp())
 sys.path.insert(0, str(Path(__file__).parents[2]))
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
+import council_frames
 import pygame
 from gui.games import leave_fights
 from gui.stage import Stage
@@ -179,6 +183,9 @@ def released(stage: Stage) -> None:
 def main() -> None:
     """Print the table."""
     given = sys.argv[1:]
+    if given[:1] == ["--council"]:
+        council_frames.print_table(given[1] if len(given) > 1 else None)
+        return
     sizes = SIZES
     if given:
         wide, high = given[0].split("x")
