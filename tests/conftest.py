@@ -98,6 +98,13 @@ def pytest_xdist_make_scheduler(config, log):
     return LoadFileScheduling(config, log)
 
 
+@pytest.fixture(scope="session", autouse=True)
+def few_rollouts_for_stakes():
+    """Hundreds of tests show a vote, whose stakes would take up to a second each. Those of the forecast itself ask for more."""
+    if (module := sys.modules.get("sim.game.forecasting.vote_stakes")) is not None:
+        module.ROLLOUTS = 8
+
+
 def pytest_terminal_summary(terminalreporter):
     """Warn if the shipped compiled program is out of date, because new users would then have to compile it."""
     from sim.compiler import PLAIN

@@ -167,11 +167,11 @@ class GameReadings(Bargaining, GameRecord):
 
         With `seat`, the ballots of the other players are sealed.
         """
-        return motion_view.read(self.seen_by(seat), self.setting, self.names, serial, self.aims(serial))
+        return motion_view.read(self.seen_by(seat), self.setting, self.names, serial, self.aims(serial, seat))
 
     def levers(self, serial: int, state: str) -> list[Lever]:
         """Return a state's ways to influence an open motion, with cost and gain. Raises ValueError for an unknown serial."""
-        return levers(self.seen_by(state), self.setting, self.names, serial, state, self.aims(serial))
+        return levers(self.seen_by(state), self.setting, self.names, serial, state, self.aims(serial, state))
 
     def movers(self, serial: int) -> list[Mover]:
         """Return the factors in an open motion's probability, largest first. Raises ValueError for an unknown serial."""

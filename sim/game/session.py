@@ -117,10 +117,11 @@ class Game(GameReadings):
         """The AI difficulty of each state that pursues objectives, in decision order."""
         return {state: self.seats.who(state) for state in self.seats.computers(OBJECTIVES, LOOK_AHEAD)}
 
-    def aims(self, serial: int) -> Aims:
-        """Return how the AI states' goals determine their votes on an open motion (`sim.game.ai.vote_prediction`)."""
+    def aims(self, serial: int, seat: str | None = None) -> Aims:
+        """Return how the AI states' goals determine their votes on an open motion. With `seat`, other ballots are sealed."""
         undecided = self.undecided
-        return self.cached(("aims", serial, bool(undecided)), lambda: aims_on(Rehearsal(self), undecided, serial))
+        key = ("aims", serial, seat, bool(undecided))
+        return self.cached(key, lambda: aims_on(Rehearsal(self, self.seen_by(seat)), undecided, serial))
 
     @property
     def undecided(self) -> dict[str, str]:

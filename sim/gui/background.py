@@ -40,15 +40,15 @@ def wait_for_all(seconds: float = PATIENCE) -> None:
 
 
 class BackgroundQueries:
-    """Computes slow queries in a background thread. The last value of each stays until a newer one arrives."""
+    """Computes slow queries in background threads. The last value of each stays until a newer one arrives."""
 
     def __init__(self) -> None:
         """Create the pool. No thread starts before the first query."""
-        self._pool = ThreadPoolExecutor(1, thread_name_prefix="queries")
+        self._pool = ThreadPoolExecutor(2, thread_name_prefix="queries")  # quick queries pass a long one
         self._pending: dict[Hashable, Future] = {}
         self._values: dict[Hashable, Any] = {}
         self.arrivals = 0
-        """The number of values that the thread has delivered. Screens redraw when it changes."""
+        """The number of values that the threads have delivered. Screens redraw when it changes."""
 
     def latest(self, query: "SlowQuery[T]", at_once: bool = False) -> T | None:
         """Return a query's newest value, or None before the first, and start computing that of the present position.
@@ -62,6 +62,10 @@ class BackgroundQueries:
                 self._store(query.key, job())
             else:
                 self._pending[query.key] = self._pool.submit(job)
+        return self._values.get(query.key)
+
+    def previous(self, query: "SlowQuery[T]") -> T | None:
+        """Like `latest`, but start nothing."""
         return self._values.get(query.key)
 
     def has_value(self, query: "SlowQuery") -> bool:
@@ -92,6 +96,6 @@ class BackgroundQueries:
         self.collect()
 
     def close(self) -> None:
-        """Cancel the queries that have not started, and join the thread."""
+        """Cancel the queries that have not started, and join the threads."""
         self._pool.shutdown(wait=True, cancel_futures=True)
         self._pending.clear()

@@ -1,37 +1,23 @@
-"""Read access to a game for the screens: names, state columns, motions and forecasts.
-
-Data comes from the game's snapshot. Derived values are cached only until the next order or day.
-"""
+"""What the screens add to a seat's view (`GameQueries.seen`): display names, and when slow queries are computed."""
 
 import weakref
 from collections.abc import Callable
 from datetime import date
-from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 import numpy as np
 
-from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.core.snapshot import Snapshot
-from sim.game.diplomacy import actions, levers, motion_view
-from sim.game.diplomacy.actions import AmendableClause
-from sim.game.diplomacy.available_orders import Action
-from sim.game.diplomacy.levers import Lever, Mover
-from sim.game.diplomacy.motion_commitments import Task, task_of
-from sim.game.diplomacy.motion_view import Aims, MotionReading
-from sim.game.forecasting.forecast import Ticket
-from sim.game.forecasting.service import Pair
-from sim.game.forecasting.vote_stakes import YEARS
 from sim.game.session import Game
-from sim.game.view.council import Prospect
+from sim.game.view.motions import MotionReading
 from sim.game.view.seat import SeatView
 from sim.game.view.slow_query import SlowQuery
+from sim.game.view.stakes import VoteStakes
 from sim.gui.background import BackgroundQueries
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.flags import flag_code
 from sim.gui.place_names import localised_name, translated
-from sim.gui.vote_stakes import Stakes, stakes_of
 from sim.orders.order import Order
 from sim.orders.prices import free_influence, free_money
 from sim.report.events import ChronicleEvent
@@ -39,15 +25,12 @@ from sim.report.names import sentence_case
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.start_dates import day_of_beginning
 from sim.vocab import kinds
-from sim.vocab.calendar import DAYS_IN_YEAR
 
 if TYPE_CHECKING:
     from sim.gui.app import App
     from sim.orders.dispatch import OpenDecision
 
 T = TypeVar("T")
-WATCHED_BRANCHES, IF_BRANCHES = 500, 250
-"""Number of rollouts for the watched forecasts, and for each outcome of a motion."""
 
 
 def to_come(name: str, day: date | None) -> str:
@@ -69,12 +52,10 @@ class GameQueries:
         game.speak(translated(game.beginning.names))
         self.seat: str | None = game.seats.people[0] if game.seats.people else None
         self.background = BackgroundQueries()
-        self.pairs: dict[tuple[Any, ...], Pair] = {}
         self.lever_places: dict[tuple[int, str], dict[str, int]] = {}
         """The list position of each lever, by motion serial and member. It stays fixed when the lever's gain drops."""
         self.first_chances: dict[tuple[int, int, int], float] = {}
         """Each motion's chance at the start of the day, by branch, day and serial: the baseline for today's orders."""
-        self.last_stakes: tuple[tuple[int, int, int], Stakes] | None = None
         self.told: dict[str, tuple[Callable[[], Any], Any, Any]] = {}
 
     @property
@@ -173,59 +154,19 @@ class GameQueries:
 
     def motions(self) -> list[int]:
         """The serials of the pending motions, oldest first."""
-        rows = self.snapshot.world.proposals
-        return [int(rows["serial"][place]) for place in self.snapshot.open_rows("proposals")]
+        return self.read("motions", self.game.motions)
 
-    def aims(self, serial: int) -> Aims | None:
-        """Return how the AI states' objectives determine their votes on a motion, or None while that is being computed."""
-        game = self.game
-        if not game.undecided:
-            return game.aims(serial)
-        return self.latest(SlowQuery(game, ("aims", serial), lambda: partial(aims_on, Rehearsal(game), game.undecided, serial)))
+    def _aims(self, serial: int) -> np.ndarray | None:
+        query = self.seen.council.aims(serial)
+        return self.latest(query) if self.game.undecided else query.result()
 
     def awaited(self, serial: int) -> frozenset[str]:
         """Return the states whose vote is still being computed. Until then, neither their odds nor the motion's are shown."""
-        return frozenset() if self.aims(serial) is not None else frozenset(self.game.undecided)
+        return frozenset() if self._aims(serial) is not None else frozenset(self.game.undecided)
 
     def motion(self, serial: int) -> MotionReading:
-        """Return the evaluation of a pending motion."""
-        game, aims = self.game, self.aims(serial)
-
-        def find() -> MotionReading:
-            found, rows = (
-                motion_view.read(game.seen_by(self.seat), game.setting, game.names, serial, aims),
-                game.space.world.proposals,
-            )
-            return found._replace(words=game.motion_title(rows[rows["serial"] == serial][0]))
-
-        return self.read(("motion", serial, id(aims)), find)
-
-    def levers(self, serial: int, state: str, about: str = "") -> list[Lever]:
-        """Return a state's ways to influence a motion and the vote of member `about`. Empty while AI votes are pending."""
-        aims = self.aims(serial)
-        if aims is None:
-            return []
-        weigh = partial(levers.levers, serial=serial, state=state, aims=aims, about=about)
-        return self.weighed(("levers", serial, state, about), id(aims), weigh)
-
-    def movers(self, serial: int) -> list[Mover]:
-        """Return the factors that affect a motion's chance. Empty while AI votes are pending."""
-        aims = self.aims(serial)
-        if aims is None:
-            return []
-        return self.weighed(("movers", serial), id(aims), partial(levers.movers, serial=serial, aims=aims))
-
-    def weighed(self, question: tuple[Any, ...], state: int, weigh: Callable[..., list[Any]]) -> list[Any]:
-        """Run a query that takes several frames.
-
-        When paused, compute it at once; otherwise compute it in the background and return the previous result meanwhile.
-        """
-        game = self.game
-
-        def prepare() -> Callable[[], list[Any]]:
-            return partial(weigh, game.seen_by(self.seat).fork(), game.setting, game.names)
-
-        return self.latest(SlowQuery(game, (question, self.seat), prepare)) or []
+        """Return a pending motion as it stands, so that the player's own vote or deal shows without delay."""
+        return self.seen.council.motion_given(serial, self._aims(serial))
 
     def waiting(self) -> "list[OpenDecision]":
         """Return the open decisions of the current player, soonest first. An observer has none."""
@@ -234,18 +175,6 @@ class GameQueries:
     def events(self) -> list[ChronicleEvent]:
         """What has happened so far."""
         return self.read("events", lambda: list(self.game.events))
-
-    def actions(self, state: str) -> list[Action]:
-        """Return every action that a state can initiate today."""
-        game = self.game
-        return self.read(("actions", state), lambda: actions.actions(game.space, game.setting, game.names, state))
-
-    def clauses(self, organisation: str) -> list[AmendableClause]:
-        """Every clause of an organisation's law, with why the player may not amend it."""
-        game, state = self.game, self.seat or self.game.names.states[0]
-        return self.read(
-            ("clauses", organisation), lambda: actions.clauses(game.space, game.setting, game.names, state, organisation)
-        )
 
     def free(self) -> tuple[float, float]:
         """Return the influence points and million USD that the player has left after today's orders."""
@@ -263,99 +192,31 @@ class GameQueries:
         """Whether rollouts or AI votes are being computed."""
         return self.background.is_busy or any(not ticket.is_done for ticket in self.game.foresight.forecaster.tickets)
 
-    def pair(self, serial: int) -> Pair | None:
-        """Return a motion's (blocked, passed) forecasts, or None until both finish. The first call starts them."""
-        key = (self.game.revision, serial)
-        if key not in self.pairs:
-            aims = self.aims(serial)
-            if aims is None:
-                return None
-            self.pairs = {key: self.game.foresight.if_blocked_or_passed(serial, YEARS, IF_BRANCHES, aims, self.seat)}
-        pair = self.pairs[key]
-        return pair if pair.first.progress >= 1.0 and pair.second.progress >= 1.0 else None
-
-    def stakes(self, serial: int) -> Stakes | None:
-        """Return what is at stake in a motion, or None until its forecasts finish.
-
-        While they are recomputed, return today's previous result, or any previous result if the clock is running.
-        """
-        morning = (self.game.course.number, self.game.day, serial)
-        if self.running and self.last_stakes is not None and self.last_stakes[0][::2] == morning[::2]:
-            return self.last_stakes[1]
-        pair = self.pair(serial)
-        if pair is not None:
-            self.last_stakes = (morning, self.read(("stakes", serial), lambda: self.stakes_now(serial, pair)))
-        return self.last_stakes[1] if self.last_stakes is not None and self.last_stakes[0] == morning else None
-
-    def stakes_now(self, serial: int, pair: Pair) -> Stakes:
-        """Compute a motion's stakes, using the location names of its crisis."""
-        motion = self.motion(serial)
-        theatre = self.game.theatre(motion.crisis) if motion.crisis else None
-        if theatre is None:
-            return stakes_of(pair, "", self.state_name(motion.target), motion.target)
-        return stakes_of(pair, theatre.aim, max(theatre.places, key=lambda place: place.worth).name, motion.target)
-
-    def stakes_day(self) -> date:
-        """Return the end date of a motion's forecasts."""
-        return date.fromordinal(min(self.game.last_day + 1, self.game.day + round(YEARS * DAYS_IN_YEAR)))
-
-    def task(self, serial: int) -> Task:
-        """What a motion asks of the members if it passes."""
-        game = self.game
-        return self.read(("task", serial), lambda: task_of(game.space, game.setting, game.names, serial))
+    def stakes(self, serial: int) -> VoteStakes | None:
+        """Return the latest stakes of a vote, or None before the first. They are not renewed while the clock runs."""
+        query = self.seen.council.stakes(serial)
+        return (self.background.previous(query) if self.running else None) or self.latest(query)
 
     def capital(self, state: str) -> str:
         """Return the name of a state's capital, used to refer to its government."""
         return localised_name(capital_on(self.game.scenario, state, self.game.today).name)
 
-    def watch(self) -> Ticket:
-        """The forecast of this month, which every part of the screen reads."""
-        return self.game.foresight.watch(branches=WATCHED_BRANCHES)
-
     def watched(self) -> list[tuple[str, float, float, float]]:
         """Return the watched forecasts as (name, low, estimate, high) probabilities. Empty until the first rollouts finish."""
         if self.game.is_over or self.game.day >= self.game.last_day - 1:
             return []
-        ticket = self.watch()
+        ticket = self.seen.council.watch()
         if ticket.progress < 0.08:  # keep the previous rows, so that none moves under the pointer
             known = self.told.get("watched")
-            return known[2] if known is not None and known[1][1:] == (self.seat, self.focus) else []
-        found: list[tuple[str, float, float, float]] = self.foreseen("watched", ticket, lambda: self.chances(ticket))
-        return found
-
-    @property
-    def draws_crises(self) -> bool:
-        """Whether the scenario generates random crises. If not, forecasts cover only existing ones."""
-        return bool((self.game.setting.hazards["rate"] > 0.0).any())
-
-    def chances(self, ticket: Any) -> list[tuple[str, float, float, float]]:
-        """Return the three-year chances of a deployment, a withdrawal, a frozen membership and a crisis at home."""
-        forecast = ticket.so_far()
-        asked: list[tuple[str, str, str | None]] = [
-            (translate("A force sets out"), "force mobilised", None),
-            (translate("A member gives notice"), "notice of withdrawal", None),
-            (translate("A member freezes"), "froze participation", None),
-        ]
-        if self.seat and self.draws_crises:
-            asked.insert(0, (translate("A new crisis at home"), "crisis opened", self.seat))
-        found = []
-        for name, kind, state in asked:
-            chance = forecast.chance(kind, state)
-            found.append((name, chance.low, chance.value, chance.high))
-        return found
+            chances = known[2] if known is not None and known[1][1:] == (self.seat, self.focus) else []
+        else:
+            chances = self.foreseen("watched", ticket, lambda: self.seen.council.watched_chances(ticket.so_far()))
+        return [(translate_term(title), chance.low, chance.value, chance.high) for title, chance in chances]
 
     def refusal(self, order: Order) -> str:
         """Return why an order would be refused, or an empty string if it would be accepted."""
         found = self.read(("try", order), lambda: self.game.try_order(order))
         return translate_term(found.text) if found is not None else ""
-
-    def appeal_chance(self, one: "OpenDecision", option: str) -> Prospect | None:
-        """Return the prospect of an appeal for an instrument, or None if there is none to show."""
-        return self.latest(self.seen.council.appeal_prospect(one, option, advice=True))
-
-    def is_trying(self, one: "OpenDecision", option: str) -> bool:
-        """Return whether the prospect of an appeal is still being computed."""
-        return self.is_pending(self.seen.council.appeal_prospect(one, option, advice=True))
 
     def crisis_place(self, serial: int) -> int:
         """The row of a crisis by its serial, -1 when it is gone."""

@@ -240,7 +240,7 @@ class View(NotificationState):
 
     def call_vote(self, serial: int) -> None:
         """Advance to the vote on a motion and show the count. Stops earlier if a player has a decision to make."""
-        deadline = self.motion(serial).deadline.toordinal()
+        deadline = self.seen.council.pending()[serial].deadline.toordinal()
         self.open("council", serial)
         self.schedule.close(Turn(self.seat or "", VOTE, serial), deadline)
         while self.game.day <= deadline and serial in self.motions() and not self.game.is_over:

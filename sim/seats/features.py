@@ -11,7 +11,7 @@ import numpy as np
 
 from sim.game.core.goals import score_of
 from sim.game.session import Game
-from sim.game.turns import estimates
+from sim.game.turns.council_descriptions import motion_numbers
 from sim.game.turns.questions import DECISION, FIGHT, VOTE, Facts, Move, Question
 from sim.game.turns.table import Table
 from sim.game.view.seat import SeatView
@@ -119,7 +119,7 @@ def read_matter(table: Table, question: Question) -> Facts:
         enemies = sum(round(location.enemies) for location in field.locations.values())
         return {"battlefield": field, "units": units, "all_troops": max(1, sum(units.values()) + enemies)}
     if question.kind == VOTE:
-        return estimates.motion(game, seat, int(subject))
+        return motion_numbers(SeatView(game, seat).council, int(subject))
     decision = table.schedule.decision_of(question.turn) if question.kind == DECISION else None
     if decision is None:
         return {}

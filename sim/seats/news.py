@@ -7,8 +7,8 @@ from typing import Any
 from pydantic import BaseModel, NonNegativeInt
 
 from sim.game.cards.ledger import CardResult
-from sim.game.diplomacy.deal_view import Deal
 from sim.game.session import Game
+from sim.game.view.bargains import Deal
 from sim.game.view.cards import past_card_text
 from sim.game.view.meters import describe_changes
 from sim.game.view.situation import Situation, describe_result

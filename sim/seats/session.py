@@ -148,6 +148,8 @@ class SeatSession:
             listed, others = (question.moves, question.initiatives) if initiatives else (short_list(self.table, question), ())
             moves = (*listed, *others)
             parts = [descriptions.situation(game, who), self._switched(question.matter), self._listing(question, listed, others)]
+            if self.numbers and question.stakes:
+                parts.insert(-1, Description(question.stakes, {}))
         for part in parts:
             lines.append(part.text)
             facts |= part.facts

@@ -11,18 +11,22 @@ import argparse
 from sim.game.review.alternatives import Alternatives
 from sim.game.turns.questions import CARD, DECISION, HAND, PASS, VOTE
 from sim.game.turns.table import Table
-from sim.gui.screens.flow.tutorial_choices import advised_answer, advised_offer, advised_vote
+from sim.game.view.council import Council
+from sim.gui.screens.flow.tutorial_choices import advised_answer, advised_offer, advised_vote, needs_offer
 from sim.gui.screens.flow.tutorial_steps import BOOKMARK, SCENARIO, STATE
 
 
 def follow(seed: int) -> tuple[Table, list[str]]:
     """Play the tutorial as advised, and return the finished table and the moves."""
     table, moves = Table.start(SCENARIO, STATE, BOOKMARK, seed, ask=(HAND, CARD, DECISION, VOTE)), []
-    game = table.game
+    game, council = table.game, Council(table.game, STATE)
     while (question := table.question) is not None:
         if question.kind == VOTE:
             serial = int(question.turn.subject)
-            while (offer := advised_offer(game, serial, STATE)) is not None and game.give(offer.order) is None:
+            while needs_offer(council.motion(serial), STATE):
+                offer = advised_offer(council, serial, council.offers(serial).result())
+                if offer is None or game.give(offer.order) is not None:
+                    break
                 moves.append(f"offer:{offer.whom}")
             table.refresh()
             wanted = [f"vote:{advised_vote(game, serial, STATE)}"]

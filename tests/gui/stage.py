@@ -4,12 +4,12 @@ import time
 
 import pygame
 
-from sim.gui import game_reader
+from sim.game.view import council
 from sim.gui.app import App
 from sim.gui.kit.core import Ui
 from sim.gui.settings import Settings
 
-game_reader.WATCHED_BRANCHES = game_reader.IF_BRANCHES = 8  # a forecast is only drawn here: how true it is, `tests/game` asks
+council.BRANCHES = 8  # a forecast is only drawn here: how true it is, `tests/game` asks
 
 MODIFIERS = {"ctrl": pygame.KMOD_LCTRL, "shift": pygame.KMOD_LSHIFT, "alt": pygame.KMOD_LALT}
 

@@ -69,4 +69,4 @@ def test_on_its_day_it_is_there(stage):
     stage.step(count=3)
     assert not stage.has(TOLD) and stage.has("Treasury, $") and stage.has("Stability")
     assert any(event.kind == "state appeared" for event in view.events())
-    assert any(action.refusal is None for action in view.actions("GAM"))
+    assert any(action.refusal is None for action in view.seen.council.actions())

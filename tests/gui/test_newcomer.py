@@ -40,8 +40,8 @@ def test_a_member_that_stays_away_moves_no_forecast_and_has_no_chance_of_an_aye(
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
     view = stage.app.top.view
     serial = view.motions()[0]
-    assert "Brenna" in {one.what for one in view.movers(serial)}
-    assert "Dunmark" not in {one.what for one in view.movers(serial)}, "it has frozen its part"
+    assert "Brenna" in {one.what for one in view.seen.council.movers(serial).result()}
+    assert "Dunmark" not in {one.what for one in view.seen.council.movers(serial).result()}, "it has frozen its part"
     while not any(one.serial == serial for one in game.rulings):
         game.advance(game.day + 1, answers=False)
     ruling = next(one for one in game.rulings if one.serial == serial)
@@ -158,9 +158,9 @@ def test_the_slider_of_troops_reaches_what_is_asked_and_a_bound_member_is_told_w
 def test_what_a_government_can_do_is_told_in_words_with_one_measure_of_ties():
     stage = stage_on("2022-01-06", size=(1600, 1000), reduced_motion=True)
     view = stage.app.top.view
-    said = [text for one in view.actions("KAZ") for text in (one.label, one.price.text)]
-    said += [view.refusal(one.order) for one in view.actions("KAZ") if one.refusal]
-    said += [lever.price for lever in view.levers(view.motions()[0], "KAZ")]
+    said = [text for one in view.seen.council.actions() for text in (one.label, one.price.text)]
+    said += [view.refusal(one.order) for one in view.seen.council.actions() if one.refusal]
+    said += [lever.price for lever in view.seen.council.levers(view.motions()[0]).result()]
     assert "freeze participation in CSTO" in said and [text for text in said if text.startswith("ties \u22122")]
     assert not [text for text in said if "_" in text or "affinity" in text]
     stage.app.close()
@@ -174,8 +174,8 @@ def test_an_appeal_that_the_law_rules_out_does_not_promise_what_it_asks_for():
         view.go(view.game.day + 30)
     one = waiting[0]
     view.dialog = ("decision", one.serial)
-    stage.until(lambda: not any(view.is_trying(one, option) for option in one.options))
-    found = {option: view.appeal_chance(one, option) for option in one.options}
+    stage.step(count=2)
+    found = {option: view.seen.council.appeal_prospect(one, option).result() for option in one.options}
     lower = {option: way.instrument for option, way in found.items() if way is not None and way.instrument != option}
     assert found["material_aid"].instrument == "material_aid" and lower
     for instrument in set(lower.values()):

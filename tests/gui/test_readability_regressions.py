@@ -78,7 +78,7 @@ def test_a_force_whose_day_of_arrival_is_open_counts_no_days():
 
 def test_a_set_of_the_charter_is_named_and_changed_part_by_part(stage):
     view = stage.app.top.view
-    clause = next(one for one in view.clauses("CSTO") if one.name == "in_case_of.attack.measures")
+    clause = next(one for one in view.seen.council.clauses("CSTO") if one.name == "in_case_of.attack.measures")
     assert clause_value(clause) == "7 of 15"
     assert "rapid reaction force" in clause_sentence(view, clause, clause.value)
     view.dialog = ("amend", "CSTO")
@@ -129,7 +129,7 @@ def test_an_appeal_tells_the_interval_of_its_chance():
     one = next(one for one in view.waiting() if one.kind == "appeal")
     view.dialog = ("decision", one.serial)
     made.step(count=3)
-    found = view.appeal_chance(one, "peacekeepers")
+    found = view.seen.council.appeal_prospect(one, "peacekeepers", advice=True).result()
     low, high = found.likely
     assert low < found.chance < high
     assert made.has(f"likely {100 * low:.0f} to {100 * high:.0f} %")

@@ -146,7 +146,7 @@ def test_the_same_order_for_two_units_has_two_buttons():
     stage = stage_with(saves.load(WITHDRAWAL), (1000, 4000))
     view = stage.app.top.view
     view.take_seat("NIC")
-    actions = view.actions("NIC")
+    actions = view.seen.council.actions()
     guards = [action for action in actions if action.order.option == "guard"]
     stage.ui.memory["actions.tab"] = len({action.group for action in actions}) - 1
     view.open("actions")

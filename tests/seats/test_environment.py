@@ -11,8 +11,9 @@ import pytest
 from pettingzoo.test import api_test, render_test, seed_test
 
 from sim.game.storage import saves
-from sim.game.turns import estimates
+from sim.game.turns.council_descriptions import motion_numbers
 from sim.game.turns.questions import KINDS, IllegalMove
+from sim.game.view.council import Council
 from sim.orders.edits import Refusal
 from sim.seats import article4_v0
 from sim.seats.pages import MORE
@@ -111,7 +112,7 @@ def test_the_quick_numbers_are_those_of_the_screen():
     vote = env.table.question
     for move in (*cards.moves, *vote.moves):
         assert move.numbers == {key: move.facts[key] for key in move.numbers}
-    quick = estimates.motion(env.table.game, "KAZ", vote.turn.subject)["motion"]
+    quick = motion_numbers(Council(env.table.game, "KAZ"), vote.turn.subject)["motion"]
     shown = {key: vote.facts["motion"][key] for key in quick}
     assert quick == {**shown, "chance": pytest.approx(shown["chance"], abs=0.1)}
 

@@ -30,7 +30,7 @@ class Bargaining:
     setting: Setting
     names: Names
 
-    def aims(self, serial: int) -> Aims:
+    def aims(self, serial: int, seat: str | None = None) -> Aims:
         """Return how far the AI's goals determine the votes on a motion."""
         raise NotImplementedError
 
@@ -46,11 +46,11 @@ class Bargaining:
         """Return what a state can offer one voter, or each, for a "yes" or a "no". The best offer comes first."""
         if side not in SIDES:
             raise ValueError(f"an offer buys a yes or a no, not {side!r}")
-        return self._desk(state).on_motion(motion, SIDES[side], whom, self.aims(motion))
+        return self._desk(state).on_motion(motion, SIDES[side], whom, self.aims(motion, state))
 
     def demands(self, motion: int, state: str) -> list[Offer]:
         """Return what a state can ask for its own vote, likeliest first."""
-        return self._desk(state).demands(motion, self.aims(motion))
+        return self._desk(state).demands(motion, self.aims(motion, state))
 
     def membership_offers(self, state: str, whom: str) -> list[Offer]:
         """Return what a state can offer a member to stay or to leave, or an outsider to apply."""

@@ -88,6 +88,10 @@ class MotionReading(NamedTuple):
     claim: Claim | None = None
     troops_chance: float | None = None
 
+    def has_vote(self, state: str | None) -> bool:
+        """Return whether a state may vote on the motion."""
+        return any(voter.state == state and voter.barred is None for voter in self.voters)
+
 
 def bearing_on_goals(space: StateBuffer, setting: Setting, serial: int, state: int) -> float:
     """Return what a state's goals add to its vote on a motion, in logits: positive if passing it serves them.
@@ -225,10 +229,13 @@ def troop_chances(ruling: MotionFork) -> tuple[float, float]:
     return claimed / COALITIONS, any_kind / COALITIONS
 
 
-def read(space: StateBuffer, setting: Setting, names: Names, serial: int, aims: Aims | None = None) -> MotionReading:
+def read(
+    space: StateBuffer, setting: Setting, names: Names, serial: int, aims: Aims | None = None, with_troops: bool = True
+) -> MotionReading:
     """Evaluate an open motion today. Raises ValueError for an unknown serial.
 
-    `aims` are those of the AI states that pursue objectives (`sim.game.ai.vote_prediction`).
+    `aims` are those of the AI states that pursue objectives (`sim.game.ai.vote_prediction`). Without `with_troops`, a ruling's
+    `troops_chance` is left out, which takes most of the time.
     """
     reading = MotionFork(space, setting, serial, aims)
     row, world, odds = reading.proposal, reading.space.world, reading.odds()
@@ -243,7 +250,7 @@ def read(space: StateBuffer, setting: Setting, names: Names, serial: int, aims: 
         rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim)), refusal_of(reading, names),
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
         reading.chance(), describe_motion(row, names), claim,
-        None if claim is None else troop_chances(reading)[1],
+        troop_chances(reading)[1] if claim is not None and with_troops else None,
     )  # fmt: skip
 
 

@@ -163,8 +163,8 @@ class OfferDesk:
         get = deals.TERMS[deals.EXCHANGES[ask.option][1]]
         return Offer(self.order_of(ask), self.names.states[ask.whom], "none", get, 0.0, 0.0, "", 0.0, 0.0, (), refusal)
 
-    def best_refused(self, ask: Ask) -> float:
-        """Return the highest probability among the refused offers that share this one's reservation price, or 0.
+    def acceptance(self, ask: Ask, probability: float) -> float:
+        """Return the chance that an offer is accepted, given the refusals of offers that share its reservation price.
 
         That price is fixed for a motion, and otherwise for a year (`sim.bargaining.offers.accepts`).
         """
@@ -175,7 +175,8 @@ class OfferDesk:
             same &= asked["subject"] == ask.subject
         else:
             same &= rows["opened"] >= date.fromordinal(int(world.now["day"][0])).replace(month=1, day=1).toordinal()
-        return float(rows["probability"][same].max(initial=0.0))
+        refused = float(rows["probability"][same].max(initial=0.0))
+        return max(0.0, probability - refused) / (1.0 - refused) if refused < 1.0 else 0.0
 
     def appraised(self, ask: Ask, reading: MotionFork | None, base: float) -> Offer:
         """Draft an offer in the fork and measure it. Its gain depends on the payment, which limits the promise's weight."""
@@ -183,9 +184,8 @@ class OfferDesk:
         self.reset(None)
         place = deal_orders.drafted(self.fork, self.setting, ask)
         row, gain, kept = self.fork.world.deals[place], 0.0, None
-        acceptance, motives, (text, _) = float(row.probability), motives_of(row), sides_of(self.fork, self.names, place)
-        refused = self.best_refused(ask)
-        acceptance = max(0.0, acceptance - refused) / (1.0 - refused) if refused < 1.0 else 0.0
+        acceptance, motives = self.acceptance(ask, float(row.probability)), motives_of(row)
+        text, _ = sides_of(self.fork, self.names, place)
         if reading is not None:
             quotes.suppose_accepted(self.fork.world, self.setting, place)
             after = MotionFork(self.fork, self.setting, ask.subject, reading.aims)
@@ -198,3 +198,34 @@ class OfferDesk:
             self.order_of(ask), self.names.states[ask.whom], deals.TERMS[give], deals.TERMS[get], ask.value, self.influence, text,
             acceptance, gain, motives, refusal, kept,
         )  # fmt: skip
+
+
+class PriceList(OfferDesk):
+    """The possible `offers` and demands on one motion, with only their orders, terms and refusals filled in."""
+
+    def __init__(self, space: StateBuffer, setting: Setting, names: Names, state: str, serial: int) -> None:
+        """List a state's offers for the other votes on an open motion, and then its demands for its own."""
+        super().__init__(space, setting, names, state)
+        self._asks: dict[Order, Ask] = {}
+        motion = MotionFork(space, setting, serial)
+        super().reset(motion)
+        requests = [(voter, get) for get in (deals.YES, deals.NO) for voter in motion.votes() if voter != self.index]
+        self.offers = [offer for voter, get in requests for offer in self.priced(kinds.OFFER, voter, get, serial, motion)]
+        self.offers += self.demands(serial, None)
+
+    def reset(self, reading: MotionFork | None) -> None:
+        """Do nothing: listing drafts nothing in the fork, so its votes stay weighed."""
+
+    def appraised(self, ask: Ask, reading: MotionFork | None, base: float) -> Offer:
+        """Return an offer without the costly forecast of its effect."""
+        order, (give, get) = self.order_of(ask), deals.EXCHANGES[ask.option]
+        self._asks[order], refusal = ask, deal_orders.check_turn(self.space, ask)
+        return Offer(order, str(order.whom), deals.TERMS[give], deals.TERMS[get], ask.value, 0.0, "", 0.0, 0.0, (), refusal)
+
+    def with_acceptance(self, offer: Offer) -> Offer:
+        """Return a listed offer with its chance of acceptance."""
+        ask, world, real = self._asks[offer.order], self.fork.world, self.space.world
+        index = deal_orders.drafted(self.fork, self.setting, ask)
+        probability = float(world.deals["probability"][index])
+        world.deals[index], world.promises[index] = real.deals[index], real.promises[index]
+        return offer._replace(acceptance=self.acceptance(ask, probability))

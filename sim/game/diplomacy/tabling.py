@@ -61,19 +61,19 @@ def key_reforms(space: StateBuffer, setting: Setting, names: Names, state: str) 
     return [catalogue.amendment(focus, *one, describe_clause(*one, names, names.language, is_brief=True)) for one in changes]
 
 
-def likely_support(space: StateBuffer, setting: Setting, names: Names, order: Order) -> list[Support]:
-    """Table a motion in a fork and return its support before any bargaining, or an empty list if no motion opens."""
+def likely_support(space: StateBuffer, setting: Setting, names: Names, order: Order) -> Support | None:
+    """Table a motion in a fork and return its support before any bargaining, or None if no motion opens."""
     try:
         fork = fork_with_orders(space, setting, names, [order])
     except OrderRefused:
-        return []
+        return None
     motions.carry_out_initiatives(fork.world, setting)
     rows, sponsor = fork.world.proposals, names.state(order.state)
     is_new = (rows["stage"] == kinds.PROPOSAL_OPEN) & (rows["serial"] > space.world.proposals["serial"].max())
     serials = rows["serial"][is_new & (rows["proposer"] == sponsor)]
     if not len(serials):
-        return []
+        return None
     reading = MotionFork(fork, setting, int(serials.max()))
     odds = reading.odds()
     ayes = sorted((float(odds[voter, 0]), names.states[voter]) for voter in reading.votes() if voter != sponsor)
-    return [Support(reading.chance({sponsor: kinds.YES}, DRAWS), tuple((state, yes) for yes, state in ayes))]
+    return Support(reading.chance({sponsor: kinds.YES}, DRAWS), tuple((state, yes) for yes, state in ayes))

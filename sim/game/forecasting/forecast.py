@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.batch.intervals import Difference, Estimate, mean, paired_difference, share
+from sim.batch.intervals import Estimate, mean, share
 from sim.engine.branches import simulate_and_record
 from sim.game.core.measures import Measure, places_of
 from sim.game.forecasting.hidden_information import MaskedWorld, seeds_of
@@ -69,57 +69,6 @@ class Forecast(NamedTuple):
         hits = rows.any(axis=1) if state is None else rows[:, self.states.index(state)] > 0
         return share(int(hits.sum()), self.branches)
 
-    def drivers(self, column: str, of: str | None = None, most: int = 8) -> list["Driver"]:
-        """Return the events most strongly associated with a quantity's final value, largest first."""
-        return drivers(self, self.values[:, -1, self.places[Measure(column, of)]].astype(np.float64), most)
-
-
-class Driver(NamedTuple):
-    """An event, with the quantity's mean in rollouts that have it minus the mean in those that do not."""
-
-    kind: str
-    state: str | None
-    difference: float
-    low: float
-    high: float
-    share: float
-
-
-LEAST = 12
-"""The minimum number of rollouts both with and without a driver."""
-SEEN = (
-    kinds.E_CRISIS_OPENED, kinds.E_APPEAL, kinds.E_PASSED, kinds.E_FAILED, kinds.E_MOBILISED, kinds.E_LEFT, kinds.E_NOTICE,
-    kinds.E_FROZE, kinds.E_JOINED, kinds.E_SUSPENDED, kinds.E_PRESSURE, kinds.E_ESCALATED, kinds.E_PROTEST, kinds.E_NOT_RENEWED,
-    kinds.E_UPHELD, kinds.E_REJECTED, kinds.E_ATTACKER_WITHDREW,
-)  # fmt: skip
-"""The event kinds considered as drivers."""
-
-
-def drivers(forecast: Forecast, values: np.ndarray, most: int) -> list[Driver]:
-    """Return the events with the largest differences whose 95 % interval (Welch) excludes 0."""
-    found = []
-    for kind in SEEN:
-        for place in np.flatnonzero((forecast.told[:, kind] > 0).any(axis=0)):
-            came = forecast.told[:, kind, place] > 0
-            with_it, without = values[came], values[~came]
-            if min(len(with_it), len(without)) < LEAST:
-                continue
-            gap = float(with_it.mean() - without.mean())
-            error = float(np.sqrt(with_it.var(ddof=1) / len(with_it) + without.var(ddof=1) / len(without)))
-            if abs(gap) > 1.96 * error:
-                state = forecast.states[place] if place < len(forecast.states) else None
-                found.append(
-                    Driver(kinds.EVENT_KINDS[kind], state, gap, gap - 1.96 * error, gap + 1.96 * error, float(came.mean()))
-                )
-    return sorted(found, key=lambda driver: -abs(driver.difference))[:most]
-
-
-def difference(first: Forecast, second: Forecast, column: str, of: str | None = None) -> Difference:
-    """Return the paired difference, second minus first, of a quantity's final value in two forecasts with the same seeds."""
-    n = min(first.branches, second.branches)
-    place = first.places[Measure(column, of)]
-    return paired_difference(first.values[:n, -1, place].astype(np.float64), second.values[:n, -1, place].astype(np.float64))
-
 
 class Ticket:
     """A forecast in progress. `so_far` can be called at any time; `result` waits for completion."""
@@ -133,19 +82,16 @@ class Ticket:
         branches: int,
         prepare: Prepare | None,
         every: int = 1,
-        soon: int | None = None,
         note: Prepare | None = None,
     ) -> None:
         """Allocate the rollouts, which are sampled on the first of every `every` months.
 
-        `soon` adds a sample that many days from today. `prepare` is called before each rollout, and `note` after it.
+        `prepare` is called before each rollout, and `note` after it.
         """
         self.blind, self.names, self.prepare, self.note = blind, names, prepare, note
         world = blind.space.world
         self.day, last = int(world.now["day"][0]), int(world.now["last_day"][0])
         self.days = month_starts(self.day, min(last + 1, self.day + round(years * DAYS_IN_YEAR)), every)
-        if soon is not None and self.day + soon < self.days[-1]:
-            self.days = np.union1d(self.days, [self.day + soon])
         self.seeds = seeds_of(key, branches)
         self.places = places_of(names.states, names.organisations)
         self.values = np.zeros((branches, len(self.days), len(self.places)), np.float32)
@@ -188,15 +134,15 @@ class Ticket:
             lane.result(timeout)
         return self.so_far()
 
-    def live(self, space: StateBuffer | None = None) -> None:
-        """Simulate rollouts until none is left, in `space` or a new state buffer. Each thread calls this once."""
+    def live(self, space: StateBuffer | None = None, until: int | None = None) -> None:
+        """Simulate the remaining rollouts, or those before number `until`, in `space` or a new state buffer."""
         space = space or self.blind.space.fork()
         while not self.cancelled.is_set():
             with self.lock:
                 branch = self.next
+                if branch >= (until or len(self.seeds)):
+                    return
                 self.next += 1
-            if branch >= len(self.seeds):
-                return
             np.copyto(space.buffer, self.blind.space.buffer)
             space.world.now["seed"] = self.seeds[branch]
             if self.prepare is not None:

@@ -43,16 +43,10 @@ class Rollouts(NamedTuple):
         return self._replace(masked=MaskedWorld(fork_with_orders(space, setting, self.names, orders, into), setting))
 
     def ticket(
-        self,
-        years: float,
-        count: int,
-        prepare: Prepare | None = None,
-        every: int = 1,
-        soon: int | None = None,
-        note: Prepare | None = None,
+        self, years: float, count: int, prepare: Prepare | None = None, every: int = 1, note: Prepare | None = None
     ) -> Ticket:
         """Allocate `count` rollouts for `Forecaster.start` or `Ticket.live` to run. `Ticket` describes the other arguments."""
-        return Ticket(self.masked, self.names, self.key, years, count, prepare, every, soon, note)
+        return Ticket(self.masked, self.names, self.key, years, count, prepare, every, note)
 
     def run(self, years: float, count: int, first: int = 0, every: int = 1, scratch: StateBuffer | None = None) -> Ticket:
         """Simulate `count` rollouts in this thread, and return the finished ticket.

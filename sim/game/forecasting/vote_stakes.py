@@ -1,16 +1,29 @@
 """The stakes of a vote: the crisis outcomes and events whose probability depends on whether the motion passes.
 
-Both forecasts use common random numbers. `sim.gui.vote_stakes` adds the titles and icons.
+Both cases are simulated with common random numbers, and with votes that are sampled conditional on the result.
 """
 
+import math
+from datetime import date
 from typing import NamedTuple
 
-from sim.batch.intervals import Estimate
-from sim.game.forecasting.service import Pair
+import numpy as np
+
+from sim.batch.intervals import Estimate, share
+from sim.game.core.protocols import Played
+from sim.game.diplomacy.motion_view import Aims, MotionFork, draw_until
+from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
+from sim.game.forecasting.forecast import Prepare
+from sim.game.forecasting.rollouts import Rollouts
+from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
 
 YEARS = 1.0
 """The horizon of the events, in years. A fight is forecast to its end (`crisis_outcomes`)."""
+ROLLOUTS, BATCH = 250, 50
+"""The rollouts of each case, and the number after which it is checked whether any event can still matter."""
 MOST = 5
 """Maximum number of outcomes and events reported."""
 SEEN = 0.02
@@ -42,43 +55,89 @@ class Consequence(NamedTuple):
         return abs(self.gap) >= WORTH
 
 
-def consequences(pair: Pair, target: str | None) -> list[Consequence]:
-    """Return up to `MOST` consequences of a vote: crisis outcomes, the attacker's reactions, then the most affected events.
+class VoteStakes(NamedTuple):
+    """What depends on a vote.
 
-    Args:
-        pair: The motion's (blocked, passed) forecasts.
-        target: The state that the motion is about, if any.
+    Attributes:
+        consequences: Up to `MOST` of them: crisis outcomes, the attacker's reactions, then the most affected events.
+        deaths: The further deaths expected in the motion's crisis if it (passes, is blocked); None if it has no theatre.
+        until: The end of the forecast of events.
     """
-    blocked, passed = pair.first.so_far(), pair.second.so_far()
-    events = []
-    for kind in EVENTS:
-        if kind != NEW_CRISIS or target is not None:
-            state = target if kind == NEW_CRISIS else None
-            events.append(Consequence(kind, passed.chance(kind, state), blocked.chance(kind, state)))
-    events.sort(key=lambda event: -abs(event.gap))
-    outcomes = crisis_outcomes(pair)
-    # If the vote affects no outcome, the likeliest one is still worth showing.
-    outcomes = [outcome for outcome in outcomes if outcome.matters] or outcomes[:1]
-    reactions = [one for one in attacker_reactions(pair) if max(one.passed.value, one.blocked.value) >= WORTH]
-    return [*outcomes[: MOST - len(reactions)], *reactions, *(event for event in events if event.matters)][:MOST]
+
+    consequences: tuple[Consequence, ...]
+    deaths: tuple[float, float] | None
+    until: date
+
+    @property
+    def matters(self) -> bool:
+        """Whether the vote materially changes the probability of any consequence."""
+        return any(one.matters for one in self.consequences)
 
 
-def attacker_reactions(pair: Pair) -> list[Consequence]:
-    """Return the chances that the attacker withdraws or presses on after the final answer. Empty without a fight."""
-    blocked, passed = (fate.reactions for fate in pair.fates) if pair.fates else (None, None)
-    return [*map(Consequence, REACTIONS, passed, blocked)] if passed and blocked else []
-
-
-def crisis_outcomes(pair: Pair) -> list[Consequence]:
-    """Return the possible outcomes of the motion's crisis, likeliest first. Empty if it has no theatre."""
-    if pair.fates is None:
-        return []
-    blocked, passed = pair.fates
+def forecast_stakes(position: Played, serial: int, state: str | None, aims: Aims) -> VoteStakes:
+    """Simulate an open motion passing and being blocked, as `state` sees its fight. Raises ValueError if it is not open."""
+    events, until = compare_events(position, serial, aims)
+    fights = forecast_fight(position, position.space, serial, state, aims)
+    if fights is None:
+        return VoteStakes(tuple(events[:MOST]), None, until)
+    blocked, passed = fights
     outcomes = [Consequence(end, passed.chance(end), blocked.chance(end)) for end in words.OUTCOMES]
-    possible = [one for one in outcomes if max(one.passed.value, one.blocked.value) >= SEEN]
-    return sorted(possible, key=lambda one: -one.passed.value - one.blocked.value)
+    outcomes = [one for one in outcomes if max(one.passed.value, one.blocked.value) >= SEEN]
+    outcomes.sort(key=lambda one: -one.passed.value - one.blocked.value)
+    # If the vote affects no outcome, the likeliest one is still worth showing.
+    outcomes = [one for one in outcomes if one.matters] or outcomes[:1]
+    reactions = map(Consequence, REACTIONS, passed.reactions or (), blocked.reactions or ())
+    reactions = [one for one in reactions if max(one.passed.value, one.blocked.value) >= WORTH]
+    return VoteStakes((*outcomes[: MOST - len(reactions)], *reactions, *events)[:MOST], (passed.dead, blocked.dead), until)
 
 
-def deaths(pair: Pair) -> tuple[float, float] | None:
-    """Return the further deaths expected in the motion's crisis if it (passes, is blocked), or None if it has no theatre."""
-    return (pair.fates[1].dead, pair.fates[0].dead) if pair.fates else None
+def compare_events(position: Played, serial: int, aims: Aims) -> tuple[list[Consequence], date]:
+    """Return the `EVENTS` whose probability a vote changes materially, most affected first, and the end of the forecast."""
+    rollouts, motions = Rollouts.of(position), position.space.world.proposals
+    votes = (draw_votes(*rollouts.masked, serial, passes, aims) for passes in (True, False))
+    tickets = [rollouts.ticket(YEARS, ROLLOUTS, prepare, every=12) for prepare in votes]
+    target, until = int(motions["target"][motions["serial"] == serial][0]), date.fromordinal(int(tickets[0].days[-1]))
+    states = {kind: [target] if kind == NEW_CRISIS else slice(None) for kind in EVENTS if kind != NEW_CRISIS or target >= 0}
+    events = []
+    for count in (*range(BATCH, ROLLOUTS, BATCH), ROLLOUTS):
+        for ticket in tickets:
+            ticket.live(until=count)
+        events, may_matter = [], False
+        for kind, columns in states.items():
+            passed, blocked = (one.told[:count, kinds.EVENT_KINDS.index(kind)][:, columns].any(axis=1) for one in tickets)
+            events.append(Consequence(kind, share(int(passed.sum()), count), share(int(blocked.sum()), count)))
+            error = math.sqrt(1 + np.count_nonzero(passed != blocked)) / count  # of the paired difference
+            may_matter = may_matter or abs(events[-1].gap) + 2 * error >= WORTH
+        if not may_matter:
+            break
+    return sorted((one for one in events if one.matters), key=lambda one: -abs(one.gap)), until
+
+
+def forecast_fight(
+    game: Played, known: StateBuffer, serial: int, state: str | None, aims: Aims
+) -> tuple[FightForecast, FightForecast] | None:
+    """Return the forecasts of a motion's fight if it is (blocked, passed), or None without a fight.
+
+    The votes are sampled from `known`, the world as `state` knows it. After a blocked motion, the council still votes on the
+    lesser measures.
+    """
+    motions = known.world.proposals
+    fight = Fight.of(game, int(motions["crisis"][motions["serial"] == serial].max(initial=0)), state)
+    if fight is None:
+        return None
+    blocked, passed = (fight.forecast(draw_votes(known, game.setting, serial, passes, aims)) for passes in (False, True))
+    return blocked, passed
+
+
+def draw_votes(space: StateBuffer, setting: Setting, serial: int, passes: bool, aims: Aims) -> Prepare:
+    """Return a callback that sets the members' votes in a rollout so that the motion passes, or fails."""
+    motion = MotionFork(space, setting, serial, aims)
+    is_ballot = np.isin(np.arange(len(kinds.CHOICES)), (kinds.YES, kinds.NO, kinds.ABSTAIN, kinds.ABSENT))
+
+    def vote(rollout: StateBuffer, number: int) -> None:
+        rows = rollout.world.decisions
+        choices = draw_until(motion, passes, number)[rows["state"]]
+        chosen = (rows["serial"] > 0) & (rows["kind"] == kinds.VOTE) & (rows["subject"] == serial) & is_ballot[choices]
+        rows["option"][chosen], rows["chosen_by"][chosen] = choices[chosen], kinds.BY_POLICY
+
+    return vote

@@ -5,16 +5,11 @@ from typing import Any
 
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.hand import Offer as CardOffer
-from sim.game.cards.ledger import season_price
 from sim.game.core.goals import Goal
-from sim.game.diplomacy.available_orders import Action
-from sim.game.diplomacy.motion_view import MotionReading
-from sim.game.diplomacy.offers import Offer
 from sim.game.session import Game
-from sim.game.turns import fight_descriptions
+from sim.game.turns.council_descriptions import describe_decision
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
-from sim.game.view.fights import Fights
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import (
     Situation,
@@ -26,12 +21,7 @@ from sim.game.view.situation import (
     localise,
 )
 from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.report.deals import term_words
-from sim.report.names import display_name
-from sim.report.standoffs import is_reaction
 from sim.utils.translation import format_number, translate, translate_message
-from sim.vocab import deals
 from sim.vocab.cards import ASKED, LEVELS
 
 
@@ -168,107 +158,7 @@ def answer(seen: Cards, name: str, answer: str) -> Description:
     return Description(" ".join(filter(None, (label, effects, *notes, later))), facts, f"{label} {later}".rstrip())
 
 
-def decision(game: Game, decision: OpenDecision) -> Description:
-    """Describe a decision that has no card."""
-    facts = {"decision": decision.kind, "organisation": decision.organisation, "subject": decision.subject}
-    if decision.kind in ("deal", "keep"):
-        deal = game.deal(decision.subject)
-        terms = {"giver": deal.giver, "taker": deal.taker, "give": deal.give, "get": deal.get, "million": deal.money}
-        question = "Do you accept?" if decision.kind == "deal" else "Do you keep your promise?"
-        return Description(f"{deal.text.rstrip('.')}. {question}", {**facts, "deal": terms})
-    if decision.kind == "contribute" or is_reaction(decision.kind, decision.organisation):
-        describe = fight_descriptions.describe_request if decision.kind == "contribute" else fight_descriptions.describe_reaction
-        text, details, _ = describe(Fights(game, str(decision.state)), decision)
-        return Description(text, {**facts, **details})
-    where = f" ({decision.organisation})" if decision.organisation else ""
-    return Description(f"Decide: {display_name(decision.kind)}{where}.", facts)
-
-
 def decision_on_card(game: Game, asked: OpenDecision, card: str) -> Description:
     """Describe a decision and the card that presents it."""
-    on_card, terms = cards(Cards(game, str(asked.state)), card), decision(game, asked)
+    on_card, terms = cards(Cards(game, str(asked.state)), card), describe_decision(game, asked)
     return on_card.then(terms) if "contingents" in terms.facts else on_card._replace(facts={**on_card.facts, **terms.facts})
-
-
-def offer(game: Game, offer: Offer) -> Description:
-    """Describe an offer or a demand. Another player decides for itself, so the text gives no chance that it accepts."""
-    to_player = offer.whom in game.seats.people and game.in_office(offer.whom)
-    facts = {
-        "whom": offer.whom, "give": offer.give, "get": offer.get, "million": offer.money, "to_player": to_player,
-        "acceptance": round(offer.acceptance, 3), "gain": round(offer.gain, 3), "kept": offer.kept and round(offer.kept, 3),
-    }  # fmt: skip
-    whom, request = state_name(game, offer.whom), term_words(deals.TERMS.index(offer.get), game.names.language)
-    if offer.order.kind == "offer":
-        label = f"offer {whom} {offer.text} for {request}"
-    else:
-        label = f"ask {whom} for {offer.text} in return for {request} from you"
-    odds = ["its player decides" if to_player else f"accepts {offer.acceptance:.0%}"]
-    odds += [f"keeps it {offer.kept:.0%}"] if offer.kept is not None and not to_player else []
-    odds += [f"passing {100 * offer.gain:+.0f}"] if round(100 * offer.gain) else []
-    return Description(f"{label} ({', '.join(odds)})", facts, label)
-
-
-def claim_facts(seen: MotionReading) -> Facts:
-    """Return a motion's `claim` and, for a ruling, its `merits` and the chance of the vote that would follow it."""
-    if seen.claim is None:
-        return {"claim": None}
-    return {"claim": seen.claim.case, "merits": seen.claim.as_values(), "troops_chance": round(seen.troops_chance or 0.0, 3)}
-
-
-def describe_claim(seen: MotionReading) -> list[str]:
-    """Return the lines on a ruling's merits and on what follows it; none for another motion."""
-    if seen.claim is None:
-        return []
-    troops = display_name(seen.instrument)
-    return [
-        f"Merits: {seen.claim.facts}.",
-        f"A ruling sends no troops. If it is upheld, the council votes on troops next ({troops}); if not, on lesser help.",
-        "A yes commits a member to the troops: it is harder to refuse them afterwards.",
-    ]
-
-
-def motion(game: Game, seat: str, serial: int) -> Description:
-    """Describe an open motion. The ballots of other players are sealed."""
-    seen = game.motion(serial, seat)
-    leanings = {voter.state: round(voter.yes, 2) for voter in seen.voters if voter.barred is None}
-    own = leanings.pop(seat, 0.0)
-    facts = {
-        "serial": serial, "organisation": seen.organisation, "matter": seen.matter, "instrument": seen.instrument,
-        "proposer": seen.proposer, "target": seen.target, "rule": seen.rule.rule, "voters": list(leanings),
-        "chance": round(seen.chance, 3), "yes": leanings, "ministers_yes": own, **claim_facts(seen),
-    }  # fmt: skip
-    by = f", proposed by {state_name(game, seen.proposer)}" if seen.proposer else ""
-    lines = [f"The {seen.organisation} votes today on motion {serial}{by}: {seen.words}.", f"Rule: {seen.rule.text}."]
-    lines += describe_claim(seen)
-    lines += [f"As things stand, there will be no vote: {seen.refusal.text}."] if seen.refusal is not None else []
-    promises = game.promises_on(serial, seat)
-    lines += [one.warning for one in promises]
-    players = [state for state in leanings if state in game.seats.people and game.in_office(state)]
-    lines += [f"The ballots of other players ({', '.join(players)}) are sealed until the count."] if players else []
-    others = ", ".join(f"{state} {yes:.0%}" + " if left to its ministers" * (state in players) for state, yes in leanings.items())
-    odds = (
-        f"If you pass, your ministers vote yes with chance {own:.0%} and the motion passes with chance {seen.chance:.0%}. "
-        f"Chance of a yes from the others: {others or 'nobody else votes'}."
-    )
-    plain = "\n".join([*lines, f"The other voters: {', '.join(leanings) or 'none'}."])
-    odds += "" if seen.troops_chance is None else f" If it is upheld, some troops pass with chance {seen.troops_chance:.0%}."
-    promised = [{"to": one.to, "vote": one.choice} for one in promises]
-    return Description("\n".join([*lines, odds]), {"motion": facts, "promised": promised}, plain)
-
-
-def option(order: Order, language: str) -> Description:
-    """Describe an answer to a decision."""
-    if is_reaction(order.kind, order.organisation):
-        return fight_descriptions.describe_reaction_option(order.option, language)
-    words = {"yes": "vote yes", "no": "vote no", "absent": "stay away from the vote"} if order.kind == "vote" else {}
-    return Description(words.get(order.option, display_name(order.option)), {})
-
-
-def action(game: Game, action: Action) -> Description:
-    """Describe an initiative, with influence in the unit that the seat's situation uses."""
-    price, order = action.price, action.order
-    influence = season_price(price.influence) if game.cabinets else price.influence
-    text = f"costs {influence:g} influence" + ", and a favour owed" * (order.kind == "lobby") if influence else str(price.text)
-    verb = "propose: " if order.kind == "propose" else "propose an amendment: " if order.option == "table_amendment" else ""
-    facts = {"whom": order.whom, "price": text, "influence": influence, "million": price.money}
-    return Description(f"{verb}{action.label} ({text})", facts)

@@ -4,15 +4,15 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from sim.game.battles.battle import fight
-from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order, on_motion
+from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
 from sim.game.turns import descriptions, fight_descriptions
 from sim.game.turns.bargains import vote_bargains
+from sim.game.turns.council_descriptions import describe_option
 from sim.game.turns.questions import FIGHT, VOTE, Move
 from sim.game.view.cards import Cards
 from sim.game.view.fights import Fights
 from sim.orders.dispatch import OpenDecision
-from sim.orders.prices import open_motion_index
 from sim.vocab.cards import DECLINES
 
 CATEGORIES = {
@@ -44,7 +44,7 @@ def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
     """Yield the answers to an open decision."""
     for option in decision.options:
         order = answer_order(decision, option)
-        category, describe = CATEGORIES.get(decision.kind, "decision"), partial(descriptions.option, order, game.names.language)
+        category, describe = CATEGORIES.get(decision.kind, "decision"), partial(describe_option, order, game.names.language)
         yield Move(
             f"{decision.kind}:{option}", category, partial(game.give, order), describe, order, ends_turn=True, option=option
         )
@@ -60,13 +60,7 @@ def lawful(game: Game, decision: OpenDecision, moves: Iterable[Move]) -> Iterato
 def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move]:
     """Yield what a seat can do before it answers a decision: influence a motion, or arrange a contingent."""
     if decision is not None and decision.kind == VOTE:
-        seat = str(decision.state)
-        catalogue = OrderCatalogue(game.space, game.setting, game.names, seat)
-        motion = game.space.world.proposals[open_motion_index(game.space, decision.subject)]
-        for action in on_motion(catalogue, motion):
-            if action.refusal is None:
-                yield action_move(game, action)
-        yield from vote_bargains(game, seat, decision.subject)
+        yield from vote_bargains(game, str(decision.state), decision.subject)
     elif decision is not None and decision.kind == "contribute":
         fights = Fights(game, str(decision.state))
         for order, label, refusal in fights.arrangements(decision.subject):
@@ -74,13 +68,6 @@ def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move
                 about = [order.whom] if order.whom else [f"{order.value:g}"] if order.value else []
                 describe = partial(fight_descriptions.describe_arrangement, fights, order, label)
                 yield Move(":".join((order.kind, order.option, *about)), "contingent", partial(game.give, order), describe, order)
-
-
-def action_move(game: Game, action: Action) -> Move:
-    """Return an initiative on a motion as a move."""
-    order = action.order
-    id = f"{order.kind}:{order.whom or order.option}"
-    return Move(id, "offer", partial(game.give, order), partial(descriptions.action, game, action), order)
 
 
 def fight_moves(fights: Fights, crisis: int) -> Iterator[Move]:

@@ -120,6 +120,7 @@ class Question:
     list_initiatives: Callable[[], Iterable[Move]] = field(repr=False)
     describe_seat: Callable[[], Description] = field(repr=False)
     language: str = field(default=ENGLISH, repr=False)
+    describe_stakes: Callable[[], str] = field(default=str, repr=False)
 
     @cached_property
     def moves(self) -> tuple[Move, ...]:
@@ -147,18 +148,23 @@ class Question:
         return self.describe()
 
     @cached_property
+    def stakes(self) -> str:
+        """For a vote, what follows if the motion passes and if it is blocked; otherwise "". This takes up to a second."""
+        return self.describe_stakes()
+
+    @cached_property
     def _description(self) -> Description:
         return self.describe_seat().then(self.matter)
 
     @property
     def text(self) -> str:
-        """The seat's situation, the matter and the moves as plain text."""
-        listed = (f"- {move.id}: {move.text}" for move in self.moves)
-        return "\n".join([self._description.text, translate("Moves:", self.language), *listed])
+        """The seat's situation, the matter, its stakes and the moves as plain text."""
+        stakes, listed = [self.stakes] if self.stakes else [], (f"- {move.id}: {move.text}" for move in self.moves)
+        return "\n".join([self._description.text, *stakes, translate("Moves:", self.language), *listed])
 
     @property
     def facts(self) -> Facts:
-        """The content of `text` as data."""
+        """The content of `text` as data, except the `stakes`."""
         moves = [{"id": move.id, "category": move.category, "text": move.text, **move.facts} for move in self.moves]
         return {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat(), **self._description.facts, "moves": moves}
 

@@ -14,6 +14,7 @@ from sim.game.storage import saves
 from sim.game.turns import descriptions, fight_descriptions, moves
 from sim.game.turns.bargains import initiatives
 from sim.game.turns.copies import copy_of, parts_of
+from sim.game.turns.council_descriptions import describe_decision, describe_motion, describe_stakes
 from sim.game.turns.pickling import pickle_parts, unpickle_parts
 from sim.game.turns.questions import (
     CARD,
@@ -32,6 +33,7 @@ from sim.game.turns.questions import (
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
 from sim.game.view.cards import Cards
+from sim.game.view.council import Council
 from sim.game.view.fights import Fights
 from sim.utils.messages import Message
 from sim.utils.translation import ENGLISH, names_in, require_language, translate
@@ -235,7 +237,8 @@ class Table:
             moves.bargaining_moves, game, self.schedule.decision_of(turn) if turn.kind in (VOTE, DECISION) else None
         )
         others, situation = partial(initiatives, game, turn.seat), partial(descriptions.situation, game, turn.seat)
-        return Question(turn, game.today, (passing, *legal), describe, bargains, others, situation, language)
+        stakes = partial(describe_stakes, Council(game, turn.seat), int(turn.subject)) if turn.kind == VOTE else str
+        return Question(turn, game.today, (passing, *legal), describe, bargains, others, situation, language, stakes)
 
     def _listing(self, turn: Turn, card: str) -> Listing:
         """Return a turn's moves, and the function that describes its matter."""
@@ -258,8 +261,8 @@ class Table:
         decision = self.schedule.decision_of(turn)
         assert decision is not None  # the schedule has just found it open
         if turn.kind == VOTE:
-            return moves.decision_moves(game, decision), partial(descriptions.motion, game, turn.seat, serial)
-        return moves.lawful(game, decision, moves.decision_moves(game, decision)), partial(descriptions.decision, game, decision)
+            return moves.decision_moves(game, decision), partial(describe_motion, Council(game, turn.seat), serial)
+        return moves.lawful(game, decision, moves.decision_moves(game, decision)), partial(describe_decision, game, decision)
 
     def _leave(self, turn: Turn, card: str) -> None:
         """Leave the rest of a turn to ministers."""

@@ -21,7 +21,7 @@ def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
     crisis unless the result is in doubt.
     """
     place = game.names.state(seat)
-    fork = MotionFork(game.space, game.setting, serial)
+    fork = MotionFork(game.seen_by(seat), game.setting, serial)
     motion, yes, no = fork.proposal, kinds.CHOICES.index("yes"), kinds.CHOICES.index("no")
     if motion.claim or place in (int(motion.proposer), int(motion.target)) or game.promises_on(serial, seat):
         return True

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from sim.game.battles.battle import Battle
-from sim.game.forecasting.vote_stakes import crisis_outcomes, deaths
 from sim.game.session import Game
+from sim.game.view.seat import SeatView
 from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
 from sim.vocab import contingents, kinds
@@ -43,10 +43,11 @@ def test_map_council_and_game_give_the_same_numbers():
     assert (on_the_map.ends, on_the_map.dead) == (now.ends, now.dead)
     assert game.ends(crisis, "KAZ") == now.likeliest()
     blocked, passed = game.fight_stakes(motion, "KAZ")
-    pair = game.foresight.if_blocked_or_passed(motion, 0.1, 2, state="KAZ")
+    stakes = SeatView(game, "KAZ").council.stakes(motion).result()
+    outcomes = [one for one in stakes.consequences if one.id in words.OUTCOMES]
     game.close()
-    assert all((one.blocked, one.passed) == (blocked.ends[one.id], passed.ends[one.id]) for one in crisis_outcomes(pair))
-    assert deaths(pair) == (passed.dead, blocked.dead)
+    assert outcomes and all((one.blocked, one.passed) == (blocked.ends[one.id], passed.ends[one.id]) for one in outcomes)
+    assert stakes.deaths == (passed.dead, blocked.dead)
     assert blocked.chance("held").value < now.chance("held").value < passed.chance("held").value
 
 

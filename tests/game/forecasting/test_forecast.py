@@ -8,12 +8,13 @@ import numpy as np
 import pytest
 
 from sim.game.core.setup import GameStart, Setup
-from sim.game.forecasting.forecast import Forecaster, difference, month_starts
+from sim.game.forecasting import vote_stakes
+from sim.game.forecasting.forecast import Forecaster, month_starts
 from sim.game.forecasting.hidden_information import fork_rng_key, fork_without_script, seeds_of
 from sim.game.forecasting.rollouts import Rollouts
+from sim.game.forecasting.vote_stakes import draw_votes
 from sim.game.session import Game
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
+from sim.game.view.seat import SeatView
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
 from sim.vocab import kinds
@@ -116,8 +117,6 @@ def test_every_number_has_its_interval():
     assert chance.low < chance.value <= chance.high or chance.value in (0.0, 1.0)
     mean = forecast.at_the_end("credibility", "PACT")
     assert mean.low <= mean.value <= mean.high
-    for driver in forecast.drivers("stability", "CEL"):
-        assert driver.low <= driver.difference <= driver.high and not driver.low <= 0.0 <= driver.high
 
 
 def test_a_stale_question_is_cancelled_and_a_watched_one_asked_anew_each_month():
@@ -135,30 +134,16 @@ def test_a_stale_question_is_cancelled_and_a_watched_one_asked_anew_each_month()
         one.close()
 
 
-def test_an_order_can_be_weighed_before_it_is_given():
-    one = game_of(ARD="person")
-    try:
-        assert isinstance(one.foresight.if_ordered(Order("ARD", "budget", "do", value=1e12)), Refusal)
-        pair = one.foresight.if_ordered(Order("ARD", "budget", "do", value=500.0), 1.0, 40)
-        found = difference(pair.first.result(HANGS), pair.second.result(HANGS), "readiness", "ARD")
-        assert found.value > 0.0 and found.low > 0.0
-    finally:
-        one.close()
-
-
 def test_if_a_motion_passes_and_if_it_is_blocked_part_the_branches():
     one = Game(GameStart(Setup("six", 5, {"CEL": "person"}), build(load(SIX))))
     while not one.motions():
         one.advance()
     serial = one.motions()[0]
-    try:
-        pair = one.foresight.if_blocked_or_passed(serial, 0.5, 30)
-        blocked, passed = pair.first.result(HANGS), pair.second.result(HANGS)
-        assert passed.chance("proposal passed").value == 1.0
-        kind = kinds.EVENT_KINDS.index("proposal failed")
-        assert (blocked.told[:, kind].sum(axis=1) > 0).all()
-    finally:
-        one.close()
+    rollouts = Rollouts.of(one)
+    for passes, kind in ((True, "proposal passed"), (False, "proposal failed")):
+        ticket = rollouts.ticket(0.5, 30, draw_votes(*rollouts.masked, serial, passes, one.aims(serial)))
+        ticket.live()
+        assert ticket.so_far().chance(kind).value == 1.0
 
 
 def test_months_begin_on_the_first_and_end_at_the_end():
@@ -166,10 +151,11 @@ def test_months_begin_on_the_first_and_end_at_the_end():
     assert days == [date(2003, 11, 15), date(2003, 12, 1), date(2004, 1, 1), date(2004, 2, 1), date(2004, 2, 10)]
 
 
-def test_nothing_hangs_on_a_word_after_a_war():
+def test_nothing_hangs_on_a_word_after_a_war(monkeypatch):
+    monkeypatch.setattr(vote_stakes, "ROLLOUTS", 100)
     game = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="five-days-in-august")
     while not game.motions():
         game.pass_time(game.day + 1, answers=False)
     serial = game.motions()[0]
-    assert game.motion(serial).instrument == "statement" and not game.foresight.hangs_on(serial)
+    assert game.motion(serial).instrument == "statement" and not SeatView(game, "KAZ").council.stakes(serial).result().matters
     game.close()

@@ -80,7 +80,7 @@ def open_over(stage, name: str) -> None:
     """Open a dialog over the council, with something that it can be about."""
     view = stage.app.top.view
     if name in ("amount", "sure"):
-        view.dialog = (name, next(one for one in view.actions("VAL") if (one.value_span is None) == (name == "sure")))
+        view.dialog = (name, next(one for one in view.seen.council.actions() if (one.value_span is None) == (name == "sure")))
     elif name == "breach":
         view.dialog = (name, (Order("VAL", "vote", "no", view.motions()[0], organisation="COMPACT"), "You promised."))
     elif name == "cut":

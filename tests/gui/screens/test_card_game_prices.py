@@ -35,7 +35,7 @@ def test_a_small_matter_costs_no_billions(stage):
 def test_an_act_of_ones_own_is_priced_in_points_of_the_season(stage):
     view = stage.app.top.view
     view.game.pass_time(view.game.day + 1, answers=False)
-    found = {action.order.kind: action for action in view.actions("RUS")}
+    found = {action.order.kind: action for action in view.seen.council.actions()}
     assert price_words(view, found["lobby"]) == "0.7 influence", "6 of the model's points, of which 9 make one in the top bar"
     low, high, step, _ = limits(view, found["lobby"])
     assert price(view, found["lobby"], low) == "1.0 influence"
@@ -46,7 +46,7 @@ def test_an_act_of_ones_own_is_priced_in_points_of_the_season(stage):
 def test_no_action_is_priced_in_the_points_that_the_top_bar_does_not_show(stage):
     view = stage.app.top.view
     view.game.pass_time(view.game.day + 1, answers=False)
-    priced = [action for action in (*view.actions("RUS"), *view.game.proposals("RUS")) if action.price.influence]
+    priced = [action for action in (*view.seen.council.actions(), *view.game.proposals("RUS")) if action.price.influence]
     assert {"propose", "amend"} & {action.order.kind for action in priced}
     assert not [action.label for action in priced if "points of influence" in price_words(view, action)]
 

@@ -65,7 +65,7 @@ def test_beside_the_outliner_each_part_is_one_press_away_and_needs_no_scrolling(
     assert stage.has("Member") and not stage.has("if it passes")
     stage.click("council.part.follows")
     assert stage.has("if it passes") and not stage.has("‹ against")
-    seen = [one.id for one in view.stakes(serial).ends]
+    seen = [one.id for one in view.stakes(serial).consequences]
     assert seen and all(stage.ui.place_of(f"council.follows.{serial}.{id}").h > 12 for id in seen)
     stage.click("council.part.moves")
     assert stage.has("chance of passing, %") and stage.has("sovereignty: less … more")
@@ -96,13 +96,14 @@ def test_no_chance_is_shown_before_the_members_were_asked(monkeypatch):
     stage = among_computers("vote")
     view = stage.app.top.view
     serial = view.motions()[0]
+    stage.app.waits_for_queries = False
     with monkeypatch.context() as silent:
         silent.setattr(view.background, "latest", lambda query, at_once: None)
         view.open("council", serial)
         stage.step(count=3)
         assert stage.has("The members are being sounded out") and stage.has("…") and stage.has("OPEN")
-        assert not stage.has("likely ") and view.levers(serial, "VAL") == [] == view.movers(serial)
-    stage.until(lambda: not view.awaited(serial) and view.stakes(serial) is not None)
+        assert not stage.has("likely ") and not any(note.id.startswith("council.lever.") for note in stage.ui.notes)
+    stage.until(lambda: not view.awaited(serial) and not view.forecasting)
     assert stage.has("likely ") and not stage.has("The members are being sounded out")
     assert view.motion(serial) == view.game.motion(serial)
     stage.app.close()
@@ -116,5 +117,5 @@ def test_what_an_appeal_may_bring_is_asked_of_the_members_too():
     view.dialog = ("decision", one.serial)
     stage.step()
     stage.until(lambda: not view.background.is_busy)
-    assert stage.has(" % granted") and not any(view.is_trying(one, option) for option in one.options)
+    assert stage.has(" % granted") and "…" not in stage.ui.texts()
     stage.app.close()

@@ -115,13 +115,13 @@ def test_no_dialog_shows_a_placeholder_or_an_id(world):
     read = Read(world, next((name for name in playable if name in focus.members), playable[0]))
     game, view = read.game, read.view
     seen = {"decision": [words for kind in ICONS if kind != "choose" for words in decisions(read, kind)]}
-    actions = view.actions(read.state)
+    actions = view.seen.council.actions()
     seen["amount"] = [word for action in actions if action.value_span for word in read.words("amount", action)]
     seen["sure"] = [word for action in actions for word in read.words("sure", action)]
     seen["cut"] = read.words("cut", motion(read))
     seen["amend"] = []
     # Clauses are called the same in every world: one world shows them all, the others a few with their own states in them.
-    for clause in view.clauses(scenario.focus)[:: 1 if world == "tutorial" else 9]:
+    for clause in view.seen.council.clauses(scenario.focus)[:: 1 if world == "tutorial" else 9]:
         read.app.ui.memory["amend.clause"] = clause.clause
         seen["amend"] += read.words("amend", scenario.focus)
     seen["contingents"] = read.words("contingents", 700_000)

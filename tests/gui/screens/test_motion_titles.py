@@ -7,8 +7,9 @@ from gui.games import stage_on
 from sim.engine.run import Ruling
 from sim.gui.screens.common import decision_text
 from sim.gui.screens.hud import alerts, timeline
-from sim.gui.screens.voting import council, vote_count
+from sim.gui.screens.voting import vote_count
 from sim.report.motions import describe_motion, motion_descriptions
+from sim.report.names import sentence_case
 from sim.report.ruling_view import decided
 from sim.report.sentences import sentence
 from sim.vocab import kinds
@@ -60,7 +61,7 @@ def test_a_motion_has_one_name_on_all_screens_and_in_the_chronicle(stage, title)
     vote = next(one for one in view.waiting() if one.kind == "vote" and one.subject == serial)
     view.open("council", serial)
     stage.step(count=3)
-    whole = council.title_of(view.motion(serial))
+    whole = sentence_case(view.motion(serial).words)
     assert whole.startswith(title) and stage.has(whole)
     assert alerts.motions(view).rows[0][0] == whole
     assert decision_text.subject_of(view, vote).endswith(whole)

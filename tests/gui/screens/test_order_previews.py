@@ -27,7 +27,7 @@ def stage():
 def test_an_order_says_what_it_may_bring(stage, option, told):
     view = stage.app.top.view
     action = next(
-        one for one in view.actions("KAZ") if one.order.option == option and one.order.kind != "lobby" and not one.refusal
+        one for one in view.seen.council.actions() if one.order.option == option and one.order.kind != "lobby" and not one.refusal
     )
     view.dialog = ("sure", action)
     stage.step(count=2)

@@ -148,7 +148,7 @@ def test_a_lever_is_ordered_and_refused_orders_change_nothing(stage):
     stage.key("c")
     motion = view.motion(view.shown)
     digest = view.game.digest()
-    assert not view.give(view.levers(motion.serial, "KAZ")[0].order._replace(value=9999.0))
+    assert not view.give(view.seen.council.levers(motion.serial).result()[0].order._replace(value=9999.0))
     assert view.game.digest() == digest
     stage.step(count=2)
     assert any(message.kind == "refusal" for message in view.messages)
@@ -186,7 +186,7 @@ def test_disabled_actions_name_article_or_price(stage):
 
 def test_an_amount_is_chosen_and_paid(stage):
     view = view_of(stage)
-    action = next(one for one in view.actions("KAZ") if one.order.kind == "budget")
+    action = next(one for one in view.seen.council.actions() if one.order.kind == "budget")
     view.dialog = ("amount", action)
     stage.step(count=2)
     stage.click("amount.do")
@@ -268,7 +268,7 @@ def test_rewind_and_a_new_branch(stage):
     stage.write("2022-01-05")
     stage.click("tree.rewind")
     assert str(view.game.today) == "2022-01-05" and view.game.is_past and view.game.today < later
-    budget = next(one for one in view.actions("KAZ") if one.order.kind == "budget")
+    budget = next(one for one in view.seen.council.actions() if one.order.kind == "budget")
     assert view.give(budget.order)
     stage.step(count=2)
     assert len(view.game.courses) == 2

@@ -5,12 +5,13 @@ from gui.games import game_on, under_consensus
 from gui.stage import Stage
 
 from sim.game.diplomacy.motion_commitments import task_of
-from sim.game.forecasting.service import Foresight
 from sim.game.forecasting.vote_stakes import EVENTS, REACTIONS, WORTH
+from sim.game.view.seat import SeatView
+from sim.game.view.stakes import MEANINGS, TITLES
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.voting.council_members import pivotal_member
 from sim.gui.screens.voting.member_quotes import AGAINST_WORDS, ASKING_WORDS, FOR_WORDS, lines_of, wordings_of
-from sim.gui.vote_stakes import EVENT_LOOKS, EVENT_MEANINGS, EVENT_TITLES, stakes_of
+from sim.gui.vote_stakes import LOOKS
 from sim.report.claims import MERITS
 from sim.report.names import display_name
 from sim.report.rulings import AIMS
@@ -28,34 +29,20 @@ def motion(game):
     return game.motion(game.motions()[0])
 
 
-@pytest.fixture(scope="module")
-def pair(game, motion):
-    """Both futures of the motion of 6 January 2022, 100 lives each."""
-    foresight = Foresight(game)
-    pair = foresight.if_blocked_or_passed(motion.serial, 1.0, 100)
-    pair.first.result(), pair.second.result()
-    yield pair
-    foresight.close()
+def test_help_that_comes_makes_it_likelier_that_the_government_holds_and_fewer_die(game, motion):
+    council = SeatView(game, "KAZ").council
+    stakes = council.stakes(motion.serial).result()
+    order = next(one for one in council.label_stakes(motion, stakes) if one.chances.id == "held")
+    assert order.title == "Order returns to Almaty" and order.chances.gap > WORTH and stakes.matters
+    assert stakes.deaths[0] < stakes.deaths[1]
 
 
-@pytest.fixture(scope="module")
-def told(pair):
-    """What hangs on it."""
-    return stakes_of(pair, "protest", "Almaty", "KAZ")
+def test_every_consequence_has_a_title_a_description_and_an_icon():
+    assert {*EVENTS, *REACTIONS, *words.OUTCOMES} == LOOKS.keys() <= TITLES.keys() == MEANINGS.keys()
 
 
-def test_help_that_comes_makes_it_likelier_that_the_government_holds_and_fewer_die(told):
-    order = next(one for one in told.ends if one.id == "held")
-    assert order.title == "Order returns to Almaty" and order.gap > WORTH and told.matters
-    assert told.killed[0] < told.killed[1]
-
-
-def test_every_compared_event_has_a_title_a_description_and_an_icon():
-    assert {*EVENTS, *REACTIONS} == EVENT_TITLES.keys() == EVENT_MEANINGS.keys() == EVENT_LOOKS.keys()
-
-
-def test_every_future_has_one_end(pair):
-    for fates in pair.fates:
+def test_every_future_has_one_end(game, motion):
+    for fates in game.fight_stakes(motion.serial):
         assert sum(fates.chance(end).value for end in words.OUTCOMES) == pytest.approx(1.0)
 
 
@@ -92,7 +79,7 @@ def test_the_council_has_the_doubtful_one_open_and_tells_both_futures():
     view = stage.app.top.view
     serial = view.motions()[0]
     view.open("council", serial)
-    stage.until(lambda: view.stakes(serial) is not None and view.levers(serial, "KAZ"))
+    stage.until(lambda: view.stakes(serial) is not None)
     assert stage.has("if it passes") and stage.has("if blocked") and stage.has("Order returns to Almaty")
     assert stage.has("2,620 men") and stage.has("30 days") and stage.has("one nay blocks")
     rows = [note.id for note in stage.ui.notes if note.id.startswith(("council.offer.", "council.lever."))]

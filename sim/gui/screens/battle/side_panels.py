@@ -4,6 +4,7 @@ from sim.game.battles.battle_summary import on_the_way
 from sim.game.battles.order_impact import is_welcome, keeps_otherwise, moved
 from sim.game.battles.outlook import Outlook
 from sim.game.view.battlefield import Unit
+from sim.game.view.stakes import MEANINGS as END_MEANINGS
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
@@ -26,7 +27,7 @@ from sim.gui.screens.common.battle_text import (
 )
 from sim.gui.screens.common.icons import signed
 from sim.gui.view_state import View
-from sim.gui.vote_stakes import END_MEANINGS, LOOKS
+from sim.gui.vote_stakes import LOOKS
 from sim.report.names import sentence_case
 from sim.report.theatres import POGROM
 from sim.vocab import theatre as words

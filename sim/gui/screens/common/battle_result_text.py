@@ -1,10 +1,10 @@
 """Text for the start and end of a battle: the stakes, the outcome, allies' comments and lasting effects."""
 
 from sim.game.battles.battle_summary import Aftermath, Ally
+from sim.game.view.stakes import TITLES as END_TITLES
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.number_format import format_number
-from sim.gui.vote_stakes import END_TITLES
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView
 from sim.vocab import theatre as words

@@ -3,7 +3,7 @@
 from functools import partial
 
 from sim.game.cards.membership_feedback import feared_by, what_parts, who_comes
-from sim.game.diplomacy.available_orders import Action
+from sim.game.view.council import Action
 from sim.gui.i18n import translate
 from sim.gui.screens.common.icons import points
 from sim.gui.view_state import View

@@ -1,8 +1,10 @@
 """What the tutorial advises: the answer to a card, the offer for a vote, and the vote itself."""
 
 from sim.game.cards.hand import DealtCard
-from sim.game.diplomacy.offers import Offer
 from sim.game.session import Game
+from sim.game.view.bargains import Offer
+from sim.game.view.council import Council
+from sim.game.view.motions import MotionReading
 
 ADVISED = {
     "half-a-town": "relief", "new-boots": "army", "asked-appeal": "force", "asked-contribute": "send", "asked-consent": "yes",
@@ -26,20 +28,18 @@ def advised_answer(game: Game, card: DealtCard) -> int | None:
     return next((place for place, offer in enumerate(card.offers) if offer.name == wanted and not offer.refusal), None)
 
 
-def advised_offer(game: Game, serial: int, state: str) -> Offer | None:
-    """Return the next offer for a vote on the motion with this serial, if it helps `state` and is in doubt. Otherwise None.
+def needs_offer(motion: MotionReading, state: str) -> bool:
+    """Return whether a motion helps a state and is in doubt."""
+    return motion.target == state and motion.chance < SAFE
+
+
+def advised_offer(council: Council, serial: int, offers: list[Offer]) -> Offer | None:
+    """Return the next of the seat's offers for a vote on a motion, or None if none is useful.
 
     Each member gets one offer, since repeating a refused one changes nothing.
     """
-    motion = game.motion(serial, state)
-    if motion.target != state or motion.chance >= SAFE:
-        return None
-    approached = {deal.taker for deal in game.deals(state) if deal.proposer == state and deal.subject == serial}
-    useful = [
-        offer
-        for offer in game.offers(serial, state)
-        if offer.refusal is None and offer.whom not in approached and offer.gain >= WORTH_AN_OFFER
-    ]
+    approached = {deal.taker for deal in council.deals() if deal.proposer == council.seat and deal.subject == serial}
+    useful = [one for one in offers if one.refusal is None and one.whom not in approached and one.gain >= WORTH_AN_OFFER]
     fitting = [offer for offer in useful if offer.give == ("troops" if offer.whom == NEIGHBOUR else "money")]
     return min(fitting, key=lambda offer: offer.whom != NEIGHBOUR, default=None)
 

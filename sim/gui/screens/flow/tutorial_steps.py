@@ -8,8 +8,8 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from sim.game.cards.hand import DealtCard
-from sim.game.diplomacy.motion_view import MotionReading
-from sim.game.diplomacy.offers import Offer
+from sim.game.view.bargains import Offer
+from sim.game.view.motions import MotionReading
 from sim.gui.i18n import translate
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.battle.screen import PANEL as FIGHT
@@ -17,9 +17,10 @@ from sim.gui.screens.cards.card_table import CardTable
 from sim.gui.screens.cards.goal_result import NAME as AIM
 from sim.gui.screens.common.battle_text import ORDER_TITLES, ORDERS
 from sim.gui.screens.flow.protocols import TutorialHost
-from sim.gui.screens.flow.tutorial_choices import advised_answer, advised_offer, advised_vote
-from sim.gui.screens.voting.council_members import opened
+from sim.gui.screens.flow.tutorial_choices import advised_answer, advised_offer, advised_vote, needs_offer
+from sim.gui.screens.voting.council_members import expanded_member
 from sim.gui.screens.voting.council_offers import shown_rows, side_of, talks_with
+from sim.gui.screens.voting.own_vote import own_ballot
 from sim.vocab.theatre import PACKED
 
 SCENARIO, BOOKMARK, STATE = "tutorial", "first-quarter", "VAL"
@@ -205,14 +206,16 @@ def in_council(screen: TutorialHost) -> Advice | None:
     """Return the next step in the council: make a deal if the player's appeal is in doubt, vote, then call the count."""
     view = screen.view
     motion = view.motion(view.shown)
-    if view.awaited(motion.serial):
+    offers = view.latest(view.seen.council.offers(motion.serial)) if needs_offer(motion, STATE) else []
+    if view.awaited(motion.serial) or offers is None:
         return None
-    offer = view.read(("advised offer", motion.serial), lambda: advised_offer(view.game, motion.serial, STATE))
+    offer = advised_offer(view.seen.council, motion.serial, offers)
     if offer is not None and (step := toward_offer(screen, motion, offer)) is not None:
         return step
-    mine = next((voter for voter in motion.voters if voter.state == view.seat), None)
+    if offer is not None and view.background.is_busy and not talks_with(screen.app.ui, view, motion, offer.whom).rows:
+        return None  # the offers are not listed yet
     words, control = translate("Proceed to the count."), "council.call"
-    if mine is not None and mine.barred is None and mine.chosen is None and motion.refusal is None:
+    if motion.has_vote(view.seat) and own_ballot(view, motion) is None and motion.refusal is None:
         words, control = translate("Cast your own vote."), f"council.vote.{advised_vote(view.game, motion.serial, STATE)}"
     if screen.tutorial is not None and "council" in screen.tutorial.known[:-1]:
         return aside(screen, words, control)
@@ -222,13 +225,13 @@ def in_council(screen: TutorialHost) -> Advice | None:
 def toward_offer(screen: TutorialHost, motion: MotionReading, offer: Offer) -> Advice | None:
     """Return the next step towards making an offer, or None if the council screen has it disabled."""
     view, ui, name = screen.view, screen.app.ui, screen.view.state_name(offer.whom)
-    if opened(ui, view, motion) != offer.whom:
+    if expanded_member(ui, view, motion) != offer.whom:
         return Advice("deal", translate("Select {state}.", state=name), f"council.member.{offer.whom}")
     if side_of(ui, view, motion) != "yes":
         return Advice("deal", translate("Win {state} over.", state=name), "council.side.yes")
-    talks = talks_with(ui, view, motion, next(voter for voter in motion.voters if voter.state == offer.whom))
-    row = next((row for row in talks.rows if row.order.option == offer.order.option), None) if talks is not None else None
-    if talks is None or row is None or row.reason:
+    talks = talks_with(ui, view, motion, offer.whom)
+    row = next((row for row in talks.rows if row.order.option == offer.order.option), None)
+    if row is None or row.reason:
         return None
     if row not in shown_rows(ui, talks):
         return Advice("deal", translate("Show all offers."), "council.side.all")

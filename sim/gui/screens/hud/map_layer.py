@@ -329,7 +329,7 @@ def planned_routes(view: View, serial: int, goal: Place | None, capitals: dict[s
             goal,
             -1.0,
         )
-        for state, troops in view.task(serial).sent
+        for state, troops in view.seen.council.task(serial).sent
         if state in capitals
     )
 

@@ -347,7 +347,7 @@ def base_row(view: View, place: int) -> Row:
 def forecasts(view: View) -> list[Row]:
     """Watched forecasts, each with its interval."""
     found = [forecast_row(view, number, watched) for number, watched in enumerate(view.watched())]
-    return [*found, only_known()] if found and not view.draws_crises else found
+    return [*found, only_known()] if found and not view.seen.council.has_random_crises else found
 
 
 def only_known() -> Row:

@@ -30,7 +30,7 @@ class PendingItem(NamedTuple):
 
 
 def waiting(view: View) -> list[PendingItem]:
-    """The first decision that is the player's, and the first motion whose votes may still be won."""
+    """The first decision that is the player's, and the gravest motion whose votes may still be won."""
     found = []
     cabinet = view.game.cabinet
     on_cards = cabinet.asked_on_cards() if cabinet is not None else ()  # these are already shown as cards
@@ -42,12 +42,12 @@ def waiting(view: View) -> list[PendingItem]:
         found.append(
             PendingItem("decisions", "hourglass", title_of(view, own[0]), more(until, len(own)), view.open_next_decision)
         )
-    motions = view.motions()
+    motions = view.seen.council.pending()
     if motions:
-        first = view.motion(motions[0])
+        first = max(motions.values(), key=lambda motion: motion.gravity)
         when = more(translate("the council votes on {day}", day=format_day(first.deadline, False)), len(motions))
         found.append(
-            PendingItem("motions", "gavel", sentence_case(first.words), when, partial(view.open, "council", first.serial))
+            PendingItem("motions", "gavel", sentence_case(first.title), when, partial(view.open, "council", first.serial))
         )
     return found
 

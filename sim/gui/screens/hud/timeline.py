@@ -15,9 +15,9 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
 from sim.gui.screens.common.icons import triangle
 from sim.gui.screens.hud.missions import draw_missions
-from sim.gui.screens.voting.council import title_of
 from sim.gui.view_state import View
 from sim.report.events import CARRIED, COUNTED, ChronicleEvent
+from sim.report.names import sentence_case
 from sim.vocab.calendar import DAYS_IN_YEAR
 
 LEFT = 108.0
@@ -118,7 +118,7 @@ class Timeline:
         """Return the days and quantiles (5, 25, 50, 75, 95 %) of forecast cohesion, or None until enough rollouts finish."""
         if view.game.is_over or view.game.day >= view.game.last_day - 1:
             return None
-        ticket = view.watch()
+        ticket = view.seen.council.watch()
         if ticket.progress < 0.08:
             return None
 
@@ -247,7 +247,7 @@ def months_later(today: date, months: int) -> int:
 
 def coming(view: View) -> list[tuple[int, str]]:
     """Return the upcoming (ordinal day, name) entries of the organisation in focus, soonest first."""
-    found = [(view.motion(serial).deadline.toordinal(), title_of(view.motion(serial))) for serial in view.motions()]
+    found = [(one.deadline.toordinal(), sentence_case(one.title)) for one in view.seen.council.pending().values()]
     for column, name in (("next_session", translate("Council session")), ("next_renewal", translate("End of the treaty's term"))):
         day = int(view.snapshot.organisation(column, view.focus))
         if view.game.day <= day <= view.game.last_day:

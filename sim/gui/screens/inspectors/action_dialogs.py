@@ -2,8 +2,7 @@
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import season_price
-from sim.game.diplomacy.actions import AmendableClause
-from sim.game.diplomacy.available_orders import Action
+from sim.game.view.council import Action, AmendableClause
 from sim.game.view.law import sort_clauses
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
@@ -206,7 +205,8 @@ def cut_dialog(ui: Ui, view: View, serial: int) -> None:
         ui.memory[key] = value
         order = Order(view.seat, "amend", "cut_motion", serial, round(value, 4))
         reason = view.refusal(order)
-        tried = [lever for lever in view.levers(serial, view.seat) if lever.order.kind == "amend" and lever.gain is not None]
+        levers = view.latest(view.seen.council.levers(serial)) or []
+        tried = [lever for lever in levers if lever.order.kind == "amend" and lever.gain is not None]
         if tried:
             nearest = min(tried, key=lambda lever: abs(lever.order.value - value))
             words = translate(
@@ -243,9 +243,13 @@ def amend_dialog(ui: Ui, view: View, organisation: str) -> None:
         ui.memory["amend.words"] = words
         titles: dict[int, str] = view.read(
             ("clause titles", language := view.game.names.language),
-            lambda: {one.clause: sentence_case(clause_title(one.name, language)) for one in view.clauses(organisation)},
+            lambda: {
+                one.clause: sentence_case(clause_title(one.name, language)) for one in view.seen.council.clauses(organisation)
+            },
         )
-        offered = [one for one in view.clauses(organisation) if not one.name.startswith("ladder.none.")]  # that is no measure
+        offered = [
+            one for one in view.seen.council.clauses(organisation) if not one.name.startswith("ladder.none.")
+        ]  # that is no measure
         found = [
             clause
             for clause in sort_clauses(offered)

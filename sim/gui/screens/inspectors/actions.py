@@ -1,6 +1,6 @@
 """The orders panel: every action available today with its cost, or the article or cost that rules it out."""
 
-from sim.game.diplomacy.available_orders import Action
+from sim.game.view.council import Action
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -27,7 +27,7 @@ def actions_panel(ui: Ui, view: View, box: Box) -> None:
     if view.seat is None or view.absent(view.seat):
         ui.paragraph(Box(box.x + 16, y + 8, box.w - 32, 200), idle, 14, ui.colours.second)
         return
-    found = view.actions(view.seat)
+    found = view.seen.council.actions()
     groups = [group for group in GROUP_TITLES if any(action.group == group for action in found)]
     chosen = ui.memory.get("actions.tab", 0)
     place = tabs(

@@ -179,7 +179,7 @@ def forecast(view: View, what: ChartQuantity, of: str | None) -> tuple[np.ndarra
     """Return the forecast's days and quantiles, or None until enough rollouts have finished."""
     if view.game.is_over or view.game.day >= view.game.last_day - 1:
         return None
-    ticket = view.watch()
+    ticket = view.seen.council.watch()
     if ticket.progress < 0.08:
         return None
 

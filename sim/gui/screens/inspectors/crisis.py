@@ -174,7 +174,7 @@ def draw_crisis_actions(ui: Ui, view: View, row, serial: int, flow: Flow) -> Non
     lead(ui, view, serial, flow)
     target = view.code(int(row["target"]))
     found = [
-        action for action in view.actions(view.seat)
+        action for action in view.seen.council.actions()
         if (action.order.kind == "mediate" and action.order.subject == serial)
         or (action.order.kind == "pay" and action.order.whom == target)
     ]  # fmt: skip

@@ -6,6 +6,8 @@ at the deadline.
 
 from typing import TYPE_CHECKING
 
+from sim.game.view.council import Prospect
+from sim.game.view.slow_query import SlowQuery
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
@@ -41,16 +43,20 @@ def decision_dialog(ui: Ui, view: View, serial: int) -> None:
         contingent_dialog(ui, view, one.subject)
         return
     options = [option for option in one.options if option != "none" or one.kind == "appeal"]
-    answers = {option: with_prospect(view, one, option, answer_of(view, one, option)) for option in options}
+    queries = {option: view.seen.council.appeal_prospect(one, option, advice=True) for option in options}
+    answers = {option: with_prospect(view, answer_of(view, one, option), view.latest(queries[option])) for option in options}
     width = WIDE - 40
     heights = [answer_height(ui, answer, width) for answer in answers.values()]
-    high = about_height(ui, view, one, width) + sum(heights) + GAP * len(heights) + FOOT + 72
+    high = subject_height(ui, view, one, width) + sum(heights) + GAP * len(heights) + FOOT + 72
     with dialog(ui, "decision", title_of(view, one), WIDE, high, ICONS[one.kind]) as opened:
         inner = opened.inner
-        y = inner.y + about(ui, view, one, inner)
+        y = inner.y + draw_subject(ui, view, one, inner)
         taken: Order | None = None
         for (option, answer), tall in zip(answers.items(), heights, strict=True):
-            taken = choice(ui, view, one, option, answer, Box(inner.x, y, inner.w, tall)) or taken
+            row = Box(inner.x, y, inner.w, tall)
+            taken = draw_option(ui, view, one, option, answer, row) or taken
+            if one.kind == "appeal" and option != "none":
+                draw_prospect(ui, view, option, queries[option], row)
             y += tall + GAP
         later = Box(inner.right - 250, inner.bottom - 34, 250, 34)
         if button(ui, "decision.later", later, translate("Decide later"), "clock", size=14):
@@ -61,7 +67,7 @@ def decision_dialog(ui: Ui, view: View, serial: int) -> None:
         view.dialog = None
 
 
-def about(ui: Ui, view: View, one: "OpenDecision", box: Box) -> float:
+def draw_subject(ui: Ui, view: View, one: "OpenDecision", box: Box) -> float:
     """Draw the decision's subject and background. Return the height used."""
     c, subject, y = ui.colours, subject_of(view, one), box.y
     if subject:
@@ -69,22 +75,18 @@ def about(ui: Ui, view: View, one: "OpenDecision", box: Box) -> float:
         ui.text(x, box.y, subject, 16, c.text, "medium", most=box.right - x)
         y += 28
     ui.paragraph(Box(box.x, y, box.w, 90), story_of(view, one), 14, c.second)
-    return about_height(ui, view, one, box.w)
+    return subject_height(ui, view, one, box.w)
 
 
-def about_height(ui: Ui, view: View, one: "OpenDecision", width: float) -> float:
-    """Return the height that `about` uses."""
+def subject_height(ui: Ui, view: View, one: "OpenDecision", width: float) -> float:
+    """Return the height that `draw_subject` uses."""
     return (28 if subject_of(view, one) else 0) + ui.paragraph_height(width, story_of(view, one), 14) + 12
 
 
-def with_prospect(view: View, one: "OpenDecision", option: str, answer: Answer) -> Answer:
+def with_prospect(view: View, answer: Answer, prospect: Prospect | None) -> Answer:
     """Add who would block an option to its text, if it is almost certain to fail, and any ruling that must come first."""
-    found = view.appeal_chance(one, option)
-    if found is None:
-        return answer
-    return answer._replace(
-        effects=" ".join(filter(None, (answer.effects, translate_term(found.ruling or ""), lost_words(view, found))))
-    )
+    notes = () if prospect is None else (translate_term(prospect.ruling or ""), lost_words(view, prospect))
+    return answer._replace(effects=" ".join(filter(None, (answer.effects, *notes))))
 
 
 def answer_height(ui: Ui, answer: Answer, width: float) -> float:
@@ -93,7 +95,7 @@ def answer_height(ui: Ui, answer: Answer, width: float) -> float:
     return 34 + ui.paragraph_height(room, answer.text, 13) + ui.paragraph_height(room, answer.effects, 13)
 
 
-def choice(ui: Ui, view: View, one: "OpenDecision", option: str, answer: Answer, box: Box) -> Order | None:
+def draw_option(ui: Ui, view: View, one: "OpenDecision", option: str, answer: Answer, box: Box) -> Order | None:
     """Draw one option with its meaning and effects. Return its order if it was chosen."""
     c = ui.colours
     id = f"decision.{option}"
@@ -114,18 +116,21 @@ def choice(ui: Ui, view: View, one: "OpenDecision", option: str, answer: Answer,
     below = words.y + ui.paragraph(words, reason or answer.text, 13, c.bad if reason else c.second)
     if not reason:
         ui.paragraph(words._replace(y=below), answer.effects, 13, c.second)
-    found = view.appeal_chance(one, option)
-    if view.is_trying(one, option):
-        ui.text(box.right - 14, box.y + 3, "…", 14, c.third, "bold", "right")
-    elif found is not None:
-        colour = c.good if found.chance >= 0.5 and found.instrument == option else c.gold
-        told = translate("{chance} granted", chance=percent(found.chance))
-        if found.instrument != option:
-            told = translate("ruled out; {what} {chance}", what=translate_term(found.instrument), chance=told)
-        ui.text(box.right - 14, box.y + 3, told, 14, colour, "bold", "right")
-        if found.likely is not None:
-            low, high = found.likely
-            spread = translate("likely {low} to {high} %", low=f"{100 * low:.0f}", high=f"{100 * high:.0f}")
-            ui.text(box.right - 14, box.y + 23, spread, 13, c.third, align="right")
     ui.focus_ring(id, box)
     return order if hit.clicked and not reason else None
+
+
+def draw_prospect(ui: Ui, view: View, option: str, query: SlowQuery[Prospect | None], box: Box) -> None:
+    """Draw the chance that an appeal is granted, at the top right of its option."""
+    c, prospect = ui.colours, view.latest(query)
+    if view.is_pending(query):
+        ui.text(box.right - 14, box.y + 3, "…", 14, c.third, "bold", "right")
+    elif prospect is not None:
+        text = translate("{chance} granted", chance=percent(prospect.chance))
+        if prospect.instrument != option:
+            text = translate("ruled out; {what} {chance}", what=translate_term(prospect.instrument), chance=text)
+        ui.text(box.right - 14, box.y + 3, text, 14, c.good if prospect.chance_of(option) >= 0.5 else c.gold, "bold", "right")
+        if prospect.likely is not None:
+            low, high = prospect.likely
+            spread = translate("likely {low} to {high} %", low=f"{100 * low:.0f}", high=f"{100 * high:.0f}")
+            ui.text(box.right - 14, box.y + 23, spread, 13, c.third, align="right")

@@ -133,7 +133,7 @@ def draw_clauses(ui: Ui, view: View, code: str, flow: Flow) -> None:
         ui, "organisation.amend", flow.take(36, 8), translate("Propose an amendment"), "file-pen-line", size=14
     ):
         view.dialog = ("amend", code)
-    for clause in sort_clauses(view.clauses(code)):
+    for clause in sort_clauses(view.seen.council.clauses(code)):
         row, title = flow.take(22), sentence_case(clause_title(clause.name, view.game.names.language))
         if row.bottom < ui.visible.y or row.y > ui.visible.bottom:
             continue

@@ -183,7 +183,7 @@ def doings(ui: Ui, view: View, code: str, flow: Flow) -> None:
         flow.words(translate("You are only watching."))
         return
     found = [
-        action for action in view.actions(view.seat)
+        action for action in view.seen.council.actions()
         if (code == view.seat and action.order.whom is None) or action.order.whom == code
     ]  # fmt: skip
     if code != view.seat:

@@ -2,9 +2,8 @@
 
 from functools import partial
 
-from sim.game.diplomacy.available_orders import POSTPONED_BY
-from sim.game.diplomacy.levers import interval
-from sim.game.diplomacy.motion_view import MotionReading, bearing_on_goals
+from sim.game.view.council import POSTPONED_BY, interval
+from sim.game.view.motions import MotionReading
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_citation, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
@@ -14,13 +13,13 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, choice_chip, explain
 from sim.gui.screens.common.icons import dollars, men
 from sim.gui.screens.common.panel import body, empty_panel, head, headline
-from sim.gui.screens.voting.council_balance import ballot_text, draw_tally, powers
-from sim.gui.screens.voting.council_members import SURE, columns, member, row_height, vote_words
+from sim.gui.screens.voting.council_balance import ballot_text, draw_tally
+from sim.gui.screens.voting.council_members import SURE, draw_column_titles, draw_member, row_height, vote_words
 from sim.gui.screens.voting.council_offers import draw_bids
 from sim.gui.screens.voting.diplomacy_panel import diplomacy_panel
 from sim.gui.screens.voting.member_quotes import lines_of
-from sim.gui.screens.voting.own_vote import my_vote, own_vote
-from sim.gui.screens.voting.stakes_panel import has_vote, stakes_part
+from sim.gui.screens.voting.own_vote import draw_own_vote, own_ballot
+from sim.gui.screens.voting.stakes_panel import stakes_part
 from sim.gui.view_state import View
 from sim.orders.order import Order
 from sim.report.claims import Claim
@@ -66,43 +65,33 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
         diplomacy_panel(ui, view, box)
         return
     motion = view.motion(serial)
-    place = pending.index(serial) + 1
+    index = pending.index(serial)
     ui.fill(box.inset(3), ui.colours.panel)  # opaque, so that map labels do not show through
-    y = head(
-        ui,
-        view,
-        box,
-        "gavel",
-        council_name(view, motion.organisation),
-        translate("motion {n} of {of}", n=place, of=len(pending)),
-    )
-    switch(ui, view, pending, place - 1, Box(box.right - 190, box.y + 6, 0, 24))
-    y = opening(ui, view, motion, Box(box.x + 16, y, box.w - 32, 200))
+    count = translate("motion {n} of {of}", n=index + 1, of=len(pending))
+    y = head(ui, view, box, "gavel", council_name(view, motion.organisation), count)
+    draw_links(ui, view, pending, index, Box(box.right - 190, box.y + 6, 0, 24))
+    y = draw_motion_summary(ui, view, motion, Box(box.x + 16, y, box.w - 32, 200))
     foot, pieces = box.bottom - FOOT, ui.unfold(f"council.{serial}", 5)
-    if pieces == 2:  # the balance and the offers each get a frame of their own, before the members are drawn
-        powers(view, motion)
-    if pieces == 3:
-        row_height(ui, view, motion, foot - y, box.w)
     if pieces < 4:
         return
     y = draw_bids(ui, view, motion, Box(box.x + 16, y, box.w - 32, 0))
     part = "members"
     if not view.beside:
-        part, y = parts(ui, Box(box.x + 16, y, box.w - 32, CHIPS), 3 if view.game.cabinet is None else 2)
+        part, y = draw_tabs(ui, Box(box.x + 16, y, box.w - 32, CHIPS), 3 if view.game.cabinet is None else 2)
     if part == "members":
-        y = columns(ui, Box(box.x + 16, y, box.w - 32, 24))
+        y = draw_column_titles(ui, Box(box.x + 16, y, box.w - 32, 24))
     with body(ui, f"council.{serial}" if part == "members" else f"council.{serial}.{part}", box, y, foot - 4) as flow:
         if part == "members":
             lines, high = lines_of(motion), row_height(ui, view, motion, foot - 4 - y, flow.w)
             for voter in motion.voters:
-                member(ui, view, motion, voter, flow, high, lines.get(voter.state, ""))
+                draw_member(ui, view, motion, voter, flow, high, lines.get(voter.state, ""))
         else:
             stakes_part(ui, view, motion, flow, part, max(foot - 4, flow.y + 240))
     if pieces < 5:
         return
     ui.line(box.x + 16, foot, box.right - 16, foot)
-    standing(ui, view, motion, Box(box.x + 16, foot + 6, box.w - 32, 48))
-    buttons(ui, view, motion, Box(box.x + 16, box.bottom - 48, box.w - 32, 38))
+    draw_chance(ui, view, motion, Box(box.x + 16, foot + 6, box.w - 32, 48))
+    draw_buttons(ui, view, motion, Box(box.x + 16, box.bottom - 48, box.w - 32, 38))
 
 
 def council_name(view: View, organisation: str) -> str:
@@ -111,7 +100,7 @@ def council_name(view: View, organisation: str) -> str:
     return translate("{name} council", name=names.called(names.organisation(organisation), view.game.day).removeprefix("the "))
 
 
-def parts(ui: Ui, box: Box, count: int) -> tuple[str, float]:
+def draw_tabs(ui: Ui, box: Box, count: int) -> tuple[str, float]:
     """Draw the first `count` tabs (members, stakes, factors). Return the selected tab and the y coordinate below."""
     known = ui.memory.get("council.part")
     chosen = known if known in ("follows", "moves") else "members"
@@ -126,28 +115,23 @@ def parts(ui: Ui, box: Box, count: int) -> tuple[str, float]:
     return chosen, box.y + box.h
 
 
-def switch(ui: Ui, view: View, pending: list[int], place: int, end: Box) -> None:
+def draw_links(ui: Ui, view: View, pending: list[int], index: int, end: Box) -> None:
     """Draw the links to the diplomacy panel and to the next motion, to the left of `end`."""
     link = Box(end.x - 124, end.y, 124, end.h)
     if len(pending) > 1:
         words, keys = translate("Next motion"), ui.take("ctrl+right", "ctrl+left")
         if button(ui, "council.next", link, words, "chevron-right", size=13, quiet=True) or keys:
-            view.shown = pending[(place + 1) % len(pending)]
+            view.shown = pending[(index + 1) % len(pending)]
         link = link._replace(x=link.x - link.w)
     if view.seat is not None and button(ui, "council.diplomacy", link, translate("Diplomacy"), "handshake", size=13, quiet=True):
         view.open("diplomacy")
 
 
-def title_of(motion: MotionReading) -> str:
-    """Return the motion's one-line title."""
-    return sentence_case(motion.words)
-
-
-def opening(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
+def draw_motion_summary(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
     """Draw the motion's header: proposer, location, size, duration, cost and voting rule. Return the y coordinate below."""
     c, y = ui.colours, box.y
-    y += headline(ui, Box(box.x, y, box.w, 30), title_of(motion), (24, 20, 17)) + 1
-    bearing, used = goal_bearing(view, motion), 0.0
+    y += headline(ui, Box(box.x, y, box.w, 30), sentence_case(motion.words), (24, 20, 17)) + 1
+    bearing, used = view.seen.council.goal_bearing(motion.serial), 0.0
     if bearing:
         words = translate("Serves a goal of yours") if bearing > 0.0 else translate("Harms a goal of yours")
         used = ui.text(box.right, y, words, 14, c.good if bearing > 0.0 else c.bad, "bold", "right") + 12
@@ -157,8 +141,8 @@ def opening(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
     *places, last = Box(box.x, y, box.w, TILE).columns(len(tiles) + 1, 8)
     for place, (icon, title, words) in zip(places, tiles, strict=True):
         ui.box(place, c.bar, 6, c.line)
-        tile(ui, place, icon, title, words)
-    rule_tile(ui, view, motion, last)
+        draw_tile(ui, place, icon, title, words)
+    draw_rule_tile(ui, view, motion, last)
     y += TILE + 8
     if motion.claim is not None:
         y += draw_claim(ui, motion, motion.claim, Box(box.x, y, box.w, 0))
@@ -175,15 +159,6 @@ def draw_claim(ui: Ui, motion: MotionReading, claim: Claim, box: Box) -> float:
         troops=translate_term(motion.instrument),
     )
     return ui.paragraph(box, f"{sentence_case(translate_term(claim.facts))}. {follows}", 13, ui.colours.second) + 6
-
-
-def goal_bearing(view: View, motion: MotionReading) -> float:
-    """Return how passing a motion bears on the player's goals; 0 for a spectator."""
-    game, seat = view.game, view.seat
-    if seat is None:
-        return 0.0
-    find = partial(bearing_on_goals, game.space, game.setting, motion.serial, game.names.state(seat))
-    return float(view.read(("goal bearing", motion.serial, seat), find))
 
 
 def who_and_when(view: View, motion: MotionReading) -> str:
@@ -207,15 +182,10 @@ def tiles_of(view: View, motion: MotionReading) -> list[tuple[str, str, str]]:
     """Return (icon, figure, caption) tiles for the troops, duration and cost that a motion asks for, or a ruling's own."""
     if (claim := motion.claim) is not None:
         merits = translate("Facts support it" if claim.is_supported else "Facts fall short")
-        return [
-            ("scale", merits, translate(MERIT_WORDS[claim.case])),
-            (
-                "users",
-                translate("Troops: {chance}", chance=percent(motion.troops_chance or 0.0)),
-                translate("of any kind, if upheld"),
-            ),
-        ]
-    task, found = view.task(motion.serial), []
+        chance = view.latest(view.seen.council.troops_chance(motion.serial))
+        troops = translate("Troops: {chance}", chance="…" if chance is None else percent(chance))
+        return [("scale", merits, translate(MERIT_WORDS[claim.case])), ("users", troops, translate("of any kind, if upheld"))]
+    task, found = view.seen.council.task(motion.serial), []
     if task.troops:
         members = translate_plural("from {n} member", "from {n} members", len(task.sent))
         found.append(("users", translate("{n} men", n=men(round(task.troops, -1))), members))
@@ -241,7 +211,7 @@ def span_words(days: float) -> str:
     return translate_plural("{n} day", "{n} days", round(days))
 
 
-def tile(ui: Ui, box: Box, icon: str, title: str, words: str) -> None:
+def draw_tile(ui: Ui, box: Box, icon: str, title: str, words: str) -> None:
     """Draw a tile with an icon, a figure and a caption."""
     c = ui.colours
     x = box.x + 12
@@ -252,7 +222,7 @@ def tile(ui: Ui, box: Box, icon: str, title: str, words: str) -> None:
     ui.text(x, box.y + 26, words, 13, c.second, most=box.right - x - 6)
 
 
-def rule_tile(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
+def draw_rule_tile(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     """Draw the voting rule as a gold tile that links to its article."""
     c, rule = ui.colours, motion.rule
     whole = translate_term(rule.text)
@@ -261,7 +231,7 @@ def rule_tile(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     words = (
         translate("one nay blocks a foreign base") if rule.text.startswith("consent of all") else translate(RULE_WORDS[rule.rule])
     )
-    tile(ui, box, "scale", translate(RULE_TITLES[rule.rule]), words)
+    draw_tile(ui, box, "scale", translate(RULE_TITLES[rule.rule]), words)
     ui.focus_ring("council.rule", box, 6)
     explain(
         ui,
@@ -277,10 +247,10 @@ def rule_tile(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
         view.open("handbook", rule.article)
 
 
-def standing(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
+def draw_chance(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     """Draw the chance of passing, its interval, the change from today's orders, and the player's vote."""
     c = ui.colours
-    box = box._replace(w=box.w - own_vote(ui, view, motion, box))
+    box = box._replace(w=box.w - draw_own_vote(ui, view, motion, box))
     label = ui.text(box.x, box.y, translate("It passes" if motion.claim is None else "It is upheld"), 13, c.second, "medium")
     if view.awaited(motion.serial):
         ui.text(box.x, box.y + 20, translate("The members are being sounded out …"), 14, c.third, most=box.w)
@@ -296,10 +266,11 @@ def standing(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     left += draw_tally(ui, view, motion, Box(left, box.y + 2, box.right - left, 18)) + 12
     blocker = blocker_text(view, motion)
     ui.text(x, box.y + 23, blocker, ui.fitting(blocker, 14, box.right - x), c.second, most=box.right - x)
-    if view.game.cabinet is not None:  # a card game does not show the interval
+    movers = view.latest(view.seen.council.movers(motion.serial)) if view.game.cabinet is None else None
+    if movers is None:  # a card game does not show the interval
         said = translate("passes {chance}", chance=percent(motion.chance))
     else:
-        low, high = interval(motion.chance, view.movers(motion.serial))
+        low, high = interval(motion.chance, movers)
         spread = translate("likely {low} to {high} %", low=f"{100 * low:.0f}", high=f"{100 * high:.0f}")
         if ui.text_width(spread, 13) <= box.right - left:
             ui.text(left, box.y + 2, spread, 13, c.third)
@@ -330,7 +301,7 @@ def blocker_text(view: View, motion: MotionReading) -> str:
     if paid:
         return paid
     if not against:
-        can, cast = my_vote(view, motion)
+        can, cast = motion.has_vote(view.seat), own_ballot(view, motion)
         return (
             translate("Nobody else is likely to block it. You could.")
             if can and cast is None
@@ -358,10 +329,10 @@ def call_words(view: View, motion: MotionReading) -> str:
     """Return the label of the button that advances to the vote."""
     if view.has_fight():
         return translate("Give orders, then count the votes")
-    return translate("Call the vote") if view.seat is None or has_vote(view, motion) else translate("Watch the vote")
+    return translate("Call the vote") if view.seat is None or motion.has_vote(view.seat) else translate("Watch the vote")
 
 
-def buttons(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
+def draw_buttons(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     """Draw the Amend, Postpone and Call the vote buttons."""
     wide = (box.w - 16) * 0.29
     own = motion.proposer == view.seat and view.seat is not None
@@ -372,39 +343,18 @@ def buttons(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
         x += wide + 8
     later = Order(view.seat or "", "amend", "postpone", motion.serial, POSTPONED_BY, organisation=motion.organisation)
     late = view.refusal(later) if view.seat is not None else translate("you do not govern a state")
-    if button(
-        ui,
-        "council.later",
-        Box(x, box.y, wide, 38),
-        translate("Postpone"),
-        "clock",
-        reason=late,
-        tell=lambda: Tip(
-            translate("Postpone the vote"),
-            note=translate_plural(
-                "By {n} day. It costs influence and gives you time to win votes.",
-                "By {n} days. It costs influence and gives you time to win votes.",
-                POSTPONED_BY,
-                n=f"{POSTPONED_BY:g}",
-            ),
-        ),
-    ):
+    note = translate_plural(
+        "By {n} day. It costs influence and gives you time to win votes.",
+        "By {n} days. It costs influence and gives you time to win votes.",
+        round(POSTPONED_BY),
+    )
+    tip = partial(Tip, translate("Postpone the vote"), note=note)
+    if button(ui, "council.later", Box(x, box.y, wide, 38), translate("Postpone"), "clock", reason=late, tell=tip):
         view.give(later)
     x += wide + 8
     ready = translate("the game is over") if view.game.is_over else ""
-    if button(
-        ui,
-        "council.call",
-        Box(x, box.y, box.right - x, 38),
-        call_words(view, motion),
-        "gavel",
-        primary=True,
-        default=True,
-        action="call_vote",
-        reason=ready,
-        tell=lambda: Tip(
-            translate("Proceed to the vote"),
-            note=translate("Time advances to {day}, and the votes are counted.", day=short_day(motion.deadline)),
-        ),
-    ):
+    note = translate("Time advances to {day}, and the votes are counted.", day=short_day(motion.deadline))
+    tip = partial(Tip, translate("Proceed to the vote"), note=note)
+    rest, label = Box(x, box.y, box.right - x, 38), call_words(view, motion)
+    if button(ui, "council.call", rest, label, "gavel", primary=True, default=True, action="call_vote", reason=ready, tell=tip):
         view.call_vote(motion.serial)

@@ -1,16 +1,14 @@
 """Who must be won: each member's veto or swing, wants and deals, and the tally of the votes that a motion needs."""
 
-from functools import partial
-
-from sim.game.diplomacy.deal_view import Deal
-from sim.game.diplomacy.motion_view import MotionReading, Voter
-from sim.game.diplomacy.vote_balance import VoterPower, vote_balance
+from sim.game.view.bargains import Deal
+from sim.game.view.council import Voter
+from sim.game.view.motions import MotionReading, VoterPower
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
 from sim.gui.screens.common.icons import choice_colour
-from sim.gui.screens.voting.offer_rows import PAYMENT_ICONS, own_deals
+from sim.gui.screens.voting.offer_rows import PAYMENT_ICONS
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.vocab.number_format import percent
@@ -26,26 +24,17 @@ WANT_WORDS = {
 
 
 def powers(view: View, motion: MotionReading) -> dict[str, VoterPower]:
-    """Return each voter's hold on a motion, in the order of `vote_balance`. Empty while AI votes are pending."""
-    aims = view.aims(motion.serial)
-    if aims is None:
-        return {}
-    found = view.weighed(("balance", motion.serial), id(aims), partial(vote_balance, serial=motion.serial, aims=aims))
-    return {power.state: power for power in found}
+    """Return each voter's hold on a motion, those with a veto first. Empty until it is first computed."""
+    return {power.state: power for power in view.latest(view.seen.council.balance(motion.serial)) or ()}
 
 
 def deals_on(view: View, motion: MotionReading, state: str) -> list[Deal]:
     """Return the deals in force that bind a state's vote on a motion."""
-
-    def binding() -> list[Deal]:
-        numbers = {promise.deal for promise in view.game.promises_on(motion.serial, state)}
-        return [deal for deal in own_deals(view) if deal.number in numbers]
-
-    found: list[Deal] = view.read(("binding", motion.serial, state), binding)
-    return found
+    numbers = {promise.deal for promise in view.seen.council.promises(motion.serial, state)}
+    return [deal for deal in view.seen.council.deals() if deal.number in numbers]
 
 
-def draw_standing(ui: Ui, view: View, motion: MotionReading, voter: Voter, box: Box) -> None:
+def draw_tags(ui: Ui, view: View, motion: MotionReading, voter: Voter, box: Box) -> None:
     """Draw a member's tags (you, veto, pivotal, deal) from the left of a box, and its wants from the right."""
     c, x, power = ui.colours, box.x, powers(view, motion).get(voter.state)
     if voter.state == view.seat:
@@ -78,7 +67,7 @@ def draw_standing(ui: Ui, view: View, motion: MotionReading, voter: Voter, box: 
         right -= 7
 
 
-def standing_lines(view: View, motion: MotionReading, state: str) -> list[str]:
+def describe_power(view: View, motion: MotionReading, state: str) -> list[str]:
     """Return sentences on a member's hold on a motion, its wants and its deals."""
     power, lines = powers(view, motion).get(state), []
     if power is not None and power.has_veto:

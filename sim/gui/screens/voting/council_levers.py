@@ -1,8 +1,7 @@
 """Levers: orders that could change a council member's vote on a motion, each with its gain and cost."""
 
-from sim.game.ai.appeal_preview import Prospect
-from sim.game.diplomacy.levers import Lever
-from sim.game.diplomacy.motion_view import MotionReading, Voter
+from sim.game.view.council import Prospect
+from sim.game.view.motions import Lever, MotionReading
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.icons import dollars, men
@@ -15,13 +14,13 @@ from sim.vocab.number_format import percent
 LEVER_ICONS = {"lobby": "mail", "pay": "hand-coins", "press": "zap", "amend": "file-pen-line"}
 
 
-def levers_on(view: View, motion: MotionReading, voter: Voter) -> list[Lever]:
-    """Return the levers on a member's vote other than deals: calls, aid, pressure and a smaller motion."""
-    if view.seat is None or voter.barred is not None or voter.state == view.seat:
-        return []
-    found = view.levers(motion.serial, view.seat, voter.state)
-    cuts = [lever for lever in found if lever.order.option == "cut_motion" and view.task(motion.serial).money]
-    return [lever for lever in found if lever.order.whom == voter.state] + cuts[:1]
+def levers_on(view: View, motion: MotionReading, state: str) -> list[Lever] | None:
+    """Return the levers on a member's vote other than deals: calls, aid, pressure and a smaller motion. None until known."""
+    levers = view.latest(view.seen.council.levers(motion.serial, state))
+    if levers is None:
+        return None
+    cuts = [lever for lever in levers if lever.order.option == "cut_motion" and view.seen.council.task(motion.serial).money]
+    return [lever for lever in levers if lever.order.whom == state] + cuts[:1]
 
 
 TURN_WORDS = {
@@ -43,19 +42,11 @@ def lost_words(view: View, found: Prospect) -> str:
     return f"{blocks} {translate(TURN_WORDS[lever.order.kind], capital=capital, chance=percent(found.chance + lever.gain))}"
 
 
-def question(view: View, voter: Voter) -> str:
-    """Return the heading above the offers for a member's yes."""
-    capital = view.capital(voter.state)
-    if (voter.chosen or voter.intends) == "yes":
-        return translate("What would keep {capital} on your side?", capital=capital)
-    return translate("What would persuade {capital} to vote aye?", capital=capital)
-
-
 def short_label(view: View, motion: MotionReading, lever: Lever) -> str:
     """Return a short label for a lever, specific to the motion and the member."""
     order = lever.order
     if order.kind == "amend":
-        task = view.task(motion.serial)
+        task = view.seen.council.task(motion.serial)
         part = order.value / motion.burden
         years = [round(task.days * one / DAYS_IN_YEAR) for one in (part, 1.0)]
         if task.troops and task.days >= 730 and 0 < years[0] < years[1]:
@@ -87,7 +78,7 @@ def short_price(view: View, motion: MotionReading, lever: Lever) -> str:
         return price_words(view, lever.toll.amount)
     if lever.toll.unit == "ties":
         return f"{translate('ties')} \u2212{lever.toll.amount:.3g}"
-    return translate("a smaller force") if view.task(motion.serial).troops else translate("less help")
+    return translate("a smaller force") if view.seen.council.task(motion.serial).troops else translate("less help")
 
 
 def lever_row(view: View, motion: MotionReading, state: str, lever: Lever) -> OfferRow:

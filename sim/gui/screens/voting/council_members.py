@@ -4,7 +4,8 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
-from sim.game.diplomacy.motion_view import MotionReading, Voter
+from sim.game.view.council import Voter
+from sim.game.view.motions import MotionReading
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import Segment, diverging
@@ -17,7 +18,7 @@ from sim.gui.portrait_choice import government_of
 from sim.gui.screens.common.icons import CHOICE_WORDS, TERM_ICONS, motive_label, pill, signed, weight
 from sim.gui.screens.common.objective_text import aims_of
 from sim.gui.screens.common.panel import Flow
-from sim.gui.screens.voting.council_balance import draw_standing, standing_lines
+from sim.gui.screens.voting.council_balance import describe_power, draw_tags
 from sim.gui.screens.voting.council_offers import draw_talks, talks_height
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
@@ -47,7 +48,7 @@ def columns_of(ui: Ui, x: float, w: float, high: float) -> Columns:
     return Columns(x + (high + 4 if high >= TALL else 56.0), vote, right - bars / 2, bars / 2 - 2)
 
 
-def columns(ui: Ui, box: Box) -> float:
+def draw_column_titles(ui: Ui, box: Box) -> float:
     """Draw the table header and return the y coordinate below it."""
     c = ui.colours
     ui.line(box.x, box.y, box.right, box.y)
@@ -75,7 +76,7 @@ def pivotal_member(motion: MotionReading, seat: str | None) -> str | None:
     return max(open_votes, key=doubt).state if open_votes else None
 
 
-def opened(ui: Ui, view: View, motion: MotionReading) -> str | None:
+def expanded_member(ui: Ui, view: View, motion: MotionReading) -> str | None:
     """Return the expanded member: the one selected, or by default the pivotal one."""
     key = f"council.open.{motion.serial}"
     if key not in ui.memory and view.seat is not None and not view.awaited(motion.serial):
@@ -87,22 +88,22 @@ def opened(ui: Ui, view: View, motion: MotionReading) -> str | None:
 
 def row_height(ui: Ui, view: View, motion: MotionReading, room: float, w: float) -> float:
     """Return the row height that shows all members at once, if possible."""
-    chosen = opened(ui, view, motion)
+    chosen = expanded_member(ui, view, motion)
     extra = sum(expanded_height(ui, view, motion, voter, w) for voter in motion.voters if voter.state == chosen)
     return max(LOWEST, min(HIGHEST, (room - extra - 12) / max(1, len(motion.voters))))
 
 
-def member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, high: float, line: str) -> None:
+def draw_member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, high: float, line: str) -> None:
     """Draw a member's row: portrait, quote, intended vote, reasons bar and chance of a yes.
 
     The expanded row also lists its reasons and offers.
     """
     c = ui.colours
-    chosen = opened(ui, view, motion) == voter.state
+    chosen = expanded_member(ui, view, motion) == voter.state
     row = flow.take(high)
     extra = expanded_height(ui, view, motion, voter, row.w) if chosen else 0.0
     if chosen:
-        reveal(ui, motion.serial, row.y + high + extra)
+        scroll_into_view(ui, motion.serial, row.y + high + extra)
         ui.box((row.x - 6, row.y - 1, row.w + 8, high + extra), c.bar, 6, mix_colours(c.panel, c.gold, 0.7))
     hit = ui.hit(
         f"council.member.{voter.state}",
@@ -114,7 +115,7 @@ def member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, 
     if hit.hovered and not chosen:
         ui.box((row.x - 6, row.y, row.w + 8, high - 2), c.bar, 5)
     at = columns_of(ui, row.x, row.w, high)
-    who(ui, view, motion, voter, row, at, line)
+    draw_speaker(ui, view, motion, voter, row, at, line)
     awaited = voter.chosen is None and voter.barred is None and voter.state in view.awaited(motion.serial)
     y = row.y + (high - 22) / 2
     pill(ui, at.vote, y, "none" if awaited else voter.chosen or voter.intends, known=voter.chosen is not None)
@@ -122,7 +123,7 @@ def member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, 
         ui.line(at.middle, row.y + 2, at.middle, row.y + high - 2, c.edge)
         weights = [Segment(value, TERM_ICONS.get(name, "circle"), name) for name, value in voter.terms if abs(value) > 0.04]
         thick = 20.0 if high >= TALL else 16.0
-        diverging(ui, at.middle, row.y + (high - thick) / 2, weights, at.room / reach(motion), thick, most=at.room)
+        diverging(ui, at.middle, row.y + (high - thick) / 2, weights, at.room / bar_scale(motion), thick, most=at.room)
         if awaited:
             ui.text(row.right - 4, y, "…", 15, c.third, "bold", "right")
         elif voter.chosen is None:
@@ -136,7 +137,7 @@ def member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, 
         ui.memory[f"council.open.{motion.serial}"] = None if chosen else voter.state
         ui.memory[f"council.reveal.{motion.serial}"] = not chosen
     if chosen:
-        expanded(ui, view, motion, voter, flow)
+        draw_expanded(ui, view, motion, voter, flow)
     elif high >= TALL:
         ui.line(at.name, row.bottom - 1, row.right, row.bottom - 1, c.line)
 
@@ -147,8 +148,8 @@ def face_of(view: View, state: str) -> tuple[str, str]:
     return government_of(view.game.scenario, state, cabinet.bookmark if cabinet is not None else "")
 
 
-def who(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: Columns, line: str) -> None:
-    """Draw a member's portrait, name, standing and quote. A short row leaves the quote to its tooltip."""
+def draw_speaker(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: Columns, line: str) -> None:
+    """Draw a member's portrait, name, tags and quote. A short row leaves the quote to its tooltip."""
     c, name = ui.colours, view.state_name(voter.state)
     office, colour = face_of(view, voter.state)
     hue = getattr(c, colour)
@@ -161,7 +162,7 @@ def who(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: C
         more = 2 if row.h >= ROOMY else 0
         y = row.y + (row.h - 44 - 2 * more) / 2
         wide = ui.text(at.name, y, name, 16 + more, tint, "bold", most=at.vote - at.name - 60)
-        draw_standing(ui, view, motion, voter, Box(at.name + wide + 10, y + 2 + more, at.vote - at.name - wide - 22, 18))
+        draw_tags(ui, view, motion, voter, Box(at.name + wide + 10, y + 2 + more, at.vote - at.name - wide - 22, 18))
         room = at.vote - at.name - 12
         size = ui.fitting(said, 15 + more, room)
         ui.text(at.name, y + 22 + more, said, size, c.second if voter.barred is None else c.third, most=room)
@@ -173,12 +174,12 @@ def who(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: C
     wide = ui.text(at.name, y, name, 15, tint, "medium", most=min(room, 124.0))
     rest = Box(at.name + wide + 8, y + 2, at.vote - at.name - wide - 20, 18)
     if voter.barred is None:
-        draw_standing(ui, view, motion, voter, rest)
+        draw_tags(ui, view, motion, voter, rest)
     else:
         ui.text(rest.x, rest.y, said, 13, c.third, most=rest.w)
 
 
-def reveal(ui: Ui, serial: int, bottom: float) -> None:
+def scroll_into_view(ui: Ui, serial: int, bottom: float) -> None:
     """Scroll so far that all of a row that was just expanded is seen."""
     if ui.memory.get(f"council.reveal.{serial}") and bottom > ui.visible.bottom:
         known = ui.memory.get(f"council.{serial}.scroll", 0.0)
@@ -188,7 +189,7 @@ def reveal(ui: Ui, serial: int, bottom: float) -> None:
     ui.memory[f"council.reveal.{serial}"] = False
 
 
-def reach(motion: MotionReading) -> float:
+def bar_scale(motion: MotionReading) -> float:
     """Return the scale of the bars in logits, from the 75th percentile of the members' larger one-sided sums."""
     sums = []
     for voter in motion.voters:
@@ -201,7 +202,7 @@ def reach(motion: MotionReading) -> float:
 def member_tip(view: View, motion: MotionReading, voter: Voter, awaited: bool, line: str) -> Tip:
     """Return a member's tooltip: its motives, then its hold on the motion, its wants and its deals."""
     tip = voter_tip(view, voter, awaited, line)
-    return replace(tip, note="\n".join([tip.note, *standing_lines(view, motion, voter.state)]))
+    return replace(tip, note="\n".join([tip.note, *describe_power(view, motion, voter.state)]))
 
 
 def voter_tip(view: View, voter: Voter, awaited: bool = False, line: str = "") -> Tip:
@@ -262,7 +263,7 @@ def expanded_height(ui: Ui, view: View, motion: MotionReading, voter: Voter, w: 
     return 26.0 + 18 * -(-len(terms) // count) + talks_height(ui, view, motion, voter)
 
 
-def expanded(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow) -> None:
+def draw_expanded(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow) -> None:
     """Draw a member's motives with their signed weights, and what can be offered to it."""
     c = ui.colours
     awaited = voter.state in view.awaited(motion.serial)

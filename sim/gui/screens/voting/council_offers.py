@@ -3,9 +3,9 @@
 from functools import partial
 from typing import NamedTuple
 
-from sim.game.diplomacy.bargains import SIDES
-from sim.game.diplomacy.motion_view import Aims, MotionReading, Voter
-from sim.game.diplomacy.offers import Offer, OfferDesk
+from sim.game.view.bargains import SIDES, Offer
+from sim.game.view.council import Voter
+from sim.game.view.motions import Lever, MotionReading
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -13,7 +13,7 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button, choice_chip
 from sim.gui.screens.common.panel import Flow
 from sim.gui.screens.voting.council_balance import deals_on
-from sim.gui.screens.voting.council_levers import lever_row, levers_on, question
+from sim.gui.screens.voting.council_levers import lever_row, levers_on
 from sim.gui.screens.voting.offer_rows import (
     HEADER,
     NOTICEABLE,
@@ -24,15 +24,12 @@ from sim.gui.screens.voting.offer_rows import (
     draw_row,
     generosity,
     last_offer,
+    latest_offers,
     offer_row,
-    own_deals,
 )
 from sim.gui.view_state import View
 from sim.orders.order import Order
 from sim.report.names import sentence_case
-from sim.scenario.models.name_index import Names
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 HEADING, NOTE = 26.0, 20.0
 FEW, MANY, TALL_WINDOW = 3, 6, 900.0
@@ -54,40 +51,34 @@ def side_of(ui: Ui, view: View, motion: MotionReading) -> str:
     return "no" if any(voter.state == view.seat and voter.chosen == "no" for voter in motion.voters) else "yes"
 
 
-def quoted(
-    space: StateBuffer, setting: Setting, names: Names, seat: str, serial: int, whom: str, side: str, terms: float, aims: Aims
-) -> list[Offer]:
-    """Return the seat's offers to a member, or its demands if the member is the seat itself."""
-    desk = OfferDesk(space, setting, names, seat, terms)
-    return desk.demands(serial, aims) if whom == seat else desk.on_motion(serial, SIDES[side], whom, aims)
+def can_bargain(view: View, motion: MotionReading, voter: Voter) -> bool:
+    """Return whether the player can do anything about a member's vote."""
+    return view.seat is not None and voter.barred is None and motion.refusal is None
 
 
-def talks_with(ui: Ui, view: View, motion: MotionReading, voter: Voter) -> Talks | None:
-    """Return what the player can do about a member's vote, best first, or None if there is nothing to show."""
-    aims, seat, serial = view.aims(motion.serial), view.seat, motion.serial
-    if seat is None or aims is None or voter.barred is not None or motion.refusal is not None:
-        return None
-    side, terms = "yes" if voter.state == seat else side_of(ui, view, motion), generosity(ui)
-    key = ("offers", serial, voter.state, side, terms)
-    ask = partial(quoted, seat=seat, serial=serial, whom=voter.state, side=side, terms=terms, aims=aims)
-    offers: list[Offer] = view.weighed(key, id(aims), ask)
-    fresh = (key, id(aims), view.running, view.background.arrivals, view.game.names.language)
-    found: Talks = view.read(fresh, lambda: listed(view, motion, voter, side, offers))
-    return found
+def talks_with(ui: Ui, view: View, motion: MotionReading, state: str) -> Talks:
+    """Return what the player can do about a member's vote, best first. Both lists are empty until that is first computed."""
+    side, terms = "yes" if state == view.seat else side_of(ui, view, motion), generosity(ui)
+    offers = latest_offers(view, partial(view.seen.council.offers, motion.serial, state, side), terms)
+    levers = [] if state == view.seat else levers_on(view, motion, state)
+    if offers is None or levers is None:
+        return Talks([], [])
+    key = ("talks", motion.serial, state, side, terms, view.running, view.background.arrivals)
+    return view.read(key, partial(list_talks, view, motion, state, side, offers, levers))
 
 
-def listed(view: View, motion: MotionReading, voter: Voter, side: str, offers: list[Offer]) -> Talks:
+def list_talks(view: View, motion: MotionReading, state: str, side: str, offers: list[Offer], levers: list[Lever]) -> Talks:
     """Join the offers for a member's vote with its deals in force and the levers on it."""
-    notes = [sentence_case(deal.text) for deal in deals_on(view, motion, voter.state)]
+    notes = [sentence_case(deal.text) for deal in deals_on(view, motion, state)]
     possible = [offer for offer in offers if offer.give != "none"]
     if not possible and not notes:
         notes = [sentence_case(translate_term(offer.refusal.text)) for offer in offers[:1] if offer.refusal is not None]
-    if voter.state == view.seat:
+    if state == view.seat:
         nobody = [] if offers or notes else [translate("Nobody has a reason to pay for your vote.")]
         return Talks(notes + nobody, [demand_row(view, offer) for offer in possible])
-    rows = [offer_row(view, offer, f"council.offer.{voter.state}") for offer in possible]
-    rows += [lever_row(view, motion, voter.state, lever) for lever in levers_on(view, motion, voter)]
-    return Talks(notes, in_order(rows, view.lever_places.setdefault((motion.serial, f"{voter.state} {side}"), {}), side))
+    rows = [offer_row(view, offer, f"council.offer.{state}") for offer in possible]
+    rows += [lever_row(view, motion, state, lever) for lever in levers]
+    return Talks(notes, in_order(rows, view.lever_places.setdefault((motion.serial, f"{state} {side}"), {}), side))
 
 
 def demand_row(view: View, offer: Offer) -> OfferRow:
@@ -113,28 +104,35 @@ def in_order(rows: list[OfferRow], places: dict[str, int], side: str) -> list[Of
     return sorted(kept, key=lambda row: places[row.id])
 
 
+def most_rows(ui: Ui) -> int:
+    """Return the number of rows in a list that is not expanded."""
+    return MANY if ui.screen.h >= TALL_WINDOW else FEW
+
+
 def shown_rows(ui: Ui, talks: Talks) -> list[OfferRow]:
     """Return the rows that are drawn: the best few, or all on request."""
-    return talks.rows if ui.memory.get("council.all") else talks.rows[: MANY if ui.screen.h >= TALL_WINDOW else FEW]
+    return talks.rows if ui.memory.get("council.all") else talks.rows[: most_rows(ui)]
 
 
 def talks_height(ui: Ui, view: View, motion: MotionReading, voter: Voter) -> float:
     """Return the height that `draw_talks` uses."""
-    talks = talks_with(ui, view, motion, voter)
-    if talks is None:
+    if not can_bargain(view, motion, voter):
         return 0.0
+    talks = talks_with(ui, view, motion, voter.state)
+    if not talks.notes and not talks.rows:  # leave the usual room, so that little moves when the offers arrive
+        return HEADING + HEADER + ROW * most_rows(ui)
     return HEADING + NOTE * len(talks.notes) + (HEADER + ROW * len(shown_rows(ui, talks)) if talks.rows else 0.0)
 
 
 def draw_talks(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow) -> None:
     """Draw the question or the last answer, the deals in force, and the list of moves."""
-    talks = talks_with(ui, view, motion, voter)
-    if talks is None:
+    if not can_bargain(view, motion, voter):
         return
+    talks, bottom = talks_with(ui, view, motion, voter.state), flow.y + talks_height(ui, view, motion, voter)
     c, is_own, side, rows = ui.colours, voter.state == view.seat, side_of(ui, view, motion), shown_rows(ui, talks)
     line = flow.take(HEADING)
     chips = [] if is_own else [("yes", translate("for"), side == "yes"), ("no", translate("against"), side == "no")]
-    if len(talks.rows) > (MANY if ui.screen.h >= TALL_WINDOW else FEW):
+    if len(talks.rows) > most_rows(ui):
         chips.append(("all", translate("all {n}", n=len(talks.rows)), bool(ui.memory.get("council.all"))))
     left = x = line.right - sum(ui.text_width(words, 13, "medium") + 22 for _, words, _ in chips)
     for name, words, is_on in chips:
@@ -145,7 +143,7 @@ def draw_talks(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Fl
         elif pressed:
             ui.memory[f"council.side.{motion.serial}"] = name
     last = last_offer(view, voter.state, tuple(SIDES) if is_own else (side,), motion.serial)
-    said = heading(view, motion, voter, side) if last is None else answer_words(view, last)
+    said = word_question(view, voter, side) if last is None else answer_words(view, last)
     colour = c.gold if last is None or last.stage == "offered" else c.bad if last.stage == "refused" else c.good
     ui.text(line.x, line.y + 4, said, ui.fitting(said, 14, left - line.x - 8, "medium"), colour, "medium", most=left - line.x - 8)
     if last is not None:
@@ -158,22 +156,26 @@ def draw_talks(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Fl
     for one in rows:
         sign = -1.0 if one.order.option.endswith("_no") or (side == "no" and not is_own) else 1.0
         draw_row(ui, view, one, flow.take(ROW - 3, 3), f"council.member.{voter.state}", sign=sign)
+    flow.y = bottom
 
 
-def heading(view: View, motion: MotionReading, voter: Voter, side: str) -> str:
+def word_question(view: View, voter: Voter, side: str) -> str:
     """Return the question above a member's offers."""
     if voter.state == view.seat:
         return translate("Name a price for your vote")
+    capital = view.capital(voter.state)
     if side == "no":
-        return translate("What would persuade {capital} to vote nay?", capital=view.capital(voter.state))
-    return question(view, voter)
+        return translate("What would persuade {capital} to vote nay?", capital=capital)
+    if (voter.chosen or voter.intends) == "yes":
+        return translate("What would keep {capital} on your side?", capital=capital)
+    return translate("What would persuade {capital} to vote aye?", capital=capital)
 
 
 def draw_bids(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
     """Draw the offers and demands on a motion that await the player's answer. Return the y coordinate below them."""
     c, y = ui.colours, box.y
     asked = {one.subject for one in view.waiting() if one.kind == "deal"}
-    for deal in own_deals(view):
+    for deal in view.seen.council.deals():
         if deal.number not in asked or deal.get not in SIDES or deal.subject != motion.serial:
             continue
         words = sentence_case(deal.text)

@@ -5,10 +5,8 @@ from functools import partial
 
 import numpy as np
 
-from sim.game.diplomacy.available_orders import Action
-from sim.game.diplomacy.deal_view import Deal
-from sim.game.diplomacy.offers import Offer, OfferDesk
-from sim.game.diplomacy.tabling import Support, key_reforms, likely_support
+from sim.game.view.bargains import Deal
+from sim.game.view.council import Action
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
@@ -25,16 +23,12 @@ from sim.gui.screens.voting.offer_rows import (
     generosity,
     influence_words,
     last_offer,
+    latest_offers,
     offer_row,
-    own_deals,
 )
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
-from sim.scenario.models.name_index import Names
-from sim.vocab import deals
 from sim.vocab.number_format import percent
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 REQUEST_WORDS = {"stay": "to stay", "leave": "to leave", "join": "to apply"}
 STATUS_WORDS = {"kept": "kept", "broken": "broken", "lapsed": "lapsed"}
@@ -61,40 +55,35 @@ def diplomacy_panel(ui: Ui, view: View, box: Box) -> None:
 
 def motions_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
     """Draw the pending motions, then the reforms and routine motions that the player can table."""
-    game = view.game
+    council = view.seen.council
     if not view.motions():
         flow.words(translate("No motion is before the council. New motions appear here."), 13)
-    for serial in view.motions():
-        words = sentence_case(view.motion(serial).words)
+    for serial, motion in council.pending().items():
+        words = sentence_case(motion.title)
         if button(ui, f"diplomacy.pending.{serial}", flow.take(32, 6), words, "gavel", on=True, size=14, align="left"):
             view.open("council", serial)
-    own: list[Action] = view.read("proposals", lambda: game.proposals(seat))
-    reforms: list[Action] = view.read("reforms", lambda: key_reforms(game.space, game.setting, game.names, seat))
+    own, reforms = council.proposals(), council.reforms()
     wanted = [one for one in own if one.order.kind == "amend" and all(one.order != other.order for other in reforms)]
     sections = (
         (translate("Change the charter"), wanted + reforms),
         (translate("Table a motion"), [one for one in own if one.order.kind != "amend"]),
     )
-    ready = ui.unfold(f"diplomacy.support.{game.revision}", len(own) + len(reforms) + 1) - 1  # one forecast a frame
     for title, actions in sections:
         flow.title(title, translate("chance as things stand"))
         for action in actions:
-            proposal_row(ui, view, action, flow.take(44, 4), ready > 0 or view.running)
-            ready -= 1
+            proposal_row(ui, view, action, flow.take(44, 4))
     if button(ui, "diplomacy.clauses", flow.take(34), translate("All clauses"), "file-pen-line", size=14):
         view.dialog = ("amend", view.focus)
 
 
-def proposal_row(ui: Ui, view: View, action: Action, row: Box, is_ready: bool) -> None:
-    """Draw a motion that the player can table, with its likely support once `is_ready`. A click asks for confirmation."""
+def proposal_row(ui: Ui, view: View, action: Action, row: Box) -> None:
+    """Draw a motion that the player can table, with its likely support. A click asks for confirmation."""
     c, order = ui.colours, action.order
     id = f"diplomacy.table.{order.option if order.kind == 'propose' else order.subject}"
     id += f".{order.value:g}" if order.kind == "amend" else ""
     label, reason = sentence_case(action.label), translate_term(action.refusal.text) if action.refusal else ""
-    found: list[Support] = []
-    if is_ready and not reason:
-        found = view.weighed(("support", order), 0, partial(likely_support, order=order))
-    chance = percent(found[0].chance) if found else ""
+    support = None if reason else view.latest(view.seen.council.support(order))
+    chance = percent(support.chance) if support else ""
     hit = ui.hit(id, row, text=f"{label} {chance}".strip(), state=f"disabled: {reason}" if reason else "", group="diplomacy.rows")
     ui.box(row, c.bar if reason else c.pressed if hit.hovered else c.raised, 5, c.line if reason else c.edge)
     room = row.w - 76
@@ -102,14 +91,14 @@ def proposal_row(ui: Ui, view: View, action: Action, row: Box, is_ready: bool) -
         row.x + 10, row.y + 3, label, ui.fitting(label, 14, room, "medium"), c.third if reason else c.text, "medium", most=room
     )
     said = reason or influence_words(view, action.price.influence)
-    if found and found[0].doubters:
-        doubters = ", ".join(view.state_name(state) for state in found[0].doubters)
+    if support and support.doubters:
+        doubters = ", ".join(view.state_name(state) for state in support.doubters)
         said += " · " + translate("To win: {states}.", states=doubters)
     ui.text(row.x + 10, row.y + 22, said, 13, c.third if reason else c.second, most=room)
-    if found:
-        ui.text(row.right - 10, row.y + 10, chance, 16, c.good if found[0].chance >= 0.5 else c.gold, "bold", "right")
+    if support:
+        ui.text(row.right - 10, row.y + 10, chance, 16, c.good if support.chance >= 0.5 else c.gold, "bold", "right")
     ui.focus_ring(id, row, 5)
-    votes = [TipRow(view.state_name(state), percent(yes)) for support in found for state, yes in support.ayes]
+    votes = [TipRow(view.state_name(state), percent(yes)) for state, yes in support.ayes] if support else []
     explain(ui, id, row, lambda: Tip(translate("Likely support"), chance, votes, f"{label}.\n{sentence_case(said)}"))
     if hit.clicked and reason:
         ui.sounds.append("refuse")
@@ -138,15 +127,10 @@ def membership_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
             if hit.clicked:
                 ui.memory["diplomacy.whom"] = None if is_open else state
             if is_open:
-                membership_offers(ui, view, seat, state, ("stay", "leave") if is_member else ("join",), flow)
+                draw_membership_offers(ui, view, state, ("stay", "leave") if is_member else ("join",), flow)
 
 
-def quoted(space: StateBuffer, setting: Setting, names: Names, seat: str, whom: str, request: str, terms: float) -> list[Offer]:
-    """Return the seat's offers to a state for a request about its membership."""
-    return OfferDesk(space, setting, names, seat, terms).request(whom, deals.TERMS.index(request))
-
-
-def membership_offers(ui: Ui, view: View, seat: str, whom: str, requests: tuple[str, ...], flow: Flow) -> None:
+def draw_membership_offers(ui: Ui, view: View, whom: str, requests: tuple[str, ...], flow: Flow) -> None:
     """Draw the choice of request, the last answer and the offers to one state."""
     c, known, line = ui.colours, ui.memory.get("diplomacy.request"), flow.take(26)
     request = str(known) if known in requests else requests[0]
@@ -160,8 +144,7 @@ def membership_offers(ui: Ui, view: View, seat: str, whom: str, requests: tuple[
             ui.memory["diplomacy.request"] = name
     if (last := last_offer(view, whom, (request,))) is not None:
         flow.words(f"{short_day(last.opened)} · {answer_words(view, last)}", 14, c.bad if last.stage == "refused" else c.good)
-    ask = partial(quoted, seat=seat, whom=whom, request=request, terms=generosity(ui))
-    offers: list[Offer] = view.weighed(("membership", whom, request, generosity(ui)), 0, ask)
+    offers = latest_offers(view, partial(view.seen.council.membership_offers, whom, request), generosity(ui))
     if offers and offers[0].give == "none" and offers[0].refusal is not None:
         flow.words(sentence_case(translate_term(offers[0].refusal.text)), 13)
     elif offers:
@@ -183,7 +166,7 @@ def debtors(deal: Deal) -> list[str]:
 
 def deals_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
     """Draw the player's open offers, what it owes, what it is owed, and its latest finished deals."""
-    left = [deal for deal in own_deals(view) if seat in (deal.giver, deal.taker)]
+    left = [deal for deal in view.seen.council.deals() if seat in (deal.giver, deal.taker)]
     if not left:
         flow.words(translate("You have made no deals. Select a member in the council to bargain for its vote."))
     sections: tuple[tuple[str, Callable[[Deal], bool]], ...] = (

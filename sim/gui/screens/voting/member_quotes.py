@@ -2,7 +2,8 @@
 
 from collections.abc import Mapping
 
-from sim.game.diplomacy.motion_view import MotionReading, Voter
+from sim.game.view.council import Voter
+from sim.game.view.motions import MotionReading
 from sim.gui.i18n import translate
 from sim.report.rulings import AIMS
 

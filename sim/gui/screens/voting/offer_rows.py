@@ -1,11 +1,11 @@
 """The table of offers, shared by the council and the diplomacy panel, and the words for an offer's answer."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from sim.game.cards.ledger import season_price
-from sim.game.diplomacy.deal_view import Deal
-from sim.game.diplomacy.offers import Offer
+from sim.game.view.bargains import Deal, Offer
+from sim.game.view.slow_query import SlowQuery
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -81,7 +81,7 @@ def offer_row(view: View, offer: Offer, prefix: str, has_motion: bool = True) ->
     price = price_words(view, offer.money) if offer.money else ""
     if is_promise:
         price = translate("promise + {money}", money=price) if price else translate("a promise")
-    is_person = offer.whom in view.game.seats.people and view.game.in_office(offer.whom)
+    is_person = view.seen.council.is_player(offer.whom)
     reason = translate_term(offer.refusal.text) if offer.refusal else ""
     if not reason and not is_person and offer.acceptance < NOTICEABLE:
         reason = translate("it would refuse these terms")
@@ -107,6 +107,14 @@ def generosity(ui: Ui) -> float:
     """Return the chosen one of `GENEROSITY`."""
     known = ui.memory.get("offers.terms")
     return GENEROSITY[known if isinstance(known, int) else 1]
+
+
+def latest_offers(view: View, query: Callable[[float], SlowQuery[list[Offer]]], terms: float) -> list[Offer] | None:
+    """Return the offers on some terms. Until they are first computed, those on other terms stay on the screen, if any."""
+    offers = view.latest(query(terms))
+    return (
+        offers if offers is not None else next(filter(None, (view.background.previous(query(one)) for one in GENEROSITY)), None)
+    )
 
 
 def draw_header(ui: Ui, id: str, box: Box, title: str, has_motion: bool = True) -> None:
@@ -164,19 +172,9 @@ def draw_row(ui: Ui, view: View, row: OfferRow, box: Box, owner: str, has_motion
         view.tell(answer_words(view, deal), "refusal" if deal.stage == "refused" else "info")
 
 
-def own_deals(view: View) -> list[Deal]:
-    """Return all offers and deals that the player may know of: its own, and those that others have concluded."""
-
-    def known() -> list[Deal]:
-        return [one for one in view.game.deals() if view.seat in (one.giver, one.taker) or one.stage in ("agreed", "closed")]
-
-    found: list[Deal] = view.read("deals", known)
-    return found
-
-
 def last_offer(view: View, whom: str | None, requests: Sequence[str], subject: int | None = None) -> Deal | None:
     """Return the player's latest offer to a state, or its latest demand if `whom` is the player, for one of the requests."""
-    mine = [one for one in own_deals(view) if one.proposer == view.seat and one.taker == whom and one.get in requests]
+    mine = [one for one in view.seen.council.deals() if one.proposer == view.seat and one.taker == whom and one.get in requests]
     return next((one for one in reversed(mine) if subject in (None, one.subject)), None)
 
 

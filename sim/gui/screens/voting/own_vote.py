@@ -2,8 +2,7 @@
 
 from functools import partial
 
-from sim.game.diplomacy.deal_view import Promise
-from sim.game.diplomacy.motion_view import MotionReading
+from sim.game.view.motions import MotionReading
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -18,18 +17,17 @@ BUTTONS = (("yes", "check", 0.28), ("abstain", "minus", 0.42), ("no", "x", 0.3))
 VOTE_TITLES = {"yes": "Aye", "abstain": "Abstain", "no": "Nay"}
 
 
-def my_vote(view: View, motion: MotionReading) -> tuple[bool, str | None]:
-    """Return whether the player's state can vote on the motion, and the vote it has cast."""
-    voter = next((voter for voter in motion.voters if voter.state == view.seat), None)
-    return (voter is not None and voter.barred is None), voter.chosen if voter else None
+def own_ballot(view: View, motion: MotionReading) -> str | None:
+    """Return the vote that the player has cast, if any."""
+    return next((voter.chosen for voter in motion.voters if voter.state == view.seat), None)
 
 
-def own_vote(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
+def draw_own_vote(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
     """Draw the player's vote buttons and return the width they use."""
-    (can, cast), seat = my_vote(view, motion), view.seat
-    if not can or seat is None:
+    cast, seat = own_ballot(view, motion), view.seat
+    if seat is None or not motion.has_vote(seat):
         return 0.0
-    promises: list[Promise] = view.read(("promises", motion.serial), lambda: view.game.promises_on(motion.serial, seat))
+    promises = view.seen.council.promises(motion.serial, seat)
     wide = min(330.0, 0.45 * box.w)
     x, label = box.right - wide, translate("Your vote")
     if promises:

@@ -1,0 +1,58 @@
+"""Offers, demands, deals and promises as one seat knows them."""
+
+from collections.abc import Callable
+
+from sim.game.diplomacy import deal_view
+from sim.game.diplomacy.bargains import SIDES
+from sim.game.diplomacy.deal_view import Deal, Promise, Want
+from sim.game.diplomacy.offers import Offer, OfferDesk, PriceList
+from sim.game.view.motions import Motions
+from sim.game.view.slow_query import slow_query
+from sim.game.view.subject import cached_until_change
+from sim.vocab.deals import TERMS
+
+
+class Bargains(Motions):
+    """The part of `Council` about deals. Only a state, not a spectator, can ask for offers.
+
+    `generosity` scales how far an offer exceeds the price that the other state is expected to ask.
+    """
+
+    def _prepare_desk(self, generosity: float) -> Callable[[], OfferDesk]:
+        position, seat = self.position(), str(self.seat)
+        return lambda: OfferDesk(position.space, position.setting, position.names, seat, generosity)
+
+    @slow_query
+    def offers(
+        self, serial: int, whom: str | None = None, side: str = "yes", generosity: float = 1.0
+    ) -> Callable[[], list[Offer]]:
+        """The offers for one voter's "yes" or "no", or for each voter's, best first. To the seat itself: its demands."""
+        desk, aims = self._prepare_desk(generosity), self.aims(serial).job()
+        if whom == self.seat:
+            return lambda: desk().demands(serial, aims())
+        return lambda: desk().on_motion(serial, SIDES[side], whom, aims())
+
+    @slow_query
+    def membership_offers(self, whom: str, request: str, generosity: float = 1.0) -> Callable[[], list[Offer]]:
+        """The offers for a state to "stay" in the focus organisation, to "leave" it or to "join" it, likeliest first."""
+        desk = self._prepare_desk(generosity)
+        return lambda: desk().request(whom, TERMS.index(request))
+
+    def price_list(self, serial: int) -> PriceList:
+        """Return all offers and demands on a motion without their effect on it, which is much quicker than `offers`."""
+        return PriceList(self.sealed_world(), self.game.setting, self.game.names, str(self.seat), serial)
+
+    @cached_until_change
+    def wants(self, state: str, serial: int) -> list[Want]:
+        """Return a state's one or two strongest wants on a motion."""
+        return deal_view.wants(self.sealed_world(), self.game.setting, self.game.names, state, serial)
+
+    @cached_until_change
+    def deals(self) -> list[Deal]:
+        """Return the seat's own offers and deals, and the deals that others have concluded, oldest first."""
+        return [one for one in self.game.deals() if self.seat in (one.giver, one.taker) or one.stage in ("agreed", "closed")]
+
+    @cached_until_change
+    def promises(self, serial: int, state: str) -> list[Promise]:
+        """Return the promises that bind a state's vote on a motion."""
+        return self.game.promises_on(serial, state)
