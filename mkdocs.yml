@@ -43,6 +43,7 @@ nav:
       - how-to/write-goals.md
       - how-to/write-a-campaign.md
       - how-to/make-a-mod.md
+      - how-to/translate-a-scenario.md
       - how-to/debug-a-scenario.md
       - how-to/article.md
       - how-to/screenshots.md

@@ -21,8 +21,8 @@ from sim.gui.screenshot import open_place, settle_questions
 from sim.gui.settings import Settings
 from sim.scenario.load import examine, load
 from sim.scenario.models.introspection import SCENARIO
-from sim.scenario.models.languages import LANGUAGE_CODES
 from sim.scenario.reader.discovery import scenario_folder
+from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.seats.session import SeatSession
 from sim.utils.placeholders import fill_placeholders
 

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.load import ExaminedScenario, examine
+from sim.scenario.reader.catalogues import catalogue_file
 from sim.scenario.reader.discovery import MAIN_FILE, find, scenario_folder
 from sim.scenario.reader.document import Document
 from sim.scenario.reader.zip_archive import ENDING
@@ -28,6 +29,7 @@ def texts_of(examined: ExaminedScenario, main: Path) -> dict[Path, Path]:
         id(document): document for layer in examined.layers for document, _ in layer.written.origins.values()
     }
     written = {Path(name).resolve() for document in documents.values() for name in document.files()}
+    written |= {catalogue.file.resolve() for layer in examined.layers for catalogue in layer.catalogues}
     home, own = scenario_folder().resolve(), main.parent
     is_shipped = main.is_relative_to(home)
     return {
@@ -51,6 +53,9 @@ def pack_world(world: str, out: Path | None) -> PackedWorld:
             )
             raise ScenarioError([Diagnostic("error", "bad-include", None, message, f"rename that {MAIN_FILE}")])
         files[MAIN_FILE] = files.pop(main.name)
+        for catalogue in examined.layers[-1].catalogues:
+            if catalogue.file.name in files:
+                files[catalogue_file(Path(MAIN_FILE), catalogue.language).as_posix()] = files.pop(catalogue.file.name)
     else:
         more = [main.parent / "README.md", *sorted((main.parent / "record").glob("*.yaml"))]
         files |= {path.relative_to(main.parent).as_posix(): path for path in more if path.is_file() and not is_litter(path.name)}

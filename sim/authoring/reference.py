@@ -27,9 +27,9 @@ from sim.scenario.bytecode.expressions import type_name
 from sim.scenario.models.common import Strict
 from sim.scenario.models.effects import EFFECTS, EffectBody
 from sim.scenario.models.introspection import Shape, fields_of
-from sim.scenario.models.languages import LANGUAGE_CODES
 from sim.scenario.models.short_text import MaxLength
 from sim.scenario.models.triggers import narrowed_by
+from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.script.opcodes import A_NUMBER, OPCODES
 from sim.vocab import kinds
 from sim.vocab.hooks import HOOKS
@@ -83,7 +83,8 @@ def _sections() -> Iterator[str]:
     yield "## Keys\n"
     yield (
         "An *id* begins with a letter and has up to 64 letters, digits, `_` and `-`. A *text* is plain (English), or "
-        "`{en: ..., ru: ...}`. A *date* is `2010-06-11`. A *coded number* is `0.4`, or "
+        "`{en: ..., de: ...}`; see [Translate a scenario](../how-to/translate-a-scenario.md). "
+        "A *date* is `2010-06-11`. A *coded number* is `0.4`, or "
         "`{value: 0.4, range: [0.3, 0.5], source: ...}`. A *series* is one of these, or several by year or date, with "
         "linear interpolation: `{1992: 0.4, 2005-03-24: 0.3}`.\n"
     )
@@ -112,8 +113,6 @@ def _value(field: FieldInfo) -> str:
     """Describe the allowed values. Ids, texts and series are only named, since the page defines them once."""
     words = Shape(field.annotation, tuple(field.metadata), field.is_required()).needed()
     known = f"{field.annotation} {field.metadata}"
-    if "Literal['en', 'ru']" in known and words == "a mapping":
-        return "a text"
     if words == "a text" and "[A-Za-z]" in known:
         return "an id"
     if "weighted_majority" in words:

@@ -1,10 +1,12 @@
 """Digests of everything that decides a benchmark's scores, apart from the agent."""
 
 import hashlib
+import json
 from functools import cache
 from pathlib import Path
 
 from sim.benchmark.suites import Suite
+from sim.scenario.models.translations import remove_translations
 
 PACKAGE = Path(__file__).resolve().parents[1]
 UNUSED = frozenset(("cli", "gui", "authoring", "calibration", "experiments", "study", "hindcast", "lint", "mesa"))
@@ -25,10 +27,10 @@ def rules_digest() -> str:
 
 
 def scenario_digest(suite: Suite) -> str:
-    """Return the SHA-256 of a suite's scenario text and of the world on each of its starting days, which follows the record."""
+    """Return the SHA-256 of a suite's scenario in English and of the world on each starting day, which follows the record."""
     firsts = {case.bookmark: case for case in suite.cases[: len(suite.starts)]}
     games = [case.start().game for case in firsts.values()]
-    digest = hashlib.sha256(games[0].beginning.scenario_text)
+    digest = hashlib.sha256(json.dumps(remove_translations(json.loads(games[0].beginning.scenario_text))).encode())
     for game in games:
         digest.update(game.digest().encode())
     return digest.hexdigest()

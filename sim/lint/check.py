@@ -117,4 +117,5 @@ def _files(examined: ExaminedScenario) -> tuple[str, ...]:
         return ()
     documents = {id(document): document for document, _ in examined.written.origins.values()}
     names = {name for document in documents.values() for name in document.file_names()}
+    names |= {str(catalogue.file) for layer in examined.layers for catalogue in layer.catalogues}
     return tuple(sorted(name for name in names if name != "--set"))

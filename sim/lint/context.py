@@ -19,12 +19,12 @@ from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.models.triggers import RateEntry
+from sim.scenario.reader.catalogues import Catalogue
 from sim.scenario.reader.discovery import MAIN_FILE, scenario_folder
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
 
-LANGUAGES = {"en": "English", "ru": "Russian"}
 OWN = ("flag", "variable")
 """The types of value that an author defines and that only the scenario reads or writes."""
 _READING = re.compile(r"\b(flag|variable)\s*\(\s*([A-Za-z][A-Za-z0-9_-]*)\s*\)")
@@ -52,8 +52,6 @@ class Gathered(NamedTuple):
     """The path of every string that is empty or only whitespace."""
     changes: Mappings
     """The mappings under a `set` or `shift` key."""
-    of_few: set[str]
-    """The keys of mappings with fewer entries than there are languages. A language code here indicates an untranslated text."""
 
     def add(self, way: list[str | int], entries: Iterable[tuple[Any, Any]]) -> None:
         """Collect recursively from the entries of the mapping or list at the path `way`."""
@@ -70,8 +68,6 @@ class Gathered(NamedTuple):
                 way.append(key)
                 if key in ("set", "shift"):
                     self.changes.append((tuple(way), child))
-                if len(child) < len(LANGUAGES):
-                    self.of_few.update(child)
                 self.add(way, child.items())
                 way.pop()
             elif sort is list:
@@ -99,6 +95,10 @@ class LintContext:
     """Cached analyses shared between passes (`Reachability.of`)."""
     overrides: tuple[str, ...] = field(default=(), kw_only=True)
     """The `--set` values that the scenario was loaded with."""
+    catalogues: tuple[Catalogue, ...] = field(default=(), kw_only=True)
+    """The scenario's own catalogues, without those of its parents."""
+    own: MergedSource | None = field(default=None, kw_only=True)
+    """What the scenario itself writes."""
     _rows: dict[str, tuple[Instruction, ...]] = field(default_factory=dict)
 
     @classmethod
@@ -106,7 +106,8 @@ class LintContext:
         """Return the view of a scenario with a valid structure, or None."""
         if examined.scenario is None or examined.written is None:
             return None
-        return cls(examined.scenario, examined.written)
+        top = examined.layers[-1]
+        return cls(examined.scenario, examined.written, catalogues=top.catalogues, own=top.written)
 
     @property
     def named(self) -> str:
@@ -158,7 +159,7 @@ class LintContext:
     @cached_property
     def gathered(self) -> Gathered:
         """The values that the passes need from all the data."""
-        found = Gathered([], [], [], [], set())
+        found = Gathered([], [], [], [])
         found.add([], self.written.data.items())
         return found
 

@@ -323,6 +323,9 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "objectives or a verdict for a state that is not playable",
         "set playable: true, or remove them",
     ),
+    CodeInfo("bad-catalogue", "syntax", "a catalogue is misnamed, or it or an entry cannot be read", "correct the named line"),
+    CodeInfo("bad-translation", "meaning", "a translation has other placeholders than its English, or is too long", "correct it"),
+    CodeInfo("fuzzy-translation", "meaning", "a catalogue's entry is marked for review", "review it, and remove the mark"),
     CodeInfo("flag-never-set", "meaning", "a flag is read and no event ever sets it", "set it somewhere, or drop the condition"),
     CodeInfo(
         "flag-never-read", "meaning", "a flag or variable is set and nothing ever reads it", "read it in a condition, or drop it"
@@ -422,6 +425,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("unknown-placeholder", "meaning", "a text has a `{name}` that nothing fills in", "write the words out"),
     CodeInfo("same-answer", "meaning", "two options of a choice have the same title", "give each a distinct title"),
     CodeInfo("missing-translation", "meaning", "a text lacks a language that most others have", "add it"),
+    CodeInfo("stale-translation", "meaning", "a catalogue's entry matches no text of the scenario", "run `article4 translate`"),
     CodeInfo("no-english", "meaning", "a text without English, which readers of other languages fall back to", "add `en`"),
     CodeInfo("bad-ignore", "meaning", "an ignore comment names an unknown diagnostic code", "use a code from this table"),
     CodeInfo("ignore-without-reason", "meaning", "an ignore comment gives no reason", "write the reason after the bracket"),

@@ -26,6 +26,7 @@ from sim.scenario.merging.extends import (
     read_extension,
     read_text_with_parents,
     read_with_parents,
+    translate_texts,
 )
 from sim.scenario.merging.hidden_events import has_hidden_events
 from sim.scenario.merging.override import overridden
@@ -104,7 +105,7 @@ class Outline(BaseModel):
 
 @gc_paused()
 def outlines(names: Iterable[str]) -> list[Outline]:
-    """Return summaries of scenarios without checking or compiling them. Raises ScenarioError."""
+    """Return summaries of scenarios without checking, compiling or translating them. Raises ScenarioError."""
     together = ReadContext(lambda section: section in Outline.model_fields)
     found = [read_with_parents(find(name), together)[0] for name in names]
     return [Outline.model_validate(written.data) for written in found]
@@ -174,7 +175,7 @@ def examine(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = (),
             written.drop(("cards",))
         # A picture or borders that cannot be used leave an error but no document.
         unusable = tuple(fault for layer in layers for fault in layer.written.warnings)
-        key = (file, changes, "cards" in written.data, unusable)
+        key = (file, changes, "cards" in written.data, unusable, *(layer.catalogues for layer in layers))
         return made_once(key, documents, lambda: _examine_mod(written, layers, file, changes, partial(read_with_parents, file)))
     except ScenarioError as error:
         return ExaminedScenario(error.faults)
@@ -210,7 +211,8 @@ def _examined(
     written: MergedSource, layers: tuple[Layer, ...], file: Path | None, overrides: tuple[str, ...]
 ) -> ExaminedScenario:
     """Apply the overrides, then validate and check the scenario."""
-    faults = expand_shorthand(written) + overridden(written, overrides) + drop_retired_parameters(written)
+    faults = translate_texts(written, layers) + expand_shorthand(written)
+    faults += overridden(written, overrides) + drop_retired_parameters(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
     found = diagnose(written, layers[-1].written if len(layers) > 1 else None)
     told = _told(faults + found.faults, layers)

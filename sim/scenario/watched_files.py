@@ -8,6 +8,7 @@ from pathlib import Path
 from sim.scenario.errors import ScenarioError
 from sim.scenario.reader.attachments import attached_files
 from sim.scenario.reader.cache import read
+from sim.scenario.reader.catalogues import catalogue_files
 from sim.scenario.reader.discovery import ENDINGS, MAIN_FILE, can_be_a_name, find, find_beside, find_shipped
 
 Stamp = tuple[int, int, int] | None
@@ -19,7 +20,8 @@ class WatchedFiles:
     def __init__(self, scenarios: Iterable[str]) -> None:
         """Record every file that the scenarios (ids or paths) read, or would read if it existed."""
         self._stamps: dict[Path, Stamp] = {}
-        self._followed: set[Path] = set()
+        self._followed: dict[Path, Path] = {}
+        """The main files by their real paths."""
         for name in filter(can_be_a_name, scenarios):
             self._add(Path(name), Path(name, MAIN_FILE))
             with suppress(ScenarioError):
@@ -32,18 +34,20 @@ class WatchedFiles:
 
     def have_changed(self) -> bool:
         """Return whether a file was changed, created or deleted since the snapshot."""
-        return any(_stamp(path) != stamp for path, stamp in self._stamps.items())
+        is_added = any(file not in self._stamps for main in self._followed.values() for file in catalogue_files(main))
+        return is_added or any(_stamp(path) != stamp for path, stamp in self._stamps.items())
 
     def _add(self, *paths: Path) -> None:
         for path in paths:
             self._stamps.setdefault(path, _stamp(path))
 
     def _follow(self, main: Path) -> None:
-        """Record a main file, its includes, attachments and parents. Raises ScenarioError if it cannot be parsed."""
+        """Record a main file, its includes, attachments, catalogues and parents. Raises ScenarioError if it is invalid."""
         self._add(main)
         if main.resolve() in self._followed:
             return
-        self._followed.add(main.resolve())
+        self._followed[main.resolve()] = main
+        self._add(*catalogue_files(main))
         data = read(main).data
         if not isinstance(data, dict):
             return

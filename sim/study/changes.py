@@ -8,6 +8,7 @@ from sim.report.event_labels import label_untitled_event
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry, Scenario
+from sim.scenario.models.translations import remove_translations
 from sim.world.parameters import PARAMETERS
 
 NOT_SIMULATED = {
@@ -34,7 +35,7 @@ class Change(NamedTuple):
 def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     """Return what `second` defines differently from `first`, events first. Texts and source notes do not count."""
     before, after = (
-        _simulated(one.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude=NOT_SIMULATED))
+        _simulated(remove_translations(one.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude=NOT_SIMULATED)))
         for one in (first, second)
     )
     old_events, new_events = before.pop("events", {}), after.pop("events", {})

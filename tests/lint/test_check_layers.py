@@ -143,7 +143,8 @@ def test_a_card_that_is_never_dealt_is_told_with_the_day_that_it_lacks(tmp_path)
 
 def test_every_sort_of_the_meaning_layer_that_lint_reports_is_shown_by_a_case():
     begin = list(KEYS).index("flag-never-set")
-    own = {key for key in list(KEYS)[begin:] if KEYS[key].layer == "meaning"} - {"pass-failed", "not-included"}
+    own = {key for key in list(KEYS)[begin:] if KEYS[key].layer == "meaning"} - {"pass-failed"}
+    own -= {"not-included", "stale-translation"}  # these need a second file, and have their own tests
     assert own == {key for key, _ in CASES}
 
 

@@ -5,11 +5,12 @@ from typing import Annotated
 
 from pydantic import Field
 
-from sim.game.cards.catalog import DATA, DECKS, SEATS, TROUBLES, load_yaml
+from sim.game.cards.catalog import DATA, DECKS, SEATS, TROUBLES
 from sim.scenario.models.cards import AnswerEntry, CardEntry, LeaveEntry, OrderEntry, OutcomeEntry, SpeakerEntry
-from sim.scenario.models.common import Identifier
+from sim.scenario.models.common import Identifier, Text
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.schema import Scenario
+from sim.scenario.models.translations import BuiltInTexts
 from sim.vocab.cards import ASKED, CAPITAL
 
 CHOICE = f"{ASKED}choose-"
@@ -27,10 +28,15 @@ class FoundCard(CardEntry):
     """Marks a card of an old save whose trigger was code of that version. It is shown and resolved, but not dealt again."""
 
 
+CARD_TEXTS = BuiltInTexts(
+    {DATA / deck: dict[str, FoundCard] for deck in DECKS} | {TROUBLES: dict[str, Text], SEATS: dict[str, Text]}, "cards"
+)
+
+
 @cache
 def generic_cards() -> dict[str, CardEntry]:
     """Return all generic cards by id."""
-    return {name: FoundCard.model_validate(entry) for deck in DECKS for name, entry in load_yaml(DATA / deck).items()}
+    return {name: FoundCard.model_validate(entry) for deck in DECKS for name, entry in CARD_TEXTS.read(DATA / deck).items()}
 
 
 _CHOICES: dict[int, tuple[Scenario, dict[str, CardEntry]]] = {}
@@ -69,10 +75,10 @@ def choice_card(scenario: Scenario, event: str) -> CardEntry | None:
 @cache
 def generic_crisis_titles() -> dict[str, dict[str, str]]:
     """Return the default name of each kind of crisis."""
-    return load_yaml(TROUBLES)
+    return CARD_TEXTS.read(TROUBLES)
 
 
 @cache
 def who_comes_words() -> dict[str, dict[str, str]]:
     """Return the texts on which allies would help with and without membership."""
-    return load_yaml(SEATS)
+    return CARD_TEXTS.read(SEATS)

@@ -14,13 +14,13 @@ from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.risks import has_usable_reference
+from sim.utils.grammar import Person
+from sim.utils.translation import get_language
 
 CODE = "unguarded-leader"
 WORD = re.compile(r"[^\W\d_]+")
 GUARD = re.compile(r"(?<!not )\b(?:recorded_leader|leader_days)\s*\(\s*([\w-]+)\s*\)")
 """A condition on who leads a state."""
-ENDINGS = {"ru": ("а", "у", "е", "ым", "ом", "ем")}  # noqa: RUF001
-"""The case endings that a surname can take, by language."""
 SHORTEST_SURNAME = 3
 NOT_SHOWN = ("source", "note", "when", "do")
 """Keys of a card whose texts the player does not read on it."""
@@ -35,16 +35,17 @@ class NamedLeader(NamedTuple):
 
 
 class LeaderIndex:
-    """Finds the scenario's leaders in a text, by surname."""
+    """Finds the scenario's leaders in a text, by surname in any form that the grammar file of its language gives."""
 
     def __init__(self, view: LintContext) -> None:
         self.view = view
         self.by_word: dict[tuple[str, str], list[NamedLeader]] = {}
         for leader in _named_leaders(view.scenario):
             for language, name in leader.name.items():
-                surname = _surname(name)
-                for ending in ("", *ENDINGS.get(language, ())) if surname else ():
-                    self.by_word.setdefault((language, surname + ending), []).append(leader)
+                grammar = get_language(language).grammar
+                forms = grammar.forms - grammar.prepositions.keys()
+                for surname in {_surname(grammar.inflect(Person(name), form)) for form in forms} - {""}:
+                    self.by_word.setdefault((language, surname), []).append(leader)
 
     @cached_property
     def common_words(self) -> set[str]:

@@ -38,7 +38,8 @@ from sim.lint.passes.outcomes import presumed_outcomes
 from sim.lint.passes.place_names import unknown_dated_places
 from sim.lint.passes.rulings import rulings_without_effect
 from sim.lint.passes.seizures import seizures_without_crisis
-from sim.lint.passes.texts import answers_that_read_the_same, missing_translations, texts_without_words, unknown_placeholders
+from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, unknown_placeholders
+from sim.lint.passes.translations import missing_translations, unused_entries
 from sim.lint.passes.units import figures_in_another_unit
 from sim.scenario.errors import Diagnostic
 
@@ -84,6 +85,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     texts_without_words,
     unknown_placeholders,
     answers_that_read_the_same,
+    unused_entries,
     missing_translations,
 )
 """Every pass, in the order in which findings are listed."""

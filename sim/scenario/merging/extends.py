@@ -17,7 +17,9 @@ from sim.scenario.merging.released_keys import has_path, load_released_keys
 from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
 from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
 from sim.scenario.migration.retired import retired_key_warnings
+from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.cache import read
+from sim.scenario.reader.catalogues import Catalogue, catalogues_of
 from sim.scenario.reader.discovery import MAIN_FILE, find_beside, find_shipped, shipped_id, unknown
 from sim.scenario.reader.document import FileDocument, KeyPath
 from sim.scenario.reader.formats import FORMAT, NEWEST_FORMAT
@@ -30,11 +32,14 @@ from sim.scenario.reader.merged_source import (
     read_scenario,
     read_scenario_text,
 )
+from sim.scenario.reader.text_places import add_translations
 from sim.utils.deprecation import warn_deprecated
 
 MAX_LAYERS = 20
 """Maximum number of files in an `extends` chain, not counting their includes."""
 TAKEN_OUT = ("remove", "replace")
+FAULTS_ON_LOADING = 3
+"""Maximum number of warnings about one catalogue's entries that every command prints."""
 OLD_FORMATS = (1,)
 """Formats of earlier releases, which are upgraded in memory when they are read."""
 
@@ -53,6 +58,7 @@ class Layer(NamedTuple):
     cuts: tuple[Cut, ...]
     shipped_parents: tuple[str, ...] = ()
     """For a user's file, the shipped scenarios that it extends directly or through other files of the user."""
+    catalogues: tuple[Catalogue, ...] = ()
 
 
 Resolved = tuple[MergedSource, tuple[Layer, ...]]
@@ -119,12 +125,27 @@ def files_of(path: Path) -> Iterator[Path]:
         mains += [parent for _, name in _parents(own) if (parent := _find(name, main)) not in mains]
 
 
+def translate_texts(written: MergedSource, layers: tuple[Layer, ...]) -> list[Diagnostic]:
+    """Add the translations in the layers' catalogues to a merged scenario, before its shorthand is expanded.
+
+    Returns:
+        Warnings about the entries that cannot be used. `article4 check` lists those beyond `FAULTS_ON_LOADING`.
+    """
+    catalogues = [catalogue for layer in layers for catalogue in layer.catalogues]
+    if not catalogues:
+        return []
+    places = find_texts(written.data)
+    written.english_texts = {place.path: place.english for place in places}
+    faults = [fault for catalogue in catalogues for fault in catalogue.faults[:FAULTS_ON_LOADING]]
+    return faults + add_translations(places, catalogues)
+
+
 def is_inherited(fault: Diagnostic, layers: tuple[Layer, ...]) -> bool:
     """Return whether a diagnostic is located in a file that the scenario extends."""
     if len(layers) < 2 or fault.place is None:
         return False
     own = {document.place(()).file for document, _ in layers[-1].written.origins.values()}
-    return fault.place.file not in own
+    return fault.place.file not in own | {str(catalogue.file) for catalogue in layers[-1].catalogues}
 
 
 class Extending(NamedTuple):
@@ -136,7 +157,7 @@ class Extending(NamedTuple):
 
 def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], together: ReadContext) -> Resolved:
     """Merge a file's own data onto its parents."""
-    parents = list(_parents(own))
+    parents, catalogues = list(_parents(own)), () if file is None else catalogues_of(file)
     if type(own.data.get("format")) is int and own.data["format"] in OLD_FORMATS:
         own = together.select(_upgrade(own, [_parent(own, *parent, file, way, together)[0].data for parent in parents]))
     if not parents:
@@ -145,7 +166,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
         ]
         if faults:
             raise ScenarioError(faults)
-        return own, (Layer(own, ()),)
+        return own, (Layer(own, (), (), catalogues),)
     from sim.scenario.merging.overlay import inheritable_copy, join, merge_over  # deferred: only `extends` needs the schema here
 
     base: MergedSource | None = None
@@ -202,7 +223,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     mark_differences(base, own, differs)
     drop_dependents(base, own, gone)
     _refuse_too_large(own, layers)
-    return base, (*layers, Layer(own, cuts, tuple(shipped)))
+    return base, (*layers, Layer(own, cuts, tuple(shipped), catalogues))
 
 
 def _without_game(base: MergedSource, own: MergedSource) -> None:

@@ -15,6 +15,7 @@ from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.common import first_day_of
 from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
 from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.validation.pydantic_errors import dotted
@@ -159,6 +160,8 @@ def _holder(written: MergedSource, text: str, path: KeyPath) -> Any:
     for depth, part in enumerate(path[:-1]):
         if isinstance(node, dict) and node.get(str(part)) is None:
             node[part] = {}
+        elif isinstance(node[part], str) and path[depth + 1] in LANGUAGE_CODES:  # type: ignore[bad-index]
+            node[part] = {"en": node[part]}  # type: ignore[bad-index]
         node = node[part]  # type: ignore[bad-index]
         column += len(str(part)) + 1
         if not isinstance(node, dict | list):

@@ -12,10 +12,11 @@ import yaml
 from yaml import events
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
-from sim.scenario.merging.extends import Layer, path_of, read_with_parents
+from sim.scenario.merging.extends import Layer, path_of, read_with_parents, translate_texts
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import read_without_vanished
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
+from sim.scenario.reader.catalogues import Translations
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import OWN_KEYS, MergedSource
@@ -71,7 +72,7 @@ class Resolved(NamedTuple):
         path = self._find_path(dotted)
         if path[0] == "parameters" and path[-1] in RETIRED_PARAMETERS:
             return [ProvenanceStep("nowhere", "this parameter is retired and has no effect")]
-        steps = [step for layer in self.layers for step in _steps(layer, path)]
+        steps = self._translation_steps(path) or [step for layer in self.layers for step in _steps(layer, path)]
         overrides = (text for text, set_path in self.applied if set_path[: len(path)] == path[: len(set_path)])
         steps += [ProvenanceStep(f"--set {text}", "set", self.written.value(path)) for text in dict.fromkeys(overrides)]
         if not steps and self.written.value(path[:-1]) is not None and (default := SCENARIO.default_at(path)) is not None:
@@ -82,6 +83,17 @@ class Resolved(NamedTuple):
         if gone and steps[-1].what != "removed":
             steps[-1] = steps[-1]._replace(stands=True)
         return steps
+
+    def _translation_steps(self, path: KeyPath) -> list[ProvenanceStep]:
+        """Return the history of one language of a text that is plain or translated in catalogues; for other values, none."""
+        english = self.written.english_texts.get(path[:-1])
+        if english is not None and path[-1] == "en":
+            return [step for layer in self.layers for step in _steps(layer, path[:-1])]
+        translations = Translations((one for layer in self.layers for one in layer.catalogues), str(path[-1]))
+        key = translations.key_for(path[:-1], english or "")
+        sources = translations.sources_of(key)
+        steps = [ProvenanceStep(f"{one.file} line {line}", "given", one.content.translations[key]) for one, line in sources]
+        return steps if steps and steps[-1].value == self.written.value(path) else []
 
     def _find_path(self, dotted: str) -> KeyPath:
         """Parse a path, with list indices as numbers. One of an older format is translated, with a warning."""
@@ -198,6 +210,7 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     written, layers = read_with_parents(file)
     written, layers = read_without_vanished(partial(read_with_parents, file), layers) or (written, layers)
     given = tuple(overrides)
+    translate_texts(written, layers)
     faults = expand_shorthand(written)
     faults += [fault for layer in layers for fault in layer.written.warnings if fault.severity == "error"]
     applied: list[tuple[str, KeyPath]] = []

@@ -12,6 +12,7 @@ from typing import Any, Literal, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_you_mean, quote
 from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.languages import LANGUAGE_CODES, is_by_language
 from sim.scenario.reader.merged_source import MergedSource
 
 PROSE = ("title", "plain_title", "text", "note", "source", "briefing", "summary", "credit")
@@ -288,8 +289,9 @@ DATED = re.compile(r"\d{1,4}(-\d\d-\d\d)?")
 
 
 def is_one_value(node: dict[str, Any]) -> bool:
-    """Return whether a mapping is a time series or a coded number, which is replaced whole instead of merged."""
-    return "value" in node or (bool(node) and all(DATED.fullmatch(str(key)) for key in node))
+    """Return whether a mapping is a time series, a coded number or a text, which is replaced whole instead of merged."""
+    is_text = "en" in node and is_by_language(node)
+    return is_text or "value" in node or (bool(node) and all(DATED.fullmatch(str(key)) for key in node))
 
 
 class LayerMerger:
@@ -320,7 +322,7 @@ class LayerMerger:
             parts = [TemplateLayer(one, (*layer.path, index)) for layer in layers if isinstance(layer.node, list)
                      for index, one in enumerate(layer.node)]  # fmt: skip
             return [self.joined((*path, index), [part], prose) for index, part in enumerate(parts)]
-        return self.filled(node, prose, "ru" if path[-1:] == ("ru",) else "en")
+        return self.filled(node, prose, str(path[-1]) if path[-1] in LANGUAGE_CODES else "en")
 
     def note(self, path: KeyPath, at: KeyPath) -> None:
         """Record the source locations of a value and its key."""

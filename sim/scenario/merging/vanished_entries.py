@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 
 from sim.scenario.errors import Diagnostic, SourceLocation, quote
-from sim.scenario.merging.extends import Layer, ReadContext, Resolved, read_with_parents
+from sim.scenario.merging.extends import Layer, ReadContext, Resolved, read_with_parents, translate_texts
 from sim.scenario.merging.released_keys import GENERATED, KeyTree, add_keys, has_path, list_missing_paths, load_released_keys
 from sim.scenario.merging.retired_entries import PLACEHOLDERS, Repairs, list_words
 from sim.scenario.merging.templates import expand_shorthand
@@ -28,7 +28,8 @@ _QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 def collect_keys(scenario: str) -> KeyTree:
     """Return the keys that a shipped scenario has now. Raises ScenarioError."""
-    written = read_with_parents(find(scenario))[0]
+    written, layers = read_with_parents(find(scenario))
+    translate_texts(written, layers)
     tree = add_keys({}, written.data)
     expand_shorthand(written)
     return tree | {GENERATED: {name: {} for name in written.data.get("events") or ()}}

@@ -23,7 +23,7 @@ from pydantic import (
 from pydantic_core import PydanticCustomError
 
 from sim.scenario.errors import did_you_mean, quote
-from sim.scenario.models.languages import LANGUAGE_CODES
+from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.vocab import kinds, law
 
 Identifier = Annotated[
@@ -171,7 +171,7 @@ Text = Annotated[
     Field(min_length=1),
     BeforeValidator(_english, json_schema_input_type=str | dict[Language, str]),
 ]
-"""A text by language, such as `{en: The Pact, ru: Пакт}`, with any codes of ISO 639-1; a plain text is English."""
+"""A text by language, such as `{en: The Pact, de: Der Pakt}`, with any codes of ISO 639-1; a plain text is English."""
 
 
 def _one_name(written: Any) -> Any:

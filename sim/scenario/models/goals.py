@@ -5,13 +5,12 @@ from functools import cache
 from pathlib import Path
 from typing import Literal, NamedTuple
 
-import yaml
 from pydantic import Field
 
 from sim.scenario.models.objectives import Expression, GoalEntry
 from sim.scenario.models.schema import Scenario
+from sim.scenario.models.translations import BuiltInTexts
 from sim.scenario.reader.document import KeyPath
-from sim.utils.fast_yaml import LOADER
 from sim.vocab import goals
 from sim.world.rng_keys import hash_id
 
@@ -23,6 +22,9 @@ class GenericGoal(GoalEntry):
 
     theme: Literal[goals.THEMES] = Field(description="a state gets one goal of each theme; `none` is never set")  # type: ignore[valid-type]
     when: Expression | None = Field(None, description="the situation for which it is set")
+
+
+GOAL_TEXTS = BuiltInTexts({GENERIC_FILE: dict[str, GenericGoal]}, "goals")
 
 
 class SavedScenario(Scenario):
@@ -60,7 +62,7 @@ class GoalSource(NamedTuple):
 
 def read_generic_goals(file: Path) -> dict[str, GenericGoal]:
     """Read a shipped file of generic goals."""
-    written = yaml.load(file.read_text(encoding="utf-8"), LOADER)
+    written = GOAL_TEXTS.read(file, dict[str, GenericGoal])
     return {name: GenericGoal.model_validate(entry) for name, entry in written.items()}
 
 

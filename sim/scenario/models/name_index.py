@@ -16,6 +16,7 @@ from sim.scenario.models.effects.states import renames_in
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.script import opcodes
 from sim.utils.alphabet import ALPHABET
+from sim.utils.translation import translate
 from sim.vocab import kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.tables.quantities import RESOURCE_SORTS
@@ -256,9 +257,7 @@ class Names:
         if begun:
             return dated[max(begun)].get(language) or next(iter(dated[max(begun)].values()))
         name = self.text("organisations", organisation, language)
-        if language != "en":
-            return name
-        return f"the {name.removeprefix('The ')}" if " " in name else name
+        return translate("the {organisation}", language, organisation=name.removeprefix("The ")) if " " in name else name
 
     def is_arbiter(self, organisation: int) -> bool:
         """Return whether an organisation is of the kind that others report to, such as the Security Council."""
@@ -270,8 +269,7 @@ class Names:
         written = self.words("treaties", self.organisations[organisation], language)
         if written:
             return written
-        whose = self.called(organisation, day, language)
-        return f"the treaty of {whose}" if language == "en" else f"договор ({whose})"
+        return translate("the treaty of {whose}", language, whose=self.called(organisation, day, language))
 
     def article(self, organisation: int, function: int, day: int) -> str:
         """Return the citation for a legal function (`sim.vocab.law`) on a day; "" for no function, "its own rules" if uncited."""

@@ -19,10 +19,15 @@ class MaxLength(NamedTuple):
 
     letters: int
 
+    @property
+    def translated(self) -> int:
+        """The maximum length of a translation."""
+        return round(self.letters * LONGER)
+
 
 def at_most_letters(most: int) -> AfterValidator:
     """Return a validator that rejects text too long for its card."""
-    in_others = round(most * LONGER)
+    in_others = MaxLength(most).translated
 
     def fits(text: dict[str, str]) -> dict[str, str]:
         for language, written in text.items():

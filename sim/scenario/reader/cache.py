@@ -52,12 +52,11 @@ def read(path: str | os.PathLike[str]) -> Document:
         if kept is not None:
             _memory.move_to_end((name, digest))
             return kept
-    worth = len(content) >= WORTH_KEEPING
-    document = _from_disk(name, digest, content) if worth else None
-    if document is None:
+    if len(content) < WORTH_KEEPING:
         document = read_text(decoded(content, name), name)
-        if worth:
-            _to_disk(document.packed, digest)
+    else:
+        packed = _from_disk(digest, lambda: marshal.dumps(tuple(read_text(decoded(content, name), name).packed)))
+        document = FileDocument(name, content, PackedDocument(*marshal.loads(packed)))
     _remember((name, digest), document)
     return document
 
@@ -108,14 +107,17 @@ def forget() -> None:
         _worlds.clear()
 
 
-def _from_disk(name: str, digest: bytes, content: bytes) -> FileDocument | None:
-    """Return the cached document for some content, or None if it is missing or damaged."""
-    kept = read_checksummed(_folder() / digest.hex())
-    return None if kept is None else FileDocument(name, content, PackedDocument(*marshal.loads(kept)))
+def stored_on_disk(source: bytes, parse: Callable[[], bytes]) -> bytes:
+    """Return the result of parsing something other than YAML, from the disk cache if it is worth keeping."""
+    return parse() if len(source) < WORTH_KEEPING else _from_disk(_digest_of(source), parse)
 
 
-def _to_disk(packed: PackedDocument, digest: bytes) -> None:
-    """Write a parsed file to the disk cache. A full or read-only disk only costs time."""
+def _from_disk(digest: bytes, parse: Callable[[], bytes]) -> bytes:
+    """Return a cached result, or compute and store it if it is missing or damaged. A full or read-only disk only costs time."""
     path = _folder() / digest.hex()
-    if write_checksummed(path, marshal.dumps(tuple(packed))):
-        prune_oldest(path.parent, KEPT_FILES)
+    parsed = read_checksummed(path)
+    if parsed is None:
+        parsed = parse()
+        if write_checksummed(path, parsed):
+            prune_oldest(path.parent, KEPT_FILES)
+    return parsed

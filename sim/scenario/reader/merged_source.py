@@ -73,6 +73,8 @@ class MergedSource:
     """Diagnostics about dropped keys: those of an earlier format, and those that name a file which cannot be used."""
     notes: tuple[str, ...] = ()
     """What became of inherited bookmarks and cards that do not simply fit."""
+    english_texts: dict[KeyPath, str] = field(default_factory=dict)
+    """If the scenario has catalogues, the texts that were looked up in them."""
 
     def value(self, path: KeyPath) -> Any:
         """Return the value at a path, or None."""

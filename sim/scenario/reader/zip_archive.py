@@ -21,7 +21,7 @@ MAIN_FILE = "scenario.yaml"
 """The main file of a scenario folder, which lists the others."""
 SCHEMA_FILE = "scenario.schema.json"
 """The JSON Schema for editors, in the shipped scenario folder and next to each new scenario. It is skipped in an archive."""
-TEXTS = (".yaml", ".yml", ".md", ".geojson", ".json", ".svg", ".png", ".jpg", ".jpeg", ".webp")
+TEXTS = (".yaml", ".yml", ".md", ".po", ".geojson", ".json", ".svg", ".png", ".jpg", ".jpeg", ".webp")
 """Allowed file extensions."""
 LARGEST, MOST = 20_000_000, 300
 """Maximum unpacked size in bytes and maximum number of files: five times the largest shipped scenario."""
@@ -85,7 +85,7 @@ def _check(path: Path, entries: list[zipfile.ZipInfo]) -> None:
             raise _refused(
                 path,
                 f"contains {quote(entry.filename)}, which is not a scenario file",
-                "a packed scenario contains only .yaml and .md files, borders and pictures",
+                "a packed scenario contains only .yaml, .po and .md files, borders and pictures",
             )
     if len({name.casefold() for name in names}) < len(names):
         raise _refused(path, "contains two files with the same name", "pack the scenario again")

@@ -12,7 +12,6 @@ from pydantic import ValidationError
 from sim.scenario.errors import ID_RULE, Diagnostic, did_you_mean, nearest, quote
 from sim.scenario.models.common import UNKNOWN_WORD
 from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
-from sim.scenario.models.languages import LANGUAGE_CODES
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.suggestions import (
     id_called,
@@ -27,6 +26,7 @@ from sim.scenario.models.suggestions import (
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.formats import FORMAT, NEWEST_FORMAT
+from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.text_files import MAX_FAULTS
 

@@ -18,7 +18,8 @@ from sim.scenario.load import load_for_runs
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.start_dates import day_of_beginning
-from sim.scenario.reader.discovery import MAIN_FILE, scenario_folder, shipped
+from sim.scenario.reader.catalogues import Translations, catalogues_of
+from sim.scenario.reader.discovery import find, scenario_folder, shipped
 from sim.vocab.calendar import DAYS_IN_YEAR
 
 FIRST = ("real-timeline", "siberia", "preserved-ussr", "tutorial")
@@ -63,17 +64,20 @@ _known: dict[tuple[str, str, int], ScenarioSummary] = {}
 
 def newest_edit() -> int:
     """Return the latest modification time of any shipped scenario file, in nanoseconds, since one may extend another."""
-    return max(file.stat().st_mtime_ns for file in scenario_folder().rglob("*.yaml"))
+    return max(file.stat().st_mtime_ns for file in scenario_folder().rglob("*") if file.suffix in (".yaml", ".po"))
 
 
 def title_on(id: str) -> str:
     """Return a shipped scenario's title from the first lines of its file, or else a title made from its id."""
-    file = scenario_folder() / id / MAIN_FILE
-    with (file if file.is_file() else scenario_folder() / f"{id}.yaml").open(encoding="utf-8") as lines:
+    file = find(id)
+    with file.open(encoding="utf-8") as lines:
         line = next((line for line in islice(lines, HEAD) if line.startswith("title:")), "")
     found = yaml.safe_load(line) if line else None
     title = found["title"] if isinstance(found, dict) else None
-    return localised_name(title) if isinstance(title, dict) else sentence_case(id.replace("-", " "))
+    if isinstance(title, str):
+        language = chosen["language"]
+        title = {"en": title, language: Translations(catalogues_of(file), language).look_up(("title",), title) or title}
+    return localised_name(title) if title else sentence_case(id.replace("-", " "))
 
 
 class ScenarioList:

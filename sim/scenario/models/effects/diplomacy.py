@@ -238,7 +238,7 @@ class Message(EffectBody):
     """Adds the author's message to the chronicle."""
 
     key = "message"
-    example = "message: {text: {en: The lease of the base is not prolonged.}}"
+    example = "message: {text: The lease of the base is not prolonged.}"
     op = opcodes.MESSAGE
     describe = staticmethod(untold)
     names_itself = True

@@ -66,7 +66,8 @@ class _Change(EffectBody):
 
     def quantities(self) -> list[str]:
         """Return the names of the quantities that are given."""
-        return [name for name in QUANTITIES if getattr(self, name, None) is not None]
+        values = vars(self)
+        return [name for name in QUANTITIES if values.get(name) is not None]
 
     def place(self, encoder: Encoder) -> tuple[int, int, int]:
         """Return the indices (quantity, first subject, second subject)."""

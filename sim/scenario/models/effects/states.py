@@ -158,7 +158,7 @@ class Rename(EffectBody):
     """Gives a state a new name, and optionally a new flag, from that day on. Its id stays."""
 
     key = "rename"
-    example = "rename: {state: RUS, name: {en: Slavic Union, ru: Славянский союз}}"
+    example = "rename: {state: RUS, name: Slavic Union}"
     op = opcodes.RENAME
     state: Identifier
     name: Text = Field(description="the new name")

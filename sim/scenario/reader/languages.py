@@ -8,4 +8,10 @@ pa pi pl ps pt qu rm rn ro rw sa sc sd se sg si sk sl sm sn so sq sr ss st su sv
 ug uk ur uz ve vi vo wa wo xh yi yo za zh zu
 """
 LANGUAGE_CODES = tuple(_CODES.split())
-"""The two-letter codes of ISO 639-1, beginning with the languages of the interface."""
+"""The two-letter codes of ISO 639-1."""
+_KNOWN = frozenset(LANGUAGE_CODES)
+
+
+def is_by_language(node: object) -> bool:
+    """Return whether a value is a text written by language, such as `{en: The Pact, de: Der Pakt}`."""
+    return isinstance(node, dict) and bool(node) and _KNOWN.issuperset(node) and all(type(text) is str for text in node.values())
