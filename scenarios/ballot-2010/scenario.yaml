@@ -2,21 +2,17 @@
 # One thing changed: the amendments of December 2010 are in force a month before Osh, and the council counts votes.
 format: 2
 id: ballot-2010
-title: {en: "June 2010 under a ballot", ru: "Июнь 2010 года при голосовании большинством"}
-summary:
-  en: "The law of December 2010 comes in May, and with the ballot that one source reports in place of consensus. Then Osh burns."
-  ru: "Закон декабря 2010 года приходит в мае, с голосованием большинством, о котором сообщает один источник. Потом горит Ош."
+title: "June 2010 under a ballot"
+summary: "The law of December 2010 comes in May, and with the ballot that one source reports in place of consensus. Then Osh burns."
 extends: real-timeline
 remove: [events.amendments_2010]
 replace: [expect]
 
-briefing:
-  en: "As the real timeline until the spring of 2010. Then the presidents, with Bishkek's April before their eyes, open the treaty to threats from within and agree that two thirds are enough. Five weeks later a member asks."
-  ru: "Как в действительности до весны 2010 года. Затем президенты, помня бишкекский апрель, открывают договор для внутренних угроз и решают, что двух третей довольно. Через пять недель один из членов просит."
+briefing: "As the real timeline until the spring of 2010. Then the presidents, with Bishkek's April before their eyes, open the treaty to threats from within and agree that two thirds are enough. Five weeks later a member asks."
 events:
   new_law_2012: {requires: "fired(ballot_2010)"}  # this law has to be ratified too, on the same day
   ballot_2010:
-    title: {en: "Amended in May 2010: threats to stability, and a ballot of two thirds", ru: "Поправки в мае 2010 года: угрозы изнутри и две трети голосов"}
+    title: "Amended in May 2010: threats to stability, and a ballot of two thirds"
     at: 2010-05-08
     requires: "in_force(CSTO)"
     do:
@@ -33,10 +29,10 @@ events:
       - shift: {grievance_with: [UZB, CSTO], by: 0.10}
     source: "GlobalSecurity.org reports a ballot among members in place of consensus for December 2010; the Secretariat (2024) says consensus. Date: the informal meeting in Moscow of 8 May 2010 (background); two thirds is a judgement"
 measures:
-  osh_troops: {title: {en: "Troops of the alliance for Osh", ru: "Войска союза для Оша"}, unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\"", given: "fired(kyrgyz_june_2010)"}
-  uzbekistan_2013: {title: {en: "Uzbekistan a member at the end of 2013", ru: "Узбекистан в союзе в конце 2013 года"}, unit: share, expression: "member(UZB, CSTO)", when: 2013-12-31}
-  kyrgyz_bitterness_2011: {title: {en: "Kyrgyzstan's disappointment at the end of 2011", ru: "Обида Кыргызстана в конце 2011 года"}, unit: index, expression: "grievance_with(KGZ, CSTO)", when: 2011-12-31}
-  credibility_2011: {title: {en: "Credibility at the end of 2011", ru: "Доверие к союзу в конце 2011 года"}, unit: index, expression: "credibility(CSTO)", when: 2011-12-31}
+  osh_troops: {title: "Troops of the alliance for Osh", unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\"", given: "fired(kyrgyz_june_2010)"}
+  uzbekistan_2013: {title: "Uzbekistan a member at the end of 2013", unit: share, expression: "member(UZB, CSTO)", when: 2013-12-31}
+  kyrgyz_bitterness_2011: {title: "Kyrgyzstan's disappointment at the end of 2011", unit: index, expression: "grievance_with(KGZ, CSTO)", when: 2011-12-31}
+  credibility_2011: {title: "Credibility at the end of 2011", unit: index, expression: "credibility(CSTO)", when: 2011-12-31}
 
 # Found in 1,000 runs: real timeline in brackets.
 expect:

@@ -2,19 +2,15 @@
 # One thing changed: the council counts votes a month before Osh. What the treaty covers stays as it was until December.
 format: 2
 id: ballot-only-2010
-title: {en: "June 2010 with a ballot and the old law", ru: "Июнь 2010 года: голосование при старом договоре"}
-summary:
-  en: "Two thirds are enough from May 2010 on, but trouble at home is still a domestic affair. Then Osh burns."
-  ru: "С мая 2010 года хватает двух третей, но внутренние беды остаются внутренним делом. Потом горит Ош."
+title: "June 2010 with a ballot and the old law"
+summary: "Two thirds are enough from May 2010 on, but trouble at home is still a domestic affair. Then Osh burns."
 extends: real-timeline
 replace: [expect]
 
-briefing:
-  en: "As the real timeline until the spring of 2010. Then the presidents agree that two thirds are enough. What a member may ask for stays as it was until December."
-  ru: "Как в действительности до весны 2010 года. Затем президенты решают, что двух третей довольно. О чём можно просить, до декабря не меняется."
+briefing: "As the real timeline until the spring of 2010. Then the presidents agree that two thirds are enough. What a member may ask for stays as it was until December."
 events:
   ballot_only_2010:
-    title: {en: "Amended in May 2010: two thirds are enough", ru: "Поправки в мае 2010 года: достаточно двух третей"}
+    title: "Amended in May 2010: two thirds are enough"
     at: 2010-05-08
     requires: "in_force(CSTO)"
     do:
@@ -27,8 +23,8 @@ events:
               statement: {rule: 2/3, quorum: 0.667, binds: willing}
     source: "half of the change in ballot-2010, which names its sources; which half does the work is the question of this world"
 measures:
-  osh_troops: {title: {en: "Troops of the alliance for Osh", ru: "Войска союза для Оша"}, unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\"", given: "fired(kyrgyz_june_2010)"}
-  kyrgyz_bitterness_2011: {title: {en: "Kyrgyzstan's disappointment at the end of 2011", ru: "Обида Кыргызстана в конце 2011 года"}, unit: index, expression: "grievance_with(KGZ, CSTO)", when: 2011-12-31}
+  osh_troops: {title: "Troops of the alliance for Osh", unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\"", given: "fired(kyrgyz_june_2010)"}
+  kyrgyz_bitterness_2011: {title: "Kyrgyzstan's disappointment at the end of 2011", unit: index, expression: "grievance_with(KGZ, CSTO)", when: 2011-12-31}
 
 expect:
   no_troops_for_osh: {measure: osh_troops, at_most: 0.05}

@@ -4,29 +4,29 @@
 # After a change of the crises, disputes or series, run the command at the top of reference.yaml.
 
 states:
-  BEN: {government: {regime: personal, born: 1933, leader: {en: Mathieu Kérékou, ru: Матьё Кереку}, elections: {years: 5}}}
-  BFA: {government: {regime: personal, born: 1951, leader: {en: Blaise Compaoré, ru: Блез Компаоре}, elections: {years: 5}}}
-  CPV: {government: {regime: party, born: 1923, leader: {en: Aristides Pereira, ru: Аристидиш Перейра}, elections: {years: 5}}}
-  CIV: {government: {regime: party, born: 1905, leader: {en: Félix Houphouët-Boigny, ru: Феликс Уфуэ-Буаньи}, elections: {years: 5}}}
-  GMB: {government: {regime: party, born: 1924, leader: {en: Dawda Jawara, ru: Дауда Джавара}, elections: {years: 5}}}
-  GHA: {government: {regime: personal, born: 1947, leader: {en: Jerry Rawlings, ru: Джерри Ролингс}}}
-  GIN: {government: {regime: personal, born: 1934, leader: {en: Lansana Conté, ru: Лансана Конте}, elections: {years: 5}}}
-  GNB: {government: {regime: personal, born: 1939, leader: {en: João Bernardo Vieira, ru: Жуан Бернарду Виейра}, elections: {years: 5}}}
-  LBR: {government: {regime: personal, born: 1951, leader: {en: Samuel Doe, ru: Сэмюэл Доу}, elections: {years: 6}}}
-  MLI: {government: {regime: personal, born: 1936, leader: {en: Moussa Traoré, ru: Муса Траоре}, elections: {years: 5}}}
-  MRT: {government: {regime: personal, born: 1941, leader: {en: Maaouya Ould Taya, ru: Маауйя ульд Тайя}, elections: {years: 5}}}
-  NER: {government: {regime: military, born: 1940, leader: {en: Ali Saibou, ru: Али Саибу}, elections: {years: 5}}}
-  NGA: {government: {regime: military, born: 1941, leader: {en: Ibrahim Babangida, ru: Ибрагим Бабангида}}}
-  SEN: {government: {regime: party, born: 1935, leader: {en: Abdou Diouf, ru: Абду Диуф}, elections: {years: 5}}}
-  SLE: {government: {regime: party, born: 1937, leader: {en: Joseph Momoh, ru: Джозеф Момо}, elections: {years: 5}}}
-  TGO: {government: {regime: personal, born: 1935, leader: {en: Gnassingbé Eyadéma, ru: Гнассингбе Эйадема}, elections: {years: 5}}}
-  FRA: {government: {regime: democracy, born: 1916, leader: {en: François Mitterrand, ru: Франсуа Миттеран}, elections: {years: 5, term: 2, next: 1995-05-17}}}
-  GBR: {government: {regime: democracy, born: 1925, leader: {en: Margaret Thatcher, ru: Маргарет Тэтчер}, elections: {years: 5, term_limit: 0, next: 1992-04-10}}}
-  USA: {government: {regime: democracy, born: 1924, leader: {en: George H. W. Bush, ru: Джордж Буш-старший}, elections: {next: 1993-01-20}}}
-  RUS: {government: {regime: party, born: 1931, leader: {en: Mikhail Gorbachev, ru: Михаил Горбачёв}}}
-  LBY: {government: {regime: personal, born: 1942, leader: {en: Muammar Gaddafi, ru: Муаммар Каддафи}}}
-  DZA: {government: {regime: party, born: 1929, leader: {en: Chadli Bendjedid, ru: Шадли Бенджедид}, elections: {years: 5}}}
-  MAR: {government: {regime: monarchy, born: 1929, leader: {en: Hassan II, ru: Хасан II}, elections: {years: 5}}}
+  BEN: {government: {regime: personal, born: 1933, leader: Mathieu Kérékou, elections: {years: 5}}}
+  BFA: {government: {regime: personal, born: 1951, leader: Blaise Compaoré, elections: {years: 5}}}
+  CPV: {government: {regime: party, born: 1923, leader: Aristides Pereira, elections: {years: 5}}}
+  CIV: {government: {regime: party, born: 1905, leader: Félix Houphouët-Boigny, elections: {years: 5}}}
+  GMB: {government: {regime: party, born: 1924, leader: Dawda Jawara, elections: {years: 5}}}
+  GHA: {government: {regime: personal, born: 1947, leader: Jerry Rawlings}}
+  GIN: {government: {regime: personal, born: 1934, leader: Lansana Conté, elections: {years: 5}}}
+  GNB: {government: {regime: personal, born: 1939, leader: João Bernardo Vieira, elections: {years: 5}}}
+  LBR: {government: {regime: personal, born: 1951, leader: Samuel Doe, elections: {years: 6}}}
+  MLI: {government: {regime: personal, born: 1936, leader: Moussa Traoré, elections: {years: 5}}}
+  MRT: {government: {regime: personal, born: 1941, leader: Maaouya Ould Taya, elections: {years: 5}}}
+  NER: {government: {regime: military, born: 1940, leader: Ali Saibou, elections: {years: 5}}}
+  NGA: {government: {regime: military, born: 1941, leader: Ibrahim Babangida}}
+  SEN: {government: {regime: party, born: 1935, leader: Abdou Diouf, elections: {years: 5}}}
+  SLE: {government: {regime: party, born: 1937, leader: Joseph Momoh, elections: {years: 5}}}
+  TGO: {government: {regime: personal, born: 1935, leader: Gnassingbé Eyadéma, elections: {years: 5}}}
+  FRA: {government: {regime: democracy, born: 1916, leader: François Mitterrand, elections: {years: 5, term: 2, next: 1995-05-17}}}
+  GBR: {government: {regime: democracy, born: 1925, leader: Margaret Thatcher, elections: {years: 5, term_limit: 0, next: 1992-04-10}}}
+  USA: {government: {regime: democracy, born: 1924, leader: George H. W. Bush, elections: {next: 1993-01-20}}}
+  RUS: {government: {regime: party, born: 1931, leader: Mikhail Gorbachev}}
+  LBY: {government: {regime: personal, born: 1942, leader: Muammar Gaddafi}}
+  DZA: {government: {regime: party, born: 1929, leader: Chadli Bendjedid, elections: {years: 5}}}
+  MAR: {government: {regime: monarchy, born: 1929, leader: Hassan II, elections: {years: 5}}}
 
 events:
   # Armed risings.

@@ -5,19 +5,19 @@
 events:
 
   abidjan-2010:
-    title: {en: "Two presidents in Abidjan", ru: "Два президента в Абиджане"}
+    title: "Two presidents in Abidjan"
     at: 2010-12-02
     do:
       - choice:
           state: CIV
-          title: {en: "You have lost. Do you go?", ru: "Вы проиграли. Уходите?"}
-          text: {en: "So says the commission. The constitutional council says that you have won. It is chaired by a friend.", ru: "Так говорит комиссия. Конституционный совет говорит, что вы выиграли. Председатель там ваш друг."}
+          title: "You have lost. Do you go?"
+          text: "So says the commission. The constitutional council says that you have won. It is chaired by a friend."
           options:
-            go: {title: {en: "Concede", ru: "Признать поражение"}, weight: "0.3 + stability(CIV)", do: [{shift: {legitimacy: CIV, by: 0.15}}]}
-            stay: {title: {en: "Be sworn in all the same", ru: "Всё равно принести присягу"}, weight: 4, do: [{shift: {legitimacy: CIV, by: -0.25}}]}
+            go: {title: "Concede", weight: "0.3 + stability(CIV)", do: [{shift: {legitimacy: CIV, by: 0.15}}]}
+            stay: {title: "Be sworn in all the same", weight: 4, do: [{shift: {legitimacy: CIV, by: -0.25}}]}
     source: "alliances.yaml cote_divoire_2010"
   abidjan-siege:
-    title: {en: "One president in the palace, the other in the Golf Hotel", ru: "Один президент во дворце, другой в гостинице «Гольф»"}
+    title: "One president in the palace, the other in the Golf Hotel"
     on: {what: option_chosen, state: CIV, crisis: abidjan-2010}
     requires: "chosen(abidjan-2010) == 'stay'"
     crisis:
@@ -36,40 +36,40 @@ events:
       troops: militia
       cause: 0.7
       places:
-        plateau: {kind: government_quarter, name: {en: "The Plateau", ru: "Плато"}, at: [-4.02, 5.33]}
-        television: {kind: television, name: {en: "Television in Cocody", ru: "Телецентр в Кокоди"}, at: [-3.99, 5.36]}
-        abobo: {kind: town, name: {en: "Abobo", ru: "Абобо"}, at: [-4.02, 5.42], status: contested, inhabitants: 1000000}
-        duekoue: {kind: town, name: {en: "Duékoué", ru: "Дуэкуэ"}, at: [-7.35, 6.74], status: contested, inhabitants: 70000}
+        plateau: {kind: government_quarter, name: "The Plateau", at: [-4.02, 5.33]}
+        television: {kind: television, name: "Television in Cocody", at: [-3.99, 5.36]}
+        abobo: {kind: town, name: "Abobo", at: [-4.02, 5.42], status: contested, inhabitants: 1000000}
+        duekoue: {kind: town, name: "Duékoué", at: [-7.35, 6.74], status: contested, inhabitants: 70000}
     source: "alliances.yaml cote_divoire_2010: suspended after 4 days, force threatened on 24 December and never sent; French and United Nations helicopters ended it"
   abidjan-siege-chair:
-    title: {en: "The palace in Abidjan loses its chair", ru: "Абиджанский дворец лишается стула"}
+    title: "The palace in Abidjan loses its chair"
     after: abidjan-siege
     delay: 5
     do: [propose: {organisation: ECOWAS, by: NGA, measure: suspension, about: CIV}]
     source: "alliances.yaml cote_divoire_2010"
   abidjan-siege-back:
-    title: {en: "The winner moves in", ru: "Победитель въезжает во дворец"}
+    title: "The winner moves in"
     at: 2011-05-21
     requires: "status(CIV, ECOWAS) == 'suspended'"
     do: [return: {organisation: ECOWAS, state: CIV}]
     source: "background"
 
   banjul-2016:
-    title: {en: "Yahya Jammeh has lost, and has said so on television", ru: "Яйя Джамме проиграл и сам сказал это по телевизору"}
+    title: "Yahya Jammeh has lost, and has said so on television"
     presumes: "recorded_leader(GMB)"
-    plain_title: {en: "The president of The Gambia has lost, and has said so on television", ru: "Президент Гамбии проиграл и сказал об этом по телевидению"}
+    plain_title: "The president of The Gambia has lost, and has said so on television"
     at: 2016-12-09
     do:
       - choice:
           state: GMB
-          title: {en: "Did you mean it?", ru: "Вы это серьёзно?"}
-          text: {en: "You have congratulated the winner. The army salutes whoever stands in the palace. The winner has gone to Dakar, to be on the safe side.", ru: "Вы поздравили победителя. Армия отдаёт честь тому, кто стоит во дворце. Победитель на всякий случай уехал в Дакар."}
+          title: "Did you mean it?"
+          text: "You have congratulated the winner. The army salutes whoever stands in the palace. The winner has gone to Dakar, to be on the safe side."
           options:
-            go: {title: {en: "Go, and farm", ru: "Уйти и заняться огородом"}, weight: 0.6, do: [{shift: {legitimacy: GMB, by: 0.15}}]}
-            stay: {title: {en: "Annul the election", ru: "Отменить выборы"}, weight: 4, do: [{shift: {legitimacy: GMB, by: -0.25}}]}
+            go: {title: "Go, and farm", weight: 0.6, do: [{shift: {legitimacy: GMB, by: 0.15}}]}
+            stay: {title: "Annul the election", weight: 4, do: [{shift: {legitimacy: GMB, by: -0.25}}]}
     source: "alliances.yaml gambia_2016"
   banjul-siege:
-    title: {en: "A president is sworn in at his embassy", ru: "Президент приносит присягу в собственном посольстве"}
+    title: "A president is sworn in at his embassy"
     on: {what: option_chosen, state: GMB, crisis: banjul-2016}
     requires: "chosen(banjul-2016) == 'stay'"
     crisis:
@@ -85,17 +85,17 @@ events:
       troops: police
       cause: 0.8
       places:
-        state-house-banjul: {kind: capital, name: {en: "State House", ru: "Президентский дворец"}, inhabitants: 30000}
-        yundum: {kind: airport, name: {en: "Yundum airport", ru: "Аэропорт Юндум"}, at: [-16.65, 13.34]}
+        state-house-banjul: {kind: capital, name: "State House", inhabitants: 30000}
+        yundum: {kind: airport, name: "Yundum airport", at: [-16.65, 13.34]}
     source: "alliances.yaml gambia_2016: asked for troops; 7,000 men after 14 days"
   jammeh-stays:   # nobody has come: what is settled then leaves him where he is
-    title: {en: "The loser keeps State House, and the winner gets three ministries", ru: "Проигравший оставляет себе дворец, победителю достаются три министерства"}
+    title: "The loser keeps State House, and the winner gets three ministries"
     on: {what: crisis_settled, state: GMB, crisis: banjul-siege}
     requires: "granted(banjul-siege) < 'peacekeepers'"
     do: [shift: {affinity: [GMB, SEN], by: -0.1}]
     source: "judgement: as in Nairobi and Harare in 2008"
   jammeh-leaves:   # he went by a deal, with troops in the country: to stay, even in his village, was refused him
-    title: {en: "The loser flies out, and his cars follow", ru: "Проигравший улетает, его машины следом"}
+    title: "The loser flies out, and his cars follow"
     on: {what: crisis_decided, state: GMB, crisis: banjul-siege}
     requires: "not fired(jammeh-stays) and outcome(banjul-siege) != 'held'"
     do:
@@ -104,7 +104,7 @@ events:
     source: "http://www.younewsng.com/2017/01/21/drama-tension-as-jammeh-agrees-to-step-down/ and http://www.sanews.gov.za/world/former-president-jammeh-agrees-step-down: two days of talks, 21 January 2017"
 
   niger-2023:
-    title: {en: "The guard locks the president of Niger into his own cellar", ru: "Гвардия запирает президента Нигера в его же подвале"}
+    title: "The guard locks the president of Niger into his own cellar"
     at: 2023-07-26
     requires: "stability(NER) < 0.65"
     crisis:
@@ -120,16 +120,16 @@ events:
       troops: police
       cause: 0.6
       places:
-        presidency: {kind: capital, name: {en: "The presidency", ru: "Дворец президента"}, inhabitants: 1300000}
-        niamey-airport: {kind: airport, name: {en: "Niamey airport", ru: "Аэропорт Ниамея"}, at: [2.17, 13.48]}
-        agadez: {kind: town, name: {en: "Agadez", ru: "Агадес"}, at: [7.98, 16.97], inhabitants: 120000}
+        presidency: {kind: capital, name: "The presidency", inhabitants: 1300000}
+        niamey-airport: {kind: airport, name: "Niamey airport", at: [2.17, 13.48]}
+        agadez: {kind: town, name: "Agadez", at: [7.98, 16.97], inhabitants: 120000}
     do:
       - set: {flag: soldiers-in-niamey, to: true}
-      - leader: {state: NER, how: ousted, stability: -0.05, regime: military, born: 1964, name: {en: Abdourahamane Tchiani, ru: Абдурахман Тчиани}}
+      - leader: {state: NER, how: ousted, stability: -0.05, regime: military, born: 1964, name: Abdourahamane Tchiani}
       - propose: {organisation: ECOWAS, by: NGA, measure: trade_ban, about: NER}
     source: "background: an ultimatum of a week on 30 July, a force activated on 10 August and never sent"
   niger-neighbours:
-    title: {en: "Bamako and Ouagadougou: who attacks Niger attacks us", ru: "Бамако и Уагадугу: кто нападёт на Нигер, нападёт на нас"}
+    title: "Bamako and Ouagadougou: who attacks Niger attacks us"
     after: niger-2023
     delay: 5
     requires: "flag(soldiers-in-bamako) and flag(soldiers-in-ouagadougou)"
@@ -137,17 +137,17 @@ events:
       - shift: {affinity: [MLI, NER], by: 0.3}
       - shift: {affinity: [BFA, NER], by: 0.3}
       - shift: {opinion: [NGA, ECOWAS], by: -0.15}
-      - message: {text: {en: "The senate at Abuja counts the kilometres of border, and advises against.", ru: "Сенат в Абудже считает километры границы и не советует."}}
+      - message: {text: "The senate at Abuja counts the kilometres of border, and advises against."}
     source: "background: joint statement of 31 July, the senate on 5 August"
   niger-suspended:
-    title: {en: "Niger loses its chair", ru: "Нигер лишается стула"}
+    title: "Niger loses its chair"
     after: niger-2023
     delay: 27
     requires: "flag(soldiers-in-niamey)"
     do: [propose: {organisation: ECOWAS, by: NGA, measure: suspension, about: NER}]
     source: "background"
   bazoum-freed:
-    title: {en: "The president of Niger comes up from the cellar", ru: "Президент Нигера поднимается из подвала"}
+    title: "The president of Niger comes up from the cellar"
     on: {what: government_fallen, state: NER, crisis: niger-2023}
     do:
       - set: {flag: soldiers-in-niamey, to: false}

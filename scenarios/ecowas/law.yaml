@@ -4,7 +4,7 @@
 events:
 
   mechanism-1999:
-    title: {en: "Lomé: where a state falls apart or is overthrown, the neighbours may come uninvited, if two thirds of a small council agree", ru: "Ломе: где государство распадается или свергнуто, соседи могут прийти без приглашения, если согласны две трети малого совета"}
+    title: "Lomé: where a state falls apart or is overthrown, the neighbours may come uninvited, if two thirds of a small council agree"
     at: 1999-12-10
     do:
       - amend:
@@ -18,35 +18,35 @@ events:
     source: "tests/charter/clauses.yaml, ECOWAS: Mechanism of 10 December 1999, articles 8 to 10, 25 and 26"
 
   democracy-2001:
-    title: {en: "Dakar: no more soldiers in politics, on paper", ru: "Дакар: солдат в политике больше нет, на бумаге"}
+    title: "Dakar: no more soldiers in politics, on paper"
     at: 2001-12-21
     do:
       - shift: {cohesion: ECOWAS, by: 0.05}
-      - message: {text: {en: "No election law is changed in the last six months before a vote, and whoever takes power by force loses his chair.", ru: "В последние полгода перед голосованием закон о выборах не меняют, а кто взял власть силой, теряет стул."}}
+      - message: {text: "No election law is changed in the last six months before a vote, and whoever takes power by force loses his chair."}
     source: "tests/charter/clauses.yaml, ECOWAS: Democracy Protocol 45; the rest is background"
 
   mauritania-1999:
-    title: {en: "Nouakchott looks north", ru: "Нуакшот смотрит на север"}
+    title: "Nouakchott looks north"
     at: 1999-12-26
     requires: "member(MRT, ECOWAS)"
     do:
       - choice:
           state: MRT
-          title: {en: "Leave the Community?", ru: "Уйти из Сообщества?"}
-          text: {en: "The others want one currency and open borders. You have a currency of your own, and the borders are long enough.", ru: "Остальные хотят одну валюту и открытые границы. Валюта у вас своя, а границы и так достаточно длинные."}
+          title: "Leave the Community?"
+          text: "The others want one currency and open borders. You have a currency of your own, and the borders are long enough."
           options:
-            leave: {title: {en: "Give notice", ru: "Предупредить об уходе"}, weight: "3 - 4 * affinity(MRT, NGA)", do: [{leave: {organisation: ECOWAS, state: MRT}}]}
-            stay: {title: {en: "Stay", ru: "Остаться"}, weight: 1, do: [{shift: {opinion: [MRT, ECOWAS], by: 0.05}}]}
+            leave: {title: "Give notice", weight: "3 - 4 * affinity(MRT, NGA)", do: [{leave: {organisation: ECOWAS, state: MRT}}]}
+            stay: {title: "Stay", weight: 1, do: [{shift: {opinion: [MRT, ECOWAS], by: 0.05}}]}
     source: "background: announced in December 1999, out at the end of 2000"
 
   chair-lost-early:
-    title: {en: "A government loses its chair before the law knows why", ru: "Правительство теряет стул раньше, чем закон знает за что"}
+    title: "A government loses its chair before the law knows why"
     on: {what: suspended, organisation: ECOWAS}
     once: false
     requires: "not fired(mechanism-1999)"
     do: [shift: {variable: early-suspensions, by: 1}]
   chair-lost:
-    title: {en: "An empty chair at the summit", ru: "Пустой стул на саммите"}
+    title: "An empty chair at the summit"
     on: {what: suspended, organisation: ECOWAS}
     once: false
     requires: "fired(mechanism-1999)"

@@ -67,7 +67,7 @@ organisations:
   AES:
     name: "Alliance of Sahel States"
     short: {2023: "the three of the Sahel"}
-    treaty: {en: "the charter of Liptako-Gourma", ru: "хартия Липтако-Гурмы"}
+    treaty: "the charter of Liptako-Gourma"
     kind: alliance
     leading: MLI
     appears: 2023-09-16

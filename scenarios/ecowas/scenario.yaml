@@ -4,13 +4,9 @@
 # knowledge that nobody looked up; every index from 0 to 1 is a judgement.
 format: 3
 id: ecowas
-title: {en: "Who keeps order in West Africa? ECOWAS, 1990 to 2024", ru: "Кто наводит порядок в Западной Африке? ЭКОВАС, 1990-2024"}
-summary:
-  en: "An economic community becomes a policeman. Rebels before a capital, soldiers in palaces, presidents who lose elections and stay: who sends troops, who is shown the door, and who slams it?"
-  ru: "Экономическое сообщество становится полицейским. Мятежники у столиц, солдаты во дворцах, президенты, которые проиграли выборы и остались: кто посылает войска, кому указывают на дверь и кто ею хлопает?"
-briefing:
-  en: "Sixteen states signed a treaty on tariffs, and beside it a protocol on defence that nobody expected to read again. In July 1990 rebels stand before Monrovia, and the president of Liberia writes to his neighbours. Nigeria has the soldiers. Half of the others fear Nigeria more than the rebels, and France is never far. What is answered now will be asked again at every coup and every lost election for thirty-four years: do the neighbours come, and by what right?"
-  ru: "Шестнадцать государств подписали договор о пошлинах, а к нему протокол об обороне, который никто не собирался перечитывать. В июле 1990 года мятежники стоят у Монровии, и президент Либерии пишет соседям. Солдаты есть у Нигерии. Половина остальных боится Нигерии больше, чем мятежников, а Франция всегда рядом. Что ответят теперь, о том будут спрашивать снова, при каждом перевороте и каждых проигранных выборах, тридцать четыре года: приходят ли соседи и по какому праву?"
+title: "Who keeps order in West Africa? ECOWAS, 1990 to 2024"
+summary: "An economic community becomes a policeman. Rebels before a capital, soldiers in palaces, presidents who lose elections and stay: who sends troops, who is shown the door, and who slams it?"
+briefing: "Sixteen states signed a treaty on tariffs, and beside it a protocol on defence that nobody expected to read again. In July 1990 rebels stand before Monrovia, and the president of Liberia writes to his neighbours. Nigeria has the soldiers. Half of the others fear Nigeria more than the rebels, and France is never far. What is answered now will be asked again at every coup and every lost election for thirty-four years: do the neighbours come, and by what right?"
 span: {from: 1990-01-01, to: 2024-12-31}
 focus: ECOWAS
 include: [states.yaml, pairs.yaml, organisations.yaml, law.yaml, forces.yaml, wars.yaml, palaces.yaml, elections.yaml, leaders.yaml, alliance-of-three.yaml, chances.yaml, map.yaml, story.yaml, cards.yaml, causes.yaml, reference.yaml]

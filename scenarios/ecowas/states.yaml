@@ -17,7 +17,7 @@ states:
     democracy: {1990: 0.3, 1992: 0.6, 2016: 0.65, 2021: 0.4}
     stability: {1990: 0.45, 1995: 0.65, 2024: 0.6}
   BFA:
-    name: {en: Burkina Faso, ru: Буркина-Фасо}
+    name: Burkina Faso
     capital: {name: Ouagadougou, latitude: 12.37, longitude: -1.52}
     towns:
       bobo: {name: Bobo-Dioulasso, at: [-4.3, 11.18]}
@@ -114,7 +114,7 @@ states:
     democracy: {1990: 0.2, 1997: 0.3, 2003: 0.25, 2006: 0.6, 2024: 0.65}
     stability: {1990: 0.15, 1997: 0.4, 2003: 0.2, 2006: 0.5, 2024: 0.65}
   MLI:
-    name: {en: Mali, ru: Мали}
+    name: Mali
     capital: {name: Bamako, latitude: 12.64, longitude: -8.00}
     towns:
       segou: {name: Ségou, at: [-6.26, 13.43]}
@@ -139,7 +139,7 @@ states:
     democracy: {1990: 0.12, 2007: 0.4, 2009: 0.3, 2024: 0.4}
     stability: {1990: 0.5, 2024: 0.6}
   NER:
-    name: {en: Niger, ru: Нигер}
+    name: Niger
     capital: {name: Niamey, latitude: 13.51, longitude: 2.11}
     towns:
       zinder: {name: Zinder, at: [8.99, 13.81]}

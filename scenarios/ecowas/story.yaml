@@ -7,37 +7,37 @@ states:
   NGA:
     playable: true
     difficulty: middling
-    briefing: {en: "You have half of the people, half of the soldiers and most of the money. When the others write for help they write to you, and when it is over they complain about you. Lead without being feared, pay without being ruined, and mind your own house: it has generals in it too.", ru: "У вас половина людей, половина солдат и почти все деньги. Когда остальные просят о помощи, они пишут вам, а когда всё позади, жалуются на вас. Ведите, но не пугайте, платите, но не разоритесь и присматривайте за собственным домом: там тоже есть генералы."}
+    briefing: "You have half of the people, half of the soldiers and most of the money. When the others write for help they write to you, and when it is over they complain about you. Lead without being feared, pay without being ruined, and mind your own house: it has generals in it too."
     objectives:
-      monrovia: {title: {en: "Troops in Monrovia by the spring of 1991", ru: "Войска в Монровии к весне 1991 года"}, condition: "granted(liberia-1990) >= 'peacekeepers'", by: 1991-03-31, weight: 2}
-      believed: {title: {en: "A Community that is believed", ru: "Сообщество, которому верят"}, score: "credibility(ECOWAS)", at: end, weight: 2}
-      whole: {title: {en: "Fifteen members at the end", ru: "Пятнадцать членов в конце"}, condition: "members(ECOWAS) >= 15", at: end, weight: 2}
-      liked: {title: {en: "Liked by those whom you lead", ru: "Те, кого вы ведёте, вас любят"}, score: "0.5 + mean(members(ECOWAS), affinity(it, NGA))", at: end}
+      monrovia: {title: "Troops in Monrovia by the spring of 1991", condition: "granted(liberia-1990) >= 'peacekeepers'", by: 1991-03-31, weight: 2}
+      believed: {title: "A Community that is believed", score: "credibility(ECOWAS)", at: end, weight: 2}
+      whole: {title: "Fifteen members at the end", condition: "members(ECOWAS) >= 15", at: end, weight: 2}
+      liked: {title: "Liked by those whom you lead", score: "0.5 + mean(members(ECOWAS), affinity(it, NGA))", at: end}
   SEN:
     playable: true
     difficulty: easy
-    briefing: {en: "A republic that has never had a coup, wrapped around a neighbour that has. France is your friend, Nigeria your rival in manners. The Gambia is your back door: it is two hours wide, and somebody else has the key.", ru: "Республика, где ни разу не было переворота, обёрнута вокруг соседа, где он был. Франция вам друг, Нигерия соперник в хороших манерах. Гамбия ваш чёрный ход: два часа в ширину, и ключ у кого-то другого."}
+    briefing: "A republic that has never had a coup, wrapped around a neighbour that has. France is your friend, Nigeria your rival in manners. The Gambia is your back door: it is two hours wide, and somebody else has the key."
     objectives:
-      gambia: {title: {en: "A friendly Gambia by the end of 2018", ru: "Дружественная Гамбия к концу 2018 года"}, condition: "affinity(SEN, GMB) > 0.2", by: 2018-12-31, weight: 2}
-      word: {title: {en: "A word that counts", ru: "Слово, которое чего-то стоит"}, score: "reputation(SEN)", at: end}
-      home: {title: {en: "A firm republic", ru: "Крепкая республика"}, score: "stability(SEN)", at: end}
-      chairs: {title: {en: "No empty chair at the last summit", ru: "Ни одного пустого стула на последнем саммите"}, condition: "count(states, status(it, ECOWAS) == 'suspended') == 0", at: end}
+      gambia: {title: "A friendly Gambia by the end of 2018", condition: "affinity(SEN, GMB) > 0.2", by: 2018-12-31, weight: 2}
+      word: {title: "A word that counts", score: "reputation(SEN)", at: end}
+      home: {title: "A firm republic", score: "stability(SEN)", at: end}
+      chairs: {title: "No empty chair at the last summit", condition: "count(states, status(it, ECOWAS) == 'suspended') == 0", at: end}
   SLE:
     playable: true
     difficulty: hard
-    briefing: {en: "You have diamonds, an army that has not been paid, and a neighbour who would like to look after the one with the help of the other. Ask in time, and ask for enough. The law only helps who can show a foreign hand; fortunately it waves.", ru: "У вас есть алмазы, армия без жалованья и сосед, который с помощью второй охотно присмотрел бы за первыми. Просите вовремя и просите достаточно. Закон помогает лишь тому, кто покажет чужую руку; к счастью, она машет."}
+    briefing: "You have diamonds, an army that has not been paid, and a neighbour who would like to look after the one with the help of the other. Ask in time, and ask for enough. The law only helps who can show a foreign hand; fortunately it waves."
     objectives:
-      helped: {title: {en: "Troops against the rebels, or to bring you back", ru: "Войска против мятежников, или чтобы вернуть вас"}, condition: "granted(sierra-leone-1991) >= 'peacekeepers' or granted(freetown-1997) >= 'peacekeepers'", by: 2001-12-31, weight: 2}
-      over: {title: {en: "The war is over by the end of 2001", ru: "К концу 2001 года война окончена"}, condition: "not crisis_open(sierra-leone-1991) and year >= 1992", by: 2001-12-31, weight: 2}
-      home: {title: {en: "A country again", ru: "Снова страна"}, score: "stability(SLE)", at: end}
+      helped: {title: "Troops against the rebels, or to bring you back", condition: "granted(sierra-leone-1991) >= 'peacekeepers' or granted(freetown-1997) >= 'peacekeepers'", by: 2001-12-31, weight: 2}
+      over: {title: "The war is over by the end of 2001", condition: "not crisis_open(sierra-leone-1991) and year >= 1992", by: 2001-12-31, weight: 2}
+      home: {title: "A country again", score: "stability(SLE)", at: end}
   MLI:
     playable: true
     difficulty: hard
-    briefing: {en: "Two thirds of your land is desert, and what comes out of it has no visa. Paris, Abuja, Algiers and Moscow each have an offer. Your colonels have read all four, and have ideas of their own.", ru: "Две трети вашей земли занимает пустыня, и то, что оттуда выходит, не имеет визы. Предложения есть у Парижа, Абуджи, Алжира и Москвы. Ваши полковники прочли все четыре, и у них появились свои идеи."}
+    briefing: "Two thirds of your land is desert, and what comes out of it has no visa. Paris, Abuja, Algiers and Moscow each have an offer. Your colonels have read all four, and have ideas of their own."
     objectives:
-      north: {title: {en: "Troops for the north by the end of 2013", ru: "Войска для севера к концу 2013 года"}, condition: "granted(mali-north) >= 'peacekeepers'", by: 2013-12-31, weight: 2}
-      seat: {title: {en: "A member in good standing at the end", ru: "В конце вы полноправный член"}, condition: "status(MLI, ECOWAS) == 'member'", at: end}
-      home: {title: {en: "A firm country", ru: "Крепкая страна"}, score: "stability(MLI)", at: end, weight: 2}
+      north: {title: "Troops for the north by the end of 2013", condition: "granted(mali-north) >= 'peacekeepers'", by: 2013-12-31, weight: 2}
+      seat: {title: "A member in good standing at the end", condition: "status(MLI, ECOWAS) == 'member'", at: end}
+      home: {title: "A firm country", score: "stability(MLI)", at: end, weight: 2}
 
 measures:
   monrovia: {title: "Troops for Liberia in 1990", unit: share, expression: "granted(liberia-1990) >= 'peacekeepers'", given: "fired(liberia-1990)", when: 1991-06-30}

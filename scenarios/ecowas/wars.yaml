@@ -15,7 +15,7 @@ actors:
 events:
 
   liberia-1990:
-    title: {en: "Rebels stand before Monrovia", ru: "Мятежники стоят у Монровии"}
+    title: "Rebels stand before Monrovia"
     at: 1990-07-14
     crisis:
       kind: insurgency
@@ -32,22 +32,22 @@ events:
       loyalty: 0.4
       places:
         monrovia: {kind: capital, name: Monrovia, status: contested, inhabitants: 600000}
-        freeport: {kind: port, name: {en: "The Freeport", ru: "Порт Фрипорт"}, at: [-10.79, 6.35], status: contested}
-        robertsfield: {kind: airport, name: {en: "Robertsfield", ru: "Робертсфилд"}, at: [-10.36, 6.23], status: lost}
+        freeport: {kind: port, name: "The Freeport", at: [-10.79, 6.35], status: contested}
+        robertsfield: {kind: airport, name: "Robertsfield", at: [-10.36, 6.23], status: lost}
         buchanan: {kind: port, name: Buchanan, at: [-10.05, 5.88], status: lost, inhabitants: 25000}
         gbarnga: {kind: town, name: Gbarnga, at: [-9.47, 7.0], status: lost, inhabitants: 30000}
     source: "alliances.yaml liberia_1990: the letter of 14 July; decided on 7 August; 3,500 men. Elections of 19 July 1997 (background)"
   liberia-1990-doe:
-    title: {en: "The president is caught at the port", ru: "Президента хватают в порту"}
+    title: "The president is caught at the port"
     at: 1990-09-09
     requires: "crisis_open(liberia-1990)"
     do:
       - leader_exit: {state: LBR, how: ousted, stability: -0.03}
-      - message: {text: {en: "He had driven to the port to complain. The other side had been told.", ru: "Он поехал в порт жаловаться. Другую сторону предупредили."}}
+      - message: {text: "He had driven to the port to complain. The other side had been told."}
     source: "background"
   taylor-in-the-mansion:
     # article4: ignore[unguarded-leader] here he is the rebels' chief, and not yet the president
-    title: {en: "Charles Taylor moves in without an election", ru: "Чарльз Тейлор въезжает без выборов"}
+    title: "Charles Taylor moves in without an election"
     on: {what: government_fallen, state: LBR, crisis: liberia-1990}
     do:
       - shift: {affinity: [LBR, NGA], by: -0.4}
@@ -56,7 +56,7 @@ events:
     source: "judgement: what was feared in Freetown and Abuja"
 
   sierra-leone-1991:
-    title: {en: "A corporal with a camera crosses into Sierra Leone", ru: "Капрал с фотоаппаратом входит в Сьерра-Леоне"}
+    title: "A corporal with a camera crosses into Sierra Leone"
     at: 1991-03-23
     crisis:
       kind: insurgency
@@ -71,13 +71,13 @@ events:
       unless: "stability(SLE) > 0.75"
       places:
         freetown: {kind: capital, name: Freetown, status: held, inhabitants: 700000}
-        kono: {kind: valley, name: {en: "Diamonds of Kono", ru: "Алмазы Коно"}, at: [-10.97, 8.64], worth: 0.25, status: contested}
+        kono: {kind: valley, name: "Diamonds of Kono", at: [-10.97, 8.64], worth: 0.25, status: contested}
         bo: {kind: city, name: Bo, at: [-11.74, 7.96], status: held, inhabitants: 80000}
-        kailahun: {kind: town, name: {en: "Kailahun", ru: "Каилахун"}, at: [-10.57, 8.28], status: lost, inhabitants: 15000}
+        kailahun: {kind: town, name: "Kailahun", at: [-10.57, 8.28], status: lost, inhabitants: 15000}
     source: "alliances.yaml sierra_leone_1991; declared over on 18 January 2002 (background)"
 
   freetown-1997:
-    title: {en: "Freetown falls to its own army; the president telephones from Conakry", ru: "Фритаун взяла его собственная армия; президент звонит из Конакри"}
+    title: "Freetown falls to its own army; the president telephones from Conakry"
     at: 1997-05-25
     requires: "stability(SLE) < 0.5"
     crisis:
@@ -94,23 +94,23 @@ events:
       troops: militia
       cause: 0.6
       places:
-        state-house: {kind: capital, name: {en: "State House", ru: "Президентский дворец"}, inhabitants: 700000}
-        lungi: {kind: airport, name: {en: "Lungi airport", ru: "Аэропорт Лунги"}, at: [-13.2, 8.62], status: contested}
+        state-house: {kind: capital, name: "State House", inhabitants: 700000}
+        lungi: {kind: airport, name: "Lungi airport", at: [-13.2, 8.62], status: contested}
         kenema: {kind: city, name: Kenema, at: [-11.19, 7.88], inhabitants: 80000}
-    do: [leader: {state: SLE, how: ousted, stability: -0.08, regime: military, born: 1960, name: {en: Johnny Paul Koroma, ru: Джонни Пол Корома}}]
+    do: [leader: {state: SLE, how: ousted, stability: -0.08, regime: military, born: 1960, name: Johnny Paul Koroma}]
     source: "background: the target is the elected government, which asks from exile; the side that holds the places is the junta"
   kabbah-returns:
-    title: {en: "The president is back in State House", ru: "Президент снова во дворце"}
+    title: "The president is back in State House"
     on: {what: government_fallen, state: SLE, crisis: freetown-1997}
     do:
       - shift: {stability: SLE, by: 0.08}
       - shift: {affinity: [SLE, NGA], by: 0.1}
       - shift: {credibility: ECOWAS, by: 0.05}
-      - message: {text: {en: "A military government has sent its soldiers to put an elected president back into office.", ru: "Военное правительство послало солдат, чтобы вернуть избранного президента."}}
+      - message: {text: "A military government has sent its soldiers to put an elected president back into office."}
     source: "background: 10 March 1998"
 
   bissau-1998:
-    title: {en: "A brigadier is dismissed, and takes the army with him", ru: "Бригадного генерала увольняют, и он забирает армию с собой"}
+    title: "A brigadier is dismissed, and takes the army with him"
     at: 1998-06-07
     requires: "stability(GNB) < 0.6"
     crisis:
@@ -127,19 +127,19 @@ events:
       holders: 1500
       places:
         bissau: {kind: capital, name: Bissau, status: contested, inhabitants: 250000}
-        bra: {kind: barracks, name: {en: "Barracks of Brá", ru: "Казармы Бра"}, at: [-15.64, 11.88], status: lost}
-        bissalanca: {kind: airport, name: {en: "Bissalanca", ru: "Бисаланка"}, at: [-15.65, 11.89], status: lost}
+        bra: {kind: barracks, name: "Barracks of Brá", at: [-15.64, 11.88], status: lost}
+        bissalanca: {kind: airport, name: "Bissalanca", at: [-15.65, 11.89], status: lost}
         bafata: {kind: town, name: Bafatá, at: [-14.66, 12.17], inhabitants: 20000}
     source: "alliances.yaml guinea_bissau_1998: 600 men after 147 days, while Senegal and Guinea fought for the president; he fell all the same"
 
   guinea-2000:
-    title: {en: "Raids from two wars next door reach Guinea", ru: "Набеги из двух соседних войн доходят до Гвинеи"}
+    title: "Raids from two wars next door reach Guinea"
     at: 2000-09-06
     crisis: {kind: insurgency, target: GIN, aggressor: LBR, aim: raid, intensity: 0.45, external: 0.9, clarity: 0.6}
     source: "alliances.yaml guinea_2000: 1,676 men were decided on, and never sent"
 
   ivory-coast-2002:
-    title: {en: "A mutiny at breakfast, and half a country by the weekend", ru: "За завтраком мятеж, к выходным полстраны"}
+    title: "A mutiny at breakfast, and half a country by the weekend"
     at: 2002-09-19
     requires: "stability(CIV) < 0.6"
     crisis:
@@ -157,12 +157,12 @@ events:
         abidjan: {kind: capital, name: Abidjan, at: [-4.01, 5.32], kept: true, inhabitants: 3000000}
         bouake: {kind: city, name: Bouaké, at: [-5.03, 7.69], status: lost, inhabitants: 500000}
         korhogo: {kind: city, name: Korhogo, at: [-5.63, 9.46], status: lost, inhabitants: 150000}
-        man: {kind: town, name: {en: "Man", ru: "Ман"}, at: [-7.55, 7.41], status: contested, inhabitants: 100000}
-        yamoussoukro: {kind: road, name: {en: "Road to Yamoussoukro", ru: "Дорога на Ямусукро"}, at: [-5.28, 7.1], status: contested}
+        man: {kind: town, name: "Man", at: [-7.55, 7.41], status: contested, inhabitants: 100000}
+        yamoussoukro: {kind: road, name: "Road to Yamoussoukro", at: [-5.28, 7.1], status: contested}
     source: "background: Abidjan blamed Ouagadougou; peace of 4 March 2007"
 
   monrovia-2003:
-    title: {en: "Mortars on Monrovia, and a president with an arrest warrant", ru: "Мины летят на Монровию, а у президента ордер на арест"}
+    title: "Mortars on Monrovia, and a president with an arrest warrant"
     at: 2003-06-05
     requires: "stability(LBR) < 0.5"
     crisis:
@@ -179,23 +179,23 @@ events:
       holders: 5000
       loyalty: 0.4
       places:
-        mansion: {kind: capital, name: {en: "Executive Mansion", ru: "Президентский особняк"}, inhabitants: 900000}
-        bridges: {kind: bridge, name: {en: "The two bridges", ru: "Два моста"}, at: [-10.79, 6.33], status: contested}
-        free-port: {kind: port, name: {en: "The Freeport", ru: "Порт Фрипорт"}, at: [-10.79, 6.35], status: lost}
+        mansion: {kind: capital, name: "Executive Mansion", inhabitants: 900000}
+        bridges: {kind: bridge, name: "The two bridges", at: [-10.79, 6.33], status: contested}
+        free-port: {kind: port, name: "The Freeport", at: [-10.79, 6.35], status: lost}
     source: "alliances.yaml liberia_2003: decided after 17 days, 3,600 men; peace of Accra on 18 August (background)"
   taylor-leaves:
-    title: {en: "Charles Taylor boards a Nigerian aeroplane", ru: "Чарльз Тейлор садится в нигерийский самолёт"}
+    title: "Charles Taylor boards a Nigerian aeroplane"
     presumes: "fired(taylor-1997) and recorded_leader(LBR)"
-    plain_title: {en: "The president of Liberia boards a Nigerian aeroplane", ru: "Президент Либерии садится в нигерийский самолёт"}
+    plain_title: "The president of Liberia boards a Nigerian aeroplane"
     on: {what: deployment_arrived, state: NGA, other: LBR}
     requires: 'days_since(monrovia-2003) < 400 and (crisis_open(monrovia-2003) or outcome(monrovia-2003) == "settled")'
     do:
       - leader_exit: {state: LBR, how: resigned}
-      - message: {text: {en: "'God willing, I will be back.' He came back once, in handcuffs.", ru: "«Даст Бог, я вернусь». Вернулся он один раз, в наручниках."}}
+      - message: {text: "'God willing, I will be back.' He came back once, in handcuffs."}
     source: "background: 11 August 2003"
 
   boko-haram:
-    title: {en: "Boko Haram holds towns in the north-east of Nigeria", ru: "«Боко харам» держит города на северо-востоке Нигерии"}
+    title: "Boko Haram holds towns in the north-east of Nigeria"
     at: 2013-05-14
     crisis:
       kind: insurgency
@@ -208,15 +208,15 @@ events:
       until: 2016-12-24
       ends: held
       places:
-        maiduguri: {kind: city, name: {en: "Maiduguri", ru: "Майдугури"}, at: [13.15, 11.85], kept: true, inhabitants: 1000000}
-        baga: {kind: town, name: {en: "Baga", ru: "Бага"}, at: [13.82, 13.1], status: contested, inhabitants: 10000}
-        gwoza: {kind: town, name: {en: "Gwoza", ru: "Гвоза"}, at: [13.69, 11.08], status: contested, inhabitants: 40000}
-        sambisa: {kind: valley, name: {en: "Sambisa forest", ru: "Лес Самбиса"}, at: [13.4, 11.2], status: lost}
+        maiduguri: {kind: city, name: "Maiduguri", at: [13.15, 11.85], kept: true, inhabitants: 1000000}
+        baga: {kind: town, name: "Baga", at: [13.82, 13.1], status: contested, inhabitants: 10000}
+        gwoza: {kind: town, name: "Gwoza", at: [13.69, 11.08], status: contested, inhabitants: 40000}
+        sambisa: {kind: valley, name: "Sambisa forest", at: [13.4, 11.2], status: lost}
     do: [war_effort: {state: NGA, engaged: 0.35}]
     source: "background: state of emergency of 14 May 2013; the camp in the forest fell on 24 December 2016, the war went on in smaller pieces"
 
   mali-north:
-    title: {en: "Two thirds of Mali fall in three days", ru: "Две трети Мали потеряны за три дня"}
+    title: "Two thirds of Mali fall in three days"
     at: 2012-09-01
     requires: "stability(MLI) < 0.6"
     crisis:
@@ -230,30 +230,30 @@ events:
       until: 2015-06-20
       ends: settled
       places:
-        timbuktu: {kind: city, name: {en: "Timbuktu", ru: "Тимбукту"}, at: [-3.0, 16.77], status: lost, inhabitants: 50000}
-        gao: {kind: city, name: {en: "Gao", ru: "Гао"}, at: [-0.05, 16.27], status: lost, inhabitants: 80000}
-        kidal: {kind: town, name: {en: "Kidal", ru: "Кидаль"}, at: [1.41, 18.44], status: lost, inhabitants: 25000}
-        konna: {kind: road, name: {en: "Road through Konna", ru: "Дорога через Конну"}, at: [-3.89, 14.94], status: contested}
+        timbuktu: {kind: city, name: "Timbuktu", at: [-3.0, 16.77], status: lost, inhabitants: 50000}
+        gao: {kind: city, name: "Gao", at: [-0.05, 16.27], status: lost, inhabitants: 80000}
+        kidal: {kind: town, name: "Kidal", at: [1.41, 18.44], status: lost, inhabitants: 25000}
+        konna: {kind: road, name: "Road through Konna", at: [-3.89, 14.94], status: contested}
         bamako: {kind: capital, name: Bamako, kept: true, behind: konna, inhabitants: 2000000}
     source: "alliances.yaml mali_2012_north: dated by the request of 1 September; the towns had fallen in April; 6,300 men. Peace of 20 June 2015 (background)"
   serval-2013:
-    title: {en: "France is there before breakfast", ru: "Франция приходит ещё до завтрака"}
+    title: "France is there before breakfast"
     at: 2013-01-11
     requires: "crisis_open(mali-north) and affinity(MLI, FRA) > 0.1"
     do:
       - shift: {credibility: ECOWAS, by: -0.05}
       - shift: {affinity: [MLI, FRA], by: 0.1}
-      - message: {text: {en: "The Community's force was planned for September. The French came in January, and were cheered.", ru: "Силы Сообщества намечались на сентябрь. Французы пришли в январе, и им кричали «ура»."}}
+      - message: {text: "The Community's force was planned for September. The French came in January, and were cheered."}
     source: "alliances.yaml mali_2012_north, answer outside"
 
   mali-centre:
-    title: {en: "The war comes down the river to the centre of Mali", ru: "Война спускается по реке в центр Мали"}
+    title: "The war comes down the river to the centre of Mali"
     at: 2018-06-01
     crisis: {kind: insurgency, target: MLI, by: JNIM, aim: land, intensity: 0.5, external: 0.3, clarity: 0.7}
     do: [war_effort: {state: MLI, engaged: 0.4}]
     source: "background"
   burkina-north:
-    title: {en: "Burkina Faso loses its roads, then its villages", ru: "Буркина-Фасо теряет дороги, потом деревни"}
+    title: "Burkina Faso loses its roads, then its villages"
     at: 2019-01-01
     crisis: {kind: insurgency, target: BFA, by: JNIM, aim: land, intensity: 0.48, external: 0.25, clarity: 0.7}
     do: [war_effort: {state: BFA, engaged: 0.4}]

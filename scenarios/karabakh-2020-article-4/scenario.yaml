@@ -2,30 +2,26 @@
 # One thing changed: in September 2020 the attack falls on the recognised land of Armenia too, so that Article 4 has to be read.
 format: 3
 id: karabakh-2020-article-4
-title: {en: "Karabakh 2020 as a case of Article 4", ru: "Карабах 2020 года как случай Статьи 4"}
-summary:
-  en: "The war of 44 days does not stop at the line: it is fought on Armenia's own land from the first morning. Nobody can say that the treaty does not reach there."
-  ru: "Сорокачетырёхдневная война не останавливается на линии: с первого утра она идёт и на земле самой Армении. Никто не может сказать, что договор туда не достаёт."
+title: "Karabakh 2020 as a case of Article 4"
+summary: "The war of 44 days does not stop at the line: it is fought on Armenia's own land from the first morning. Nobody can say that the treaty does not reach there."
 extends: real-timeline
 replace: [expect]
-briefing:
-  en: "As the real timeline until 27 September 2020. That morning the guns reach Vardenis and Goris as well, on land that every member recognises as Armenian. The law has no way out; its members may have."
-  ru: "Как в действительности до 27 сентября 2020 года. В то утро орудия достают Варденис и Горис, землю, которую все члены признают армянской. У закона нет выхода; у членов, может быть, есть."
+briefing: "As the real timeline until 27 September 2020. That morning the guns reach Vardenis and Goris as well, on land that every member recognises as Armenian. The law has no way out; its members may have."
 events:
   karabakh_2020:
-    title: {en: "The war of 44 days, on Armenian land too", ru: "Сорокачетырёхдневная война, и на армянской земле"}
+    title: "The war of 44 days, on Armenian land too"
     occurs: fixed  # the attack is the premise; left to its decision, Azerbaijan is mostly deterred
     crisis: {treaty_territory: true, delimited: true, clarity: 0.75}
     source: "decisions.yaml karabakh_2020 with the territory changed: strikes near Vardenis in September and October 2020 are background, confidence high; that they are a war on the land of Armenia, and on a line nobody disputes, is this world's"
 measures:
-  asked_for_defence: {title: {en: "Something was granted in 2020", ru: "В 2020 году что-то предоставлено"}, unit: share, expression: "granted(karabakh_2020) >= \"consultation\"", given: "fired(karabakh_2020)"}
-  attacked_by_2022: {title: {en: "Azerbaijan attacks again by the end of 2022", ru: "Азербайджан снова нападает до конца 2022 года"}, unit: share, expression: "fired(armenia_sept_2022)", when: 2022-12-31}
-  aid_in_2020: {title: {en: "Material aid or more in 2020", ru: "Материальная помощь или больше в 2020 году"}, unit: share, expression: "granted(karabakh_2020) >= \"material_aid\"", given: "fired(karabakh_2020)"}
-  troops_in_2020: {title: {en: "Troops in 2020", ru: "Войска в 2020 году"}, unit: share, expression: "granted(karabakh_2020) >= \"peacekeepers\"", given: "fired(karabakh_2020)"}
-  armenia_2021: {title: {en: "Armenia a member, not frozen, at the end of 2021", ru: "Армения в союзе и не заморожена в конце 2021 года"}, unit: share, expression: "status(ARM, CSTO) == \"member\"", when: 2021-12-31}
-  armenian_bitterness_2021: {title: {en: "Armenia's disappointment at the end of 2021", ru: "Обида Армении в конце 2021 года"}, unit: index, expression: "grievance_with(ARM, CSTO)", when: 2021-12-31}
-  credibility_2021: {title: {en: "Credibility at the end of 2021", ru: "Доверие к союзу в конце 2021 года"}, unit: index, expression: "credibility(CSTO)", when: 2021-12-31}
-  boldness_2021: {title: {en: "Azerbaijan's boldness at the end of 2021", ru: "Смелость Азербайджана в конце 2021 года"}, unit: index, expression: "boldness(AZE)", when: 2021-12-31}
+  asked_for_defence: {title: "Something was granted in 2020", unit: share, expression: "granted(karabakh_2020) >= \"consultation\"", given: "fired(karabakh_2020)"}
+  attacked_by_2022: {title: "Azerbaijan attacks again by the end of 2022", unit: share, expression: "fired(armenia_sept_2022)", when: 2022-12-31}
+  aid_in_2020: {title: "Material aid or more in 2020", unit: share, expression: "granted(karabakh_2020) >= \"material_aid\"", given: "fired(karabakh_2020)"}
+  troops_in_2020: {title: "Troops in 2020", unit: share, expression: "granted(karabakh_2020) >= \"peacekeepers\"", given: "fired(karabakh_2020)"}
+  armenia_2021: {title: "Armenia a member, not frozen, at the end of 2021", unit: share, expression: "status(ARM, CSTO) == \"member\"", when: 2021-12-31}
+  armenian_bitterness_2021: {title: "Armenia's disappointment at the end of 2021", unit: index, expression: "grievance_with(ARM, CSTO)", when: 2021-12-31}
+  credibility_2021: {title: "Credibility at the end of 2021", unit: index, expression: "credibility(CSTO)", when: 2021-12-31}
+  boldness_2021: {title: "Azerbaijan's boldness at the end of 2021", unit: index, expression: "boldness(AZE)", when: 2021-12-31}
 
 # Found in 1,000 runs: real timeline in brackets.
 expect:

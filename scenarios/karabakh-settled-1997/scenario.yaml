@@ -2,18 +2,14 @@
 # One change: the peace plan of 1997 is signed, and the president who accepted it stays in office.
 format: 3
 id: karabakh-settled-1997
-title: {en: "Karabakh settled in 1997", ru: "Карабахский мир 1997 года"}
-summary:
-  en: "Armenia and Azerbaijan sign the Minsk Group's peace plan, Turkey opens its border, and Levon Ter-Petrosyan is not forced out."
-  ru: "Армения и Азербайджан подписывают мирный план Минской группы, Турция открывает границу, а Левон Тер-Петросян остаётся у власти."
+title: "Karabakh settled in 1997"
+summary: "Armenia and Azerbaijan sign the Minsk Group's peace plan, Turkey opens its border, and Levon Ter-Petrosyan is not forced out."
 extends: real-timeline
 replace: [expect]
-briefing:
-  en: "As the real timeline until December 1997. Then Armenia and Azerbaijan make peace. If it lasts, the alliance is spared the war that it failed to answer."
-  ru: "Как в действительности до декабря 1997 года. Затем Армения и Азербайджан заключают мир. Если он устоит, союзу не придётся отвечать на их войну."
+briefing: "As the real timeline until December 1997. Then Armenia and Azerbaijan make peace. If it lasts, the alliance is spared the war that it failed to answer."
 events:
   karabakh_peace_1997:
-    title: {en: "Armenia and Azerbaijan sign a peace over Karabakh; Turkey opens its border", ru: "Армения и Азербайджан подписывают мир по Карабаху; Турция открывает границу"}
+    title: "Armenia and Azerbaijan sign a peace over Karabakh; Turkey opens its border"
     at: 1997-12-18
     do:
       - settle: {between: [ARM, AZE]}
@@ -21,9 +17,9 @@ events:
       - cancel: {event: kocharian_1998}
     source: "this scenario's change; the plan of 1997 and the OSCE meeting in Copenhagen on this date are model-labelled from memory"
 measures:
-  war_of_2020: {title: {en: "The war of 2020 over Karabakh, on any date", ru: "Война 2020 года за Карабах, в любой срок"}, unit: share, expression: "fired(karabakh_2020)"}
-  attack_of_2022: {title: {en: "The attack of 2022 on Armenia, on any date", ru: "Нападение 2022 года на Армению, в любой срок"}, unit: share, expression: "fired(armenia_sept_2022)"}
-  armenia_takes_part: {title: {en: "Armenia takes full part in the alliance at the end", ru: "Армения полноценно участвует в союзе в конце"}, unit: share, expression: "status(ARM, CSTO) == \"member\""}
+  war_of_2020: {title: "The war of 2020 over Karabakh, on any date", unit: share, expression: "fired(karabakh_2020)"}
+  attack_of_2022: {title: "The attack of 2022 on Armenia, on any date", unit: share, expression: "fired(armenia_sept_2022)"}
+  armenia_takes_part: {title: "Armenia takes full part in the alliance at the end", unit: share, expression: "status(ARM, CSTO) == \"member\""}
 
 # Found in 400 runs: real timeline in brackets.
 expect:

@@ -2,18 +2,14 @@
 # One thing changed: NATO accepts these applicants. Georgia is asked in 2004, Armenia after 2020.
 format: 2
 id: nato-georgia-armenia
-title: {en: "NATO asks Georgia and Armenia", ru: "НАТО приглашает Грузию и Армению"}
-summary:
-  en: "At Istanbul in 2004 NATO asks Georgia, and after the war of 44 days it asks Armenia, a member of the other alliance. Both answer for themselves; Turkey votes."
-  ru: "В Стамбуле в 2004 году НАТО приглашает Грузию, а после сорокачетырёхдневной войны Армению, члена другого союза. Обе отвечают сами; Турция голосует."
+title: "NATO asks Georgia and Armenia"
+summary: "At Istanbul in 2004 NATO asks Georgia, and after the war of 44 days it asks Armenia, a member of the other alliance. Both answer for themselves; Turkey votes."
 extends: real-timeline
 replace: [expect]
-briefing:
-  en: "As the real timeline until June 2004. Then the western alliance asks where in fact it only promised. One of those asked sits in yours, and your treaty knows what it thinks of that."
-  ru: "Как в действительности до июня 2004 года. Затем западный союз приглашает там, где на деле только обещал. Один из приглашённых сидит в вашем союзе, и ваш договор знает, что об этом думать."
+briefing: "As the real timeline until June 2004. Then the western alliance asks where in fact it only promised. One of those asked sits in yours, and your treaty knows what it thinks of that."
 events:
   nato_asks_georgia_2004:
-    title: {en: "Istanbul: NATO asks Georgia", ru: "Стамбул: НАТО приглашает Грузию"}
+    title: "Istanbul: NATO asks Georgia"
     at: 2004-06-28
     requires: "not member(GEO, NATO)"
     do:
@@ -24,7 +20,7 @@ events:
     source: "this world's change: in fact an Individual Partnership Action Plan in October 2004 and the promise of Bucharest in 2008 (background); amounts are judgements"
 
   nato_asks_armenia_2021:
-    title: {en: "Brussels: NATO asks Armenia", ru: "Брюссель: НАТО приглашает Армению"}
+    title: "Brussels: NATO asks Armenia"
     at: 2021-06-14
     requires: "fired(karabakh_2020) and not member(ARM, NATO)"
     do:
@@ -34,7 +30,7 @@ events:
     source: "this world's change; amounts are judgements"
 
   nato_asks_armenia_2024:
-    title: {en: "Washington: NATO asks Armenia again", ru: "Вашингтон: НАТО снова приглашает Армению"}
+    title: "Washington: NATO asks Armenia again"
     at: 2024-07-09
     requires: "fired(nato_asks_armenia_2021) and not member(ARM, NATO)"
     do:
@@ -43,7 +39,7 @@ events:
     source: "this world's change; 29 percent of Armenians were for NATO in July 2024 (opinion.yaml)"
 
   nato_asks_armenia_outside:
-    title: {en: "NATO asks an Armenia that has left the other alliance", ru: "НАТО приглашает Армению, вышедшую из другого союза"}
+    title: "NATO asks an Armenia that has left the other alliance"
     when: "fired(nato_asks_armenia_2021) and not member(ARM, CSTO) and not member(ARM, NATO)"
     do:
       - invite: {organisation: NATO, state: ARM}
@@ -53,7 +49,7 @@ events:
     requires: "affinity(RUS, GEO) < 0.2 and not member(GEO, CSTO) and not member(GEO, NATO)"
 
   georgia_attacked_2008:
-    title: {en: "Russia attacks a member of NATO", ru: "Россия нападает на члена НАТО"}
+    title: "Russia attacks a member of NATO"
     at: 2008-08-08
     requires: "affinity(RUS, GEO) < 0.2 and member(GEO, NATO) and on_course(RUS) and not fired(georgia_war_2008)"
     occurs: decided
@@ -64,13 +60,13 @@ events:
       - shift: {affinity: [RUS, USA], by: -0.3}
     source: "judgement: the August war if Georgia is a member, decided by Moscow against NATO's name"
 measures:
-  georgia_in_nato_2008: {title: {en: "Georgia in NATO on the eve of August 2008", ru: "Грузия в НАТО накануне августа 2008 года"}, unit: share, expression: "member(GEO, NATO)", when: 2008-08-06}
-  war_over_georgia: {title: {en: "War over Georgia, in or out of NATO", ru: "Война из-за Грузии, в НАТО или вне её"}, unit: share, expression: "fired(georgia_war_2008) or fired(georgia_attacked_2008)"}
-  war_before_accession: {title: {en: "Russia goes to war by the end of 2005", ru: "Россия начинает войну до конца 2005 года"}, unit: share, expression: "fired(georgia_war_2008)", when: 2005-12-31}
-  attack_on_nato: {title: {en: "Russia attacked Georgia as a member of NATO", ru: "Россия напала на Грузию как на члена НАТО"}, unit: share, expression: "fired(georgia_attacked_2008)"}
-  armenia_in_nato: {title: {en: "Armenia in NATO at the end", ru: "Армения в НАТО в конце"}, unit: share, expression: "member(ARM, NATO)"}
-  armenia_in_csto: {title: {en: "Armenia in the alliance at the end, frozen or not", ru: "Армения в союзе в конце, замороженная или нет"}, unit: share, expression: "member(ARM, CSTO)"}
-  russia_and_america_2010: {title: {en: "Affinity of Russia and the United States at the end of 2010", ru: "Близость России и США в конце 2010 года"}, unit: index, expression: "affinity(RUS, USA)", when: 2010-12-31}
+  georgia_in_nato_2008: {title: "Georgia in NATO on the eve of August 2008", unit: share, expression: "member(GEO, NATO)", when: 2008-08-06}
+  war_over_georgia: {title: "War over Georgia, in or out of NATO", unit: share, expression: "fired(georgia_war_2008) or fired(georgia_attacked_2008)"}
+  war_before_accession: {title: "Russia goes to war by the end of 2005", unit: share, expression: "fired(georgia_war_2008)", when: 2005-12-31}
+  attack_on_nato: {title: "Russia attacked Georgia as a member of NATO", unit: share, expression: "fired(georgia_attacked_2008)"}
+  armenia_in_nato: {title: "Armenia in NATO at the end", unit: share, expression: "member(ARM, NATO)"}
+  armenia_in_csto: {title: "Armenia in the alliance at the end, frozen or not", unit: share, expression: "member(ARM, CSTO)"}
+  russia_and_america_2010: {title: "Affinity of Russia and the United States at the end of 2010", unit: index, expression: "affinity(RUS, USA)", when: 2010-12-31}
 
 # Found in 1,000 runs; the real timeline in brackets.
 expect:

@@ -4,13 +4,13 @@
 events:
 
   imia-1996:
-    title: {en: "Two goats, two flags and two navies on a rock in the Aegean", ru: "Две козы, два флага и два флота у скалы в Эгейском море"}
+    title: "Two goats, two flags and two navies on a rock in the Aegean"
     at: 1996-01-30
     crisis: {kind: border_clash, target: GRC, aggressor: TUR, intensity: 0.2, external: 1.0, clarity: 0.4, delimited: false, fire: 0.01, until: 1996-02-01, ends: settled}
     source: "alliances.yaml imia_1996"
 
   bosnia:
-    title: {en: "War in Bosnia", ru: "Война в Боснии"}
+    title: "War in Bosnia"
     at: 1992-04-06
     crisis:
       kind: aggression
@@ -27,17 +27,17 @@ events:
         sarajevo: {kind: capital, status: contested, kept: true, inhabitants: 400000}
         srebrenica: {kind: town, name: Srebrenica, at: [19.3, 44.1], status: contested, inhabitants: 40000}
         mostar: {kind: city, name: Mostar, at: [17.81, 43.34], status: contested, inhabitants: 100000}
-        banja-luka: {kind: city, name: {en: "Banja Luka", ru: "Баня-Лука"}, at: [17.19, 44.77], status: lost, inhabitants: 180000}
+        banja-luka: {kind: city, name: "Banja Luka", at: [17.19, 44.77], status: lost, inhabitants: 180000}
     source: "background: Dayton, signed on 14 December 1995; on the 20th the force took over"
   dayton:
-    title: {en: "Dayton: a peace, and nobody there to keep it", ru: "Дейтон: мир есть, охранять его некому"}
+    title: "Dayton: a peace, and nobody there to keep it"
     at: 1995-11-21
     requires: "crisis_open(bosnia)"
     do: [offer_peacekeepers: {organisation: NATO, crisis: bosnia}, intensify: {of: bosnia, by: -0.5}]
     source: "background: 60,000 men from December 1995"
 
   kosovo:
-    title: {en: "Villages burn in Kosovo", ru: "В Косове горят деревни"}
+    title: "Villages burn in Kosovo"
     at: 1998-02-28
     crisis:
       kind: aggression
@@ -59,14 +59,14 @@ events:
         peja: {kind: city, name: Peja, at: [20.29, 42.66], status: contested, inhabitants: 80000}
     source: "background"
   kosovo-march:
-    title: {en: "The envoys leave Belgrade, and the ambassadors order sandwiches", ru: "Посредники уезжают из Белграда, послы заказывают бутерброды"}
+    title: "The envoys leave Belgrade, and the ambassadors order sandwiches"
     at: 1999-03-22
     requires: "crisis_open(kosovo)"
-    do: [propose: {organisation: NATO, by: USA, measure: force, crisis: kosovo, text: {en: "Without a word from New York", ru: "Без единого слова из Нью-Йорка"}}]
+    do: [propose: {organisation: NATO, by: USA, measure: force, crisis: kosovo, text: "Without a word from New York"}]
     source: "background: 78 days from 24 March 1999, with Greece unhappy and in silence"
 
   september-2001:
-    title: {en: "A clear morning in New York", ru: "Ясное утро в Нью-Йорке"}
+    title: "A clear morning in New York"
     at: 2001-09-11
     crisis:
       kind: aggression
@@ -81,30 +81,30 @@ events:
       until: 2001-10-08
       ends: held
       places:
-        towers: {kind: city, name: {en: "Two towers in New York", ru: "Две башни в Нью-Йорке"}, at: [-74.01, 40.71], status: contested, inhabitants: 50000}
-        pentagon: {kind: government_quarter, name: {en: "The Pentagon", ru: "Пентагон"}, at: [-77.06, 38.87], status: contested}
+        towers: {kind: city, name: "Two towers in New York", at: [-74.01, 40.71], status: contested, inhabitants: 50000}
+        pentagon: {kind: government_quarter, name: "The Pentagon", at: [-77.06, 38.87], status: contested}
     source: "alliances.yaml usa_2001_nato: Article 5 for the first time, on the next day"
   october-2001:
-    title: {en: "The United States go to war in Afghanistan", ru: "США начинают войну в Афганистане"}
+    title: "The United States go to war in Afghanistan"
     at: 2001-10-07
     requires: "crisis_open(september-2001)"
     do: [end_crisis: {of: september-2001}]
     source: "background"
   next-morning:
-    title: {en: "The ambassadors remember that there is an Article 5", ru: "Послы вспоминают, что есть Статья 5"}
+    title: "The ambassadors remember that there is an Article 5"
     at: 2001-09-12
     requires: "crisis_open(september-2001)"
-    do: [propose: {organisation: NATO, by: CAN, measure: defence, crisis: september-2001, text: {en: "An attack on one", ru: "Нападение на одного"}}]
+    do: [propose: {organisation: NATO, by: CAN, measure: defence, crisis: september-2001, text: "An attack on one"}]
     source: "background: proposed by the Canadian ambassador and the secretary general"
   invoked:
-    title: {en: "Article 5", ru: "Статья 5"}
+    title: "Article 5"
     on: {what: vote_passed, organisation: NATO, instrument: collective_defence}
     once: false
     requires: "variable(article-five) == 0 or days_since(september-2001) > 60"   # one attack, however often it is voted on
     do: [shift: {variable: article-five, by: 1}]
 
   turkey-2003:
-    title: {en: "Turkey would like missiles against missiles, in case of a war that half of its allies do not want", ru: "Турция просит ракеты против ракет, на случай войны, которой не хочет половина её союзников"}
+    title: "Turkey would like missiles against missiles, in case of a war that half of its allies do not want"
     at: 2003-02-10
     crisis: {kind: pressure, target: TUR, aggressor: IRQ, intensity: 0.35, external: 1.0, clarity: 0.5, until: 2003-05-03, decay: 0}
     do:
@@ -113,35 +113,35 @@ events:
     source: "alliances.yaml turkey_2003: Belgium, France and Germany broke the silence; it was decided after nine days, in a room without France"
 
   turkey-2003-batteries:
-    title: {en: "Ankara asks under Article 4", ru: "Анкара просит по Статье 4"}
+    title: "Ankara asks under Article 4"
     after: turkey-2003
     delay: 1
-    do: [propose: {organisation: NATO, by: TUR, measure: force, crisis: turkey-2003, text: {en: "Patriots and early warning", ru: "«Пэтриоты» и самолёты-радары"}}]
+    do: [propose: {organisation: NATO, by: TUR, measure: force, crisis: turkey-2003, text: "Patriots and early warning"}]
     source: "as turkey-2003"
   tallinn-2007:
-    title: {en: "A bronze soldier moves, and Estonia's banks stop", ru: "Бронзовый солдат переезжает, банки Эстонии встают"}
+    title: "A bronze soldier moves, and Estonia's banks stop"
     at: 2007-04-27
     requires: "member(EST, NATO)"
     crisis: {kind: pressure, target: EST, aggressor: RUS, intensity: 0.15, external: 0.7, clarity: 0.4, until: 2007-05-20}
     source: "alliances.yaml estonia_2007"
 
   east-2014:
-    title: {en: "Crimea changes its flag, and everybody to the east of Berlin looks at the map", ru: "Крым меняет флаг, и все к востоку от Берлина смотрят на карту"}
+    title: "Crimea changes its flag, and everybody to the east of Berlin looks at the map"
     at: 2014-03-03
     requires: "member(POL, NATO)"
     crisis: {kind: pressure, target: POL, aggressor: RUS, intensity: 0.35, external: 1.0, clarity: 0.8, until: 2022-02-23, decay: 0}
     source: "alliances.yaml poland_2014"
 
   east-2014-brigades:
-    title: {en: "Warsaw would like to see uniforms", ru: "Варшава хотела бы видеть мундиры"}
+    title: "Warsaw would like to see uniforms"
     after: east-2014
     delay: 4
     requires: "granted(east-2014) < 'peacekeepers'"
-    do: [propose: {organisation: NATO, by: POL, measure: force, crisis: east-2014, text: {en: "Aeroplanes and battalions for the east", ru: "Самолёты и батальоны для востока"}}]
+    do: [propose: {organisation: NATO, by: POL, measure: force, crisis: east-2014, text: "Aeroplanes and battalions for the east"}]
     source: "as east-2014"
 
   ankara-2016:
-    title: {en: "A night of tanks on the bridge of Istanbul", ru: "Ночь танков на стамбульском мосту"}
+    title: "A night of tanks on the bridge of Istanbul"
     at: 2016-07-15
     crisis:
       kind: insurgency
@@ -154,34 +154,34 @@ events:
       until: 2016-07-17
       ends: held
       places:
-        bosphorus: {kind: bridge, name: {en: "Bosphorus Bridge", ru: "Босфорский мост"}, at: [29.03, 41.05], status: contested, people: 0.6}
-        ataturk: {kind: airport, name: {en: "Atatürk Airport", ru: "Аэропорт Ататюрка"}, at: [28.82, 40.98], status: contested}
-        state-television: {kind: television, name: {en: "State television", ru: "Государственное телевидение"}, status: contested}
-        parliament: {kind: government_quarter, name: {en: "Parliament and palace", ru: "Парламент и дворец"}, status: contested, kept: true}
+        bosphorus: {kind: bridge, name: "Bosphorus Bridge", at: [29.03, 41.05], status: contested, people: 0.6}
+        ataturk: {kind: airport, name: "Atatürk Airport", at: [28.82, 40.98], status: contested}
+        state-television: {kind: television, name: "State television", status: contested}
+        parliament: {kind: government_quarter, name: "Parliament and palace", status: contested, kept: true}
     source: "alliances.yaml turkey_2016; places from general knowledge"
 
   east-2022:
-    title: {en: "Columns towards Kyiv", ru: "Колонны идут на Киев"}
+    title: "Columns towards Kyiv"
     at: 2022-02-24
     requires: "member(POL, NATO)"
     crisis: {kind: pressure, target: POL, aggressor: RUS, intensity: 0.6, external: 1.0, clarity: 0.95, until: 2024-12-31, decay: 0}
     do: [shift: {cohesion: NATO, by: 0.1}, war_effort: {state: RUS, engaged: 0.6}]
     source: "alliances.yaml east_2022: eight members asked for a meeting under Article 4"
   east-2022-brigades:
-    title: {en: "Eight ask for a meeting before breakfast", ru: "Восемь стран просят собраться ещё до завтрака"}
+    title: "Eight ask for a meeting before breakfast"
     after: east-2022
     delay: 1
-    do: [propose: {organisation: NATO, by: POL, measure: force, crisis: east-2022, text: {en: "Forty thousand", ru: "Сорок тысяч"}}]
+    do: [propose: {organisation: NATO, by: POL, measure: force, crisis: east-2022, text: "Forty thousand"}]
     source: "as east-2022"
   przewodow-2022:
-    title: {en: "Something falls on a Polish farm", ru: "Что-то упало на польскую ферму"}
+    title: "Something falls on a Polish farm"
     at: 2022-11-15
     requires: "member(POL, NATO)"
     crisis: {kind: pressure, target: POL, aggressor: RUS, intensity: 0.1, external: 0.5, clarity: 0.3, until: 2022-11-18}
     source: "alliances.yaml przewodow_2022: it was a stray missile of the defenders, so that the case is none of Article 5"
 
   earthquake-2023:
-    title: {en: "The ground moves in southern Turkey", ru: "На юге Турции дрожит земля"}
+    title: "The ground moves in southern Turkey"
     at: 2023-02-06
     crisis: {kind: disaster, target: TUR, intensity: 0.9, clarity: 1.0, decay: 0.1}
     source: "alliances.yaml turkey_2023"

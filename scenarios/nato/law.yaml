@@ -6,7 +6,7 @@ organisations:
   NATO:
     name: "North Atlantic Treaty Organization"
     short: {1990: "NATO"}
-    treaty: {en: "the North Atlantic Treaty", ru: "Североатлантический договор"}
+    treaty: "the North Atlantic Treaty"
     kind: alliance
     leading: USA
     in_force: 1949-08-24

@@ -3,13 +3,9 @@
 # (scenarios/real-timeline/record/alliances); "background" is general knowledge that nobody looked up.
 format: 2
 id: nato
-title: {en: "One for all, all for lunch: NATO, 1990 to 2024", ru: "Один за всех, все на обед: НАТО, 1990-2024"}
-summary:
-  en: "The enemy has gone home, and the alliance does not. Who may still come in, what is owed to whom when nobody invades anybody, and what does one signature cost when thirty others have signed?"
-  ru: "Враг ушёл домой, а союз нет. Кому ещё можно войти, кто кому что должен, когда ни на кого не нападают, и чего стоит одна подпись, если тридцать других уже поставлены?"
-briefing:
-  en: "For forty years sixteen states agreed on who would attack them. Now he has withdrawn, and sends a greeting card. There is a building in Brussels, a secretary general, and a rule that nobody has ever used: an attack on one is an attack on all. In the waiting room sit eleven countries that used to be on the other side. Everything is decided by silence: a draft goes round, and who says nothing has said yes. It takes only one to clear his throat."
-  ru: "Сорок лет шестнадцать государств были согласны в том, кто на них нападёт. Теперь он отошёл и шлёт открытку. Есть здание в Брюсселе, генеральный секретарь и правило, которым никто ещё не пользовался: нападение на одного есть нападение на всех. В приёмной сидят одиннадцать стран, которые раньше были на другой стороне. Всё решают молчанием: текст идёт по кругу, и кто промолчал, тот согласен. Чтобы остановить дело, достаточно, чтобы кто-то один кашлянул."
+title: "One for all, all for lunch: NATO, 1990 to 2024"
+summary: "The enemy has gone home, and the alliance does not. Who may still come in, what is owed to whom when nobody invades anybody, and what does one signature cost when thirty others have signed?"
+briefing: "For forty years sixteen states agreed on who would attack them. Now he has withdrawn, and sends a greeting card. There is a building in Brussels, a secretary general, and a rule that nobody has ever used: an attack on one is an attack on all. In the waiting room sit eleven countries that used to be on the other side. Everything is decided by silence: a draft goes round, and who says nothing has said yes. It takes only one to clear his throat."
 span: {from: 1990-01-01, to: 2024-12-31}
 focus: NATO
 include: [states.yaml, pairs.yaml, law.yaml, door.yaml, crises.yaml, story.yaml, habits-nato-2026-12-25.yaml, cards.yaml]

@@ -194,7 +194,7 @@ states:
     democracy: {1990: 0.75, 2005: 0.82, 2024: 0.45}
     stability: 0.75
   SVK:
-    name: {en: Slovakia, ru: Словакия}
+    name: Slovakia
     capital: {name: Bratislava, latitude: 48.15, longitude: 17.11}
     neighbours: [CZE, POL, UKR, HUN]
     appears: 1993-01-01
@@ -204,7 +204,7 @@ states:
     democracy: {1990: 0.65, 2005: 0.82, 2024: 0.75}
     stability: 0.72
   ROU:
-    name: {en: Romania, ru: Румыния}
+    name: Romania
     capital: {name: Bucharest, latitude: 44.43, longitude: 26.1}
     neighbours: [UKR, HUN, SRB, BGR]
     population: {1990: 23000000, 2005: 21300000, 2024: 19000000}
@@ -213,7 +213,7 @@ states:
     democracy: {1990: 0.4, 2005: 0.65, 2024: 0.65}
     stability: 0.65
   BGR:
-    name: {en: Bulgaria, ru: Болгария}
+    name: Bulgaria
     capital: {name: Sofia, latitude: 42.7, longitude: 23.32}
     neighbours: [ROU, SRB, MKD, GRC, TUR]
     population: {1990: 8700000, 2005: 7700000, 2024: 6400000}
@@ -222,7 +222,7 @@ states:
     democracy: {1990: 0.6, 2005: 0.72, 2024: 0.65}
     stability: 0.65
   EST:
-    name: {en: Estonia, ru: Эстония}
+    name: Estonia
     capital: {name: Tallinn, latitude: 59.44, longitude: 24.75}
     neighbours: [LVA, RUS]
     appears: 1991-09-06
@@ -234,7 +234,7 @@ states:
     democracy: 0.88
     stability: 0.8
   LVA:
-    name: {en: Latvia, ru: Латвия}
+    name: Latvia
     capital: {name: Riga, latitude: 56.95, longitude: 24.11}
     neighbours: [EST, LTU, RUS]
     appears: 1991-09-06
@@ -244,7 +244,7 @@ states:
     democracy: 0.82
     stability: 0.72
   LTU:
-    name: {en: Lithuania, ru: Литва}
+    name: Lithuania
     capital: {name: Vilnius, latitude: 54.69, longitude: 25.28}
     neighbours: [LVA, POL, RUS]
     appears: 1991-09-06
@@ -254,7 +254,7 @@ states:
     democracy: 0.83
     stability: 0.75
   SVN:
-    name: {en: Slovenia, ru: Словения}
+    name: Slovenia
     capital: {name: Ljubljana, latitude: 46.05, longitude: 14.51}
     neighbours: [ITA, HUN, HRV]
     appears: 1992-01-15
@@ -264,7 +264,7 @@ states:
     democracy: 0.82
     stability: 0.8
   HRV:
-    name: {en: Croatia, ru: Хорватия}
+    name: Croatia
     capital: {name: Zagreb, latitude: 45.81, longitude: 15.98}
     neighbours: [SVN, HUN, SRB, BIH, MNE]
     appears: 1992-01-15
@@ -274,7 +274,7 @@ states:
     democracy: {1990: 0.35, 2005: 0.72, 2024: 0.68}
     stability: 0.7
   ALB:
-    name: {en: Albania, ru: Албания}
+    name: Albania
     capital: {name: Tirana, latitude: 41.33, longitude: 19.82}
     neighbours: [MNE, SRB, MKD, GRC]
     population: {1990: 3300000, 2005: 3000000, 2024: 2700000}

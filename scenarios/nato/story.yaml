@@ -7,29 +7,29 @@ states:
   TUR:
     playable: true
     difficulty: middling
-    briefing: {en: "You have the second largest army, the longest list of neighbours and the shortest list of friends. Nothing is decided here unless you say nothing. Saying nothing is worth a lot: ask for aeroplanes, batteries, respect. Only do not become the one who is consulted last.", ru: "У вас вторая по величине армия, самый длинный список соседей и самый короткий список друзей. Здесь ничего не решают, пока вы не промолчите. Молчание стоит дорого: просите самолёты, батареи, уважение. Только не станьте тем, кого спрашивают последним."}
+    briefing: "You have the second largest army, the longest list of neighbours and the shortest list of friends. Nothing is decided here unless you say nothing. Saying nothing is worth a lot: ask for aeroplanes, batteries, respect. Only do not become the one who is consulted last."
     objectives:
-      helped: {title: {en: "Batteries on your border in 2003", ru: "Батареи на вашей границе в 2003 году"}, condition: "granted(turkey-2003) >= 'peacekeepers'", by: 2003-12-31, weight: 2}
-      friends: {title: {en: "Good terms with Washington at the end", ru: "В конце вы в хороших отношениях с Вашингтоном"}, condition: "affinity(TUR, USA) > 0.2", at: end, weight: 2}
-      word: {title: {en: "A word that counts", ru: "Слово, которое чего-то стоит"}, score: "reputation(TUR)", at: end}
-      home: {title: {en: "A firm country", ru: "Крепкая страна"}, score: "stability(TUR)", at: end}
+      helped: {title: "Batteries on your border in 2003", condition: "granted(turkey-2003) >= 'peacekeepers'", by: 2003-12-31, weight: 2}
+      friends: {title: "Good terms with Washington at the end", condition: "affinity(TUR, USA) > 0.2", at: end, weight: 2}
+      word: {title: "A word that counts", score: "reputation(TUR)", at: end}
+      home: {title: "A firm country", score: "stability(TUR)", at: end}
   EST:
     playable: true
     difficulty: hard
-    briefing: {en: "There are one and a half million of you, and from the window of your second city one can wave to the other side. Get in while he is tired. Then find out what a treaty is worth that begins with the words: as it deems necessary.", ru: "Вас полтора миллиона, и из окна вашего второго города можно помахать на ту сторону. Войдите, пока он устал. А потом узнайте, чего стоит договор, который начинается словами «если сочтёт нужным»."}
+    briefing: "There are one and a half million of you, and from the window of your second city one can wave to the other side. Get in while he is tired. Then find out what a treaty is worth that begins with the words: as it deems necessary."
     objectives:
-      in: {title: {en: "A chair by the end of 2004", ru: "Стул к концу 2004 года"}, condition: "member(EST, NATO)", by: 2004-12-31, weight: 3}
-      soldiers: {title: {en: "Allied soldiers in the east after Crimea", ru: "Солдаты союзников на востоке после Крыма"}, condition: "granted(east-2014) >= 'peacekeepers'", by: 2015-12-31, weight: 2}
-      believed: {title: {en: "An alliance that is believed", ru: "Союз, которому верят"}, score: "credibility(NATO)", at: end}
+      in: {title: "A chair by the end of 2004", condition: "member(EST, NATO)", by: 2004-12-31, weight: 3}
+      soldiers: {title: "Allied soldiers in the east after Crimea", condition: "granted(east-2014) >= 'peacekeepers'", by: 2015-12-31, weight: 2}
+      believed: {title: "An alliance that is believed", score: "credibility(NATO)", at: end}
   USA:
     playable: true
     difficulty: easy
-    briefing: {en: "You pay for most of it, and are told so at home every four years. The others come when you call, if you call politely and in English. Keep the door open, keep the table whole, and try not to fight a war that half of the table calls yours.", ru: "Вы платите почти за всё, и дома вам напоминают об этом раз в четыре года. Остальные приходят, когда вы зовёте, если звать вежливо и по-английски. Держите дверь открытой, стол целым и старайтесь не вести войн, которые половина стола считает вашими."}
+    briefing: "You pay for most of it, and are told so at home every four years. The others come when you call, if you call politely and in English. Keep the door open, keep the table whole, and try not to fight a war that half of the table calls yours."
     objectives:
-      east: {title: {en: "Twenty-six members by the end of 2004", ru: "Двадцать шесть членов к концу 2004 года"}, condition: "members(NATO) >= 26", by: 2004-12-31, weight: 2}
-      five: {title: {en: "When it happens to you, they come", ru: "Когда беда у вас, они приходят"}, condition: "granted(september-2001) >= 'collective_defence'", by: 2001-12-31, weight: 2}
-      believed: {title: {en: "An alliance that is believed", ru: "Союз, которому верят"}, score: "credibility(NATO)", at: end, weight: 2}
-      liked: {title: {en: "Liked at the table", ru: "За столом вас любят"}, score: "0.4 + mean(members(NATO), affinity(it, USA))", at: end}
+      east: {title: "Twenty-six members by the end of 2004", condition: "members(NATO) >= 26", by: 2004-12-31, weight: 2}
+      five: {title: "When it happens to you, they come", condition: "granted(september-2001) >= 'collective_defence'", by: 2001-12-31, weight: 2}
+      believed: {title: "An alliance that is believed", score: "credibility(NATO)", at: end, weight: 2}
+      liked: {title: "Liked at the table", score: "0.4 + mean(members(NATO), affinity(it, USA))", at: end}
 
 measures:
   five: {title: "Article 5 after 11 September 2001", unit: share, expression: "granted(september-2001) >= 'collective_defence'", given: "fired(september-2001)"}

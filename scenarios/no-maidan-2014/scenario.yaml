@@ -2,30 +2,26 @@
 # One change: Ukraine's government does not fall in February 2014.
 format: 3
 id: no-maidan-2014
-title: {en: "2014 without the Maidan", ru: "2014 год без Майдана"}
-summary:
-  en: "The protests of November 2013 die down, and Viktor Yanukovych stays in office."
-  ru: "Протесты ноября 2013 года стихают, и Виктор Янукович остаётся у власти."
+title: "2014 without the Maidan"
+summary: "The protests of November 2013 die down, and Viktor Yanukovych stays in office."
 extends: real-timeline
 replace: [expect]
-briefing:
-  en: "As the real timeline until November 2013. Then the square in Kyiv empties. Russia's allies may never have to take a side over Ukraine."
-  ru: "Как в действительности до ноября 2013 года. Затем площадь в Киеве пустеет. Возможно, союзникам России не придётся выбирать сторону из-за Украины."
+briefing: "As the real timeline until November 2013. Then the square in Kyiv empties. Russia's allies may never have to take a side over Ukraine."
 events:
   protests_fade_2013:
-    title: {en: "The protests in Kyiv die down; Viktor Yanukovych stays in office", ru: "Протесты в Киеве стихают; Виктор Янукович остаётся у власти"}
+    title: "The protests in Kyiv die down; Viktor Yanukovych stays in office"
     presumes: "recorded_leader(UKR)"
-    plain_title: {en: "The protests in Kyiv die down; the president stays in office", ru: "Протесты в Киеве стихают; президент остаётся у власти"}
+    plain_title: "The protests in Kyiv die down; the president stays in office"
     at: 2013-11-30
     do:
       - cancel: {event: maidan_2014}
     source: "this scenario's change; the date, on which the police cleared the square and the protest grew, is model-labelled from memory"
 measures:
-  crimea_taken: {title: {en: "Russia takes Crimea, in 2014 or later", ru: "Россия захватывает Крым, в 2014 году или позже"}, unit: share, expression: "fired(crimea_2014)"}
-  invasion_of_2022: {title: {en: "Russia invades Ukraine, in 2022 or later", ru: "Россия вторгается в Украину, в 2022 году или позже"}, unit: share, expression: "fired(ukraine_2022)"}
-  armenia_attacked_by_2022: {title: {en: "Azerbaijan attacks Armenia itself by the end of 2022", ru: "Азербайджан нападает на саму Армению до конца 2022 года"}, unit: share, expression: "fired(armenia_sept_2022)", when: 2022-12-31}
-  ukraine_affinity: {title: {en: "Affinity of Russia and Ukraine at the end", ru: "Близость России и Украины в конце"}, unit: index, expression: "affinity(RUS, UKR)"}
-  ukraine_army: {title: {en: "Ukraine's armed forces at the end", ru: "Численность армии Украины в конце"}, unit: persons, expression: "active_military(UKR)"}
+  crimea_taken: {title: "Russia takes Crimea, in 2014 or later", unit: share, expression: "fired(crimea_2014)"}
+  invasion_of_2022: {title: "Russia invades Ukraine, in 2022 or later", unit: share, expression: "fired(ukraine_2022)"}
+  armenia_attacked_by_2022: {title: "Azerbaijan attacks Armenia itself by the end of 2022", unit: share, expression: "fired(armenia_sept_2022)", when: 2022-12-31}
+  ukraine_affinity: {title: "Affinity of Russia and Ukraine at the end", unit: index, expression: "affinity(RUS, UKR)"}
+  ukraine_army: {title: "Ukraine's armed forces at the end", unit: persons, expression: "active_military(UKR)"}
 
 # In the real timeline each of these wars comes in nearly every run, and Ukraine ends with an army of over 600,000.
 expect:

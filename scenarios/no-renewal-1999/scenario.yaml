@@ -2,28 +2,24 @@
 # One thing changed: in April 1999 nobody has to sign again.
 format: 2
 id: no-renewal-1999
-title: {en: "1999 without a renewal", ru: "1999 год без продления"}
-summary:
-  en: "The protocol that prolongs the treaty for all its parties takes effect before the first term runs out, not after. Whoever wants to go has to say so."
-  ru: "Протокол, продлевающий договор для всех участников, вступает в силу до конца первого срока, а не после. Кто хочет уйти, должен это сказать."
+title: "1999 without a renewal"
+summary: "The protocol that prolongs the treaty for all its parties takes effect before the first term runs out, not after. Whoever wants to go has to say so."
 extends: real-timeline
 replace: [expect]
-briefing:
-  en: "As the real timeline until March 1999. Three of nine members are about to let their signature lapse. Here there is nothing to lapse: the treaty goes on until someone gives notice, with six months to think about it."
-  ru: "Как в действительности до марта 1999 года. Трое из девяти вот-вот дадут своей подписи истечь. Здесь истекать нечему: договор идёт дальше, пока кто-то не объявит о выходе, за шесть месяцев."
+briefing: "As the real timeline until March 1999. Three of nine members are about to let their signature lapse. Here there is nothing to lapse: the treaty goes on until someone gives notice, with six months to think about it."
 events:
   renewal_protocol_1999:
-    title: {en: "The treaty prolongs itself for all its parties", ru: "Договор продлевается сам для всех участников"}
+    title: "The treaty prolongs itself for all its parties"
     at: 1999-03-20
     source: "decisions.yaml renewal_1999, with the day put before the end of the term (1999-04-20): the one change of this world"
 measures:
-  members_2000: {title: {en: "Members at the end of 2000", ru: "Членов в конце 2000 года"}, unit: count, expression: "members(CSTO)", when: 2000-12-31}
-  members_2008: {title: {en: "Members at the end of July 2008", ru: "Членов в конце июля 2008 года"}, unit: count, expression: "members(CSTO)", when: 2008-07-31}
-  uzbekistan_2005: {title: {en: "Uzbekistan a member at Andijan", ru: "Узбекистан в союзе во время Андижана"}, unit: share, expression: "member(UZB, CSTO)", when: 2005-05-12}
-  azerbaijan_2005: {title: {en: "Azerbaijan a member in 2005", ru: "Азербайджан в союзе в 2005 году"}, unit: share, expression: "member(AZE, CSTO)", when: 2005-05-12}
-  georgia_2008: {title: {en: "Georgia a member on the eve of August 2008", ru: "Грузия в союзе накануне августа 2008 года"}, unit: share, expression: "member(GEO, CSTO)", when: 2008-08-06}
-  war_of_2008: {title: {en: "Russia and Georgia at war by the end of 2008", ru: "Война России и Грузии до конца 2008 года"}, unit: share, expression: "fired(georgia_war_2008)", when: 2008-12-31}
-  cohesion_2005: {title: {en: "Cohesion at the end of 2005", ru: "Сплочённость в конце 2005 года"}, unit: index, expression: "cohesion(CSTO)", when: 2005-12-31}
+  members_2000: {title: "Members at the end of 2000", unit: count, expression: "members(CSTO)", when: 2000-12-31}
+  members_2008: {title: "Members at the end of July 2008", unit: count, expression: "members(CSTO)", when: 2008-07-31}
+  uzbekistan_2005: {title: "Uzbekistan a member at Andijan", unit: share, expression: "member(UZB, CSTO)", when: 2005-05-12}
+  azerbaijan_2005: {title: "Azerbaijan a member in 2005", unit: share, expression: "member(AZE, CSTO)", when: 2005-05-12}
+  georgia_2008: {title: "Georgia a member on the eve of August 2008", unit: share, expression: "member(GEO, CSTO)", when: 2008-08-06}
+  war_of_2008: {title: "Russia and Georgia at war by the end of 2008", unit: share, expression: "fired(georgia_war_2008)", when: 2008-12-31}
+  cohesion_2005: {title: "Cohesion at the end of 2005", unit: index, expression: "cohesion(CSTO)", when: 2005-12-31}
 
 # Found in 1,000 runs: real timeline in brackets.
 expect:

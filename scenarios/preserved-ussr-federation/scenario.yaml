@@ -2,9 +2,9 @@
 # The second start of the preserved Union: no coup comes, and the tighter treaty of August 1991 is signed by nine.
 format: 3
 id: preserved-ussr-federation
-title: {en: "The preserved Union as a federation of nine, 1991 to 2024", ru: "Сохранённый Союз: федерация девяти, 1991-2024"}
-summary: {en: "No coup comes, and the treaty of 20 August 1991 is signed: nine republics, a Union tax, one army and five years' notice to leave. Russia and Ukraine already regret it.", ru: "Путча не было, и договор 20 августа 1991 года подписан: девять республик, союзный налог, единая армия и пять лет на выход. Россия и Украина уже жалеют."}
-briefing: {en: "The Union has its own tax and one army, and Ukraine is inside it. The republics signed under the eyes of that army, and each clause can still be taken back.", ru: "У Союза свой налог и единая армия, и Украина в его составе. Республики подписывали на глазах у этой армии, и любую статью ещё можно забрать назад."}
+title: "The preserved Union as a federation of nine, 1991 to 2024"
+summary: "No coup comes, and the treaty of 20 August 1991 is signed: nine republics, a Union tax, one army and five years' notice to leave. Russia and Ukraine already regret it."
+briefing: "The Union has its own tax and one army, and Ukraine is inside it. The republics signed under the eyes of that army, and each clause can still be taken back."
 extends: preserved-ussr
 replace: [reference, expect]
 include: [reference.yaml]
@@ -13,13 +13,13 @@ span: {from: 1991-08-20, to: 2024-12-31}
 
 # Who led these in August 1991, by background.
 states:
-  BLR: {government: {born: 1930, leader: {en: Mikalai Dzemyantsei, ru: Николай Дементей}}}
-  TJK: {government: {born: 1932, leader: {en: Qahhor Mahkamov, ru: Кахар Махкамов}}}
-  TUR: {government: {born: 1947, leader: {en: Mesut Yilmaz, ru: Месут Йылмаз}, elections: {next: 1991-11-20}}}
+  BLR: {government: {born: 1930, leader: Mikalai Dzemyantsei}}
+  TJK: {government: {born: 1932, leader: Qahhor Mahkamov}}
+  TUR: {government: {born: 1947, leader: Mesut Yilmaz, elections: {next: 1991-11-20}}}
 
 organisations:
   USS:
-    name: {en: "Union of Soviet Sovereign Republics", ru: "Союз Советских Суверенных Республик"}
+    name: "Union of Soviet Sovereign Republics"
     in_force: 1991-08-20
     members: {UKR: {status: member}}
 
@@ -30,38 +30,38 @@ variables:
 
 events:
   union_signed_1991:
-    title: {en: "No coup comes. Nine republics sign the treaty of the Union of Soviet Sovereign Republics", ru: "Путча нет. Девять республик подписывают договор о Союзе Советских Суверенных Республик"}
+    title: "No coup comes. Nine republics sign the treaty of the Union of Soviet Sovereign Republics"
     at: 1991-08-20
     do:
       - shift: {grievance: [RUS, UNI], by: 0.15}
       - amend: {organisation: USS, set: {votes: {use_of_force: majority}, exit_months: 60}}
   taxes:
-    title: {en: "Russia's parliament challenges the Union tax", ru: "Парламент России оспаривает союзный налог"}
+    title: "Russia's parliament challenges the Union tax"
     do:
       - choice:
           state: RUS
-          title: {en: "The Union tax", ru: "Союзный налог"}
-          text: {en: "The treaty lets the Union tax your citizens. Your deputies never ratified that clause, and the tax offices are in Russian buildings.", ru: "Договор позволяет Союзу облагать ваших граждан. Ваши депутаты эту статью не ратифицировали, а налоговые инспекции сидят в российских зданиях."}
+          title: "The Union tax"
+          text: "The treaty lets the Union tax your citizens. Your deputies never ratified that clause, and the tax offices are in Russian buildings."
           days: 14
           recorded: concede
           options:
             concede:
-              title: {en: "Honour the clause", ru: "Соблюдать статью"}
-              text: {en: "The Union collects for itself.", ru: "Союз собирает сам."}
+              title: "Honour the clause"
+              text: "The Union collects for itself."
               weight: "2.5 + affinity(RUS, UNI)"
               do:
                 - shift: {legitimacy: RUS, by: -0.06}
                 - shift: {affinity: [RUS, UNI], by: 0.15, lasting: true}
             contribute:
-              title: {en: "Collect it and forward it", ru: "Собирать самим и перечислять"}
-              text: {en: "The money passes through your hands every year.", ru: "Деньги каждый год проходят через ваши руки."}
+              title: "Collect it and forward it"
+              text: "The money passes through your hands every year."
               weight: 1.0
               do:
                 - set: {variable: tax-clause, to: 1}
                 - shift: {grievance: [UNI, RUS], by: 0.2}
             stop:
-              title: {en: "Seize the tax offices", ru: "Занять налоговые инспекции"}
-              text: {en: "The Union gets nothing, and it commands the army.", ru: "Союз не получает ничего, а армией командует он."}
+              title: "Seize the tax offices"
+              text: "The Union gets nothing, and it commands the army."
               weight: "0.4 + grievance(RUS, UNI)"
               do:
                 - set: {variable: tax-clause, to: 1}
@@ -72,11 +72,11 @@ events:
 bookmarks:
   the-union-that-stayed:
     day: 1991-08-20
-    title: {en: "The Treaty of August", ru: "Августовский договор"}
-    line: {en: "No coup. Nine republics, one tax, one army.", ru: "Путча не было. Девять республик, один налог, одна армия."}
-    story: {en: "The radio plays no ballet this morning. Nine republics sign a federation with its own tax, one army and five years' notice to leave. Russia's deputies have not read the tax clause yet. Ukraine's have read the one about leaving.", ru: "Этим утром по радио не передают балет. Девять республик подписывают федерацию со своим налогом, единой армией и пятью годами на выход. Российские депутаты ещё не прочли статью о налоге. Украинские уже прочли статью о выходе."}
+    title: "The Treaty of August"
+    line: "No coup. Nine republics, one tax, one army."
+    story: "The radio plays no ballet this morning. Nine republics sign a federation with its own tax, one army and five years' notice to leave. Russia's deputies have not read the tax clause yet. Ukraine's have read the one about leaving."
     seats:
-      UKR: {line: {en: "You signed. Half of your country did not.", ru: "Вы подписали. Половина вашей страны нет."}}
+      UKR: {line: "You signed. Half of your country did not."}
 
 expect:
   it-mostly-holds: {share: "flag(union-ended)", at_most: 0.3}

@@ -6,9 +6,9 @@ bookmarks:
     day: 1991-12-09
     until: 1999-12-31
     evening: 2024-12-31
-    title: {en: "The Union That Stayed", ru: "Союз, который остался"}
-    line: {en: "One army, two presidents in Moscow. Who pays?", ru: "Одна армия, два президента в Москве. Кто платит?"}
-    story: {en: "Eight republics have signed a Union instead of ending one. It has a president, a million soldiers and cash for a year. Russia collects most of the taxes. A garrison that goes unpaid for six months will obey whoever feeds it.", ru: "Восемь республик подписали Союз, вместо того чтобы покончить с прежним. У него есть президент, миллион солдат и денег на год. Почти все налоги собирает Россия. Гарнизон, полгода не видевший жалованья, подчинится тому, кто его накормит."}
+    title: "The Union That Stayed"
+    line: "One army, two presidents in Moscow. Who pays?"
+    story: "Eight republics have signed a Union instead of ending one. It has a president, a million soldiers and cash for a year. Russia collects most of the taxes. A garrison that goes unpaid for six months will obey whoever feeds it."
     scene: square
     heat: 2
     more_share: 0.4
@@ -23,164 +23,164 @@ bookmarks:
       Muynak: [59.0, 43.77]
     seats:
       UNI:
-        line: {en: "An army, a palace and no taxpayers.", ru: "Армия, дворец и ни одного налогоплательщика."}
+        line: "An army, a palace and no taxpayers."
         office: president
         aims:
           six:
-            title: {en: "Six republics stay", ru: "Шесть республик остаются"}
-            text: {en: "The Union has a president of its own and at least six republics.", ru: "У Союза есть свой президент и не меньше шести республик."}
+            title: "Six republics stay"
+            text: "The Union has a president of its own and at least six republics."
             condition: "present(UNI) and count(members(USS), population(it) > 1000000) >= 6"
             day: 2024-12-31
-            won: {en: "The map has kept its colour.", ru: "Карта сохранила свой цвет."}
-            lost: {en: "Too few stayed, or nobody was left to preside.", ru: "Осталось слишком мало, или стало некому председательствовать."}
-            headline: {en: "The Union holds", ru: "Союз устоял"}
-            missed: {en: "A president of less and less", ru: "Президент всё меньшего"}
+            won: "The map has kept its colour."
+            lost: "Too few stayed, or nobody was left to preside."
+            headline: "The Union holds"
+            missed: "A president of less and less"
           tax:
-            title: {en: "A tax of your own", ru: "Собственный налог"}
-            text: {en: "The Union levies its own tax, and no marshals govern it.", ru: "Союз собирает собственный налог, и правят им не маршалы."}
+            title: "A tax of your own"
+            text: "The Union levies its own tax, and no marshals govern it."
             condition: "present(UNI) and variable(tax-clause) == 2 and not flag(marshals)"
             day: 2024-12-31
-            won: {en: "The Union no longer asks for its wages.", ru: "Союз больше не выпрашивает жалованье."}
-            lost: {en: "No civilian Union has an income of its own.", ru: "Своего дохода у гражданского Союза нет."}
+            won: "The Union no longer asks for its wages."
+            lost: "No civilian Union has an income of its own."
           button:
-            title: {en: "The nuclear briefcase", ru: "Ядерный чемоданчик"}
-            text: {en: "The Union commands the Strategic Rocket Forces.", ru: "Союз командует ракетными войсками."}
+            title: "The nuclear briefcase"
+            text: "The Union commands the Strategic Rocket Forces."
             condition: "present(UNI) and commands(UNI, rocket-forces)"
             day: 2024-12-31
-            won: {en: "Washington still telephones the Kremlin.", ru: "Вашингтон по-прежнему звонит в Кремль."}
-            lost: {en: "The briefcase has changed hands.", ru: "Чемоданчик сменил хозяина."}
+            won: "Washington still telephones the Kremlin."
+            lost: "The briefcase has changed hands."
       RUS:
-        line: {en: "You pay for a Union that gives you orders.", ru: "Вы платите за Союз, который вами командует."}
+        line: "You pay for a Union that gives you orders."
         office: president
         aims:
           oil:
-            title: {en: "The oil is Russia's", ru: "Нефть принадлежит России"}
-            text: {en: "Oil belongs to the republics, there is no Union tax, and five republics or more remain.", ru: "Нефть принадлежит республикам, союзного налога нет, и в Союзе не меньше пяти республик."}
+            title: "The oil is Russia's"
+            text: "Oil belongs to the republics, there is no Union tax, and five republics or more remain."
             condition: "variable(resources-clause) == 0 and variable(tax-clause) < 2 and count(members(USS), population(it) > 1000000) >= 5"
             day: 2024-12-31
-            won: {en: "Russia has its oil, and still has a Union.", ru: "У России есть и нефть, и Союз."}
-            lost: {en: "You could not have both the money and the Union.", ru: "Сохранить и деньги, и Союз не вышло."}
-            headline: {en: "Master in its own house", ru: "Хозяйка в своём доме"}
-            missed: {en: "The bill for an empire", ru: "Счёт за империю"}
+            won: "Russia has its oil, and still has a Union."
+            lost: "You could not have both the money and the Union."
+            headline: "Master in its own house"
+            missed: "The bill for an empire"
           button:
-            title: {en: "The nuclear briefcase", ru: "Ядерный чемоданчик"}
-            text: {en: "Russia commands the Strategic Rocket Forces.", ru: "Россия командует ракетными войсками."}
+            title: "The nuclear briefcase"
+            text: "Russia commands the Strategic Rocket Forces."
             condition: "commands(RUS, rocket-forces)"
             day: 2024-12-31
-            won: {en: "The missiles obey the country that they stand in.", ru: "Ракеты подчиняются стране, в которой стоят."}
-            lost: {en: "Somebody else commands the missiles in your forests.", ru: "Ракетами в ваших лесах командует кто-то другой."}
+            won: "The missiles obey the country that they stand in."
+            lost: "Somebody else commands the missiles in your forests."
           whole:
-            title: {en: "Tatarstan and Chechnya stay", ru: "Татарстан и Чечня остаются"}
-            text: {en: "Neither has left Russia.", ru: "Ни тот, ни другая не вышли из России."}
+            title: "Tatarstan and Chechnya stay"
+            text: "Neither has left Russia."
             condition: "not present(TAT) and not flag(chechnya-lost)"
             day: 2024-12-31
-            won: {en: "Sovereignty stopped at Russia's own door.", ru: "Суверенитет остановился у порога самой России."}
-            lost: {en: "Your own republics learned from you.", ru: "Ваши республики научились у вас."}
+            won: "Sovereignty stopped at Russia's own door."
+            lost: "Your own republics learned from you."
       KAZ:
-        line: {en: "You wanted the Union most. You also have oil.", ru: "Вы хотели Союза больше всех. Ещё у вас нефть."}
+        line: "You wanted the Union most. You also have oil."
         office: president
         aims:
           table:
-            title: {en: "A Union of eight, not of one", ru: "Союз восьми, а не одного"}
-            text: {en: "You are a full member of the Union, and it has eight republics or more.", ru: "Вы полноправный член Союза, и в нём не меньше восьми республик."}
+            title: "A Union of eight, not of one"
+            text: "You are a full member of the Union, and it has eight republics or more."
             condition: "status(KAZ, USS) == 'member' and count(members(USS), population(it) > 1000000) >= 8"
             day: 2024-12-31
-            won: {en: "There are still eight chairs at the table, and yours is one.", ru: "За столом по-прежнему восемь кресел, и одно из них ваше."}
-            lost: {en: "The Union that you wanted has an empty chair.", ru: "В Союзе, которого вы хотели, пустует кресло."}
-            headline: {en: "A Union of eight", ru: "Союз восьми"}
-            missed: {en: "An empty chair", ru: "Пустое кресло"}
+            won: "There are still eight chairs at the table, and yours is one."
+            lost: "The Union that you wanted has an empty chair."
+            headline: "A Union of eight"
+            missed: "An empty chair"
           oil:
-            title: {en: "A pipeline of your own", ru: "Собственная труба"}
-            text: {en: "Your oil has a route to China, which Russia cannot close.", ru: "У вашей нефти есть путь в Китай, который Россия не перекроет."}
+            title: "A pipeline of your own"
+            text: "Your oil has a route to China, which Russia cannot close."
             condition: "flag(kazakh-oil)"
             day: 2024-12-31
-            won: {en: "No Russian hand is on your valve.", ru: "На вашем вентиле нет русской руки."}
-            lost: {en: "Your oil leaves by Russia's permission.", ru: "Ваша нефть уходит с разрешения России."}
+            won: "No Russian hand is on your valve."
+            lost: "Your oil leaves by Russia's permission."
           turn:
-            title: {en: "A turn in the Kremlin", ru: "Очередь в Кремль"}
-            text: {en: "You are in the Union, and its presidency rotates among the republics.", ru: "Вы в Союзе, и пост его президента переходит от республики к республике."}
+            title: "A turn in the Kremlin"
+            text: "You are in the Union, and its presidency rotates among the republics."
             condition: "present(UNI) and member(KAZ, USS) and clause(USS, chair_months) > 0 and not flag(marshals)"
             day: 2024-12-31
-            won: {en: "The Kremlin is no longer reserved for Russians.", ru: "Кремль больше не только для русских."}
-            lost: {en: "Your turn never came.", ru: "Ваша очередь так и не пришла."}
+            won: "The Kremlin is no longer reserved for Russians."
+            lost: "Your turn never came."
       UZB:
-        line: {en: "You want Moscow's money without its soldiers.", ru: "Вам нужны деньги Москвы без её солдат."}
+        line: "You want Moscow's money without its soldiers."
         office: president
         aims:
           regime:
-            title: {en: "The government stands", ru: "Власть устояла"}
-            text: {en: "Your government has not been overthrown.", ru: "Ваше правительство не свергнуто."}
+            title: "The government stands"
+            text: "Your government has not been overthrown."
             condition: "not overthrown(UZB)"
             day: 2024-12-31
-            won: {en: "Tashkent is still governed from your office.", ru: "Ташкентом по-прежнему правят из вашего кабинета."}
-            lost: {en: "Your government has fallen.", ru: "Ваше правительство пало."}
-            headline: {en: "Order in Tashkent", ru: "Порядок в Ташкенте"}
-            missed: {en: "Tashkent changes hands", ru: "Ташкент меняет хозяина"}
+            won: "Tashkent is still governed from your office."
+            lost: "Your government has fallen."
+            headline: "Order in Tashkent"
+            missed: "Tashkent changes hands"
           money:
-            title: {en: "Moscow pays", ru: "Платит Москва"}
-            text: {en: "You receive more from the Union's budget than you pay in.", ru: "Вы получаете из союзного бюджета больше, чем вносите."}
+            title: "Moscow pays"
+            text: "You receive more from the Union's budget than you pay in."
             condition: "present(UNI) and member(UZB, USS) and transfer(UZB, union) > contribution(UZB, union)"
             day: 2024-12-31
-            won: {en: "The money still flows south.", ru: "Деньги по-прежнему текут на юг."}
-            lost: {en: "Nobody pays for Uzbekistan but Uzbekistan.", ru: "За Узбекистан платит только Узбекистан."}
+            won: "The money still flows south."
+            lost: "Nobody pays for Uzbekistan but Uzbekistan."
           army:
-            title: {en: "An army of your own", ru: "Своя армия"}
-            text: {en: "The Turkestan Military District obeys you.", ru: "Туркестанский военный округ подчиняется вам."}
+            title: "An army of your own"
+            text: "The Turkestan Military District obeys you."
             condition: "commands(UZB, turkestan-district)"
             day: 2024-12-31
-            won: {en: "The headquarters across the square takes your calls.", ru: "Штаб через площадь отвечает на ваши звонки."}
-            lost: {en: "The army in your capital is somebody else's.", ru: "Армия в вашей столице чужая."}
+            won: "The headquarters across the square takes your calls."
+            lost: "The army in your capital is somebody else's."
       UKR:
-        line: {en: "Outside the Union, with its fleet and its gas.", ru: "Вне Союза, но с его флотом и газом."}
+        line: "Outside the Union, with its fleet and its gas."
         office: president
         aims:
           free:
-            title: {en: "Independent", ru: "Независимость"}
-            text: {en: "You are neither a member nor an associate of the Union.", ru: "Вы не член Союза, ни полный, ни ассоциированный."}
+            title: "Independent"
+            text: "You are neither a member nor an associate of the Union."
             condition: "not member(UKR, USS) and status(UKR, USS) != 'observer'"
             day: 2024-12-31
-            won: {en: "Kyiv has no chair in Moscow, and wants none.", ru: "У Киева нет кресла в Москве, и оно ему не нужно."}
-            lost: {en: "Ukraine has a chair in Moscow.", ru: "У Украины есть кресло в Москве."}
-            headline: {en: "Outside, for good", ru: "Снаружи, насовсем"}
-            missed: {en: "In Moscow's orbit", ru: "На орбите Москвы"}
+            won: "Kyiv has no chair in Moscow, and wants none."
+            lost: "Ukraine has a chair in Moscow."
+            headline: "Outside, for good"
+            missed: "In Moscow's orbit"
           crimea:
-            title: {en: "Crimea stays, and is calm", ru: "Крым остаётся и спокоен"}
-            text: {en: "You hold Crimea, and separatism there is below 40.", ru: "Крым ваш, и сепаратизм там ниже 40."}
+            title: "Crimea stays, and is calm"
+            text: "You hold Crimea, and separatism there is below 40."
             condition: "not flag(crimea-lost) and variable(crimean-unrest) < 0.4"
             day: 2024-12-31
-            won: {en: "Crimea lives on Kyiv time.", ru: "Крым живёт по киевскому времени."}
-            lost: {en: "Crimea looks to Moscow.", ru: "Крым смотрит на Москву."}
+            won: "Crimea lives on Kyiv time."
+            lost: "Crimea looks to Moscow."
           gas:
-            title: {en: "The gas never stops", ru: "Газ не перекрывают"}
-            text: {en: "Russia has never cut off your gas over its debt.", ru: "Россия ни разу не перекрыла вам газ за долги."}
+            title: "The gas never stops"
+            text: "Russia has never cut off your gas over its debt."
             condition: "not flag(gas-cut)"
             day: 2024-12-31
-            won: {en: "The stoves stayed warm every winter.", ru: "Плиты грели каждую зиму."}
-            lost: {en: "One January the gas stopped.", ru: "Однажды в январе газ кончился."}
+            won: "The stoves stayed warm every winter."
+            lost: "One January the gas stopped."
       ARM:
-        line: {en: "Your ally shares a Union with your enemy.", ru: "Ваш союзник в одном Союзе с вашим врагом."}
+        line: "Your ally shares a Union with your enemy."
         office: president
         aims:
           karabakh:
-            title: {en: "Karabakh holds", ru: "Карабах держится"}
-            text: {en: "Azerbaijan has not taken Stepanakert.", ru: "Азербайджан не взял Степанакерт."}
+            title: "Karabakh holds"
+            text: "Azerbaijan has not taken Stepanakert."
             condition: "not flag(karabakh-lost)"
             day: 2024-12-31
-            won: {en: "Stepanakert has not fallen.", ru: "Степанакерт не пал."}
-            lost: {en: "Stepanakert has fallen.", ru: "Степанакерт пал."}
-            headline: {en: "The mountains held", ru: "Горы устояли"}
-            missed: {en: "The road from Karabakh", ru: "Дорога из Карабаха"}
+            won: "Stepanakert has not fallen."
+            lost: "Stepanakert has fallen."
+            headline: "The mountains held"
+            missed: "The road from Karabakh"
           ally:
-            title: {en: "An alliance without Baku", ru: "Договор без Баку"}
-            text: {en: "You are in the security treaty, and Azerbaijan is not.", ru: "Вы в договоре о безопасности, а Азербайджан нет."}
+            title: "An alliance without Baku"
+            text: "You are in the security treaty, and Azerbaijan is not."
             condition: "member(ARM, CSTO) and not member(AZE, CSTO)"
             day: 2024-12-31
-            won: {en: "Article 4 covers you and not your enemy.", ru: "Статья 4 защищает вас, а не вашего врага."}
-            lost: {en: "The treaty is no longer your advantage.", ru: "Договор больше не ваше преимущество."}
+            won: "Article 4 covers you and not your enemy."
+            lost: "The treaty is no longer your advantage."
           railway:
-            title: {en: "The blockade ends", ru: "Блокада снята"}
-            text: {en: "Azerbaijan has agreed to reopen the railway.", ru: "Азербайджан согласился открыть железную дорогу."}
+            title: "The blockade ends"
+            text: "Azerbaijan has agreed to reopen the railway."
             condition: "flag(railway-open)"
             day: 2024-12-31
-            won: {en: "Baku agreed to let the trains through.", ru: "Баку согласился пропускать поезда."}
-            lost: {en: "Grass grows between the rails.", ru: "Между рельсами растёт трава."}
+            won: "Baku agreed to let the trains through."
+            lost: "Grass grows between the rails."

@@ -6,20 +6,20 @@ events:
   # Ukraine
 
   warheads:
-    title: {en: "Moscow and Washington ask Kyiv about the missiles on its soil", ru: "Москва и Вашингтон спрашивают Киев о ракетах на его земле"}
+    title: "Moscow and Washington ask Kyiv about the missiles on its soil"
     hazard: 2
     when: "(not present(UNI) or (fired(taxes) and days_since(taxes) > 330)) and not member(UKR, USS)"
     do:
       - choice:
           state: UKR
-          title: {en: "Warheads and gas", ru: "Боеголовки и газ"}
-          text: {en: "You host 176 missiles that you cannot fire, and burn gas that you cannot pay for. Moscow offers to settle both matters. The Americans offer to settle one.", ru: "У вас 176 ракет, которые вы не можете запустить, и газ, за который не можете заплатить. Москва предлагает решить оба вопроса. Американцы только один."}
+          title: "Warheads and gas"
+          text: "You host 176 missiles that you cannot fire, and burn gas that you cannot pay for. Moscow offers to settle both matters. The Americans offer to settle one."
           days: 14
           recorded: disarm
           options:
             associate:
-              title: {en: "Associate with the Union", ru: "Стать ассоциированным членом Союза"}
-              text: {en: "Cheap gas and a shared fleet. The warheads leave.", ru: "Дешёвый газ и общий флот. Боеголовки вывозят. Россияне видят в Союзе смысл."}
+              title: "Associate with the Union"
+              text: "Cheap gas and a shared fleet. The warheads leave."
               condition: "not flag(union-ended)"
               weight: "0.2 + variable(gas-debt) + variable(goodwill)"
               do:
@@ -33,8 +33,8 @@ events:
                 - shift: {affinity: [UKR, RUS], by: 0.25, lasting: true}
                 - shift: {legitimacy: UKR, by: -0.08}
             trade:
-              title: {en: "Trade them to Russia for gas", ru: "Обменять их у России на газ"}
-              text: {en: "The warheads leave, and the debt is cancelled.", ru: "Боеголовки вывозят, долг списывают."}
+              title: "Trade them to Russia for gas"
+              text: "The warheads leave, and the debt is cancelled."
               condition: "flag(union-ended)"
               weight: "0.5 + variable(gas-debt)"
               do:
@@ -44,8 +44,8 @@ events:
                 - shift: {dependence: [UKR, RUS], by: 0.1, lasting: true}
                 - shift: {legitimacy: UKR, by: -0.05}
             disarm:
-              title: {en: "Disarm for Western guarantees", ru: "Разоружиться под гарантии Запада"}
-              text: {en: "Warheads leave, dollars come, and gas is at world prices.", ru: "Боеголовки вывозят, приходят доллары. За газ вы платите по мировой цене."}
+              title: "Disarm for Western guarantees"
+              text: "Warheads leave, dollars come, and gas is at world prices."
               weight: "1.2 + affinity(UKR, USA)"
               do:
                 - garrison: {id: ukrainian-rockets, troops: 0}
@@ -54,8 +54,8 @@ events:
                 - shift: {variable: gas-debt, by: -0.1}
                 - shift: {opinion: [RUS, USS], by: -0.02}
             keep:
-              title: {en: "Keep the warheads", ru: "Оставить боеголовки"}
-              text: {en: "Nobody will back a rising against you, or lend to you.", ru: "Мятеж против вас не поддержит никто. Но и в долг никто не даст."}
+              title: "Keep the warheads"
+              text: "Nobody will back a rising against you, or lend to you."
               weight: "0.25 + grievance(UKR, RUS)"
               do:
                 - garrison: {id: ukrainian-rockets, commander: UKR}
@@ -64,7 +64,7 @@ events:
                 - shift: {affinity: [UKR, RUS], by: -0.2, lasting: true}
 
   loose-warheads:
-    title: {en: "Loose warheads: the 43rd Rocket Army swears an oath to Kyiv, and Washington stops all lending", ru: "Боеголовки без хозяина: 43-я ракетная армия присягает Киеву, Вашингтон прекращает кредиты"}
+    title: "Loose warheads: the 43rd Rocket Army swears an oath to Kyiv, and Washington stops all lending"
     when: "(present(UNI) or chosen(warheads) == 'keep') and commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0"
     do:
       - set: {flag: western-loans, to: false}
@@ -73,7 +73,7 @@ events:
       - shift: {legitimacy: UNI, by: -0.08}
 
   ukraine-accedes:
-    title: {en: "Eastern Ukraine petitions for full membership of the Union", ru: "Восток Украины просит полного членства в Союзе"}
+    title: "Eastern Ukraine petitions for full membership of the Union"
     hazard: 0.1
     when: "present(UNI) and status(UKR, USS) == 'observer' and variable(goodwill) > -0.03 and not flag(marshals)"
     once: false
@@ -81,14 +81,14 @@ events:
     do:
       - choice:
           state: UKR
-          title: {en: "The ninth chair", ru: "Девятое кресло"}
-          text: {en: "Donetsk and Kharkiv sell everything that they make to the Union and have no vote in it. Lviv promises a general strike if you sign.", ru: "Донецк и Харьков продают Союзу всё, что делают, и не имеют в нём голоса. Львов обещает всеобщую забастовку, если вы подпишете."}
+          title: "The ninth chair"
+          text: "Donetsk and Kharkiv sell everything that they make to the Union and have no vote in it. Lviv promises a general strike if you sign."
           days: 14
           recorded: wait
           options:
             join:
-              title: {en: "Join", ru: "Вступить"}
-              text: {en: "You get a vote and pay a contribution.", ru: "Вы получаете голос и платите взнос."}
+              title: "Join"
+              text: "You get a vote and pay a contribution."
               weight: "0.4 + 0.2 * variable(currency-clause)"
               do:
                 - join: {organisation: USS, state: UKR}
@@ -96,8 +96,8 @@ events:
                 - shift: {opinion: [RUS, USS], by: 0.06}
                 - shift: {stability: UKR, by: -0.06}
             wait:
-              title: {en: "Stay an associate", ru: "Остаться ассоциированным членом"}
-              text: {en: "The east is disappointed.", ru: "Восток разочарован."}
+              title: "Stay an associate"
+              text: "The east is disappointed."
               weight: 1.0
               do: [{shift: {variable: crimean-unrest, by: 0.1}}]
 
@@ -120,7 +120,7 @@ events:
     do: [{shift: {variable: crimean-unrest, by: 0.08}}]
 
   gas-valve:
-    title: {en: "Ukraine's gas debt falls due in midwinter", ru: "Срок украинского долга за газ приходится на середину зимы"}
+    title: "Ukraine's gas debt falls due in midwinter"
     hazard: 1.2
     when: "month == 1 and variable(gas-debt) > 0.5 and not member(UKR, USS)"
     once: false
@@ -128,21 +128,21 @@ events:
     do:
       - choice:
           state: RUS
-          title: {en: "The valve", ru: "Вентиль"}
-          text: {en: "Kyiv has not paid for a year. The same pipe carries your gas to Germany, and the Germans will notice.", ru: "Киев не платит уже год. По той же трубе ваш газ идёт в Германию, и немцы заметят."}
+          title: "The valve"
+          text: "Kyiv has not paid for a year. The same pipe carries your gas to Germany, and the Germans will notice."
           days: 14
           options:
             cut:
-              title: {en: "Close the valve", ru: "Перекрыть вентиль"}
-              text: {en: "Ukraine freezes and pays. The West takes its side.", ru: "Украина мёрзнет и платит. Запад встаёт на её сторону."}
+              title: "Close the valve"
+              text: "Ukraine freezes and pays. The West takes its side."
               weight: "0.8 + variable(nationalists)"
               do:
                 - set: {flag: gas-cut, to: true}
                 - set: {variable: gas-debt, to: 0.2}
                 - shift: {affinity: [RUS, USA], by: -0.1}
             wait:
-              title: {en: "Reschedule the debt", ru: "Отсрочить долг"}
-              text: {en: "Kyiv owes you a favour, and your voters notice.", ru: "Киев вам обязан, а ваши избиратели всё видят."}
+              title: "Reschedule the debt"
+              text: "Kyiv owes you a favour, and your voters notice."
               weight: "0.8 + affinity(RUS, UKR)"
               do:
                 - shift: {variable: gas-debt, by: -0.2}
@@ -156,7 +156,7 @@ events:
     do: [{pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.6, days: 40}}]
 
   crimea:
-    title: {en: "Crimea's parliament asks to join Russia", ru: "Парламент Крыма просится в Россию"}
+    title: "Crimea's parliament asks to join Russia"
     hazard: 0.15
     when: "variable(nationalists) == 1 and variable(crimean-unrest) > 0.4 and not member(UKR, USS) and not flag(crimea-lost) and not (commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0)"
     once: false
@@ -164,14 +164,14 @@ events:
     do:
       - choice:
           state: RUS
-          title: {en: "An appeal from Simferopol", ru: "Обращение из Симферополя"}
-          text: {en: "Your coalition has promised to protect Russians everywhere, and Crimea has taken it at its word. Kazakhstan is listening as closely as Ukraine.", ru: "Ваша коалиция обещала защищать русских повсюду, и Крым поймал её на слове. Казахстан слушает так же внимательно, как Украина."}
+          title: "An appeal from Simferopol"
+          text: "Your coalition has promised to protect Russians everywhere, and Crimea has taken it at its word. Kazakhstan is listening as closely as Ukraine."
           days: 14
           recorded: refuse
           options:
             back:
-              title: {en: "Send arms and volunteers", ru: "Послать оружие и добровольцев"}
-              text: {en: "A rising begins. Western loans stop. Republics draw away.", ru: "Начинается мятеж. Западные кредиты прекращаются, республики отдаляются."}
+              title: "Send arms and volunteers"
+              text: "A rising begins. Western loans stop. Republics draw away."
               weight: "0.4 + variable(crimean-unrest) + boldness(RUS)"
               do:
                 - set: {flag: western-loans, to: false}
@@ -181,14 +181,14 @@ events:
                 - shift: {affinity: [RUS, USA], by: -0.25}
                 - shift: {legitimacy: RUS, by: 0.06}
             refuse:
-              title: {en: "Respect the border", ru: "Уважать границу"}
-              text: {en: "The nationalists call it treason.", ru: "Националисты зовут это изменой."}
+              title: "Respect the border"
+              text: "The nationalists call it treason."
               weight: "1.0 + affinity(RUS, UKR)"
               do:
                 - shift: {legitimacy: RUS, by: -0.05}
                 - shift: {variable: crimean-unrest, by: -0.2}
   crimean-rising:
-    title: {en: "Armed men seize Crimea's airfields", ru: "Вооружённые люди захватывают аэродромы Крыма"}
+    title: "Armed men seize Crimea's airfields"
     on: {what: option_chosen, crisis: crimea}
     once: false
     requires: "chosen(crimea) == 'back'"
@@ -203,10 +203,10 @@ events:
       holders: 18000
       troops: regulars
       places:
-        simferopol: {kind: town, name: {en: "Simferopol", ru: "Симферополь"}, at: [34.1, 44.95], worth: 0.6, piece: UA-CRIMEA}
-        sevastopol: {kind: town, name: {en: "Sevastopol", ru: "Севастополь"}, at: [33.5, 44.6], worth: 0.4}
+        simferopol: {kind: town, name: "Simferopol", at: [34.1, 44.95], worth: 0.6, piece: UA-CRIMEA}
+        sevastopol: {kind: town, name: "Sevastopol", at: [33.5, 44.6], worth: 0.4}
   crimea-lost:
-    title: {en: "Ukraine has lost Crimea", ru: "Украина потеряла Крым"}
+    title: "Ukraine has lost Crimea"
     when: "not place_held(simferopol) and not crisis_open(crimean-rising)"
     do:
       - set: {flag: crimea-lost, to: true}
@@ -215,20 +215,20 @@ events:
   # Kazakhstan and Uzbekistan
 
   caspian-oil:
-    title: {en: "The Tengiz field is ready to export, and has no pipeline", ru: "Тенгиз готов к экспорту, а трубы нет"}
+    title: "The Tengiz field is ready to export, and has no pipeline"
     hazard: 0.5
     when: "year >= 1996"
     do:
       - choice:
           state: KAZ
-          title: {en: "Which way does the oil go?", ru: "Куда пойдёт нефть?"}
-          text: {en: "A pipe to the north is cheap, pays Moscow a fee, and has a Russian hand on the valve. A pipe to China means five years of debt, and then you need nobody.", ru: "Труба на север дёшева, приносит Москве плату за транзит, а на вентиле русская рука. Труба в Китай означает пять лет долгов, зато потом вам никто не нужен."}
+          title: "Which way does the oil go?"
+          text: "A pipe to the north is cheap, pays Moscow a fee, and has a Russian hand on the valve. A pipe to China means five years of debt, and then you need nobody."
           days: 14
           recorded: north
           options:
             north:
-              title: {en: "North, through Russia", ru: "На север, через Россию"}
-              text: {en: "Moscow earns the fees, and Russia has a stake in it.", ru: "Плату за транзит получает Москва, и у России появляется свой интерес."}
+              title: "North, through Russia"
+              text: "Moscow earns the fees, and Russia has a stake in it."
               weight: "0.3 + (opinion(KAZ, USS) + variable(goodwill)) + affinity(KAZ, RUS)"
               do:
                 - shift: {revenue: union, by: 50}
@@ -236,8 +236,8 @@ events:
                 - shift: {opinion: [KAZ, USS], by: 0.05}
                 - shift: {dependence: [KAZ, RUS], by: 0.1, lasting: true}
             east:
-              title: {en: "East, to China", ru: "На восток, в Китай"}
-              text: {en: "The oil is yours. People ask what Moscow is for.", ru: "Нефть ваша. Люди спрашивают, зачем нужна Москва."}
+              title: "East, to China"
+              text: "The oil is yours. People ask what Moscow is for."
               weight: "0.7 + affinity(KAZ, CHN) + grievance(KAZ, RUS)"
               do:
                 - set: {flag: kazakh-oil, to: true}
@@ -246,7 +246,7 @@ events:
                 - shift: {affinity: [KAZ, CHN], by: 0.2, lasting: true}
                 - shift: {grievance: [RUS, KAZ], by: 0.15}
   eastern-pipeline:
-    title: {en: "Kazakh oil reaches China, and the debt is paid", ru: "Казахстанская нефть доходит до Китая, долг выплачен"}
+    title: "Kazakh oil reaches China, and the debt is paid"
     after: caspian-oil
     delay: 1825
     requires: "chosen(caspian-oil) == 'east'"
@@ -256,7 +256,7 @@ events:
       - shift: {legitimacy: KAZ, by: 0.08}
 
   northern-rising:
-    title: {en: "Cossacks proclaim a republic in northern Kazakhstan", ru: "Казаки провозглашают республику на севере Казахстана"}
+    title: "Cossacks proclaim a republic in northern Kazakhstan"
     hazard: 0.06
     when: "variable(nationalists) == 1 and not member(KAZ, USS) and affinity(KAZ, RUS) < 0.35"
     crisis:
@@ -267,15 +267,15 @@ events:
       intensity: 0.5
       external: 0.6
       places:
-        petropavl: {kind: town, name: {en: "Petropavl", ru: "Петропавловск"}, at: [69.15, 54.87], worth: 0.5}
-        oskemen: {kind: town, name: {en: "Ust-Kamenogorsk", ru: "Усть-Каменогорск"}, at: [82.6, 49.95], worth: 0.5}
+        petropavl: {kind: town, name: "Petropavl", at: [69.15, 54.87], worth: 0.5}
+        oskemen: {kind: town, name: "Ust-Kamenogorsk", at: [82.6, 49.95], worth: 0.5}
 
   uzbek-army-bill:
-    title: {en: "The Union deducts Uzbekistan's new army from its transfers", ru: "Союз вычитает новую узбекскую армию из дотаций"}
+    title: "The Union deducts Uzbekistan's new army from its transfers"
     when: "present(UNI) and member(UZB, USS) and commands(UZB, turkestan-district)"
     do: [{shift: {transfer: [UZB, union], by: -30}}]
   tashkent-treaty:
-    title: {en: "Uzbekistan, with an army of its own, doubts the security treaty", ru: "Узбекистан со своей армией сомневается в договоре о безопасности"}
+    title: "Uzbekistan, with an army of its own, doubts the security treaty"
     hazard: 0.12
     when: "year >= 1997 and member(UZB, CSTO) and commands(UZB, turkestan-district)"
     once: false
@@ -283,19 +283,19 @@ events:
     do:
       - choice:
           state: UZB
-          title: {en: "A treaty named for your capital", ru: "Договор с именем вашей столицы"}
-          text: {en: "You have the strongest army in Central Asia, and the treaty would send it to other people's wars. It would also bring other people's armies to yours.", ru: "У вас сильнейшая армия Средней Азии, и договор пошлёт её на чужие войны. Но он же приведёт чужие армии на вашу."}
+          title: "A treaty named for your capital"
+          text: "You have the strongest army in Central Asia, and the treaty would send it to other people's wars. It would also bring other people's armies to yours."
           days: 14
           recorded: quit
           options:
             stay:
-              title: {en: "Stay in the alliance", ru: "Остаться в договоре"}
-              text: {en: "The guarantee stands.", ru: "Гарантия остаётся."}
+              title: "Stay in the alliance"
+              text: "The guarantee stands."
               weight: "0.3 + affinity(UZB, RUS) + crises(UZB)"
               do: [{shift: {debt: [RUS, UZB], by: 0.1}}]
             quit:
-              title: {en: "Leave the alliance", ru: "Выйти из договора"}
-              text: {en: "Washington is pleased. Nobody is bound to help you.", ru: "Вашингтон доволен. Помогать вам никто не обязан."}
+              title: "Leave the alliance"
+              text: "Washington is pleased. Nobody is bound to help you."
               weight: "0.9 + grievance(UZB, RUS)"
               do:
                 - leave: {organisation: CSTO, state: UZB}
@@ -305,7 +305,7 @@ events:
                 - shift: {legitimacy: UZB, by: 0.04}
 
   fergana-rising:
-    title: {en: "The Fergana valley rises over unpaid pensions", ru: "Ферганская долина восстаёт из-за невыплаченных пенсий"}
+    title: "The Fergana valley rises over unpaid pensions"
     hazard: {per_year: 0.07, times: "2.2 - 2.5 * legitimacy(UZB)"}
     when: "not member(UZB, USS) or transfer(UZB, union) <= 55"
     once: false
@@ -315,7 +315,7 @@ events:
   # Karabakh
 
   karabakh-war:
-    title: {en: "Azerbaijan opens an offensive in Karabakh", ru: "Азербайджан начинает наступление в Карабахе"}
+    title: "Azerbaijan opens an offensive in Karabakh"
     hazard: 4
     when: "fired(treaty_signed_1992) and year < 1995 and affinity(ARM, AZE) < 0.2"
     crisis:
@@ -332,25 +332,25 @@ events:
       troops: militia
       loyalty: 0.8
       places:
-        martakert: {kind: town, name: {en: "Martakert", ru: "Мартакерт"}, at: [46.8, 40.2], worth: 0.25}
-        lachin: {kind: corridor, name: {en: "Lachin corridor", ru: "Лачинский коридор"}, at: [46.5, 39.6], worth: 0.25}
-        stepanakert: {kind: capital, name: {en: "Stepanakert", ru: "Степанакерт"}, at: [46.75, 39.82], worth: 0.5, cover: 2.0, piece: AZ-KARABAKH}
+        martakert: {kind: town, name: "Martakert", at: [46.8, 40.2], worth: 0.25}
+        lachin: {kind: corridor, name: "Lachin corridor", at: [46.5, 39.6], worth: 0.25}
+        stepanakert: {kind: capital, name: "Stepanakert", at: [46.75, 39.82], worth: 0.5, cover: 2.0, piece: AZ-KARABAKH}
   two-guarantees:
-    title: {en: "Baku and Yerevan both call on the Union's army", ru: "Баку и Ереван зовут одну и ту же союзную армию"}
+    title: "Baku and Yerevan both call on the Union's army"
     after: karabakh-war
     delay: 20
     requires: "present(UNI) and member(AZE, USS) and crisis_open(karabakh-war)"
     do:
       - choice:
           state: UNI
-          title: {en: "Two guarantees", ru: "Две гарантии"}
-          text: {en: "The Union treaty promises Azerbaijan its borders. The security treaty promises Armenia help. Both capitals have sent the relevant page to the same general.", ru: "Союзный договор обещает Азербайджану его границы. Договор о безопасности обещает Армении помощь. Обе столицы прислали нужную страницу одному и тому же генералу."}
+          title: "Two guarantees"
+          text: "The Union treaty promises Azerbaijan its borders. The security treaty promises Armenia help. Both capitals have sent the relevant page to the same general."
           days: 14
           recorded: between
           options:
             baku:
-              title: {en: "Stand by the Union's republic", ru: "Поддержать союзную республику"}
-              text: {en: "The 4th Army lends Azerbaijan 5,000 men.", ru: "4-я армия даёт Азербайджану 5000 человек."}
+              title: "Stand by the Union's republic"
+              text: "The 4th Army lends Azerbaijan 5,000 men."
               condition: "commands(UNI, baku-army)"
               weight: 0.8
               do:
@@ -359,23 +359,23 @@ events:
                 - shift: {grievance_with: [ARM, CSTO], by: 0.2}
                 - shift: {grievance: [ARM, UNI], by: 0.3}
             between:
-              title: {en: "Pay for posts between them", ru: "Оплатить линию постов между ними"}
-              text: {en: "The fighting slackens, and the posts stay in the budget.", ru: "Бои стихают, а посты остаются в бюджете."}
+              title: "Pay for posts between them"
+              text: "The fighting slackens, and the posts stay in the budget."
               weight: 1.0
               do:
                 - intensify: {of: karabakh-war, by: -0.3}
                 - shift: {spending: union, by: 15}
                 - shift: {opinion: [AZE, USS], by: -0.05}
             neither:
-              title: {en: "Stay out", ru: "Не вмешиваться"}
-              text: {en: "Azerbaijan asks what the Union is for.", ru: "Азербайджан спрашивает, зачем тогда Союз."}
+              title: "Stay out"
+              text: "Azerbaijan asks what the Union is for."
               weight: 0.8
               do:
                 - shift: {opinion: [AZE, USS], by: -0.15}
                 - shift: {credibility: USS, by: -0.08}
 
   railway-talks:
-    title: {en: "Mediators in Moscow offer Armenia a way out of the blockade", ru: "Посредники в Москве предлагают Армении выход из блокады"}
+    title: "Mediators in Moscow offer Armenia a way out of the blockade"
     hazard: 0.15
     when: "year >= 1995 and not flag(railway-open) and not flag(karabakh-lost) and not at_war(AZE, ARM)"
     once: false
@@ -383,38 +383,38 @@ events:
     do:
       - choice:
           state: ARM
-          title: {en: "Districts for a railway", ru: "Районы за железную дорогу"}
-          text: {en: "You would return the districts around Karabakh, and Azerbaijan would reopen the railway. Those districts are Karabakh's trenches. Your generals come from there.", ru: "Вы вернули бы районы вокруг Карабаха, а Азербайджан открыл бы железную дорогу. Эти районы и есть окопы Карабаха. Ваши генералы родом оттуда."}
+          title: "Districts for a railway"
+          text: "You would return the districts around Karabakh, and Azerbaijan would reopen the railway. Those districts are Karabakh's trenches. Your generals come from there."
           days: 14
           recorded: dig
           options:
             offer:
-              title: {en: "Offer the districts", ru: "Предложить районы"}
-              text: {en: "Baku will decide. Your veterans are outraged either way.", ru: "Решать будет Баку. Ваши ветераны возмущены в любом случае."}
+              title: "Offer the districts"
+              text: "Baku will decide. Your veterans are outraged either way."
               weight: "1.0 - stability(ARM)"
               do: [{shift: {legitimacy: ARM, by: -0.05}}]
             dig:
-              title: {en: "Dig in instead", ru: "Вместо этого окопаться"}
-              text: {en: "The line is stronger, and Baku angrier.", ru: "Линия крепче, Баку злее."}
+              title: "Dig in instead"
+              text: "The line is stronger, and Baku angrier."
               weight: "0.5 + grievance(ARM, AZE)"
               do:
                 - shift: {variable: karabakh-defences, by: 0.1}
                 - shift: {grievance: [AZE, ARM], by: 0.1}
   railway-offer:
-    title: {en: "Armenia offers the districts around Karabakh for an open railway", ru: "Армения предлагает районы вокруг Карабаха за открытую железную дорогу"}
+    title: "Armenia offers the districts around Karabakh for an open railway"
     on: {what: option_chosen, crisis: railway-talks}
     requires: "chosen(railway-talks) == 'offer'"
     once: false
     do:
       - choice:
           state: AZE
-          title: {en: "Districts for a railway", ru: "Районы за железную дорогу"}
-          text: {en: "Half a million refugees could go home. Karabakh itself would stay as it is.", ru: "Полмиллиона беженцев могли бы вернуться домой. Сам Карабах останется как есть."}
+          title: "Districts for a railway"
+          text: "Half a million refugees could go home. Karabakh itself would stay as it is."
           days: 14
           options:
             accept:
-              title: {en: "Accept", ru: "Согласиться"}
-              text: {en: "The trains run. Karabakh loses its buffer.", ru: "Поезда идут. Карабах теряет буфер."}
+              title: "Accept"
+              text: "The trains run. Karabakh loses its buffer."
               weight: "0.5 + (opinion(AZE, USS) + variable(goodwill)) + variable(karabakh-defences)"
               do:
                 - set: {flag: railway-open, to: true}
@@ -424,13 +424,13 @@ events:
                 - shift: {stability: ARM, by: 0.08}
                 - shift: {legitimacy: AZE, by: 0.05}
             refuse:
-              title: {en: "All or nothing", ru: "Всё или ничего"}
-              text: {en: "The blockade goes on.", ru: "Блокада продолжается."}
+              title: "All or nothing"
+              text: "The blockade goes on."
               weight: "0.6 + variable(oil-price) + grievance(AZE, ARM)"
               do: [{shift: {grievance: [ARM, AZE], by: 0.1}}]
 
   baku-decides:
-    title: {en: "Oil has bought Azerbaijan a new army", ru: "Нефть купила Азербайджану новую армию"}
+    title: "Oil has bought Azerbaijan a new army"
     hazard: 0.15
     when: "variable(oil-price) == 1 and commands(AZE, baku-army) and disputed(ARM, AZE) and not flag(karabakh-lost) and not at_war(AZE, ARM)"
     once: false
@@ -438,23 +438,23 @@ events:
     do:
       - choice:
           state: AZE
-          title: {en: "Karabakh, again", ru: "Снова Карабах"}
-          text: {en: "The general staff says that it can be done in six weeks, if nobody comes to Armenia's help.", ru: "Генштаб говорит, что хватит шести недель, если Армении никто не поможет."}
+          title: "Karabakh, again"
+          text: "The general staff says that it can be done in six weeks, if nobody comes to Armenia's help."
           days: 14
           recorded: wait
           options:
             attack:
-              title: {en: "Attack", ru: "Наступать"}
-              text: {en: "It is war.", ru: "Это война."}
+              title: "Attack"
+              text: "It is war."
               weight: "1.6 - variable(karabakh-defences) - credibility(CSTO) + boldness(AZE)"
               do: [{shift: {opinion: [AZE, USS], by: -0.1}}]
             wait:
-              title: {en: "Wait", ru: "Ждать"}
-              text: {en: "The refugees wait too.", ru: "Беженцы тоже ждут."}
+              title: "Wait"
+              text: "The refugees wait too."
               weight: "0.3 + (opinion(AZE, USS) + variable(goodwill))"
               do: [{shift: {legitimacy: AZE, by: -0.03}}]
   karabakh_again:
-    title: {en: "Azerbaijan goes to war for Karabakh once more", ru: "Азербайджан снова воюет за Карабах"}
+    title: "Azerbaijan goes to war for Karabakh once more"
     on: {what: option_chosen, crisis: baku-decides}
     once: false
     requires: "chosen(baku-decides) == 'attack'"
@@ -470,11 +470,11 @@ events:
       men: 45000
       holders: 25000
       places:
-        fuzuli: {kind: town, name: {en: "Fuzuli", ru: "Физули"}, at: [47.15, 39.6], worth: 0.25}
-        shusha: {kind: town, name: {en: "Shusha", ru: "Шуша"}, at: [46.75, 39.76], worth: 0.35}
-        stepanakert: {kind: capital, name: {en: "Stepanakert", ru: "Степанакерт"}, at: [46.75, 39.82], worth: 0.4, piece: AZ-KARABAKH}
+        fuzuli: {kind: town, name: "Fuzuli", at: [47.15, 39.6], worth: 0.25}
+        shusha: {kind: town, name: "Shusha", at: [46.75, 39.76], worth: 0.35}
+        stepanakert: {kind: capital, name: "Stepanakert", at: [46.75, 39.82], worth: 0.4, piece: AZ-KARABAKH}
   karabakh-falls:
-    title: {en: "Azerbaijan takes Karabakh, and its Armenians flee", ru: "Азербайджан берёт Карабах, его армяне бегут"}
+    title: "Azerbaijan takes Karabakh, and its Armenians flee"
     when: "not place_held(stepanakert) and not crisis_open(karabakh-war) and not crisis_open(karabakh_again)"
     do:
       - set: {flag: karabakh-lost, to: true}
@@ -483,7 +483,7 @@ events:
       - shift: {legitimacy: ARM, by: -0.1}
       - shift: {grievance_with: [ARM, CSTO], by: 0.2}
   karabakh-manned:
-    title: {en: "Armenia's reservists man the prepared lines", ru: "Армянские резервисты занимают подготовленные рубежи"}
+    title: "Armenia's reservists man the prepared lines"
     after: karabakh_again
     delay: 1
     once: false
@@ -493,42 +493,42 @@ events:
   # Russia's own republics
 
   chechnya:
-    title: {en: "Chechnya declares that it is no part of Russia", ru: "Чечня объявляет, что не входит в Россию"}
+    title: "Chechnya declares that it is no part of Russia"
     hazard: 0.35
     when: "year >= 1993"
     do:
       - choice:
           state: RUS
-          title: {en: "Grozny", ru: "Грозный"}
-          text: {en: "Chechnya says that if Russia could claim sovereignty from the Union, it can claim the same from Russia. Tatarstan is waiting to hear your answer.", ru: "Чечня говорит: раз Россия потребовала суверенитета у Союза, она может потребовать того же у России. Татарстан ждёт вашего ответа."}
+          title: "Grozny"
+          text: "Chechnya says that if Russia could claim sovereignty from the Union, it can claim the same from Russia. Tatarstan is waiting to hear your answer."
           days: 14
           recorded: treaty
           options:
             treaty:
-              title: {en: "Sign a treaty of autonomy", ru: "Подписать договор об автономии"}
-              text: {en: "No war, and Kazan will want more.", ru: "Войны не будет, а Казань захочет большего."}
+              title: "Sign a treaty of autonomy"
+              text: "No war, and Kazan will want more."
               weight: 1.2
               do:
                 - shift: {variable: tatar-ambition, by: 0.15}
                 - shift: {legitimacy: RUS, by: -0.04}
             war:
-              title: {en: "Send troops", ru: "Ввести войска"}
-              text: {en: "Kazan takes the warning. The war may be lost.", ru: "Казань поймёт намёк. Войну можно и проиграть."}
+              title: "Send troops"
+              text: "Kazan takes the warning. The war may be lost."
               weight: "0.5 + variable(nationalists) + troops_commanded(RUS) / 1000000"
               do:
                 - shift: {variable: tatar-ambition, by: -0.15}
                 - shift: {variable: goodwill, by: -0.03}
                 - shift: {variable: nato_weight, by: 0.04}
             release:
-              title: {en: "Let Chechnya go", ru: "Отпустить Чечню"}
-              text: {en: "Russia is smaller, and others have seen it.", ru: "Россия стала меньше, и другие это видели."}
+              title: "Let Chechnya go"
+              text: "Russia is smaller, and others have seen it."
               weight: 0.07
               do:
                 - set: {flag: chechnya-lost, to: true}
                 - occupy: {piece: RU-CE, by: null}
                 - shift: {variable: tatar-ambition, by: 0.5}
   chechen-war:
-    title: {en: "Battle for Grozny", ru: "Бои за Грозный"}
+    title: "Battle for Grozny"
     on: {what: option_chosen, crisis: chechnya}
     requires: "chosen(chechnya) == 'war'"
     crisis:
@@ -542,10 +542,10 @@ events:
       holders: 32000
       loyalty: 0.4
       places:
-        grozny: {kind: town, name: {en: "Grozny", ru: "Грозный"}, at: [45.7, 43.3], worth: 0.6, piece: RU-CE}
-        gudermes: {kind: town, name: {en: "Gudermes", ru: "Гудермес"}, at: [46.1, 43.35], worth: 0.4}
+        grozny: {kind: town, name: "Grozny", at: [45.7, 43.3], worth: 0.6, piece: RU-CE}
+        gudermes: {kind: town, name: "Gudermes", at: [46.1, 43.35], worth: 0.4}
   chechnya-lost:
-    title: {en: "Russia withdraws from Chechnya, which now governs itself", ru: "Россия уходит из Чечни, и та правит собой сама"}
+    title: "Russia withdraws from Chechnya, which now governs itself"
     when: "not place_held(grozny) and not crisis_open(chechen-war)"
     do:
       - set: {flag: chechnya-lost, to: true}
@@ -553,7 +553,7 @@ events:
       - shift: {variable: tatar-ambition, by: 0.3}
 
   kazan:
-    title: {en: "Tatarstan votes to become a republic of the Union", ru: "Татарстан голосует за статус союзной республики"}
+    title: "Tatarstan votes to become a republic of the Union"
     hazard: 0.15
     when: "present(UNI) and year >= 1993 and variable(tatar-ambition) > 0.55 and not present(TAT)"
     once: false
@@ -561,22 +561,22 @@ events:
     do:
       - choice:
           state: RUS
-          title: {en: "Kazan", ru: "Казань"}
-          text: {en: "Tatarstan has its own oil, its own flag and an invitation from the Kremlin. It lies across your railways to Siberia.", ru: "У Татарстана своя нефть, свой флаг и приглашение из Кремля. Через него идут ваши железные дороги в Сибирь."}
+          title: "Kazan"
+          text: "Tatarstan has its own oil, its own flag and an invitation from the Kremlin. It lies across your railways to Siberia."
           days: 14
           recorded: buy
           options:
             buy:
-              title: {en: "Let it keep all its taxes", ru: "Оставить ему все налоги"}
-              text: {en: "It stays in Russia. Russians blame the Union for the price.", ru: "Он остаётся в России. За цену россияне винят Союз."}
+              title: "Let it keep all its taxes"
+              text: "It stays in Russia. Russians blame the Union for the price."
               weight: "0.5 + variable(oil-price)"
               do:
                 - shift: {variable: tatar-ambition, by: -0.25}
                 - shift: {legitimacy: RUS, by: -0.05}
                 - shift: {opinion: [RUS, USS], by: -0.05}
             release:
-              title: {en: "Accept the vote", ru: "Признать итог"}
-              text: {en: "Tatarstan leaves Russia and takes a seat in the Union.", ru: "Татарстан выходит из России и получает место в Союзе."}
+              title: "Accept the vote"
+              text: "Tatarstan leaves Russia and takes a seat in the Union."
               weight: "0.4 + variable(tatar-ambition)"
               do:
                 - split: {state: RUS, into: {RUS: 0.975, TAT: 0.025}, pieces: {TAT: [RU-TA]}}

@@ -7,14 +7,14 @@ events:
   # --- the law
 
   joint_border_service_1992:
-    title: {en: "One border service guards the outer frontier from now on", ru: "Внешнюю границу теперь охраняет одна служба"}
+    title: "One border service guards the outer frontier from now on"
     at: 1992-10-01
     do:
       - set: {flag: border_service, to: true}
     source: "record/preserved_ussr.yaml initiatives; GlobalSecurity.org names a large contingent of border guards in Tajikistan"
 
   peacekeepers_1993:
-    title: {en: "The alliance gives itself peacekeepers", ru: "Союз заводит миротворцев"}
+    title: "The alliance gives itself peacekeepers"
     at: 1993-09-24
     requires: "in_force(CSTO)"
     do:
@@ -23,7 +23,7 @@ events:
     source: "decisions.yaml tajik_civil_war: collective force decided on 1993-09-24, then of the Commonwealth"
 
   minsk_procedures_1996:
-    title: {en: "A request for force is answered within a week from now on", ru: "На просьбу о войсках теперь отвечают в течение недели"}
+    title: "A request for force is answered within a week from now on"
     at: 1996-05-17
     requires: "in_force(CSTO)"
     do:
@@ -31,7 +31,7 @@ events:
     source: "judgement: four years before minsk_memorandum_2000 of decisions.yaml"
 
   treaty_prolongs_itself_1997:
-    title: {en: "From now on the treaty prolongs itself", ru: "Теперь договор продлевается сам"}
+    title: "From now on the treaty prolongs itself"
     at: 1997-06-15
     requires: "in_force(CSTO)"
     do:
@@ -39,7 +39,7 @@ events:
     source: "charter.yaml Treaty 11; dated after the first renewal, which is by signature (as in renewal_protocol_1999)"
 
   organisation_2002:
-    title: {en: "The members of the treaty found the Collective Security Treaty Organization, the CSTO", ru: "Участники договора основывают Организацию Договора о коллективной безопасности, ОДКБ"}
+    title: "The members of the treaty found the Collective Security Treaty Organization, the CSTO"
     at: 2002-10-07
     requires: "in_force(CSTO)"
     do:
@@ -49,7 +49,7 @@ events:
     source: "decisions.yaml csto_created_2002, procedures_2004"
 
   widen_scope_2005:
-    title: {en: "Russia proposes that the alliance also answer threats from within", ru: "Россия предлагает, чтобы договор отвечал и на внутренние угрозы"}
+    title: "Russia proposes that the alliance also answer threats from within"
     at: 2005-06-23
     requires: "member(RUS, CSTO) and in_force(CSTO)"
     do:
@@ -57,7 +57,7 @@ events:
     source: "decisions.yaml amendments_2010; that the question is put after the revolutions of 2005 is a judgement. The council decides"
 
   limited_format_2005:
-    title: {en: "Moscow proposes that those who are willing may act for all", ru: "Москва предлагает, чтобы те, кто согласен, могли действовать за всех"}
+    title: "Moscow proposes that those who are willing may act for all"
     at: 2005-06-24
     requires: "member(RUS, CSTO) and in_force(CSTO)"
     do:
@@ -65,7 +65,7 @@ events:
     source: "decisions.yaml amendments_2010; the council decides"
 
   widen_scope_2010:
-    title: {en: "Russia asks again for troops against threats from within", ru: "Россия снова предлагает разрешить войска против внутренних угроз"}
+    title: "Russia asks again for troops against threats from within"
     at: 2010-12-10
     requires: "member(RUS, CSTO) and in_force(CSTO) and not troops_allowed(CSTO, revolt)"
     do:
@@ -73,7 +73,7 @@ events:
     source: "decisions.yaml amendments_2010"
 
   base_consent_2011:
-    title: {en: "Foreign bases on the land of a member need the consent of all members from now on", ru: "Чужие базы на земле участника теперь требуют согласия всех"}
+    title: "Foreign bases on the land of a member need the consent of all members from now on"
     at: 2011-12-20
     requires: "in_force(CSTO)"
     do:
@@ -83,7 +83,7 @@ events:
   # --- one sky
 
   joint_air_defence_1995:
-    title: {en: "Joint air defence gives one picture from Brest to Khorog", ru: "Объединённая ПВО видит одну картину от Бреста до Хорога"}
+    title: "Joint air defence gives one picture from Brest to Khorog"
     at: 1995-02-10
     requires: "in_force(CSTO) and member(BLR, CSTO) and member(KAZ, CSTO)"
     do:
@@ -91,7 +91,7 @@ events:
     source: "ksor.yaml other: agreement of 10 February 1995"
 
   joint_command_2001:
-    title: {en: "One command post directs the joint sky", ru: "Общим небом управляет один командный пункт"}
+    title: "One command post directs the joint sky"
     at: 2001-04-01
     requires: "fired(joint_air_defence_1995)"
     do:
@@ -100,7 +100,7 @@ events:
     source: "judgement"
 
   regional_air_defence_2013:
-    title: {en: "Belarus, Kazakhstan and Armenia get regional systems of air defence", ru: "Беларусь, Казахстан и Армения получают региональные системы ПВО"}
+    title: "Belarus, Kazakhstan and Armenia get regional systems of air defence"
     at: 2013-01-30
     requires: "fired(joint_command_2001) and member(BLR, CSTO)"
     do:
@@ -110,7 +110,7 @@ events:
   # --- forces
 
   rapid_reaction_1996:
-    title: {en: "The alliance founds a rapid reaction force, for anything from earthquakes to war", ru: "Союз создаёт силы быстрого реагирования, на всё от землетрясений до войны"}
+    title: "The alliance founds a rapid reaction force, for anything from earthquakes to war"
     at: 1996-05-17
     requires: "in_force(CSTO)"
     do:
@@ -119,7 +119,7 @@ events:
     source: "decisions.yaml ksor_signed_2009, thirteen years sooner: judgement, since the Union's army stands above it (record/preserved_ussr.yaml rules)"
 
   arms_programme_2014:
-    title: {en: "New arms are bought for the rapid reaction force", ru: "Силам быстрого реагирования покупают новое оружие"}
+    title: "New arms are bought for the rapid reaction force"
     at: 2014-01-01
     requires: "fired(rapid_reaction_1996)"
     do:
@@ -127,7 +127,7 @@ events:
     source: "ksor.yaml history 2013-12-26"
 
   home_prices_1994:
-    title: {en: "Russia sells its allies arms at its own prices", ru: "Россия продаёт союзникам оружие по своим внутренним ценам"}
+    title: "Russia sells its allies arms at its own prices"
     at: 1994-01-01
     requires: "in_force(CSTO)"
     do:
@@ -137,7 +137,7 @@ events:
   # --- operations that never end
 
   channel_1998:
-    title: {en: "Operation Channel against the drug trade begins", ru: "Начинается операция «Канал» против наркоторговли"}
+    title: "Operation Channel against the drug trade begins"
     at: 1998-06-01
     requires: "in_force(CSTO)"
     do:
@@ -145,7 +145,7 @@ events:
     source: "decisions.yaml channel_2005; five years sooner: judgement"
 
   antiterror_centre_2000:
-    title: {en: "An antiterrorist centre opens, and the services begin to share what they know", ru: "Открывается антитеррористический центр, и спецслужбы начинают делиться тем, что знают"}
+    title: "An antiterrorist centre opens, and the services begin to share what they know"
     at: 2000-12-01
     requires: "in_force(CSTO)"
     do:
@@ -153,7 +153,7 @@ events:
     source: "background, confidence high: the Commonwealth's centre was set up in December 2000"
 
   sharing_breaks_down:
-    title: {en: "The services stop trusting each other", ru: "Спецслужбы перестают доверять друг другу"}
+    title: "The services stop trusting each other"
     when: "flag(intelligence_shared) and cohesion(CSTO) < 0.60"
     once: false
     cooldown: 730
@@ -162,7 +162,7 @@ events:
     source: "judgement"
 
   sharing_resumes:
-    title: {en: "The antiterrorist centre works again", ru: "Антитеррористический центр снова работает"}
+    title: "The antiterrorist centre works again"
     when: "fired(sharing_breaks_down) and not flag(intelligence_shared) and cohesion(CSTO) > 0.63"
     once: false
     cooldown: 730
@@ -173,182 +173,182 @@ events:
   # --- exercises, every other year; whether the host holds it and who comes is decided in the run
 
   shield_1994:
-    title: {en: "Shield-1994", ru: "Щит-1994"}
+    title: "Shield-1994"
     at: 1994-09-07
     requires: "member(RUS, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 3000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_1996:
-    title: {en: "Shield-1996", ru: "Щит-1996"}
+    title: "Shield-1996"
     at: 1996-09-02
     requires: "member(KAZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 2500}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_1998:
-    title: {en: "Shield-1998", ru: "Щит-1998"}
+    title: "Shield-1998"
     at: 1998-09-04
     requires: "member(BLR, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 3000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_2000:
-    title: {en: "Shield-2000", ru: "Щит-2000"}
+    title: "Shield-2000"
     at: 2000-09-06
     requires: "member(KGZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 2000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_2001:
-    title: {en: "Shield-2001", ru: "Щит-2001"}
+    title: "Shield-2001"
     at: 2001-09-07
     requires: "member(TJK, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 2000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_2002:
-    title: {en: "Shield-2002", ru: "Щит-2002"}
+    title: "Shield-2002"
     at: 2002-09-01
     requires: "member(KAZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 3000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_2004:
-    title: {en: "Shield-2004", ru: "Щит-2004"}
+    title: "Shield-2004"
     at: 2004-09-03
     requires: "member(KGZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2005:
-    title: {en: "Shield-2005", ru: "Щит-2005"}
+    title: "Shield-2005"
     at: 2005-09-04
     requires: "member(RUS, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 3500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2006:
-    title: {en: "Shield-2006", ru: "Щит-2006"}
+    title: "Shield-2006"
     at: 2006-09-05
     requires: "member(BLR, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2007:
-    title: {en: "Shield-2007", ru: "Щит-2007"}
+    title: "Shield-2007"
     at: 2007-09-06
     requires: "member(TJK, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2008:
-    title: {en: "Shield-2008", ru: "Щит-2008"}
+    title: "Shield-2008"
     at: 2008-09-07
     requires: "member(ARM, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: ARM, troops: 4000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2009:
-    title: {en: "Shield-2009", ru: "Щит-2009"}
+    title: "Shield-2009"
     at: 2009-09-01
     requires: "member(KAZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 7000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2010:
-    title: {en: "Shield-2010", ru: "Щит-2010"}
+    title: "Shield-2010"
     at: 2010-09-02
     requires: "member(RUS, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 4000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2011:
-    title: {en: "Shield-2011", ru: "Щит-2011"}
+    title: "Shield-2011"
     at: 2011-09-03
     requires: "member(RUS, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 10000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2012:
-    title: {en: "Shield-2012", ru: "Щит-2012"}
+    title: "Shield-2012"
     at: 2012-09-04
     requires: "member(ARM, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: ARM, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2013:
-    title: {en: "Shield-2013", ru: "Щит-2013"}
+    title: "Shield-2013"
     at: 2013-09-05
     requires: "member(BLR, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2014:
-    title: {en: "Shield-2014", ru: "Щит-2014"}
+    title: "Shield-2014"
     at: 2014-09-06
     requires: "member(KAZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2015:
-    title: {en: "Shield-2015", ru: "Щит-2015"}
+    title: "Shield-2015"
     at: 2015-09-07
     requires: "member(RUS, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 5000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2016:
-    title: {en: "Shield-2016", ru: "Щит-2016"}
+    title: "Shield-2016"
     at: 2016-09-01
     requires: "member(KGZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2017:
-    title: {en: "Shield-2017", ru: "Щит-2017"}
+    title: "Shield-2017"
     at: 2017-09-02
     requires: "member(TJK, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 5000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2018:
-    title: {en: "Shield-2018", ru: "Щит-2018"}
+    title: "Shield-2018"
     at: 2018-09-03
     requires: "member(KAZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 3500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2019:
-    title: {en: "Shield-2019", ru: "Щит-2019"}
+    title: "Shield-2019"
     at: 2019-09-04
     requires: "member(TJK, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 3500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2021:
-    title: {en: "Shield-2021", ru: "Щит-2021"}
+    title: "Shield-2021"
     at: 2021-09-06
     requires: "member(KGZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 4000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2022:
-    title: {en: "Shield-2022", ru: "Щит-2022"}
+    title: "Shield-2022"
     at: 2022-09-07
     requires: "member(KAZ, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2023:
-    title: {en: "Shield-2023", ru: "Щит-2023"}
+    title: "Shield-2023"
     at: 2023-09-01
     requires: "member(BLR, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2024:
-    title: {en: "Shield-2024", ru: "Щит-2024"}
+    title: "Shield-2024"
     at: 2024-09-02
     requires: "member(TJK, CSTO) and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 3000}}]

@@ -6,7 +6,7 @@ events:
   # Tax
 
   union-tax:
-    title: {en: "Union inspectors begin to collect a Union tax", ru: "Союзные инспекторы начинают собирать союзный налог"}
+    title: "Union inspectors begin to collect a Union tax"
     when: "present(UNI) and variable(tax-clause) == 2 and not flag(tax-levied)"
     once: false
     do:
@@ -16,14 +16,14 @@ events:
       - set: {withheld: [KAZ, union], to: 0}
       - set: {withheld: [UZB, union], to: 0}
   union-tax-ends:
-    title: {en: "The Union's tax offices close", ru: "Союзные налоговые инспекции закрываются"}
+    title: "The Union's tax offices close"
     when: "present(UNI) and variable(tax-clause) < 2 and flag(tax-levied)"
     once: false
     do:
       - set: {flag: tax-levied, to: false}
       - shift: {revenue: union, by: -160}
   voluntary-contributions:
-    title: {en: "Contributions to the Union become voluntary, and Russia lowers its own", ru: "Взносы в Союз становятся добровольными, и Россия снижает свой"}
+    title: "Contributions to the Union become voluntary, and Russia lowers its own"
     when: "present(UNI) and variable(tax-clause) == 0 and not flag(tax-voluntary)"
     once: false
     do:
@@ -40,7 +40,7 @@ events:
   # Army. The garrisons outside Russia follow in republics.yaml.
 
   one-army:
-    title: {en: "The army swears one oath, to the Union", ru: "Армия приносит одну присягу, Союзу"}
+    title: "The army swears one oath, to the Union"
     when: "present(UNI) and by_ballot(USS, use_of_force)"
     once: false
     do:
@@ -51,7 +51,7 @@ events:
       - shift: {credibility: USS, by: 0.1}
       - shift: {opinion: [RUS, USS], by: 0.03}
   national-armies:
-    title: {en: "The Soviet Army is shared out. Russia takes the nuclear forces", ru: "Советскую армию делят. Ядерные силы достаются России"}
+    title: "The Soviet Army is shared out. Russia takes the nuclear forces"
     when: "present(UNI) and variable(army-clause) == 0"
     once: false
     do:
@@ -65,7 +65,7 @@ events:
     requires: "by_ballot(USS, use_of_force)"
     do: [{amend: {organisation: USS, set: {votes: {use_of_force: consensus}}}}]
   divided-army:
-    title: {en: "The ground forces pass to the republics. The Union keeps the rockets and the Moscow district", ru: "Сухопутные войска переходят к республикам. У Союза остаются ракеты и Московский округ"}
+    title: "The ground forces pass to the republics. The Union keeps the rockets and the Moscow district"
     on: {what: option_chosen, crisis: oath}
     requires: "chosen(oath) == 'divide'"
     do: [{garrison: {id: russian-districts, commander: RUS}}]
@@ -78,7 +78,7 @@ events:
   # Currency
 
   one-bank:
-    title: {en: "One bank issues the rouble. Prices steady, and transfers are cut", ru: "Рубль выпускает один банк. Цены успокаиваются, дотации урезаны"}
+    title: "One bank issues the rouble. Prices steady, and transfers are cut"
     when: "present(UNI) and variable(currency-clause) == 2 and not flag(one-bank)"
     do:
       - set: {flag: one-bank, to: true}
@@ -92,7 +92,7 @@ events:
       - shift: {opinion: [UZB, USS], by: -0.04}
       - shift: {legitimacy: UZB, by: -0.03}
   rouble-zone-ends:
-    title: {en: "The rouble zone is gone. Customs posts appear between the republics", ru: "Рублёвой зоны больше нет. Между республиками появляются таможни"}
+    title: "The rouble zone is gone. Customs posts appear between the republics"
     when: "not flag(union-ended) and (variable(currency-clause) == 0 or variable(own-currencies) >= 4)"
     do:
       - set: {variable: currency-clause, to: 0}
@@ -103,7 +103,7 @@ events:
   # Resources
 
   oil-pooled:
-    title: {en: "Oil and gas duties go to the Union", ru: "Пошлины на нефть и газ идут Союзу"}
+    title: "Oil and gas duties go to the Union"
     when: "present(UNI) and variable(resources-clause) == 2 and not flag(oil-pooled)"
     once: false
     do:
@@ -123,7 +123,7 @@ events:
       - set: {flag: oil-pooled, to: false}
       - shift: {revenue: union, by: -120}
   oil-devolved:
-    title: {en: "Each republic owns what lies under it", ru: "Каждая республика владеет своими недрами"}
+    title: "Each republic owns what lies under it"
     when: "present(UNI) and variable(resources-clause) == 0 and not flag(oil-devolved)"
     do:
       - set: {flag: oil-devolved, to: true}
@@ -139,7 +139,7 @@ events:
   # Each year
 
   year-of-inflation:
-    title: {en: "Prices double again, and people blame the Union's rouble", ru: "Цены снова удваиваются, и люди винят союзный рубль"}
+    title: "Prices double again, and people blame the Union's rouble"
     when: "month == 1 and not flag(union-ended) and variable(currency-clause) > 0 and variable(inflation) > 0.5"
     once: false
     do:
@@ -167,7 +167,7 @@ events:
   # The budget
 
   empty-till:
-    title: {en: "The Union cannot meet its payroll", ru: "Союзу нечем платить жалованье"}
+    title: "The Union cannot meet its payroll"
     on: {what: budget_short, state: UNI}
     requires: "withheld(RUS, union) < 0.5"
     once: false
@@ -175,13 +175,13 @@ events:
     do:
       - choice:
           state: UNI
-          title: {en: "The till is empty", ru: "Касса пуста"}
-          text: {en: "The Union owes more each month than it receives. The garrisons furthest from Moscow go unpaid first, and after six months they will obey whoever feeds them.", ru: "Союз каждый месяц должен больше, чем получает. Первыми без денег остаются дальние гарнизоны, и через полгода они подчинятся тому, кто их кормит."}
+          title: "The till is empty"
+          text: "The Union owes more each month than it receives. The garrisons furthest from Moscow go unpaid first, and after six months they will obey whoever feeds them."
           days: 14
           options:
             borrow:
-              title: {en: "Borrow in the West", ru: "Занять на Западе"}
-              text: {en: "A year's breathing space. The interest stays in the budget.", ru: "Передышка на год. Проценты остаются в бюджете."}
+              title: "Borrow in the West"
+              text: "A year's breathing space. The interest stays in the budget."
               condition: "flag(western-loans)"
               weight: "1.5 + affinity(UNI, USA)"
               do:
@@ -189,8 +189,8 @@ events:
                 - shift: {spending: union, by: 15}
                 - shift: {opinion: [RUS, USS], by: -0.01}
             cut:
-              title: {en: "Cut the transfers", ru: "Урезать дотации"}
-              text: {en: "Central Asia pays for the army.", ru: "За армию заплатит Средняя Азия."}
+              title: "Cut the transfers"
+              text: "Central Asia pays for the army."
               condition: "transfer(UZB, union) >= 50 and member(UZB, USS)"
               weight: 1.0
               do:
@@ -203,8 +203,8 @@ events:
                 - shift: {opinion: [RUS, USS], by: 0.03}
                 - shift: {legitimacy: UZB, by: -0.04}
             close:
-              title: {en: "Close Union ministries", ru: "Закрыть союзные министерства"}
-              text: {en: "The Union costs less and does less.", ru: "Союз дешевеет и делает меньше."}
+              title: "Close Union ministries"
+              text: "The Union costs less and does less."
               condition: "spending(union) >= 70"
               weight: 1.0
               do:
@@ -212,20 +212,20 @@ events:
                 - shift: {variable: goodwill, by: -0.02}
                 - shift: {legitimacy: UNI, by: -0.03}
             print:
-              title: {en: "Print the money", ru: "Напечатать деньги"}
-              text: {en: "The officers are paid, in roubles that buy less.", ru: "Офицерам заплатят рублями, на которые меньше купишь."}
+              title: "Print the money"
+              text: "The officers are paid, in roubles that buy less."
               condition: "variable(currency-clause) == 1"
               weight: 1.0
               do:
                 - shift: {balance: union, by: 900}
                 - shift: {variable: inflation, by: 0.25}
             wait:
-              title: {en: "Let the officers wait", ru: "Пусть офицеры подождут"}
-              text: {en: "Nothing is cut, and back pay grows.", ru: "Ничего не урезано, долг по жалованью растёт."}
+              title: "Let the officers wait"
+              text: "Nothing is cut, and back pay grows."
               weight: 0.7
 
   full-till:
-    title: {en: "The Union has money to spare", ru: "У Союза появились лишние деньги"}
+    title: "The Union has money to spare"
     hazard: 0.7
     when: "present(UNI) and balance(union) > 3000"
     once: false
@@ -234,13 +234,13 @@ events:
       - set: {balance: union, to: 1200}
       - choice:
           state: UNI
-          title: {en: "A surplus", ru: "Профицит"}
-          text: {en: "The Union has put billions aside, and the republics have taken back all but a reserve. They also have plans for next year's surplus. Whatever you promise now will still be owed in a bad year.", ru: "Союз отложил миллиарды, и республики разобрали всё, кроме резерва. Есть у них планы и на будущий излишек. Обещанное сейчас придётся платить и в плохой год."}
+          title: "A surplus"
+          text: "The Union has put billions aside, and the republics have taken back all but a reserve. They also have plans for next year's surplus. Whatever you promise now will still be owed in a bad year."
           days: 14
           options:
             south:
-              title: {en: "Raise the transfers", ru: "Поднять дотации"}
-              text: {en: "Canals and clinics for Central Asia, at Russia's expense.", ru: "Каналы и больницы для Средней Азии за счёт России."}
+              title: "Raise the transfers"
+              text: "Canals and clinics for Central Asia, at Russia's expense."
               weight: 1.0
               do:
                 - shift: {transfer: [UZB, union], by: 30}
@@ -251,8 +251,8 @@ events:
                 - shift: {opinion: [TJK, USS], by: 0.06}
                 - shift: {opinion: [RUS, USS], by: -0.03}
             refund:
-              title: {en: "Lower Russia's contribution", ru: "Снизить взнос России"}
-              text: {en: "Russians see the Union give something back.", ru: "Россияне видят, что Союз что-то возвращает."}
+              title: "Lower Russia's contribution"
+              text: "Russians see the Union give something back."
               condition: "contribution(RUS, union) > 70"
               weight: "1.6 - (opinion(RUS, USS) + variable(goodwill))"
               do:
@@ -260,15 +260,15 @@ events:
                 - shift: {opinion: [RUS, USS], by: 0.04}
                 - shift: {affinity: [RUS, UNI], by: 0.08}
             pensions:
-              title: {en: "Pay one Union pension", ru: "Платить единую союзную пенсию"}
-              text: {en: "The same sum from Brest to the Pamirs, for ever.", ru: "Одна сумма от Бреста до Памира, навсегда."}
+              title: "Pay one Union pension"
+              text: "The same sum from Brest to the Pamirs, for ever."
               weight: 1.0
               do:
                 - shift: {spending: union, by: 70}
                 - shift: {variable: goodwill, by: 0.04}
 
   oil-boom:
-    title: {en: "The price of oil triples", ru: "Цена нефти утраивается"}
+    title: "The price of oil triples"
     hazard: 0.14
     when: "year >= 1997 and variable(oil-price) == 0"
     once: false
@@ -282,7 +282,7 @@ events:
       - shift: {opinion: [TKM, USS], by: -0.08}
       - shift: {variable: gas-debt, by: 0.2}
   oil-bust:
-    title: {en: "The price of oil collapses", ru: "Цена нефти рушится"}
+    title: "The price of oil collapses"
     hazard: 0.25
     when: "variable(oil-price) == 1 and days_since(oil-boom) > 900"
     once: false
@@ -293,7 +293,7 @@ events:
       - shift: {legitimacy: RUS, by: -0.05}
       - shift: {legitimacy: KAZ, by: -0.04}
   default:
-    title: {en: "With oil cheap and Western credit closed, the Union defaults", ru: "Нефть дёшева, западный кредит закрыт, и Союз объявляет дефолт"}
+    title: "With oil cheap and Western credit closed, the Union defaults"
     after: oil-bust
     delay: 120
     once: false
@@ -305,7 +305,7 @@ events:
       - shift: {legitimacy: UNI, by: -0.10}
       - shift: {stability: RUS, by: -0.06}
   loans-resume:
-    title: {en: "Western banks lend to the Union again", ru: "Западные банки снова дают Союзу в долг"}
+    title: "Western banks lend to the Union again"
     hazard: 0.12
     when: "present(UNI) and not flag(western-loans) and not flag(marshals)"
     once: false

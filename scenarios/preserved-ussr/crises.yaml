@@ -5,20 +5,20 @@
 events:
 
   tajik-war:
-    title: {en: "Civil war in Tajikistan", ru: "Гражданская война в Таджикистане"}
+    title: "Civil war in Tajikistan"
     hazard: {per_year: 0.2, times: "1 + back_pay(dushanbe-division) + 3 * variable(inflation)"}
     when: "year < 2000 and stability(TJK) < 0.6 and (not commands(UNI, dushanbe-division) or funded(union) < 0.95)"
     crisis: {kind: insurgency, target: TJK, aggressor: AFG, intensity: 0.5, external: 0.4, clarity: 0.5, men: 4000, decay: 0.02}
 
   tajik-peace:
-    title: {en: "Exhausted, the Tajik sides sign a peace", ru: "Измотанные таджикские стороны подписывают мир"}
+    title: "Exhausted, the Tajik sides sign a peace"
     after: tajik-war
     delay: 1800
     requires: "crisis_open(tajik-war)"
     do: [{end_crisis: {of: tajik-war}}]
 
   kabul-falls:
-    title: {en: "The Taliban take Kabul", ru: "Талибы берут Кабул"}
+    title: "The Taliban take Kabul"
     hazard: 0.25
     when: "year >= 1995"
     do:
@@ -30,14 +30,14 @@ events:
       - shift: {variable: goodwill, by: 0.03}
 
   mountain-raid:
-    title: {en: "Fighters from Afghanistan cross the passes into Batken", ru: "Боевики из Афганистана идут через перевалы в Баткен"}
+    title: "Fighters from Afghanistan cross the passes into Batken"
     hazard: 0.15
     when: "fired(kabul-falls) and month >= 6 and month <= 9"
     once: false
     cooldown: 3000
     crisis: {kind: insurgency, target: KGZ, aggressor: AFG, aim: raid, men: 1000, intensity: 0.58, external: 0.85, clarity: 0.75, decay: 0.05}
   raid-met:
-    title: {en: "The border service meets them in the passes", ru: "Их встречает на перевалах пограничная служба"}
+    title: "The border service meets them in the passes"
     after: mountain-raid
     delay: 3
     once: false
@@ -45,7 +45,7 @@ events:
     do: [{intensify: {of: mountain-raid, by: -0.10}}]
 
   panj-crossing:
-    title: {en: "Taliban regulars cross the Panj", ru: "Регулярные части талибов переходят Пяндж"}
+    title: "Taliban regulars cross the Panj"
     hazard: 0.1
     when: "fired(kabul-falls) and days_since(kabul-falls) < 3000 and not commands(UNI, dushanbe-division)"
     occurs: decided
@@ -53,20 +53,20 @@ events:
     crisis: {kind: aggression, target: TJK, aggressor: AFG, intensity: 0.6, external: 0.95, clarity: 0.85, decay: 0.10}
 
   opium-route:
-    title: {en: "A record opium harvest moves north over the Pamirs", ru: "Небывалый урожай опиума идёт на север через Памир"}
+    title: "A record opium harvest moves north over the Pamirs"
     hazard: 0.1
     when: "year >= 1997 and in_force(CSTO)"
     crisis: {kind: trafficking, target: TJK, aggressor: AFG, intensity: 0.6, external: 0.9, clarity: 0.8, decay: 0.03}
 
   terror_alone:
-    title: {en: "Bombs in Osh: the security services had not shared their files", ru: "Взрывы в Оше: спецслужбы не поделились сведениями"}
+    title: "Bombs in Osh: the security services had not shared their files"
     hazard: 0.06
     when: "not flag(intelligence_shared)"
     once: false
     cooldown: 900
     crisis: {kind: terror, target: KGZ, aggressor: AFG, intensity: 0.5, external: 0.6, clarity: 0.7, decay: 0.35}
   terror_in_spite:
-    title: {en: "Bombs in Kazakhstan, despite the allies' shared intelligence", ru: "Взрывы в Казахстане, несмотря на обмен разведданными"}
+    title: "Bombs in Kazakhstan, despite the allies' shared intelligence"
     hazard: 0.02
     when: "flag(intelligence_shared)"
     once: false
@@ -74,17 +74,17 @@ events:
     crisis: {kind: terror, target: KAZ, aggressor: AFG, intensity: 0.4, external: 0.5, clarity: 0.7, decay: 0.35}
 
   suusamyr_1992:
-    title: {en: "Earthquake in the Suusamyr valley", ru: "Землетрясение в Суусамырской долине"}
+    title: "Earthquake in the Suusamyr valley"
     at: 1992-08-19
     crisis: {kind: disaster, target: KGZ, intensity: 0.45, clarity: 0.9, decay: 0.15}
   nura_2008:
-    title: {en: "Earthquake at Nura in the Alay", ru: "Землетрясение в Нуре на Алае"}
+    title: "Earthquake at Nura in the Alay"
     at: 2008-10-05
     crisis: {kind: disaster, target: KGZ, intensity: 0.58, clarity: 0.9, decay: 0.12}
 
   rights-groups:
     for: [BLR, KAZ, KGZ, TJK, UZB]
-    title: {en: "Rights groups accuse the allies' troops in {it} of guarding a government against its people", ru: "{it}: правозащитники обвиняют союзные войска в том, что те охраняют власть от народа"}
+    title: "Rights groups accuse the allies' troops in {it} of guarding a government against its people"
     on: {what: crisis_ended, state: it, kind: unrest}
     once: false
     requires: "troops_hosted(it) > 0"

@@ -4,27 +4,27 @@
 events:
 
   union_signed_1991:
-    title: {en: "Eight republics sign the Union of Sovereign States. Ukraine and Armenia stay outside", ru: "Восемь республик подписывают договор о Союзе Суверенных Государств. Украина и Армения остаются снаружи"}
+    title: "Eight republics sign the Union of Sovereign States. Ukraine and Armenia stay outside"
     at: 1991-12-09
     do:
       - shift: {grievance: [RUS, UKR], by: 0.10}
       - shift: {grievance: [UKR, RUS], by: 0.10}
 
   treaty_signed_1992:
-    title: {en: "The Collective Security Treaty is signed at Tashkent", ru: "В Ташкенте подписан Договор о коллективной безопасности"}
+    title: "The Collective Security Treaty is signed at Tashkent"
     at: 1992-05-15
     do:
       - sign: {organisation: CSTO, states: [ARM, KAZ, KGZ, RUS, TJK, UZB]}
       - amend: {organisation: CSTO, set: {ratification: {months: 5}}}
 
   belarus_invited_1993:
-    title: {en: "Belarus is asked to accede to the security treaty", ru: "Беларусь зовут присоединиться к договору о безопасности"}
+    title: "Belarus is asked to accede to the security treaty"
     at: 1993-03-18
     requires: "not member(BLR, CSTO) and status(BLR, CSTO) != 'signatory'"
     do: [{invite: {organisation: CSTO, state: BLR}}]
 
   treaty_in_force_1993:
-    title: {en: "The Collective Security Treaty takes effect", ru: "Договор о коллективной безопасности вступает в силу"}
+    title: "The Collective Security Treaty takes effect"
     at: 1993-04-20
     requires: "members(CSTO) >= 3"
     do: [{in_force: {organisation: CSTO}}]

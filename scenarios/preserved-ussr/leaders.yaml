@@ -3,9 +3,9 @@
 # this world has no record of them, so the model finds them. The two presidents in Moscow leave by the events of turning_points.yaml.
 
 states:
-  TAT: {government: {successors: generated, born: 1937, leader: {en: Mintimer Shaimiev, ru: Минтимер Шаймиев}}}
-  GEO: {government: {successors: generated, born: 1939, leader: {en: Zviad Gamsakhurdia, ru: Звиад Гамсахурдия}}}
-  AFG: {government: {successors: generated, born: 1947, leader: {en: Mohammad Najibullah, ru: Мохаммад Наджибулла}}}
+  TAT: {government: {successors: generated, born: 1937, leader: Mintimer Shaimiev}}
+  GEO: {government: {successors: generated, born: 1939, leader: Zviad Gamsakhurdia}}
+  AFG: {government: {successors: generated, born: 1947, leader: Mohammad Najibullah}}
   GBR: {government: {successors: generated, elections: {next: 1992-04-10}}}
   ARM: {government: {successors: generated}}
   BLR: {government: {successors: generated}}

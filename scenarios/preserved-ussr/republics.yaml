@@ -52,7 +52,7 @@ templates:
           - shift: {contribution: [it, union], by: less}
           - shift: {readiness: it, by: -0.05}
       mutiny:
-        title: {en: "The Union garrison in {it}, three months unpaid, blocks the railway", ru: "{it}: офицеры союзного гарнизона, три месяца без жалованья, перекрывают железную дорогу"}
+        title: "The Union garrison in {it}, three months unpaid, blocks the railway"
         when: "member(RUS, USS) and commands(UNI, troops) and pays(UNI, troops) and back_pay(troops) >= 3"
         once: false
         cooldown: 1100
@@ -61,21 +61,21 @@ templates:
           - shift: {opinion: [it, USS], by: -0.03}
           - choice:
               state: it
-              title: {en: "Mutiny", ru: "Мятеж"}
-              text: {en: "The Union garrison is selling its fuel, and the officers' wives are sitting on the rails. Its commander has come to you, not to Moscow, to ask for the wages.", ru: "Союзный гарнизон распродаёт горючее, жёны офицеров сидят на рельсах. Командующий пришёл за жалованьем к вам, а не в Москву."}
+              title: "Mutiny"
+              text: "The Union garrison is selling its fuel, and the officers' wives are sitting on the rails. Its commander has come to you, not to Moscow, to ask for the wages."
               days: 14
               options:
                 pay:
-                  title: {en: "Take over their pay", ru: "Заплатить самим"}
-                  text: {en: "While you pay, they obey you. Your budget feels it.", ru: "Если платить и дальше, они подчинятся вам. Бюджет это почувствует."}
+                  title: "Take over their pay"
+                  text: "While you pay, they obey you. Your budget feels it."
                   weight: "1.6 - (opinion(it, USS) + variable(goodwill))"
                   do:
                     - garrison: {id: troops, payer: it}
                     - shift: {legitimacy: it, by: -0.03}
                     - shift: {grievance: [UNI, it], by: 0.1}
                 lend:
-                  title: {en: "Advance the money to the Union", ru: "Одолжить деньги Союзу"}
-                  text: {en: "The back pay is cleared, and the Union owes you a favour.", ru: "Долг погашен, и Союз вам обязан."}
+                  title: "Advance the money to the Union"
+                  text: "The back pay is cleared, and the Union owes you a favour."
                   weight: "0.3 + (opinion(it, USS) + variable(goodwill)) + affinity(it, UNI)"
                   do:
                     - set: {back_pay: troops, to: 0}
@@ -85,26 +85,26 @@ templates:
       # The rouble
 
       money:
-        title: {en: "{it} runs short of roubles", ru: "{it}: не хватает рублей"}
+        title: "{it} runs short of roubles"
         hazard: 0.7
         when: "present(UNI) and member(it, USS) and variable(currency-clause) == 1 and fired(rouble) and days_since(rouble) > 20"
         do:
           - choice:
               state: it
-              title: {en: "No cash for wages", ru: "Нет наличных на зарплату"}
-              text: {en: "Moscow has sent no banknotes for six weeks, and the factories pay in saucepans. Your bank can write credits in roubles. A printer in London has sent samples of something else.", ru: "Москва шесть недель не шлёт купюр, заводы платят кастрюлями. Ваш банк может выписывать рублёвые кредиты. Типография из Лондона прислала образцы кое-чего другого."}
+              title: "No cash for wages"
+              text: "Moscow has sent no banknotes for six weeks, and the factories pay in saucepans. Your bank can write credits in roubles. A printer in London has sent samples of something else."
               days: 14
               options:
                 wait:
-                  title: {en: "Keep to the Union's limits", ru: "Держаться союзных лимитов"}
-                  text: {en: "Wages are late, and the rouble is no weaker.", ru: "Зарплаты задержаны, зато рубль не слабеет."}
+                  title: "Keep to the Union's limits"
+                  text: "Wages are late, and the rouble is no weaker."
                   weight: "0.4 + (opinion(it, USS) + variable(goodwill)) - variable(inflation)"
                   do:
                     - shift: {legitimacy: it, by: -0.04}
                     - shift: {debt: [UNI, it], by: 0.1}
                 print:
-                  title: {en: "Issue credit", ru: "Выписать кредиты"}
-                  text: {en: "You get the goods. Everybody shares the inflation.", ru: "Товары ваши. Инфляцию делят все."}
+                  title: "Issue credit"
+                  text: "You get the goods. Everybody shares the inflation."
                   weight: 1.0
                   do:
                     - shift: {variable: printers, by: 1}
@@ -112,8 +112,8 @@ templates:
                     - shift: {legitimacy: it, by: 0.04}
                     - shift: {grievance: [RUS, it], by: 0.08}
                 own:
-                  title: {en: "Issue a national currency", ru: "Ввести свою валюту"}
-                  text: {en: "You lose the transfers, and leaving becomes thinkable.", ru: "Дотаций больше не будет, а выход становится мыслимым."}
+                  title: "Issue a national currency"
+                  text: "You lose the transfers, and leaving becomes thinkable."
                   weight: "0.7 + variable(inflation) - (opinion(it, USS) + variable(goodwill))"
                   do:
                     - shift: {variable: own-currencies, by: 1}
@@ -124,7 +124,7 @@ templates:
       # Leaving
 
       referendum:
-        title: {en: "{it} faces crowds that demand a vote on independence", ru: "{it}: толпы требуют референдума о независимости"}
+        title: "{it} faces crowds that demand a vote on independence"
         hazard: {per_year: 0.4, times: "(1 + 0.5 * variable(forced-secessions)) * (1.2 - clause(USS, exit_months) / 80)"}
         when: "member(it, USS) and (opinion(it, USS) + variable(goodwill)) < 0.40 and not flag(marshals)"
         once: false
@@ -132,25 +132,25 @@ templates:
         do:
           - choice:
               state: it
-              title: {en: "A vote on leaving?", ru: "Референдум о выходе?"}
-              text: {en: "Fewer than two in five still want the Union. A referendum would be won. What Moscow does on the morning after is another matter.", ru: "За Союз уже меньше двух пятых. Референдум будет выигран. Другой вопрос, что сделает Москва наутро."}
+              title: "A vote on leaving?"
+              text: "Fewer than two in five still want the Union. A referendum would be won. What Moscow does on the morning after is another matter."
               days: 14
               recorded: refuse
               options:
                 call:
-                  title: {en: "Call the referendum", ru: "Назначить референдум"}
-                  text: {en: "Moscow may let you go, buy you off or send troops.", ru: "Москва может отпустить, откупиться или ввести войска."}
+                  title: "Call the referendum"
+                  text: "Moscow may let you go, buy you off or send troops."
                   weight: "0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))"
                   do: [{shift: {legitimacy: it, by: 0.06}}]
                 refuse:
-                  title: {en: "Refuse", ru: "Отказать"}
-                  text: {en: "You stay, against your own streets.", ru: "Вы остаётесь, наперекор собственной улице."}
+                  title: "Refuse"
+                  text: "You stay, against your own streets."
                   weight: "0.4 + dependence(it, RUS)"
                   do:
                     - shift: {legitimacy: it, by: -0.06}
                     - shift: {opinion: [it, USS], by: 0.03}
       secession:
-        title: {en: "{it} votes to leave the Union", ru: "{it} голосует за выход из Союза"}
+        title: "{it} votes to leave the Union"
         after: referendum
         delay: 75
         once: false
@@ -158,19 +158,19 @@ templates:
         do:
           - choice:
               state: UNI
-              title: {en: "{it} votes to leave", ru: "{it} голосует за выход"}
-              text: {en: "The result is not in doubt. If one republic walks out, the others will have seen how it is done. If it is stopped by force, they will have seen that too.", ru: "Итог сомнений не вызывает. Если одна республика уйдёт, остальные увидят, как это делается. Если её остановят силой, они увидят и это."}
+              title: "{it} votes to leave"
+              text: "The result is not in doubt. If one republic walks out, the others will have seen how it is done. If it is stopped by force, they will have seen that too."
               days: 14
               recorded: status
               options:
                 accept:
-                  title: {en: "Let it go", ru: "Отпустить"}
-                  text: {en: "It takes its garrison, and its contribution ends.", ru: "Она забирает гарнизон, её взнос прекращается."}
+                  title: "Let it go"
+                  text: "It takes its garrison, and its contribution ends."
                   weight: 1.2
                   do: [{leave: {organisation: USS, state: it}}]
                 status:
-                  title: {en: "Offer special status", ru: "Предложить особый статус"}
-                  text: {en: "It stays and pays nothing. The others ask why they pay.", ru: "Она остаётся и ничего не платит. Остальные спрашивают, зачем платить им."}
+                  title: "Offer special status"
+                  text: "It stays and pays nothing. The others ask why they pay."
                   condition: "contribution(it, union) > 0"
                   weight: "0.5 + (opinion(it, USS) + variable(goodwill))"
                   do:
@@ -178,8 +178,8 @@ templates:
                     - shift: {opinion: [it, USS], by: 0.2}
                     - shift: {variable: goodwill, by: -0.02}
                 force:
-                  title: {en: "Send the garrison in", ru: "Вывести гарнизон на улицы"}
-                  text: {en: "It stays for now. Western loans stop. Republics recoil.", ru: "Пока она остаётся. Западные кредиты прекращаются, все республики в ужасе."}
+                  title: "Send the garrison in"
+                  text: "It stays for now. Western loans stop. Republics recoil."
                   condition: "commands(UNI, troops)"
                   weight: "0.25 * variable(army-clause)"
                   do:
@@ -189,19 +189,19 @@ templates:
                     - shift: {variable: nato_weight, by: 0.08}
                     - shift: {grievance: [it, UNI], by: 0.4}
       rising:
-        title: {en: "{it} rises against the Union's troops", ru: "{it} восстаёт против союзных войск"}
+        title: "{it} rises against the Union's troops"
         on: {what: option_chosen, crisis: secession}
         once: false
         requires: "chosen(secession) == 'force'"
         crisis: {kind: unrest, target: it, intensity: 0.7, external: 0.1, clarity: 0.5, decay: 0.15}
       breaks-free:
-        title: {en: "{it}: the troops could not hold the capital", ru: "{it}: войска не удержали столицу"}
+        title: "{it}: the troops could not hold the capital"
         on: {what: government_fallen, crisis: rising}
         once: false
         requires: "member(it, USS)"
         do: [{leave: {organisation: USS, state: it}}]
       walks-out:
-        title: {en: "{it} votes to leave a Union that Russia runs", ru: "{it} голосует за выход из Союза, которым правит Россия"}
+        title: "{it} votes to leave a Union that Russia runs"
         after: referendum
         delay: 75
         once: false
@@ -209,19 +209,19 @@ templates:
         do:
           - choice:
               state: RUS
-              title: {en: "{it} votes to leave", ru: "{it} голосует за выход"}
-              text: {en: "The Union is yours now, and so is the bill for keeping it together.", ru: "Союз теперь ваш, как и счёт за его сохранение."}
+              title: "{it} votes to leave"
+              text: "The Union is yours now, and so is the bill for keeping it together."
               days: 14
               recorded: buy
               options:
                 accept:
-                  title: {en: "Let it go", ru: "Отпустить"}
-                  text: {en: "It takes its garrison.", ru: "Она забирает гарнизон."}
+                  title: "Let it go"
+                  text: "It takes its garrison."
                   weight: 0.8
                   do: [{leave: {organisation: USS, state: it}}]
                 buy:
-                  title: {en: "Buy it back with cheap gas", ru: "Удержать дешёвым газом"}
-                  text: {en: "It stays, and Russians pay.", ru: "Она остаётся, платят россияне."}
+                  title: "Buy it back with cheap gas"
+                  text: "It stays, and Russians pay."
                   weight: "1.0 + variable(oil-price)"
                   do:
                     - shift: {opinion: [it, USS], by: 0.18}

@@ -2,9 +2,9 @@
 # The Union that was signed after all. README.md describes the setting, the files and the sources.
 format: 3
 id: preserved-ussr
-title: {en: "The preserved Union, 1991 to 2024", ru: "Сохранённый Союз, 1991-2024"}
-summary: {en: "In December 1991 eight republics sign a Union instead of ending one. It has a president, an army and no taxes. Who pays the army, and whom does it obey?", ru: "В декабре 1991 года восемь республик подписывают Союз, вместо того чтобы покончить с прежним. У него есть президент и армия, но нет налогов. Кто платит армии и кому она подчиняется?"}
-briefing: {en: "There are two presidents in Moscow. The Union's commands the army; Russia's collects the money. Tax, army, currency, resources and exit are shared for now, and each can move to the Union or to the republics. A garrison that goes unpaid will obey whoever feeds it.", ru: "В Москве два президента. Союзный командует армией, российский собирает деньги. Налоги, армия, валюта, недра и выход пока в совместном ведении, и каждая статья может отойти Союзу или республикам. Гарнизон без жалованья подчинится тому, кто его накормит."}
+title: "The preserved Union, 1991 to 2024"
+summary: "In December 1991 eight republics sign a Union instead of ending one. It has a president, an army and no taxes. Who pays the army, and whom does it obey?"
+briefing: "There are two presidents in Moscow. The Union's commands the army; Russia's collects the money. Tax, army, currency, resources and exit are shared for now, and each can move to the Union or to the republics. A garrison that goes unpaid will obey whoever feeds it."
 extends: real-timeline
 replace: [reference, map.place_names, events, units, measures, expect, endings, states.RUS.objectives, states.RUS.active_military, pairs.RUS-UKR, pairs.RUS-USA]
 remove:

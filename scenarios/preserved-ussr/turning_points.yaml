@@ -6,33 +6,33 @@ events:
   # Taxes
 
   taxes:
-    title: {en: "Russia's parliament takes up the Union's first budget", ru: "Парламент России берётся за первый союзный бюджет"}
+    title: "Russia's parliament takes up the Union's first budget"
     hazard: 12
     when: "present(UNI) and variable(tax-clause) > 0 and fired(union_signed_1991) and days_since(union_signed_1991) > 20"
     do:
       - choice:
           state: RUS
-          title: {en: "Who pays for the Union?", ru: "Кто платит за Союз?"}
-          text: {en: "Russia collects the taxes and forwards three fifths of the Union's income. The Kremlin asks for a tax of its own. Your deputies ask why you pay at all.", ru: "Россия собирает налоги и перечисляет три пятых союзных доходов. Кремль просит собственный налог. Ваши депутаты спрашивают, зачем платить вообще."}
+          title: "Who pays for the Union?"
+          text: "Russia collects the taxes and forwards three fifths of the Union's income. The Kremlin asks for a tax of its own. Your deputies ask why you pay at all."
           days: 14
           recorded: contribute
           options:
             concede:
-              title: {en: "Concede a Union tax", ru: "Уступить союзный налог"}
-              text: {en: "The Union collects for itself. You can no longer withhold.", ru: "Союз собирает сам. Задерживать платежи больше не выйдет."}
+              title: "Concede a Union tax"
+              text: "The Union collects for itself. You can no longer withhold."
               weight: "0.5 + affinity(RUS, UNI)"
               do:
                 - set: {variable: tax-clause, to: 2}
                 - shift: {legitimacy: RUS, by: -0.06}
                 - shift: {affinity: [RUS, UNI], by: 0.25, lasting: true}
             contribute:
-              title: {en: "Keep paying contributions", ru: "Платить взносы, как прежде"}
-              text: {en: "The money passes through your hands every year.", ru: "Деньги каждый год проходят через ваши руки."}
+              title: "Keep paying contributions"
+              text: "The money passes through your hands every year."
               weight: 2.0
               do: [{set: {variable: tax-clause, to: 1}}]
             stop:
-              title: {en: "Stop paying", ru: "Перестать платить"}
-              text: {en: "The Union has cash for two months. Then it must act.", ru: "Союзной кассы хватит на два месяца. Потом её президенту придётся действовать."}
+              title: "Stop paying"
+              text: "The Union has cash for two months. Then it must act."
               weight: "0.7 + grievance(RUS, UNI)"
               do:
                 - set: {variable: tax-clause, to: 1}
@@ -41,7 +41,7 @@ events:
                 - shift: {opinion: [RUS, USS], by: -0.05}
 
   budget-day:
-    title: {en: "Russia's deputies move to stop the payments to the Union", ru: "Российские депутаты предлагают остановить платежи Союзу"}
+    title: "Russia's deputies move to stop the payments to the Union"
     hazard: 0.14
     when: "present(UNI) and variable(tax-clause) == 1 and fired(taxes) and days_since(taxes) > 400 and withheld(RUS, union) == 0 and not flag(marshals)"
     once: false
@@ -49,19 +49,19 @@ events:
     do:
       - choice:
           state: RUS
-          title: {en: "The cheque for the Kremlin", ru: "Чек для Кремля"}
-          text: {en: "Miners in the Kuzbass have not been paid, and the transfer to the Union is due on Friday. The deputies want the money kept at home.", ru: "Шахтёрам Кузбасса не платят, а в пятницу срок перевода Союзу. Депутаты хотят оставить деньги дома."}
+          title: "The cheque for the Kremlin"
+          text: "Miners in the Kuzbass have not been paid, and the transfer to the Union is due on Friday. The deputies want the money kept at home."
           days: 14
           recorded: pay
           options:
             pay:
-              title: {en: "Pay", ru: "Заплатить"}
-              text: {en: "The garrisons are fed, and the miners are not.", ru: "Гарнизоны сыты, шахтёры нет."}
+              title: "Pay"
+              text: "The garrisons are fed, and the miners are not."
               weight: "2 * (opinion(RUS, USS) + variable(goodwill)) + affinity(RUS, UNI)"
               do: [{shift: {legitimacy: RUS, by: -0.03}}]
             stop:
-              title: {en: "Keep the money", ru: "Оставить деньги себе"}
-              text: {en: "The Union's president must yield or fight.", ru: "Союзному президенту придётся уступить или драться."}
+              title: "Keep the money"
+              text: "The Union's president must yield or fight."
               weight: "0.7 + variable(nationalists) + grievance(RUS, UNI) + variable(inflation)"
               do:
                 - set: {withheld: [RUS, union], to: 1}
@@ -69,28 +69,28 @@ events:
                 - shift: {opinion: [RUS, USS], by: -0.03}
 
   tax-offer:
-    title: {en: "The Kremlin offers Russia the oil in exchange for a Union tax", ru: "Кремль предлагает России нефть в обмен на союзный налог"}
+    title: "The Kremlin offers Russia the oil in exchange for a Union tax"
     when: "present(UNI) and flag(tax-offered)"
     once: false
     do:
       - set: {flag: tax-offered, to: false}
       - choice:
           state: RUS
-          title: {en: "Oil for a tax", ru: "Нефть за налог"}
-          text: {en: "The Union would give up every claim to Siberia's wells, and collect its own income from your citizens.", ru: "Союз откажется от всех притязаний на сибирские скважины и будет сам собирать доход с ваших граждан."}
+          title: "Oil for a tax"
+          text: "The Union would give up every claim to Siberia's wells, and collect its own income from your citizens."
           days: 14
           options:
             accept:
-              title: {en: "Accept", ru: "Согласиться"}
-              text: {en: "You can no longer withhold.", ru: "Задерживать платежи больше не выйдет."}
+              title: "Accept"
+              text: "You can no longer withhold."
               weight: "0.3 + affinity(RUS, UNI) + 0.3 * variable(resources-clause)"
               do:
                 - set: {variable: tax-clause, to: 2}
                 - set: {variable: resources-clause, to: 0}
                 - shift: {legitimacy: RUS, by: -0.03}
             refuse:
-              title: {en: "Refuse", ru: "Отказать"}
-              text: {en: "The money still passes through your hands.", ru: "Деньги по-прежнему идут через ваши руки."}
+              title: "Refuse"
+              text: "The money still passes through your hands."
               weight: "0.8 + variable(nationalists) + grievance(RUS, UNI)"
               do: [{shift: {grievance: [UNI, RUS], by: 0.05}}]
 
@@ -102,7 +102,7 @@ events:
       - shift: {grievance: [UNI, RUS], by: 0.15}
 
   defiance:
-    title: {en: "Russia withholds its payments for a second month", ru: "Россия второй месяц не платит Союзу"}
+    title: "Russia withholds its payments for a second month"
     after: russia-withholds
     delay: 60
     once: false
@@ -110,14 +110,14 @@ events:
     do:
       - choice:
           state: UNI
-          title: {en: "Russia defies the treaty", ru: "Россия нарушает договор"}
-          text: {en: "The Russian government sits three kilometres from your office and holds three fifths of your income. The generals ask who will pay them next month.", ru: "Российское правительство сидит в трёх километрах от вашего кабинета и держит три пятых ваших доходов. Генералы спрашивают, кто заплатит им в следующем месяце."}
+          title: "Russia defies the treaty"
+          text: "The Russian government sits three kilometres from your office and holds three fifths of your income. The generals ask who will pay them next month."
           days: 14
           recorded: bargain
           options:
             yield:
-              title: {en: "Make contributions voluntary", ru: "Сделать взносы добровольными"}
-              text: {en: "Russia pays again, but less, and only as long as it likes.", ru: "Россия снова платит, но меньше и пока ей угодно."}
+              title: "Make contributions voluntary"
+              text: "Russia pays again, but less, and only as long as it likes."
               weight: 1.0
               do:
                 - set: {variable: tax-clause, to: 0}
@@ -125,16 +125,16 @@ events:
                 - shift: {legitimacy: UNI, by: -0.08}
                 - shift: {variable: goodwill, by: -0.03}
             bargain:
-              title: {en: "Trade the oil for the money", ru: "Отдать нефть за деньги"}
-              text: {en: "Russia pays in full. Oil and gas belong to the republics.", ru: "Россия платит сполна. Нефть и газ принадлежат республикам."}
+              title: "Trade the oil for the money"
+              text: "Russia pays in full. Oil and gas belong to the republics."
               condition: "variable(resources-clause) > 0"
               weight: 1.2
               do:
                 - set: {variable: resources-clause, to: 0}
                 - set: {withheld: [RUS, union], to: 0}
             tatarstan:
-              title: {en: "Deal with Tatarstan directly", ru: "Договориться с Татарстаном напрямую"}
-              text: {en: "Kazan pays directly. Russia pays too, and does not forgive.", ru: "Казань платит Союзу сама. Россия снова платит, чтобы не потянулись другие, и не прощает."}
+              title: "Deal with Tatarstan directly"
+              text: "Kazan pays directly. Russia pays too, and does not forgive."
               condition: "not present(TAT)"
               weight: "0.35 + grievance(UNI, RUS)"
               do:
@@ -144,8 +144,8 @@ events:
                 - shift: {grievance: [RUS, UNI], by: 0.3}
                 - shift: {opinion: [RUS, USS], by: -0.06}
             emergency:
-              title: {en: "Declare emergency rule", ru: "Ввести чрезвычайное положение"}
-              text: {en: "Troops go for Russia's treasury. It may submit, or fight.", ru: "Московскому округу приказано занять российское казначейство. Россия может подчиниться или драться."}
+              title: "Declare emergency rule"
+              text: "Troops go for Russia's treasury. It may submit, or fight."
               condition: "commands(UNI, moscow-district) and clause(USS, chair_months) == 0"
               weight: "0.1 + 0.35 * variable(army-clause) + grievance(UNI, RUS)"
               do:
@@ -155,21 +155,21 @@ events:
                 - shift: {variable: nato_weight, by: 0.08}
 
   emergency:
-    title: {en: "Tanks of the Moscow district surround the Russian parliament", ru: "Танки Московского округа окружают российский парламент"}
+    title: "Tanks of the Moscow district surround the Russian parliament"
     on: {what: option_chosen, crisis: defiance}
     once: false
     requires: "present(UNI) and chosen(defiance) == 'emergency'"
     do:
       - choice:
           state: RUS
-          title: {en: "Tanks at the White House", ru: "Танки у Белого дома"}
-          text: {en: "The Union demands your tax offices by morning. Its officers have not all been paid, and some have sent word that they would rather obey you.", ru: "Союз требует к утру ваши налоговые службы. Не всем его офицерам заплачено, и кое-кто передал, что охотнее подчинился бы вам."}
+          title: "Tanks at the White House"
+          text: "The Union demands your tax offices by morning. Its officers have not all been paid, and some have sent word that they would rather obey you."
           days: 14
           recorded: submit
           options:
             submit:
-              title: {en: "Submit", ru: "Подчиниться"}
-              text: {en: "The Union gets its tax, and the generals get the Kremlin.", ru: "Союз получает налог, а добывшие его генералы остаются в Кремле."}
+              title: "Submit"
+              text: "The Union gets its tax, and the generals get the Kremlin."
               weight: "0.6 + 0.4 * variable(army-clause)"
               do:
                 - set: {variable: tax-clause, to: 2}
@@ -177,8 +177,8 @@ events:
                 - set: {flag: marshals, to: true}
                 - shift: {legitimacy: RUS, by: -0.10}
             buy:
-              title: {en: "Pay the tank crews", ru: "Заплатить танкистам"}
-              text: {en: "The army is shared out, and paying becomes voluntary.", ru: "Они разворачивают башни. Армию делят, взносы становятся добровольными."}
+              title: "Pay the tank crews"
+              text: "The army is shared out, and paying becomes voluntary."
               condition: "back_pay(moscow-district) >= 1"
               weight: "1.0 + back_pay(moscow-district)"
               do:
@@ -188,13 +188,13 @@ events:
                 - shift: {legitimacy: UNI, by: -0.2}
                 - shift: {opinion: [RUS, USS], by: -0.12}
             resist:
-              title: {en: "Call on the districts to fight", ru: "Призвать округа к оружию"}
-              text: {en: "The provinces' garrisons side with you. It is civil war.", ru: "Гарнизоны провинции встают за вас. Это гражданская война."}
+              title: "Call on the districts to fight"
+              text: "The provinces' garrisons side with you. It is civil war."
               weight: "0.8 + variable(nationalists)"
               do: [{garrison: {id: russian-districts, commander: RUS}}]
 
   garrison-war:
-    title: {en: "Union and Russian troops open fire on each other", ru: "Союзные и российские войска открывают огонь друг по другу"}
+    title: "Union and Russian troops open fire on each other"
     on: {what: option_chosen, crisis: emergency}
     requires: "present(UNI) and chosen(emergency) == 'resist'"
     crisis:
@@ -209,17 +209,17 @@ events:
       cause: 0.6
       loyalty: 0.6
       places:
-        tula: {kind: town, name: {en: "Tula", ru: "Тула"}, at: [37.6, 54.2], worth: 0.2}
-        ryazan: {kind: town, name: {en: "Ryazan", ru: "Рязань"}, at: [39.7, 54.6], worth: 0.2}
-        nizhny: {kind: town, name: {en: "Nizhny Novgorod", ru: "Нижний Новгород"}, at: [44.0, 56.3], worth: 0.2}
-        yekaterinburg: {kind: capital, name: {en: "Yekaterinburg", ru: "Екатеринбург"}, at: [60.6, 56.8], worth: 0.4}
+        tula: {kind: town, name: "Tula", at: [37.6, 54.2], worth: 0.2}
+        ryazan: {kind: town, name: "Ryazan", at: [39.7, 54.6], worth: 0.2}
+        nizhny: {kind: town, name: "Nizhny Novgorod", at: [44.0, 56.3], worth: 0.2}
+        yekaterinburg: {kind: capital, name: "Yekaterinburg", at: [60.6, 56.8], worth: 0.4}
     do:
       - war_effort: {state: RUS, engaged: 0.6}
       - shift: {variable: goodwill, by: -0.15}
       - shift: {stability: RUS, by: -0.15}
       - shift: {variable: tatar-ambition, by: 0.2}
   garrison-war-won:
-    title: {en: "The Union's generals hold Russia", ru: "Союзные генералы держат Россию"}
+    title: "The Union's generals hold Russia"
     when: "present(UNI) and fired(garrison-war) and not crisis_open(garrison-war) and outcome(garrison-war) == 'government_fallen'"
     do:
       - set: {flag: marshals, to: true}
@@ -228,7 +228,7 @@ events:
       - garrison: {id: russian-districts, commander: UNI}
       - war_effort: {state: RUS, engaged: 0.05}
   garrison-war-lost:
-    title: {en: "Russia has beaten off the Union's troops, and leaves the Union", ru: "Россия отбилась от союзных войск и выходит из Союза"}
+    title: "Russia has beaten off the Union's troops, and leaves the Union"
     when: "fired(garrison-war) and not crisis_open(garrison-war) and outcome(garrison-war) != 'government_fallen'"
     do:
       - leave: {organisation: USS, state: RUS}
@@ -237,30 +237,30 @@ events:
   # The oath
 
   oath:
-    title: {en: "The defence minister asks to whom the spring conscripts will swear", ru: "Министр обороны спрашивает, кому присягнут весенние призывники"}
+    title: "The defence minister asks to whom the spring conscripts will swear"
     hazard: 5
     when: "present(UNI) and fired(taxes) and days_since(taxes) > 90 and variable(army-clause) == 1 and not flag(marshals) and withheld(RUS, union) < 0.5"
     do:
       - choice:
           state: UNI
-          title: {en: "The oath", ru: "Присяга"}
-          text: {en: "The text names a country that no longer exists. One army would obey you, and you would have to pay all of it. The republics would each like their own.", ru: "В тексте названа страна, которой больше нет. Единая армия подчинялась бы вам, но и платить за всю пришлось бы вам. Республики хотят каждая свою."}
+          title: "The oath"
+          text: "The text names a country that no longer exists. One army would obey you, and you would have to pay all of it. The republics would each like their own."
           days: 14
           recorded: divide
           options:
             one:
-              title: {en: "Ask the council for one army", ru: "Просить у совета единую армию"}
-              text: {en: "A majority could send troops. Needs Russia and two thirds.", ru: "Тогда войска сможет посылать большинство. Нужны Россия и две трети голосов."}
+              title: "Ask the council for one army"
+              text: "A majority could send troops. Needs Russia and two thirds."
               weight: "0.6 + 0.5 * variable(tax-clause)"
               do: [{propose_amendment: {organisation: USS, by: UNI, set: {votes: {use_of_force: majority}}}}]
             divide:
-              title: {en: "Keep only the rockets and Moscow", ru: "Оставить себе ракеты и Москву"}
-              text: {en: "The republics take the ground forces and most of their cost.", ru: "Республики берут сухопутные войска и вычитают почти всю их стоимость."}
+              title: "Keep only the rockets and Moscow"
+              text: "The republics take the ground forces and most of their cost."
               weight: 1.0
               do: [{shift: {variable: goodwill, by: 0.02}}]
             national:
-              title: {en: "Let each republic have its army", ru: "Отдать армии республикам"}
-              text: {en: "The Union is left with no soldiers and no wages to pay.", ru: "Союз навсегда остаётся без солдат и без расходов на них."}
+              title: "Let each republic have its army"
+              text: "The Union is left with no soldiers and no wages to pay."
               weight: "0.5 + 0.3 * most_back_pay(UNI)"
               do:
                 - set: {variable: army-clause, to: 0}
@@ -270,35 +270,35 @@ events:
   # The rouble
 
   rouble:
-    title: {en: "Eight banks issue the same rouble", ru: "Один и тот же рубль выпускают восемь банков"}
+    title: "Eight banks issue the same rouble"
     hazard: 3
     when: "present(UNI) and fired(taxes) and days_since(taxes) > 240 and variable(currency-clause) == 1"
     do:
       - choice:
           state: RUS
-          title: {en: "Whose rouble?", ru: "Чей рубль?"}
-          text: {en: "Any republic can write itself a credit and spend it in Russian shops. You can put all the banks under the Union, print faster than the others, or issue a rouble of your own.", ru: "Любая республика может выписать себе кредит и потратить его в российских магазинах. Можно подчинить все банки Союзу, печатать быстрее других или ввести свой рубль."}
+          title: "Whose rouble?"
+          text: "Any republic can write itself a credit and spend it in Russian shops. You can put all the banks under the Union, print faster than the others, or issue a rouble of your own."
           days: 14
           recorded: credit
           options:
             bank:
-              title: {en: "Accept one Union bank", ru: "Согласиться на единый банк"}
-              text: {en: "Inflation falls, and so do transfers and factory credit.", ru: "Инфляция падает, дотации урезаны. Без кредита остаются и ваши заводы."}
+              title: "Accept one Union bank"
+              text: "Inflation falls, and so do transfers and factory credit."
               weight: "0.9 + affinity(RUS, UNI) + variable(inflation)"
               do:
                 - set: {variable: currency-clause, to: 2}
                 - shift: {legitimacy: RUS, by: -0.05}
             credit:
-              title: {en: "Keep the credit flowing", ru: "Кредитовать дальше"}
-              text: {en: "Your factories stay open. Everybody shares the inflation.", ru: "Ваши заводы работают. Инфляцию делят все."}
+              title: "Keep the credit flowing"
+              text: "Your factories stay open. Everybody shares the inflation."
               weight: 1.0
               do:
                 - shift: {variable: printers, by: 1}
                 - shift: {variable: inflation, by: 0.2}
                 - shift: {legitimacy: RUS, by: 0.03}
             own:
-              title: {en: "Issue a Russian rouble", ru: "Ввести российский рубль"}
-              text: {en: "The rouble zone ends, and with it a reason for the Union.", ru: "Рублёвой зоне конец, а с ней и одному из смыслов Союза."}
+              title: "Issue a Russian rouble"
+              text: "The rouble zone ends, and with it a reason for the Union."
               weight: "0.5 + grievance(RUS, UNI)"
               do:
                 - set: {variable: currency-clause, to: 0}
@@ -306,7 +306,7 @@ events:
                 - shift: {legitimacy: RUS, by: 0.04}
 
   rouble-panic:
-    title: {en: "Rouble panic: the shops empty in a weekend", ru: "Рублёвая паника: магазины пустеют за выходные"}
+    title: "Rouble panic: the shops empty in a weekend"
     when: "present(UNI) and variable(currency-clause) == 1 and variable(printers) >= 3 and fired(rouble)"
     do:
       - shift: {variable: goodwill, by: -0.05}
@@ -314,21 +314,21 @@ events:
       - shift: {stability: RUS, by: -0.04}
       - choice:
           state: RUS
-          title: {en: "A run on the rouble", ru: "Бегство от рубля"}
-          text: {en: "Three republics are printing. Trainloads of banknotes come north and leave with whatever is for sale.", ru: "Печатают уже три республики. Вагоны банкнот идут на север и уходят обратно со всем, что продаётся."}
+          title: "A run on the rouble"
+          text: "Three republics are printing. Trainloads of banknotes come north and leave with whatever is for sale."
           days: 14
           recorded: bank
           options:
             bank:
-              title: {en: "Hand the presses to the Union", ru: "Отдать станок Союзу"}
-              text: {en: "One bank, and no more credit for anybody.", ru: "Один банк, и больше никому никаких кредитов."}
+              title: "Hand the presses to the Union"
+              text: "One bank, and no more credit for anybody."
               weight: "0.8 + affinity(RUS, UNI)"
               do:
                 - set: {variable: currency-clause, to: 2}
                 - shift: {legitimacy: RUS, by: -0.04}
             expel:
-              title: {en: "Cancel the old banknotes", ru: "Отменить старые купюры"}
-              text: {en: "Russia has its own money by Monday. The rest hold paper.", ru: "К понедельнику у России свои деньги. Остальным остаётся бумага."}
+              title: "Cancel the old banknotes"
+              text: "Russia has its own money by Monday. The rest hold paper."
               weight: "1.0 + variable(nationalists)"
               do:
                 - set: {variable: currency-clause, to: 0}
@@ -337,30 +337,30 @@ events:
   # The presidency
 
   presidency:
-    title: {en: "The Union president's term is running out, and the treaty names no successor", ru: "Срок союзного президента истекает, а договор молчит о преемнике"}
+    title: "The Union president's term is running out, and the treaty names no successor"
     hazard: 1.5
     when: "present(UNI) and year >= 1994 and not flag(marshals) and withheld(RUS, union) < 0.5"
     do:
       - choice:
           state: UNI
-          title: {en: "Who follows you?", ru: "Кто после вас?"}
-          text: {en: "No voter has ever chosen a Union president. An election would give the office a mandate, and Russians would always win it. The smaller republics would rather take turns.", ru: "Союзного президента ещё ни разу не выбирал народ. Выборы дали бы мандат, но побеждали бы всегда русские. Малые республики предпочли бы очередь."}
+          title: "Who follows you?"
+          text: "No voter has ever chosen a Union president. An election would give the office a mandate, and Russians would always win it. The smaller republics would rather take turns."
           days: 14
           recorded: rotation
           options:
             election:
-              title: {en: "Propose a direct election", ru: "Предложить прямые выборы"}
-              text: {en: "If it passes, the winner can put a Union tax to the voters.", ru: "Если совет согласится, победитель сможет вынести союзный налог на референдум."}
+              title: "Propose a direct election"
+              text: "If it passes, the winner can put a Union tax to the voters."
               weight: "0.6 + 0.4 * variable(tax-clause) + variable(goodwill)"
               do: [{set: {flag: election-tabled, to: true}}]
             rotation:
-              title: {en: "Propose a rotating presidency", ru: "Предложить очерёдность республик"}
-              text: {en: "If it passes, small republics gain and emergency rule ends.", ru: "Если совет согласится, выиграют малые республики, а чрезвычайное положение станет невозможным."}
+              title: "Propose a rotating presidency"
+              text: "If it passes, small republics gain and emergency rule ends."
               weight: 1.0
               do: [{propose_amendment: {organisation: USS, by: UNI, set: {organs: {chair: {months: 24}}}}}]
             merge:
-              title: {en: "Hand it to Russia's president", ru: "Отдать пост президенту России"}
-              text: {en: "Your government ends, and the other republics take fright.", ru: "В Москве один президент. Ваша власть кончается, остальные республики пугаются."}
+              title: "Hand it to Russia's president"
+              text: "Your government ends, and the other republics take fright."
               weight: "0.5 - 0.2 * variable(tax-clause) + 0.5 * (1 - funded(union))"
               do: [{set: {flag: merged, to: true}}]
 
@@ -368,9 +368,9 @@ events:
     when: "present(UNI) and flag(election-tabled)"
     once: false
     do:
-      - propose: {organisation: USS, by: UNI, about: UNI, burden: 2, text: {en: "The Union's president shall be elected by all its citizens", ru: "Президента Союза избирают все его граждане"}}
+      - propose: {organisation: USS, by: UNI, about: UNI, burden: 2, text: "The Union's president shall be elected by all its citizens"}
   election-held:
-    title: {en: "For the first time, the Union's citizens elect its president", ru: "Граждане Союза впервые выбирают его президента"}
+    title: "For the first time, the Union's citizens elect its president"
     on: {what: vote_passed, organisation: USS, matter: statement}
     once: false
     requires: "present(UNI) and flag(election-tabled)"
@@ -384,7 +384,7 @@ events:
       - shift: {opinion: [TKM, USS], by: -0.08}
       - shift: {opinion: [KAZ, USS], by: -0.04}
   election-refused:
-    title: {en: "The council rejects a direct election of the Union's president", ru: "Совет отвергает прямые выборы президента Союза"}
+    title: "The council rejects a direct election of the Union's president"
     on: {what: vote_failed, organisation: USS, matter: statement}
     once: false
     requires: "flag(election-tabled)"
@@ -392,7 +392,7 @@ events:
       - set: {flag: election-tabled, to: false}
       - shift: {legitimacy: UNI, by: -0.06}
   rotation:
-    title: {en: "The Union presidency will pass from republic to republic", ru: "Пост президента Союза будет переходить от республики к республике"}
+    title: "The Union presidency will pass from republic to republic"
     when: "present(UNI) and clause(USS, chair_months) > 0"
     do:
       - shift: {variable: goodwill, by: 0.05}
@@ -400,7 +400,7 @@ events:
       - shift: {opinion: [KAZ, USS], by: 0.04}
       - shift: {opinion: [UZB, USS], by: 0.04}
   presidencies-merge:
-    title: {en: "Russia's president moves into the Kremlin as president of the Union too", ru: "Президент России въезжает в Кремль и как президент Союза"}
+    title: "Russia's president moves into the Kremlin as president of the Union too"
     when: "present(UNI) and flag(merged)"
     do:
       - shift: {variable: goodwill, by: -0.15}
@@ -421,21 +421,21 @@ events:
     do: [{leader_exit: {state: RUS, how: term_ended, vacancy: 1}}]
 
   heir:
-    title: {en: "Russia's new president forms a government", ru: "Новый президент России формирует правительство"}
+    title: "Russia's new president forms a government"
     on: {what: leader_changed, state: RUS}
     once: false
     cooldown: 1400
     do:
       - choice:
           state: RUS
-          title: {en: "The heir", ru: "Наследник"}
-          text: {en: "A new president needs a majority. Reformers offer Western credit, factory directors want their old suppliers, and nationalists ask what the other republics have ever done for Russia.", ru: "Новому президенту нужно большинство. Реформаторы сулят западный кредит, директора заводов хотят прежних поставщиков, националисты спрашивают, что другие республики дали России."}
+          title: "The heir"
+          text: "A new president needs a majority. Reformers offer Western credit, factory directors want their old suppliers, and nationalists ask what the other republics have ever done for Russia."
           days: 14
           recorded: industrialist
           options:
             reformer:
-              title: {en: "Govern with the reformers", ru: "Править с реформаторами"}
-              text: {en: "The West lends again. Reformers count what the Union costs.", ru: "Запад снова даёт в долг. Реформаторы считают, во что обходится Союз."}
+              title: "Govern with the reformers"
+              text: "The West lends again. Reformers count what the Union costs."
               weight: "0.8 + affinity(RUS, USA)"
               do:
                 - set: {variable: nationalists, to: 0}
@@ -443,8 +443,8 @@ events:
                 - shift: {affinity: [RUS, USA], by: 0.15}
                 - shift: {opinion: [RUS, USS], by: -0.03}
             industrialist:
-              title: {en: "Govern with the factory bosses", ru: "Править с директорами"}
-              text: {en: "They need the Union's market, and cheap credit.", ru: "Им нужны союзный рынок и дешёвый кредит."}
+              title: "Govern with the factory bosses"
+              text: "They need the Union's market, and cheap credit."
               weight: "0.4 + 0.4 * variable(currency-clause)"
               do:
                 - set: {variable: nationalists, to: 0}
@@ -452,8 +452,8 @@ events:
                 - shift: {affinity: [RUS, UNI], by: 0.15}
                 - shift: {variable: inflation, by: 0.1}
             nationalist:
-              title: {en: "Govern with the nationalists", ru: "Править с националистами"}
-              text: {en: "Popular at home. Neighbours eye their Russian minorities.", ru: "Дома это нравится. Соседи оглядываются на своих русских."}
+              title: "Govern with the nationalists"
+              text: "Popular at home. Neighbours eye their Russian minorities."
               weight: "0.5 + variable(inflation) + variable(nato_weight) + grievance(RUS, UNI) - (opinion(RUS, USS) + variable(goodwill))"
               do:
                 - set: {variable: nationalists, to: 1}
@@ -463,7 +463,7 @@ events:
                 - shift: {variable: crimean-unrest, by: 0.2}
 
   whose-oil:
-    title: {en: "Oil money reopens the Union treaty", ru: "Нефтяные деньги заставляют перечитать союзный договор"}
+    title: "Oil money reopens the Union treaty"
     after: oil-boom
     delay: 200
     once: false
@@ -471,25 +471,25 @@ events:
     do:
       - choice:
           state: RUS
-          title: {en: "Whose oil?", ru: "Чья нефть?"}
-          text: {en: "Siberian oil now earns more in a month than the Union spends in a year. The Kremlin asks for a share. Your finance minister says that Russia could afford to do without the Union.", ru: "Сибирская нефть теперь приносит за месяц больше, чем Союз тратит за год. Кремль просит долю. Ваш министр финансов говорит, что Россия обошлась бы и без Союза."}
+          title: "Whose oil?"
+          text: "Siberian oil now earns more in a month than the Union spends in a year. The Kremlin asks for a share. Your finance minister says that Russia could afford to do without the Union."
           days: 14
           recorded: keep
           options:
             share:
-              title: {en: "Pool the duties", ru: "Отдать пошлины Союзу"}
-              text: {en: "The poor republics are grateful. Those with oil are not.", ru: "Бедные республики благодарны. Нефтяные нет."}
+              title: "Pool the duties"
+              text: "The poor republics are grateful. Those with oil are not."
               condition: "variable(resources-clause) < 2"
               weight: "0.2 + affinity(RUS, UNI) + 0.3 * variable(tax-clause)"
               do: [{set: {variable: resources-clause, to: 2}}]
             keep:
-              title: {en: "Leave the treaty as it is", ru: "Не трогать договор"}
-              text: {en: "Russians grumble at the cost.", ru: "Россияне ворчат о расходах."}
+              title: "Leave the treaty as it is"
+              text: "Russians grumble at the cost."
               weight: 1.3
               do: [{shift: {opinion: [RUS, USS], by: -0.02}}]
             claim:
-              title: {en: "Take back the oil and the tax", ru: "Вернуть себе нефть и налог"}
-              text: {en: "The wells are Russia's. The Union lives on contributions.", ru: "Скважины российские, а Союз живёт на взносы."}
+              title: "Take back the oil and the tax"
+              text: "The wells are Russia's. The Union lives on contributions."
               condition: "variable(resources-clause) > 0 or variable(tax-clause) == 2"
               weight: "0.7 + variable(nationalists) - 1.5 * affinity(RUS, UNI)"
               do:
@@ -499,7 +499,7 @@ events:
                 - shift: {variable: goodwill, by: -0.04}
 
   new-treaty:
-    title: {en: "The Union presidency drafts a new treaty", ru: "Союзный центр готовит новый договор"}
+    title: "The Union presidency drafts a new treaty"
     hazard: 0.2
     when: "present(UNI) and year >= 1996 and not flag(marshals) and withheld(RUS, union) < 0.5"
     once: false
@@ -507,14 +507,14 @@ events:
     do:
       - choice:
           state: UNI
-          title: {en: "Back to Novo-Ogaryovo", ru: "Снова в Ново-Огарёво"}
-          text: {en: "The presidents will give you one weekend at the old dacha, and time for one clause. Whatever you ask for, somebody will go home and campaign against it.", ru: "Президенты дают вам одни выходные на старой даче, и времени хватит на одну статью. О чём бы вы ни попросили, кто-нибудь поедет домой агитировать против."}
+          title: "Back to Novo-Ogaryovo"
+          text: "The presidents will give you one weekend at the old dacha, and time for one clause. Whatever you ask for, somebody will go home and campaign against it."
           days: 14
           recorded: nothing
           options:
             referendum:
-              title: {en: "Put a Union tax to the voters", ru: "Вынести союзный налог на референдум"}
-              text: {en: "Russian voters will pass it, and their government resent it.", ru: "Россияне за Союз, так что он пройдёт. Их правительство этого не простит."}
+              title: "Put a Union tax to the voters"
+              text: "Russian voters will pass it, and their government resent it."
               condition: "flag(elected) and variable(tax-clause) < 2 and (opinion(RUS, USS) + variable(goodwill)) > 0.5"
               weight: "4 * (opinion(RUS, USS) + variable(goodwill))"
               do:
@@ -522,30 +522,30 @@ events:
                 - shift: {grievance: [RUS, UNI], by: 0.15}
                 - shift: {opinion: [RUS, USS], by: -0.04}
             army:
-              title: {en: "Ask for one army", ru: "Просить единую армию"}
-              text: {en: "The council votes. The Union would pay every garrison.", ru: "Голосует совет. Союзу пришлось бы платить всем гарнизонам в республиках."}
+              title: "Ask for one army"
+              text: "The council votes. The Union would pay every garrison."
               condition: "variable(army-clause) == 1 and variable(tax-clause) > 0"
               weight: "0.1 + 0.4 * variable(tax-clause)"
               do:
                 - propose_amendment: {organisation: USS, by: UNI, set: {votes: {use_of_force: majority}}}
                 - shift: {variable: goodwill, by: -0.01}
             election:
-              title: {en: "Ask for a direct election", ru: "Просить прямые выборы"}
-              text: {en: "The council votes.", ru: "Голосует совет."}
+              title: "Ask for a direct election"
+              text: "The council votes."
               condition: "not flag(elected) and clause(USS, chair_months) == 0"
               weight: "0.2 + 0.4 * variable(tax-clause)"
               do: [{set: {flag: election-tabled, to: true}}]
             lock:
-              title: {en: "Ask five years' notice of exit", ru: "Просить пять лет на выход"}
-              text: {en: "The council votes. Referendums on leaving would be rarer.", ru: "Голосует совет. Референдумы о выходе стали бы реже."}
+              title: "Ask five years' notice of exit"
+              text: "The council votes. Referendums on leaving would be rarer."
               condition: "clause(USS, exit_months) < 60"
               weight: "0.2 + 0.3 * variable(left_the_union)"
               do:
                 - propose_amendment: {organisation: USS, by: UNI, set: {exit_months: 60}}
                 - shift: {variable: goodwill, by: -0.02}
             disband:
-              title: {en: "Trade the army for the market", ru: "Отдать армию, чтобы сохранить рынок"}
-              text: {en: "Russia gets the rockets, and likes the Union better.", ru: "Россия получает ракеты и добреет к Союзу."}
+              title: "Trade the army for the market"
+              text: "Russia gets the rockets, and likes the Union better."
               condition: "variable(army-clause) > 0"
               weight: "2.2 - 3 * (opinion(RUS, USS) + variable(goodwill))"
               do:
@@ -553,8 +553,8 @@ events:
                 - shift: {opinion: [RUS, USS], by: 0.07}
                 - shift: {variable: goodwill, by: 0.02}
             nothing:
-              title: {en: "Sign a declaration of friendship", ru: "Подписать декларацию о дружбе"}
-              text: {en: "No clause moves.", ru: "Ни одна статья не меняется."}
+              title: "Sign a declaration of friendship"
+              text: "No clause moves."
               weight: 1.0
 
   # How it can end
@@ -566,7 +566,7 @@ events:
     do: [{shift: {opinion: [RUS, USS], by: -0.05}}]
 
   russia-alone:
-    title: {en: "A million sign a petition for Russia to leave the Union", ru: "Миллион подписей за выход России из Союза"}
+    title: "A million sign a petition for Russia to leave the Union"
     hazard: 0.35
     when: "member(RUS, USS) and (opinion(RUS, USS) + variable(goodwill)) < 0.42 and not flag(marshals) and not flag(merged) and year >= 1993"
     once: false
@@ -574,34 +574,34 @@ events:
     do:
       - choice:
           state: RUS
-          title: {en: "Does Russia need the Union?", ru: "Нужен ли России Союз?"}
-          text: {en: "Most Russians now say that they feed the other republics and get nothing back. One decree would end the Union. Another would put you in charge of it.", ru: "Большинство россиян считает, что кормит другие республики и ничего не получает взамен. Один указ покончит с Союзом. Другой поставит вас во главе его."}
+          title: "Does Russia need the Union?"
+          text: "Most Russians now say that they feed the other republics and get nothing back. One decree would end the Union. Another would put you in charge of it."
           days: 14
           recorded: stay
           options:
             stay:
-              title: {en: "Defend the Union", ru: "Защитить Союз"}
-              text: {en: "You spend your own popularity on it.", ru: "Вы тратите на него собственную популярность."}
+              title: "Defend the Union"
+              text: "You spend your own popularity on it."
               weight: "0.25 + 0.4 * variable(tax-clause) * variable(tax-clause) + 0.35 * variable(tax-clause) + 0.3 * variable(currency-clause) + affinity(RUS, UNI)"
               do:
                 - shift: {opinion: [RUS, USS], by: 0.06}
                 - shift: {legitimacy: RUS, by: -0.05}
             absorb:
-              title: {en: "Take over the Union presidency", ru: "Забрать пост президента Союза"}
-              text: {en: "Moscow has one president. The other republics take fright.", ru: "В Москве один президент. Остальные республики пугаются."}
+              title: "Take over the Union presidency"
+              text: "Moscow has one president. The other republics take fright."
               condition: "present(UNI) and not flag(elected) and commands(RUS, russian-districts)"
               weight: "0.15 + 0.4 * variable(nationalists)"
               do: [{set: {flag: merged, to: true}}]
             leave:
-              title: {en: "Leave the Union", ru: "Выйти из Союза"}
-              text: {en: "It cannot survive without Russia.", ru: "Без России он не выживет."}
+              title: "Leave the Union"
+              text: "It cannot survive without Russia."
               weight: "0.5 + 0.5 * variable(nationalists) + 5 * (0.42 - (opinion(RUS, USS) + variable(goodwill)))"
               do:
                 - leave: {organisation: USS, state: RUS}
                 - shift: {legitimacy: RUS, by: 0.05}
 
   second-putsch:
-    title: {en: "Unpaid generals bring the Union president a decree to sign", ru: "Генералы без жалованья приносят союзному президенту указ на подпись"}
+    title: "Unpaid generals bring the Union president a decree to sign"
     hazard: 0.8
     when: "present(UNI) and commands(UNI, moscow-district) and most_back_pay(UNI) >= 3 and variable(tax-clause) + variable(currency-clause) + variable(resources-clause) <= 2 and not flag(marshals)"
     cooldown: 2500
@@ -609,22 +609,22 @@ events:
     do:
       - choice:
           state: UNI
-          title: {en: "The second putsch", ru: "Второй путч"}
-          text: {en: "Your telephones have gone dead, as they did in August 1991. The generals say that you have given away the country clause by clause. They offer to take it back in your name.", ru: "Телефоны замолчали, как в августе 1991 года. Генералы говорят, что вы раздали страну статья за статьёй. Они предлагают вернуть её от вашего имени."}
+          title: "The second putsch"
+          text: "Your telephones have gone dead, as they did in August 1991. The generals say that you have given away the country clause by clause. They offer to take it back in your name."
           days: 14
           recorded: refuse
           options:
             sign:
-              title: {en: "Sign", ru: "Подписать"}
-              text: {en: "Officers govern and levy a Union tax. Western credit stops.", ru: "Правят офицеры и собирают союзный налог. Западный кредит закрыт."}
+              title: "Sign"
+              text: "Officers govern and levy a Union tax. Western credit stops."
               weight: "0.5 + grievance(UNI, RUS)"
               do:
                 - set: {flag: marshals, to: true}
                 - set: {variable: tax-clause, to: 2}
                 - set: {withheld: [RUS, union], to: 0}
             refuse:
-              title: {en: "Refuse, and call Russia for help", ru: "Отказаться и позвать Россию"}
-              text: {en: "Russia arrests the generals and keeps their divisions.", ru: "Россия арестует генералов и оставит себе их дивизии."}
+              title: "Refuse, and call Russia for help"
+              text: "Russia arrests the generals and keeps their divisions."
               weight: "1.0 + legitimacy(UNI)"
               do:
                 - set: {variable: army-clause, to: 0}
@@ -632,7 +632,7 @@ events:
                 - shift: {legitimacy: UNI, by: -0.05}
 
   marshals-govern:
-    title: {en: "A committee of marshals governs the Union", ru: "Союзом правит комитет маршалов"}
+    title: "A committee of marshals governs the Union"
     when: "present(UNI) and flag(marshals)"
     once: false
     do:
@@ -643,7 +643,7 @@ events:
       - shift: {affinity: [UNI, USA], by: -0.5}
       - leader: {state: UNI, regime: military}
   marshals-retire:
-    title: {en: "The marshals hand the Kremlin back to civilians", ru: "Маршалы возвращают Кремль гражданским"}
+    title: "The marshals hand the Kremlin back to civilians"
     hazard: 0.03
     when: "present(UNI) and flag(marshals) and days_since(marshals-govern) > 1500"
     once: false
@@ -653,7 +653,7 @@ events:
       - leader: {state: UNI, regime: party}
 
   union-ends:
-    title: {en: "The red flag comes down over the Kremlin, and the last republics go their own ways", ru: "Над Кремлём спускают красный флаг, и последние республики расходятся"}
+    title: "The red flag comes down over the Kremlin, and the last republics go their own ways"
     when: "not member(RUS, USS) or count(members(USS), population(it) > 1000000) < 3"
     do:
       - set: {flag: union-ended, to: true}
@@ -671,27 +671,27 @@ events:
       - dissolve: {state: UNI, drop_later: true}
 
   estate:
-    title: {en: "The republics meet to divide the Union's estate", ru: "Республики собираются делить союзное наследство"}
+    title: "The republics meet to divide the Union's estate"
     after: union-ends
     delay: 30
     do:
       - choice:
           state: RUS
-          title: {en: "The estate", ru: "Наследство"}
-          text: {en: "The embassies, the gold and the fleet are in Russian hands. The others ask for their share, and hint that the security treaty depends on it.", ru: "Посольства, золото и флот в руках России. Остальные просят свою долю и намекают, что от этого зависит договор о безопасности."}
+          title: "The estate"
+          text: "The embassies, the gold and the fleet are in Russian hands. The others ask for their share, and hint that the security treaty depends on it."
           days: 14
           recorded: share
           options:
             share:
-              title: {en: "Share it out", ru: "Поделить"}
-              text: {en: "It is costly, and the alliance survives the Union.", ru: "Это дорого, зато военный союз переживёт Союз."}
+              title: "Share it out"
+              text: "It is costly, and the alliance survives the Union."
               weight: 1.6
               do:
                 - shift: {legitimacy: RUS, by: -0.04}
                 - shift: {cohesion: CSTO, by: 0.04}
             seize:
-              title: {en: "Keep everything", ru: "Оставить всё себе"}
-              text: {en: "Each ally will reconsider the security treaty.", ru: "Каждый союзник заново подумает о договоре."}
+              title: "Keep everything"
+              text: "Each ally will reconsider the security treaty."
               weight: "0.7 + variable(nationalists)"
               do:
                 - set: {flag: bitter-end, to: true}
@@ -701,24 +701,24 @@ events:
 
   separate-ways:
     for: [BLR, KAZ, KGZ, TJK, UZB, AZE, ARM]
-    title: {en: "{it} reconsiders the security treaty", ru: "{it} пересматривает договор о безопасности"}
+    title: "{it} reconsiders the security treaty"
     hazard: 2
     when: "flag(bitter-end) and member(it, CSTO) and days_since(estate) < 900"
     do:
       - choice:
           state: it
-          title: {en: "An ally that kept the silver", ru: "Союзник, забравший серебро"}
-          text: {en: "Russia has kept everything that the Union owned. Parliament asks why your soldiers should still be promised to it.", ru: "Россия оставила себе всё союзное имущество. Парламент спрашивает, почему ей по-прежнему обещаны ваши солдаты."}
+          title: "An ally that kept the silver"
+          text: "Russia has kept everything that the Union owned. Parliament asks why your soldiers should still be promised to it."
           days: 14
           options:
             stay:
-              title: {en: "Stay in the alliance", ru: "Остаться в договоре"}
-              text: {en: "You keep the guarantee and swallow the insult.", ru: "Гарантия остаётся, обиду придётся проглотить."}
+              title: "Stay in the alliance"
+              text: "You keep the guarantee and swallow the insult."
               weight: "0.5 * dependence(it, RUS)"
               do: [{shift: {legitimacy: it, by: -0.04}}]
             quit:
-              title: {en: "Leave the alliance", ru: "Выйти из договора"}
-              text: {en: "You are on your own.", ru: "Теперь вы сами по себе."}
+              title: "Leave the alliance"
+              text: "You are on your own."
               weight: "1.2 + grievance(it, RUS)"
               do:
                 - leave: {organisation: CSTO, state: it}

@@ -7,19 +7,19 @@ groups:
 
 states:
   UNI:
-    name: {en: "The Union presidency", ru: "Союзный центр"}
+    name: "The Union presidency"
     territory: false
-    capital: {name: {en: "The Kremlin", ru: "Кремль"}, latitude: 55.752, longitude: 37.617}
+    capital: {name: "The Kremlin", latitude: 55.752, longitude: 37.617}
     flag: {picture: '<svg viewBox="0 0 4 3"><rect width="4" height="3" fill="#c8102e"/><polygon points="1,0.35 1.12,0.73 1.52,0.73 1.2,0.97 1.32,1.35 1,1.11 0.68,1.35 0.8,0.97 0.48,0.73 0.88,0.73" fill="#ffd100"/></svg>'}
     population: 60000   # its officials; conditions count the republics as the members with more than a million people
     gdp: 60000000000    # sets only the president's own funds
     active_military: 0
     democracy: 0.45
     stability: 0.50
-    government: {regime: party, born: 1931, orientation: -0.3, leader: {en: Mikhail Gorbachev, ru: Михаил Горбачёв}}
+    government: {regime: party, born: 1931, orientation: -0.3, leader: Mikhail Gorbachev}
   TAT:
-    name: {en: "Tatarstan", ru: "Татарстан"}
-    capital: {name: {en: "Kazan", ru: "Казань"}, latitude: 55.79, longitude: 49.12}
+    name: "Tatarstan"
+    capital: {name: "Kazan", latitude: 55.79, longitude: 49.12}
     flag: {bands: [green, green, green, white, red, red, red]}
     neighbours: [RUS]
     population: 3700000
@@ -31,22 +31,22 @@ states:
   BLR: {active_military: 12000}
   KAZ:
     active_military: 12000
-    capital: {name: {en: "Alma-Ata", ru: "Алма-Ата"}, latitude: 43.24, longitude: 76.95}
+    capital: {name: "Alma-Ata", latitude: 43.24, longitude: 76.95}
     towns:
-      tselinograd: {name: {en: "Tselinograd", ru: "Целиноград"}, at: [71.47, 51.12]}
-      shymkent: {name: {en: "Chimkent", ru: "Чимкент"}}
-      aktobe: {name: {en: "Aktyubinsk", ru: "Актюбинск"}}
-      taraz: {name: {en: "Dzhambul", ru: "Джамбул"}}
-      kyzylorda: {name: {en: "Kzyl-Orda", ru: "Кзыл-Орда"}}
+      tselinograd: {name: "Tselinograd", at: [71.47, 51.12]}
+      shymkent: {name: "Chimkent"}
+      aktobe: {name: "Aktyubinsk"}
+      taraz: {name: "Dzhambul"}
+      kyzylorda: {name: "Kzyl-Orda"}
   KGZ: {active_military: 4000}
   TJK: {active_military: 4000, government: {regime: party, born: 1930, successors: generated}}
   UZB: {active_military: 15000}
   TKM:
     active_military: 5000
     towns:
-      turkmenabat: {name: {en: "Chardzhou", ru: "Чарджоу"}}
-      dashoguz: {name: {en: "Tashauz", ru: "Ташауз"}}
-      serhetabat: {name: {en: "Kushka", ru: "Кушка"}}
+      turkmenabat: {name: "Chardzhou"}
+      dashoguz: {name: "Tashauz"}
+      serhetabat: {name: "Kushka"}
 
 organisations:
   CSTO:
@@ -56,10 +56,10 @@ organisations:
     air_defence: 0.40
     next_renewal: 1997-05-15
   USS:
-    name: {en: "Union of Sovereign States", ru: "Союз Суверенных Государств"}
-    short: {en: "the Union", ru: "Союз"}
+    name: "Union of Sovereign States"
+    short: "the Union"
     kind: union
-    headquarters: {en: "Moscow", ru: "Москва"}
+    headquarters: "Moscow"
     leading: UNI
     in_force: 1991-12-09
     credibility: 0.45
@@ -96,7 +96,7 @@ organisations:
       leader_pays: 0.6
     chair: UNI
   TURKIC:
-    name: {en: "Turkic Council", ru: "Тюркский совет"}
+    name: "Turkic Council"
     kind: forum
     leading: TUR
     appears: 2009-10-03
@@ -143,7 +143,7 @@ disputes:
 # Income is 1,020 against outlays of 1,105, so the opening balance lasts about a year.
 budgets:
   union:
-    name: {en: "Union budget", ru: "Союзный бюджет"}
+    name: "Union budget"
     payer: UNI
     organisation: USS
     balance: 1000
@@ -154,29 +154,29 @@ budgets:
 
 # In the order in which they are paid: the last are the first to go without.
 garrisons:
-  rocket-forces: {name: {en: "Strategic Rocket Forces", ru: "Ракетные войска"}, location: RUS, commander: UNI, troops: 140000, pay: 130, patience: 9}
-  moscow-district: {name: {en: "Moscow Military District", ru: "Московский военный округ"}, location: RUS, commander: UNI, troops: 110000, pay: 90, patience: 6}
-  ukrainian-rockets: {name: {en: "43rd Rocket Army", ru: "43-я ракетная армия"}, location: UKR, commander: UNI, troops: 30000, pay: 25, patience: 9}
-  russian-districts: {name: {en: "Districts of Russia", ru: "Округа России"}, location: RUS, commander: UNI, troops: 500000, pay: 220, patience: 6}
-  belarus-district: {name: {en: "Belarusian Military District", ru: "Белорусский военный округ"}, location: BLR, commander: UNI, troops: 70000, pay: 50, patience: 6}
-  steppe-army: {name: {en: "40th Army", ru: "40-я армия"}, location: KAZ, commander: UNI, troops: 50000, pay: 40, patience: 6}
-  mountain-division: {name: {en: "8th Guards Division", ru: "8-я гвардейская дивизия"}, location: KGZ, commander: UNI, troops: 8000, pay: 10, patience: 6}
-  dushanbe-division: {name: {en: "201st Division", ru: "201-я дивизия"}, location: TJK, commander: UNI, troops: 9000, pay: 15, patience: 6}
-  desert-corps: {name: {en: "36th Army Corps", ru: "36-й армейский корпус"}, location: TKM, commander: UNI, troops: 25000, pay: 20, patience: 6}
-  turkestan-district: {name: {en: "Turkestan Military District", ru: "Туркестанский военный округ"}, location: UZB, commander: UNI, troops: 45000, pay: 45, patience: 6}
-  baku-army: {name: {en: "4th Army", ru: "4-я армия"}, location: AZE, commander: UNI, troops: 25000, pay: 25, patience: 6}
-  black-sea-fleet: {name: {en: "Black Sea Fleet", ru: "Черноморский флот"}, location: UKR, commander: UNI, troops: 45000, pay: 40, patience: 9}
-  yerevan-army: {name: {en: "7th Guards Army", ru: "7-я гвардейская армия"}, location: ARM, commander: UNI, troops: 10000, pay: 15, patience: 9}
+  rocket-forces: {name: "Strategic Rocket Forces", location: RUS, commander: UNI, troops: 140000, pay: 130, patience: 9}
+  moscow-district: {name: "Moscow Military District", location: RUS, commander: UNI, troops: 110000, pay: 90, patience: 6}
+  ukrainian-rockets: {name: "43rd Rocket Army", location: UKR, commander: UNI, troops: 30000, pay: 25, patience: 9}
+  russian-districts: {name: "Districts of Russia", location: RUS, commander: UNI, troops: 500000, pay: 220, patience: 6}
+  belarus-district: {name: "Belarusian Military District", location: BLR, commander: UNI, troops: 70000, pay: 50, patience: 6}
+  steppe-army: {name: "40th Army", location: KAZ, commander: UNI, troops: 50000, pay: 40, patience: 6}
+  mountain-division: {name: "8th Guards Division", location: KGZ, commander: UNI, troops: 8000, pay: 10, patience: 6}
+  dushanbe-division: {name: "201st Division", location: TJK, commander: UNI, troops: 9000, pay: 15, patience: 6}
+  desert-corps: {name: "36th Army Corps", location: TKM, commander: UNI, troops: 25000, pay: 20, patience: 6}
+  turkestan-district: {name: "Turkestan Military District", location: UZB, commander: UNI, troops: 45000, pay: 45, patience: 6}
+  baku-army: {name: "4th Army", location: AZE, commander: UNI, troops: 25000, pay: 25, patience: 6}
+  black-sea-fleet: {name: "Black Sea Fleet", location: UKR, commander: UNI, troops: 45000, pay: 40, patience: 9}
+  yerevan-army: {name: "7th Guards Army", location: ARM, commander: UNI, troops: 10000, pay: 15, patience: 9}
 
 map:
   union: USS
   place_names:   # the renamings of 1992 were under way before the treaty; the later ones came with independence
-    Tselinograd: {1992-07-06: {en: "Akmola", ru: "Акмола"}}
-    Chimkent: {1992-09-08: {en: "Shymkent", ru: "Шымкент"}}
+    Tselinograd: {1992-07-06: "Akmola"}
+    Chimkent: {1992-09-08: "Shymkent"}
   pieces:
-    RU-TA: {name: {en: "Tatarstan", ru: "Татарстан"}}
-    RU-CE: {name: {en: "Chechnya", ru: "Чечня"}}
-    UA-CRIMEA: {name: {en: "Crimea", ru: "Крым"}}
+    RU-TA: {name: "Tatarstan"}
+    RU-CE: {name: "Chechnya"}
+    UA-CRIMEA: {name: "Crimea"}
 
 variables:
   # Who decides: 0 the republics, 1 both, 2 the Union. The fifth clause, exit, is the charter's `exit_months`.
@@ -200,24 +200,24 @@ variables:
   nato_weight: 0.30
 
 words:
-  election-tabled: {en: "a direct election goes before the council", ru: "прямые выборы вынесены на совет"}
-  merged: {en: "Russia's president also heads the Union", ru: "президент России возглавляет и Союз"}
-  tax-clause: {en: "the Union's power to tax (0 to 2)", ru: "право Союза на налоги (от 0 до 2)"}
-  army-clause: {en: "the Union's power over the army (0 to 2)", ru: "власть Союза над армией (от 0 до 2)"}
-  currency-clause: {en: "the Union's power over money (0 to 2)", ru: "власть Союза над деньгами (от 0 до 2)"}
-  resources-clause: {en: "the Union's power over oil and gas (0 to 2)", ru: "власть Союза над недрами (от 0 до 2)"}
-  goodwill: {en: "support for the Union in every republic", ru: "поддержка Союза во всех республиках"}
-  inflation: {en: "rouble inflation", ru: "инфляция рубля"}
-  printers: {en: "republics that issue roubles", ru: "республики, печатающие рубли"}
-  own-currencies: {en: "republics with their own money", ru: "республики со своей валютой"}
-  nationalists: {en: "the nationalists' hold on Russia", ru: "влияние националистов в России"}
-  tatar-ambition: {en: "Tatarstan's wish to leave Russia", ru: "стремление Татарстана выйти из России"}
-  gas-debt: {en: "Ukraine's gas debt", ru: "газовый долг Украины"}
-  crimean-unrest: {en: "separatism in Crimea", ru: "сепаратизм в Крыму"}
-  karabakh-defences: {en: "the defences of Karabakh", ru: "оборона Карабаха"}
-  forced-secessions: {en: "secessions met with force", ru: "выходы, встреченные силой"}
-  left_the_union: {en: "republics that have left", ru: "вышедшие республики"}
-  nato_weight: {en: "NATO's reach", ru: "влияние НАТО"}
+  election-tabled: "a direct election goes before the council"
+  merged: "Russia's president also heads the Union"
+  tax-clause: "the Union's power to tax (0 to 2)"
+  army-clause: "the Union's power over the army (0 to 2)"
+  currency-clause: "the Union's power over money (0 to 2)"
+  resources-clause: "the Union's power over oil and gas (0 to 2)"
+  goodwill: "support for the Union in every republic"
+  inflation: "rouble inflation"
+  printers: "republics that issue roubles"
+  own-currencies: "republics with their own money"
+  nationalists: "the nationalists' hold on Russia"
+  tatar-ambition: "Tatarstan's wish to leave Russia"
+  gas-debt: "Ukraine's gas debt"
+  crimean-unrest: "separatism in Crimea"
+  karabakh-defences: "the defences of Karabakh"
+  forced-secessions: "secessions met with force"
+  left_the_union: "republics that have left"
+  nato_weight: "NATO's reach"
 
 flags:
   tax-levied: false
@@ -245,63 +245,63 @@ flags:
 
 indicators:
   support:
-    label: {en: "Support for the Union", ru: "Поддержка Союза"}
+    label: "Support for the Union"
     expression: "100 * min(1, max(0, (opinion(me, USS) + variable(goodwill))))"
-    unit: {en: "%", ru: "%"}
+    unit: "%"
     states: [RUS, KAZ, UZB]
     warn_below: 42
-    text: {en: "Below about 40, a republic considers leaving.", ru: "Ниже примерно 40 республика задумывается о выходе."}
+    text: "Below about 40, a republic considers leaving."
   russian-support:
-    label: {en: "Russia's support", ru: "Поддержка в России"}
+    label: "Russia's support"
     expression: "100 * min(1, max(0, (opinion(RUS, USS) + variable(goodwill))))"
-    unit: {en: "%", ru: "%"}
+    unit: "%"
     states: [UNI]
     warn_below: 42
-    text: {en: "If Russia leaves, the Union ends.", ru: "Если Россия выйдет, Союза не станет."}
+    text: "If Russia leaves, the Union ends."
   till:
-    label: {en: "Union cash", ru: "Касса Союза"}
+    label: "Union cash"
     expression: "balance(union)"
-    unit: {en: "million USD", ru: "млн долл."}
+    unit: "million USD"
     states: [UNI, RUS, KAZ, UZB]
     warn_below: 100
-    text: {en: "When it is empty, garrisons and transfers go unpaid.", ru: "Когда она пуста, гарнизоны и дотации остаются без денег."}
+    text: "When it is empty, garrisons and transfers go unpaid."
   back-pay:
-    label: {en: "Back pay", ru: "Долг по жалованью"}
+    label: "Back pay"
     expression: "most_back_pay(UNI)"
-    unit: {en: "months", ru: "мес."}
+    unit: "months"
     states: [UNI, UKR, ARM]
-    text: {en: "An unpaid Union garrison goes over to its host after six to nine months.", ru: "Союзный гарнизон без жалованья через шесть-девять месяцев переходит к республике."}
+    text: "An unpaid Union garrison goes over to its host after six to nine months."
   republics:
-    label: {en: "Republics", ru: "Республики"}
+    label: "Republics"
     expression: "count(members(USS), population(it) > 1000000)"
     states: [UNI, RUS, KAZ]
     warn_below: 6
   troops:
-    label: {en: "Garrisons that obey you", ru: "Гарнизоны под вашим началом"}
+    label: "Garrisons that obey you"
     expression: "troops_commanded(me) / 1000"
-    unit: {en: "thousand", ru: "тыс."}
+    unit: "thousand"
     states: [RUS, KAZ, UZB, UKR, ARM]
   net-transfer:
-    label: {en: "Transfers less contribution", ru: "Дотации за вычетом взноса"}
+    label: "Transfers less contribution"
     expression: "transfer(UZB, union) - contribution(UZB, union)"
-    unit: {en: "million USD", ru: "млн долл."}
+    unit: "million USD"
     states: [UZB]
     warn_below: 1
   gas-debt:
-    label: {en: "Gas debt", ru: "Долг за газ"}
+    label: "Gas debt"
     expression: "100 * min(1, max(0, variable(gas-debt)))"
     out_of: "100"
     states: [UKR]
-    text: {en: "Above 50, Russia considers closing the valve.", ru: "Выше 50 Россия думает перекрыть вентиль."}
+    text: "Above 50, Russia considers closing the valve."
   crimea:
-    label: {en: "Separatism in Crimea", ru: "Сепаратизм в Крыму"}
+    label: "Separatism in Crimea"
     expression: "100 * min(1, max(0, variable(crimean-unrest)))"
     out_of: "100"
     states: [UKR]
-    text: {en: "Above 40, nationalists in Moscow may back a rising.", ru: "Выше 40 националисты в Москве могут поддержать мятеж."}
+    text: "Above 40, nationalists in Moscow may back a rising."
   karabakh:
-    label: {en: "Defences of Karabakh", ru: "Оборона Карабаха"}
+    label: "Defences of Karabakh"
     expression: "100 * min(1, max(0, variable(karabakh-defences)))"
     out_of: "100"
     states: [ARM]
-    text: {en: "Strong defences deter Baku, and above 60 add men to a war.", ru: "Крепкая оборона сдерживает Баку, а выше 60 даёт людей на войну."}
+    text: "Strong defences deter Baku, and above 60 add men to a war."

@@ -8,7 +8,7 @@ events:
   # --- Armenia. The series of pairs.yaml end before its estrangement from Russia, so these shifts are lasting.
 
   armenia_us_charter_2025:
-    title: {en: "Armenia and the United States sign a charter of strategic partnership", ru: "Армения и США подписывают хартию о стратегическом партнёрстве"}
+    title: "Armenia and the United States sign a charter of strategic partnership"
     at: 2025-01-14
     beyond_span: true
     requires: "status(ARM, CSTO) != \"member\" and on_course(ARM)"
@@ -19,7 +19,7 @@ events:
     note: "The series for Russia has stood at 0.90 since 2010. The shift removes the 0.25 that it owes to votes with Russia."
 
   armenia_eu_law_2025:
-    title: {en: "Armenia's parliament passes a law on starting accession to the European Union", ru: "Парламент Армении принимает закон о начале вступления в Европейский союз"}
+    title: "Armenia's parliament passes a law on starting accession to the European Union"
     at: 2025-03-26
     beyond_span: true
     requires: "fired(armenia_us_charter_2025) and present(EU) and on_course(ARM)"
@@ -28,7 +28,7 @@ events:
     source: "Politico, 2025-03-26, https://www.politico.eu/article/armenia-adopts-law-launch-european-union-accession-process/"
 
   washington_declaration_2025:
-    title: {en: "Armenia and Azerbaijan initial a peace agreement in Washington", ru: "Армения и Азербайджан парафируют в Вашингтоне мирное соглашение"}
+    title: "Armenia and Azerbaijan initial a peace agreement in Washington"
     at: 2025-08-08
     beyond_span: true
     requires: "fired(karabakh_2023) and not at_war(ARM, AZE) and on_course(ARM) and on_course(AZE)"
@@ -40,9 +40,9 @@ events:
     note: "Initialled, not signed, so the dispute stays open. The shift removes the 0.45 that the series subtracts for rivalry."
 
   armenia_absent_2025:
-    title: {en: "Armenia stays away from the Bishkek summit; its government has said that it will not return", ru: "Армения не приезжает на саммит в Бишкеке; её правительство заявило, что не вернётся"}
+    title: "Armenia stays away from the Bishkek summit; its government has said that it will not return"
     presumes: "member(KGZ, CSTO)"
-    plain_title: {en: "Armenia stays away from the summit; its government has said that it will not return", ru: "Армения не приезжает на саммит; её правительство заявило, что не вернётся"}
+    plain_title: "Armenia stays away from the summit; its government has said that it will not return"
     at: 2025-11-27
     beyond_span: true
     requires: "status(ARM, CSTO) == \"frozen\""
@@ -52,7 +52,7 @@ events:
     note: "The model lets a grievance fade. Armenia's had not. Whether it leaves or returns is left to the membership rules."
 
   arrears_discretion_2025:
-    title: {en: "Russia says that Armenia keeps all its rights in the CSTO, though arrears could cost it the vote", ru: "Россия заявляет, что Армения сохраняет все права в ОДКБ, хотя за долги её могут лишить голоса"}
+    title: "Russia says that Armenia keeps all its rights in the CSTO, though arrears could cost it the vote"
     at: 2025-12-11
     beyond_span: true
     requires: "in_force(CSTO) and status(ARM, CSTO) == \"frozen\""
@@ -64,7 +64,7 @@ events:
   # --- Central Asia
 
   kyrgyz_tajik_treaty_2025:
-    title: {en: "Kyrgyzstan and Tajikistan sign a treaty on their border", ru: "Кыргызстан и Таджикистан подписывают договор о границе"}
+    title: "Kyrgyzstan and Tajikistan sign a treaty on their border"
     at: 2025-03-13
     beyond_span: true
     requires: "not at_war(KGZ, TJK)"
@@ -74,7 +74,7 @@ events:
     source: "Interfax, 2025-03-13, https://interfax.com/newsroom/top-stories/110332/"
 
   taliban_recognised_2025:
-    title: {en: "Russia recognises the Taliban government of Afghanistan", ru: "Россия признаёт правительство талибов в Афганистане"}
+    title: "Russia recognises the Taliban government of Afghanistan"
     at: 2025-07-03
     beyond_span: true
     requires: "fired(akhundzada_2021) and on_course(RUS) and on_course(AFG)"
@@ -83,7 +83,7 @@ events:
     source: "AFP by LBCI, 2025-07-03, https://www.lbcgroup.tv/news/world-news/865308/russia-becomes-first-country-to-recognize-taliban-government-in-afghan/en"
 
   tajik_border_attacks_2025:
-    title: {en: "Attacks from Afghanistan kill five Chinese workers in Tajikistan", ru: "При обстрелах из Афганистана в Таджикистане погибают пятеро китайских рабочих"}
+    title: "Attacks from Afghanistan kill five Chinese workers in Tajikistan"
     at: 2025-11-26
     beyond_span: true
     requires: "fired(taliban_2021)"
@@ -93,7 +93,7 @@ events:
   # --- The war in Ukraine
 
   kursk_retaken_2025:
-    title: {en: "Russia says that it has retaken the Kursk region; Ukraine disputes this", ru: "Россия заявляет, что вернула Курскую область; Украина это оспаривает"}
+    title: "Russia says that it has retaken the Kursk region; Ukraine disputes this"
     at: 2025-04-26
     beyond_span: true
     requires: "fired(kursk_2024)"
@@ -103,7 +103,7 @@ events:
 
   # The last day of the record. `article4 reference` takes it from the latest event beyond the span.
   ukraine_talks_postponed_2026:
-    title: {en: "Talks between Russia and Ukraine are postponed, and the war goes on", ru: "Переговоры России и Украины отложены, война продолжается"}
+    title: "Talks between Russia and Ukraine are postponed, and the war goes on"
     at: 2026-03-10
     beyond_span: true
     requires: "fired(ukraine_2022) and at_war(RUS, UKR)"
@@ -114,19 +114,19 @@ events:
   # --- Other states
 
   trump_2025:
-    title: {en: "Donald Trump becomes president of the United States again", ru: "Дональд Трамп снова становится президентом США"}
+    title: "Donald Trump becomes president of the United States again"
     presumes: "fired(trump_2017)"
-    plain_title: {en: "Donald Trump becomes president of the United States", ru: "Дональд Трамп становится президентом США"}
+    plain_title: "Donald Trump becomes president of the United States"
     occurs: conditioned
     at: 2025-01-20
     beyond_span: true
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1946, term: 2, name: {en: Donald Trump, ru: Дональд Трамп}}
+      - leader: {state: USA, stability: 0, born: 1946, term: 2, name: Donald Trump}
     source: "The Week, 2025-01-20, https://theweek.com/politics/donald-trump-inauguration"
 
   moldova_quits_cis_2026:
-    title: {en: "Moldova, which has stopped taking part in the Commonwealth, begins to withdraw from it", ru: "Молдова, уже не участвующая в работе СНГ, начинает выход из него"}
+    title: "Moldova, which has stopped taking part in the Commonwealth, begins to withdraw from it"
     at: 2026-01-19
     beyond_span: true
     requires: "fired(sandu_2020) and member(MDA, CIS) and on_course(MDA)"
@@ -136,7 +136,7 @@ events:
     note: "Coded as a suspension, because the withdrawal had not taken effect when the record ended."
 
   iran_strikes_2026:
-    title: {en: "The United States and Israel strike Iran and kill its supreme leader", ru: "США и Израиль наносят удары по Ирану; верховный лидер убит"}
+    title: "The United States and Israel strike Iran and kill its supreme leader"
     at: 2026-02-28
     beyond_span: true
     requires: "on_course(USA) and on_course(IRN)"
@@ -147,7 +147,7 @@ events:
     note: "This air war is not simulated. The scenario's leader of Iran is its president, who stayed in office."
 
   nakhchivan_drones_2026:
-    title: {en: "Drones hit Nakhchivan; Azerbaijan blames Iran, which denies it", ru: "Беспилотники бьют по Нахичевани; Азербайджан обвиняет Иран, тот отрицает"}
+    title: "Drones hit Nakhchivan; Azerbaijan blames Iran, which denies it"
     at: 2026-03-05
     beyond_span: true
     requires: "fired(iran_strikes_2026)"
@@ -158,7 +158,7 @@ events:
   # --- The organisation
 
   interaction_2025:
-    title: {en: "Interaction-2025", ru: "Взаимодействие-2025"}
+    title: "Interaction-2025"
     at: 2025-08-31
     beyond_span: true
     requires: "member(BLR, CSTO) and in_force(CSTO)"
@@ -166,7 +166,7 @@ events:
     source: "TASS, 2025-08-25, https://tass.com/defense/2007207; 24.kg, 2025-09-08, https://24.kg/english/342566/"
 
   rubezh_2025:
-    title: {en: "Rubezh-2025", ru: "Рубеж-2025"}
+    title: "Rubezh-2025"
     at: 2025-09-17
     beyond_span: true
     requires: "member(KGZ, CSTO) and in_force(CSTO)"
@@ -174,7 +174,7 @@ events:
     source: "TASS, 2025-09-17, https://tass.com/world/2017641"
 
   brotherhood_2025:
-    title: {en: "Unbreakable Brotherhood-2025", ru: "Нерушимое братство-2025"}
+    title: "Unbreakable Brotherhood-2025"
     at: 2025-10-20
     beyond_span: true
     requires: "member(TJK, CSTO) and in_force(CSTO)"
@@ -182,9 +182,9 @@ events:
     source: "TASS, 2025-10-20, https://tass.com/world/2032405; TASS, 2025-10-24, https://tass.com/defense/2034793"
 
   bishkek_summit_2025:
-    title: {en: "The CSTO meets in Bishkek, and Russia sets out its plans as the next chair", ru: "ОДКБ собирается в Бишкеке; Россия представляет планы своего председательства"}
+    title: "The CSTO meets in Bishkek, and Russia sets out its plans as the next chair"
     presumes: "member(KGZ, CSTO)"
-    plain_title: {en: "The CSTO meets, and Russia sets out its plans as the next chair", ru: "ОДКБ собирается на сессию; Россия представляет планы своего председательства"}
+    plain_title: "The CSTO meets, and Russia sets out its plans as the next chair"
     at: 2025-11-27
     beyond_span: true
     requires: "fired(chair_2024) and status(RUS, CSTO) == \"member\""
@@ -194,7 +194,7 @@ events:
     note: "The model rotates the chair in the order of the states, which would give Tajikistan. The rotation pauses until chair_2026."
 
   chair_2026:
-    title: {en: "Russia takes the chair of the CSTO", ru: "Россия принимает председательство в ОДКБ"}
+    title: "Russia takes the chair of the CSTO"
     at: 2026-01-01
     beyond_span: true
     requires: "fired(bishkek_summit_2025)"
@@ -204,7 +204,7 @@ events:
     source: "24.kg, 2025-11-27, https://24.kg/english/352483__CSTO_summit_begins_in_capital_of_Kyrgyzstan/"
 
   masadykov_2026:
-    title: {en: "Taalatbek Masadykov of Kyrgyzstan becomes Secretary General of the CSTO", ru: "Таалатбек Масадыков из Кыргызстана становится генеральным секретарём ОДКБ"}
+    title: "Taalatbek Masadykov of Kyrgyzstan becomes Secretary General of the CSTO"
     at: 2026-01-01
     beyond_span: true
     requires: "fired(tasmagambetov_2023) and status(KGZ, CSTO) == \"member\""
@@ -213,7 +213,7 @@ events:
     source: "24.kg, 2025-11-27, as above: a term from 2026; Atlas Press, 2026-01-31, https://atlaspress.news/en/2026/01/31/csto-strengthens-tajikistan-afghanistan-border-security: in office"
 
   status_protocol_2026:
-    title: {en: "Kazakhstan's parliament takes up a protocol that widens the grounds for deploying CSTO forces", ru: "Парламент Казахстана рассматривает протокол, расширяющий основания для ввода сил ОДКБ"}
+    title: "Kazakhstan's parliament takes up a protocol that widens the grounds for deploying CSTO forces"
     at: 2026-01-14
     beyond_span: true
     requires: "fired(kaz_status_proposal_2024) and fired(peacekeeping_agreement_2007)"

@@ -11,63 +11,63 @@ cards:
     opens: true
     once: true
     place: Bishkek
-    speaker: {office: commander, line: {en: "They send what fits into a crate. Men do not.", ru: "Присылают то, что влезает в ящик. Люди не влезают."}}
-    title: {en: "Five more years?", ru: "Ещё на пять лет?"}
-    text: {en: "The treaty expires unless you sign again. It has never sent anybody a soldier, but it sells you cheap arms, and armed bands are gathering beyond your southern passes. Tashkent suggests that you rely on Uzbekistan instead.", ru: "Договор истечёт, если не подписать его снова. Солдат он ещё никому не посылал, зато даёт дешёвое оружие, а за южными перевалами собираются отряды боевиков. Ташкент предлагает положиться на Узбекистан."}
-    stake: {en: "Whom you can call this summer", ru: "Кого вы сможете позвать этим летом"}
+    speaker: {office: commander, line: "They send what fits into a crate. Men do not."}
+    title: "Five more years?"
+    text: "The treaty expires unless you sign again. It has never sent anybody a soldier, but it sells you cheap arms, and armed bands are gathering beyond your southern passes. Tashkent suggests that you rely on Uzbekistan instead."
+    stake: "Whom you can call this summer"
     answers:
       sign:
-        title: {en: "Sign", ru: "Подписать"}
+        title: "Sign"
         act: pledge
         costs: {}
         days: 0
         order: {kind: renew, option: "yes"}
-        later: {en: "You can ask the council for troops.", ru: "Вы сможете просить у совета войска."}
+        later: "You can ask the council for troops."
         works:
-          says: {en: "You have signed, and Moscow owes you a favour. Tashkent resents it.", ru: "Вы подписали, и Москва вам обязана. Ташкент недоволен."}
+          says: "You have signed, and Moscow owes you a favour. Tashkent resents it."
           do:
             - shift: {debt: [RUS, KGZ], by: 0.15}
             - shift: {grievance: [UZB, KGZ], by: 0.06}
       instructors:
-        title: {en: "Sign, and ask for instructors", ru: "Подписать и попросить инструкторов"}
+        title: "Sign, and ask for instructors"
         act: arms
         costs: {influence: 2}
         days: 0
         order: {kind: renew, option: "yes"}
-        later: {en: "Better soldiers, but less credit in Moscow.", ru: "Солдаты лучше, но кредит в Москве меньше."}
+        later: "Better soldiers, but less credit in Moscow."
         works:
-          says: {en: "You have signed, and your army is better trained. You owe Moscow for it.", ru: "Вы подписали, и ваша армия обучена лучше. За это вы должны Москве."}
+          says: "You have signed, and your army is better trained. You owe Moscow for it."
           do:
             - shift: {readiness: KGZ, by: 0.08}
             - shift: {debt: [KGZ, RUS], by: 0.1}
             - shift: {debt: [RUS, KGZ], by: -0.1}
       silence:
-        title: {en: "Let the treaty lapse", ru: "Не продлевать договор"}
+        title: "Let the treaty lapse"
         act: talk
         costs: {}
         days: 0
         order: {kind: renew, option: "no"}
-        later: {en: "No ally is obliged to help you.", ru: "Никто не обязан вам помогать."}
+        later: "No ally is obliged to help you."
         works:
-          says: {en: "You have not signed. You are further from Moscow and closer to Washington.", ru: "Вы не подписали. Вы дальше от Москвы и ближе к Вашингтону."}
+          says: "You have not signed. You are further from Moscow and closer to Washington."
           home: 4
           do:
             - shift: {affinity: [KGZ, RUS], by: -0.12, lasting: true}
             - shift: {affinity: [KGZ, USA], by: 0.1, lasting: true}
       tashkent:
-        title: {en: "Leave, and rely on Uzbekistan", ru: "Выйти и положиться на Узбекистан"}
+        title: "Leave, and rely on Uzbekistan"
         act: pledge
         costs: {influence: 1}
         days: 0
         order: {kind: renew, option: "no"}
-        later: {en: "A calmer border, and no council to call.", ru: "Граница спокойнее, но звать будет некого."}
+        later: "A calmer border, and no council to call."
         works:
-          says: {en: "You have not signed. You are much closer to Tashkent, and further from Moscow.", ru: "Вы не подписали. Вы намного ближе к Ташкенту и дальше от Москвы."}
+          says: "You have not signed. You are much closer to Tashkent, and further from Moscow."
           home: -4
           do:
             - shift: {affinity: [KGZ, UZB], by: 0.25, lasting: true}
             - shift: {affinity: [KGZ, RUS], by: -0.15, lasting: true}
-    leave: {answer: sign, says: {en: "Sign.", ru: "Подписать."}}
+    leave: {answer: sign, says: "Sign."}
 
   asked-renew-tashkent:
     bookmark: who-renews
@@ -77,63 +77,63 @@ cards:
     opens: true
     once: true
     place: Tashkent
-    speaker: {office: foreign minister, line: {en: "Two invitations. Both want an answer in April.", ru: "Два приглашения. Ответить на оба надо в апреле."}}
-    title: {en: "Five more years?", ru: "Ещё на пять лет?"}
-    text: {en: "The treaty expires unless you sign again. Inside it you get cheap arms and a veto over what Russia does in Central Asia. Outside it you are free to deal with Washington, which offers instructors but no guarantee.", ru: "Договор истечёт, если не подписать его снова. В нём у вас дешёвое оружие и право вето на действия России в Средней Азии. Вне его вы свободны договариваться с Вашингтоном, который предлагает инструкторов, но не гарантии."}
-    stake: {en: "A veto inside, or a free hand outside", ru: "Вето внутри или свобода рук снаружи"}
+    speaker: {office: foreign minister, line: "Two invitations. Both want an answer in April."}
+    title: "Five more years?"
+    text: "The treaty expires unless you sign again. Inside it you get cheap arms and a veto over what Russia does in Central Asia. Outside it you are free to deal with Washington, which offers instructors but no guarantee."
+    stake: "A veto inside, or a free hand outside"
     answers:
       sign:
-        title: {en: "Sign", ru: "Подписать"}
+        title: "Sign"
         act: pledge
         costs: {}
         days: 0
         order: {kind: renew, option: "yes"}
-        later: {en: "You keep your vote and your veto.", ru: "У вас остаются голос и право вето."}
+        later: "You keep your vote and your veto."
         works:
-          says: {en: "You have signed. Moscow owes you a favour. At home it looks like a retreat.", ru: "Вы подписали. Москва вам обязана. Дома это выглядит отступлением."}
+          says: "You have signed. Moscow owes you a favour. At home it looks like a retreat."
           home: -5
           do:
             - shift: {debt: [RUS, UZB], by: 0.25}
             - shift: {affinity: [UZB, RUS], by: 0.08, lasting: true}
       helicopters:
-        title: {en: "Sign, in return for helicopters", ru: "Подписать в обмен на вертолёты"}
+        title: "Sign, in return for helicopters"
         act: arms
         costs: {influence: 2}
         days: 0
         order: {kind: renew, option: "yes"}
-        later: {en: "You keep your veto. Moscow supplies the spare parts.", ru: "Вето остаётся у вас, запчасти у Москвы."}
+        later: "You keep your veto. Moscow supplies the spare parts."
         works:
-          says: {en: "You have signed, and your army is stronger. You depend more on Russia.", ru: "Вы подписали, и ваша армия сильнее. Вы больше зависите от России."}
+          says: "You have signed, and your army is stronger. You depend more on Russia."
           home: -5
           do:
             - shift: {readiness: UZB, by: 0.1}
             - shift: {dependence: [UZB, RUS], by: 0.08, lasting: true}
       silence:
-        title: {en: "Let the treaty lapse quietly", ru: "Тихо не продлевать договор"}
+        title: "Let the treaty lapse quietly"
         act: talk
         costs: {}
         days: 0
         order: {kind: renew, option: "no"}
-        later: {en: "You lose your vote in the council.", ru: "Вы теряете голос в совете."}
+        later: "You lose your vote in the council."
         works:
-          says: {en: "You have not signed. Relations with Moscow are a little worse.", ru: "Вы не подписали. Отношения с Москвой немного хуже."}
+          says: "You have not signed. Relations with Moscow are a little worse."
           home: 4
           do:
             - shift: {affinity: [UZB, RUS], by: -0.08, lasting: true}
       aloud:
-        title: {en: "Leave loudly, and call Washington", ru: "Громко выйти и позвонить в Вашингтон"}
+        title: "Leave loudly, and call Washington"
         act: talk
         costs: {influence: 1}
         days: 0
         order: {kind: renew, option: "no"}
-        later: {en: "Washington may ask for an airfield.", ru: "Вашингтон может попросить аэродром."}
+        later: "Washington may ask for an airfield."
         works:
-          says: {en: "You have not signed. You are much closer to Washington and further from Moscow.", ru: "Вы не подписали. Вы намного ближе к Вашингтону и дальше от Москвы."}
+          says: "You have not signed. You are much closer to Washington and further from Moscow."
           home: 6
           do:
             - shift: {affinity: [UZB, USA], by: 0.2, lasting: true}
             - shift: {affinity: [UZB, RUS], by: -0.2, lasting: true}
-    leave: {answer: silence, says: {en: "Let the treaty lapse quietly.", ru: "Тихо не продлевать договор."}}
+    leave: {answer: silence, says: "Let the treaty lapse quietly."}
 
   asked-renew-tbilisi:
     bookmark: who-renews
@@ -143,63 +143,63 @@ cards:
     opens: true
     once: true
     place: Tbilisi
-    speaker: {office: foreign minister, line: {en: "Four bases. Nobody has asked them to sign.", ru: "Четыре базы. Их подписи никто не просит."}}
-    title: {en: "Five more years?", ru: "Ещё на пять лет?"}
-    text: {en: "The treaty expires unless you sign again. In five years it has not returned Abkhazia or South Ossetia to you. Moscow offers cheap gas if you stay, and its four bases remain either way. Washington offers ten old helicopters.", ru: "Договор истечёт, если не подписать его снова. За пять лет он не вернул вам ни Абхазию, ни Южную Осетию. Москва предлагает дешёвый газ, если вы останетесь; её четыре базы не уйдут в любом случае. Вашингтон предлагает десять старых вертолётов."}
-    stake: {en: "Peace with Russia, or a road to the West", ru: "Мир с Россией или дорога на Запад"}
+    speaker: {office: foreign minister, line: "Four bases. Nobody has asked them to sign."}
+    title: "Five more years?"
+    text: "The treaty expires unless you sign again. In five years it has not returned Abkhazia or South Ossetia to you. Moscow offers cheap gas if you stay, and its four bases remain either way. Washington offers ten old helicopters."
+    stake: "Peace with Russia, or a road to the West"
     answers:
       sign:
-        title: {en: "Sign, and take the gas", ru: "Подписать и взять газ"}
+        title: "Sign, and take the gas"
         act: pledge
         costs: {}
         days: 0
         order: {kind: renew, option: "yes"}
-        later: {en: "A settlement with Russia stays within reach.", ru: "Договориться с Россией ещё возможно."}
+        later: "A settlement with Russia stays within reach."
         works:
-          says: {en: "You have signed. Gas is cheaper and Moscow friendlier. Your voters are angry.", ru: "Вы подписали. Газ дешевле, Москва дружелюбнее. Избиратели в гневе."}
+          says: "You have signed. Gas is cheaper and Moscow friendlier. Your voters are angry."
           home: -8
           do:
             - pressure: {kind: price_discount, from: RUS, on: GEO, strength: 0.3}
             - shift: {affinity: [GEO, RUS], by: 0.15, lasting: true}
       date:
-        title: {en: "Sign, and ask a favour for it", ru: "Подписать в обмен на услугу"}
+        title: "Sign, and ask a favour for it"
         act: talk
         costs: {influence: 2}
         days: 0
         order: {kind: renew, option: "yes"}
-        later: {en: "Moscow is likelier to back you in the council.", ru: "Москва скорее поддержит вас в совете."}
+        later: "Moscow is likelier to back you in the council."
         works:
-          says: {en: "You have signed, and Moscow owes you a large favour. Your voters are uneasy.", ru: "Вы подписали, и Москва вам крупно обязана. Избиратели встревожены."}
+          says: "You have signed, and Moscow owes you a large favour. Your voters are uneasy."
           home: -4
           do:
             - shift: {debt: [RUS, GEO], by: 0.35}
       silence:
-        title: {en: "Let the treaty lapse quietly", ru: "Тихо не продлевать договор"}
+        title: "Let the treaty lapse quietly"
         act: talk
         costs: {}
         days: 0
         order: {kind: renew, option: "no"}
-        later: {en: "You lose your vote in the council.", ru: "Вы теряете голос в совете."}
+        later: "You lose your vote in the council."
         works:
-          says: {en: "You have not signed. Relations with Moscow are a little worse.", ru: "Вы не подписали. Отношения с Москвой немного хуже."}
+          says: "You have not signed. Relations with Moscow are a little worse."
           home: 5
           do:
             - shift: {affinity: [GEO, RUS], by: -0.08, lasting: true}
       aloud:
-        title: {en: "Leave loudly, and take the helicopters", ru: "Громко выйти и взять вертолёты"}
+        title: "Leave loudly, and take the helicopters"
         act: talk
         costs: {influence: 1}
         days: 0
         order: {kind: renew, option: "no"}
-        later: {en: "A step towards NATO, and towards a quarrel with Russia.", ru: "Шаг к НАТО и к ссоре с Россией."}
+        later: "A step towards NATO, and towards a quarrel with Russia."
         works:
-          says: {en: "You have not signed. Your army is stronger and Washington closer. Moscow has turned cold.", ru: "Вы не подписали. Армия сильнее, Вашингтон ближе. Москва охладела."}
+          says: "You have not signed. Your army is stronger and Washington closer. Moscow has turned cold."
           home: 6
           do:
             - shift: {affinity: [GEO, USA], by: 0.15, lasting: true}
             - shift: {affinity: [GEO, RUS], by: -0.2, lasting: true}
             - shift: {readiness: GEO, by: 0.04}
-    leave: {answer: silence, says: {en: "Let the treaty lapse quietly.", ru: "Тихо не продлевать договор."}}
+    leave: {answer: silence, says: "Let the treaty lapse quietly."}
 
   asked-membership-guam:
     bookmark: who-renews
@@ -209,48 +209,48 @@ cards:
     opens: true
     once: true
     place: Tashkent
-    speaker: {office: foreign minister, of: UKR, line: {en: "We have kept you the seat beside the host.", ru: "Мы держим для вас место рядом с хозяином."}}
-    title: {en: "An invitation to GUAM", ru: "Приглашение в ГУАМ"}
-    text: {en: "Georgia, Ukraine, Azerbaijan and Moldova invite you into their group, GUAM. It has no army, no budget and no office. Joining would please Washington and annoy Moscow, which buys your cotton.", ru: "Грузия, Украина, Азербайджан и Молдова зовут вас в свою группу, ГУАМ. У неё нет ни армии, ни бюджета, ни офиса. Вступление порадует Вашингтон и рассердит Москву, которая покупает ваш хлопок."}
-    stake: {en: "Washington's smile, or Moscow's custom", ru: "Улыбка Вашингтона или закупки Москвы"}
+    speaker: {office: foreign minister, of: UKR, line: "We have kept you the seat beside the host."}
+    title: "An invitation to GUAM"
+    text: "Georgia, Ukraine, Azerbaijan and Moldova invite you into their group, GUAM. It has no army, no budget and no office. Joining would please Washington and annoy Moscow, which buys your cotton."
+    stake: "Washington's smile, or Moscow's custom"
     answers:
       smile:
-        title: {en: "Apply to join", ru: "Подать заявку"}
+        title: "Apply to join"
         act: pledge
         costs: {}
         days: 0
         order: {kind: membership, option: "apply"}
-        later: {en: "The four members vote on your application.", ru: "Четыре участника проголосуют по заявке."}
+        later: "The four members vote on your application."
         works:
-          says: {en: "You have applied. You are closer to Washington and further from Moscow.", ru: "Вы подали заявку. Вы ближе к Вашингтону и дальше от Москвы."}
+          says: "You have applied. You are closer to Washington and further from Moscow."
           do:
             - shift: {affinity: [UZB, USA], by: 0.08, lasting: true}
             - shift: {affinity: [UZB, RUS], by: -0.08, lasting: true}
       call:
-        title: {en: "Apply, but warn Moscow first", ru: "Подать заявку, предупредив Москву"}
+        title: "Apply, but warn Moscow first"
         act: talk
         costs: {influence: 2}
         days: 0
         order: {kind: membership, option: "apply"}
-        later: {en: "The four members vote on your application.", ru: "Четыре участника проголосуют по заявке."}
+        later: "The four members vote on your application."
         works:
-          says: {en: "You have applied, and Washington is a little friendlier.", ru: "Вы подали заявку, и Вашингтон чуть дружелюбнее."}
+          says: "You have applied, and Washington is a little friendlier."
           do:
             - shift: {affinity: [UZB, USA], by: 0.05, lasting: true}
       cotton:
-        title: {en: "Decline, and tell Moscow so", ru: "Отказаться и сообщить Москве"}
+        title: "Decline, and tell Moscow so"
         act: talk
         costs: {}
         days: 0
         order: {kind: membership, option: "stay"}
-        later: {en: "You stay outside GUAM.", ru: "Вы остаётесь вне ГУАМ."}
+        later: "You stay outside GUAM."
         works:
-          says: {en: "You have declined. Moscow owes you a favour. Kyiv and Washington have cooled.", ru: "Вы отказались. Москва вам обязана. Киев и Вашингтон охладели."}
+          says: "You have declined. Moscow owes you a favour. Kyiv and Washington have cooled."
           do:
             - shift: {debt: [RUS, UZB], by: 0.15}
             - shift: {affinity: [UZB, UKR], by: -0.08, lasting: true}
             - shift: {affinity: [UZB, USA], by: -0.05, lasting: true}
-    leave: {answer: smile, says: {en: "Apply to join.", ru: "Подать заявку."}}
+    leave: {answer: smile, says: "Apply to join."}
 
   eleven-paths:
     bookmark: who-renews
@@ -262,43 +262,43 @@ cards:
     opens: true
     once: true
     place: Batken
-    speaker: {office: commander, line: {en: "In winter there are two. In August there are eleven.", ru: "Зимой их две. В августе одиннадцать."}}
-    title: {en: "Eleven paths into Batken", ru: "Одиннадцать троп в Баткен"}
-    text: {en: "Shepherds report armed men from the Islamic Movement of Uzbekistan on the passes from Tajikistan. Eleven paths lead into Batken, and you have boots for the guards of two. Tashkent offers its own border troops.", ru: "Пастухи видят на перевалах из Таджикистана вооружённых людей из Исламского движения Узбекистана. В Баткен ведут одиннадцать троп, а сапог хватает на охрану двух. Ташкент предлагает своих пограничников."}
-    stake: {en: "How ready you are in August", ru: "Насколько вы будете готовы в августе"}
+    speaker: {office: commander, line: "In winter there are two. In August there are eleven."}
+    title: "Eleven paths into Batken"
+    text: "Shepherds report armed men from the Islamic Movement of Uzbekistan on the passes from Tajikistan. Eleven paths lead into Batken, and you have boots for the guards of two. Tashkent offers its own border troops."
+    stake: "How ready you are in August"
     answers:
       train:
-        title: {en: "Raise a mountain battalion", ru: "Создать горный батальон"}
+        title: "Raise a mountain battalion"
         act: arms
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Your army is much readier for a fight.", ru: "Ваша армия намного лучше готова к бою."}
+          says: "Your army is much readier for a fight."
           do:
             - shift: {readiness: KGZ, by: 0.12}
       uzbek:
-        title: {en: "Let Uzbek guards help", ru: "Пустить узбекских пограничников"}
+        title: "Let Uzbek guards help"
         act: talk
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Your forces are readier, and Tashkent is closer. The south fears that the guards will stay.", ru: "Ваши силы готовы лучше, Ташкент ближе. На юге боятся, что пограничники останутся."}
+          says: "Your forces are readier, and Tashkent is closer. The south fears that the guards will stay."
           home: -5
           do:
             - shift: {readiness: KGZ, by: 0.06}
             - shift: {affinity: [KGZ, UZB], by: 0.08, lasting: true}
       wait:
-        title: {en: "Spend the money on pensions", ru: "Потратить деньги на пенсии"}
+        title: "Spend the money on pensions"
         act: home
         costs: {treasury: -1}
         days: 0
         works:
-          says: {en: "Pensioners are grateful. Your army is less ready, and Tashkent calls you careless.", ru: "Пенсионеры благодарны. Армия готова хуже, Ташкент зовёт вас беспечным."}
+          says: "Pensioners are grateful. Your army is less ready, and Tashkent calls you careless."
           home: 3
           do:
             - shift: {readiness: KGZ, by: -0.04}
             - shift: {grievance: [UZB, KGZ], by: 0.08}
-    leave: {answer: wait, says: {en: "Spend the money on pensions.", ru: "Потратить деньги на пенсии."}}
+    leave: {answer: wait, says: "Spend the money on pensions."}
 
   four-geologists:
     bookmark: who-renews
@@ -307,47 +307,47 @@ cards:
     comes: 1999-08-24
     when: 'crisis_open(batken_1999)'
     place: Batken
-    speaker: {office: envoy, flag: jp, called: {en: "Ambassador from Tokyo", ru: "Посол из Токио"}, line: {en: "They were looking for gold. They are geologists.", ru: "Они искали золото. Они геологи."}}
-    title: {en: "Hostages in Batken", ru: "Заложники в Баткене"}
-    text: {en: "Fighters have crossed from Tajikistan and seized four Japanese geologists and one of your generals. They want money and free passage to Uzbekistan. Tashkent demands that you attack them instead.", ru: "Боевики пришли из Таджикистана и захватили четырёх японских геологов и вашего генерала. Они требуют денег и прохода в Узбекистан. Ташкент требует, чтобы вы их атаковали."}
-    stake: {en: "Five lives, and Tashkent's anger", ru: "Пять жизней и гнев Ташкента"}
+    speaker: {office: envoy, flag: jp, called: "Ambassador from Tokyo", line: "They were looking for gold. They are geologists."}
+    title: "Hostages in Batken"
+    text: "Fighters have crossed from Tajikistan and seized four Japanese geologists and one of your generals. They want money and free passage to Uzbekistan. Tashkent demands that you attack them instead."
+    stake: "Five lives, and Tashkent's anger"
     answers:
       ransom:
-        title: {en: "Pay a ransom", ru: "Заплатить выкуп"}
+        title: "Pay a ransom"
         act: money
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "The fighting has eased. Tashkent is furious that you have financed its enemies.", ru: "Бои поутихли. Ташкент в ярости: вы оплатили его врагов."}
+          says: "The fighting has eased. Tashkent is furious that you have financed its enemies."
           home: 2
           do:
             - intensify: {of: batken_1999, by: -0.2}
             - shift: {grievance: [UZB, KGZ], by: 0.2}
       fight:
-        title: {en: "Call up the hunters and reservists", ru: "Призвать охотников и резервистов"}
+        title: "Call up the hunters and reservists"
         act: arms
         costs: {treasury: 1}
         days: 0
         works:
-          says: {en: "1,200 men have joined the fighting. Tashkent owes you. The hostages' families blame you.", ru: "В бой вступили 1200 человек. Ташкент вам обязан. Семьи заложников винят вас."}
+          says: "1,200 men have joined the fighting. Tashkent owes you. The hostages' families blame you."
           home: -4
           do:
             - enlist: {of: batken_1999, men: 1200}
             - shift: {debt: [UZB, KGZ], by: 0.15}
       pass:
-        title: {en: "Let them pass into Uzbekistan", ru: "Пропустить их в Узбекистан"}
+        title: "Let them pass into Uzbekistan"
         act: talk
         costs: {influence: 2}
         days: 0
         works:
-          says: {en: "The fighting in Batken is over. Uzbekistan is shaken and now treats you as an enemy.", ru: "Бои в Баткене окончены. Узбекистан потрясён и теперь считает вас врагом."}
+          says: "The fighting in Batken is over. Uzbekistan is shaken and now treats you as an enemy."
           do:
             - end_crisis: {of: batken_1999}
             - shift: {stability: UZB, by: -0.06}
             - shift: {affinity: [KGZ, UZB], by: -0.35, lasting: true}
             - shift: {grievance: [UZB, KGZ], by: 0.35}
             - shift: {grievance: [RUS, KGZ], by: 0.1}
-    leave: {answer: fight, says: {en: "Call up the hunters and reservists.", ru: "Призвать охотников и резервистов."}}
+    leave: {answer: fight, says: "Call up the hunters and reservists."}
 
   the-wrong-village:
     bookmark: who-renews
@@ -359,33 +359,33 @@ cards:
     opens: true
     once: true
     place: Batken
-    speaker: {office: envoy, called: {en: "Mayor of a mountain village", ru: "Староста горной деревни"}, line: {en: "We waved. We thought they were ours.", ru: "Мы махали. Мы думали, это наши."}}
-    title: {en: "Bombs on the wrong village", ru: "Бомбы не на то село"}
-    text: {en: "Uzbek aircraft hunting the fighters have bombed one of your villages and killed four people. Tashkent speaks of a technical fault and offers to go on flying. You have almost no air force of your own.", ru: "Узбекские самолёты, охотясь за боевиками, разбомбили ваше село и убили четверых. Ташкент говорит о технической ошибке и готов летать дальше. Своей авиации у вас почти нет."}
-    stake: {en: "Air support, or control of your own sky", ru: "Поддержка с воздуха или власть над своим небом"}
+    speaker: {office: envoy, called: "Mayor of a mountain village", line: "We waved. We thought they were ours."}
+    title: "Bombs on the wrong village"
+    text: "Uzbek aircraft hunting the fighters have bombed one of your villages and killed four people. Tashkent speaks of a technical fault and offers to go on flying. You have almost no air force of your own."
+    stake: "Air support, or control of your own sky"
     answers:
       fly:
-        title: {en: "Let them keep flying", ru: "Разрешить летать дальше"}
+        title: "Let them keep flying"
         act: arms
         costs: {}
         days: 0
         works:
-          says: {en: "The raid is losing force, and Tashkent owes you for your silence. The south is outraged.", ru: "Набег выдыхается, Ташкент обязан вам за молчание. Юг возмущён."}
+          says: "The raid is losing force, and Tashkent owes you for your silence. The south is outraged."
           home: -7
           do:
             - intensify: {of: batken_1999, by: -0.12}
             - shift: {debt: [UZB, KGZ], by: 0.15}
       protest:
-        title: {en: "Close your airspace", ru: "Закрыть воздушное пространство"}
+        title: "Close your airspace"
         act: law
         costs: {}
         days: 0
         works:
-          says: {en: "The protest is popular. Tashkent resents it.", ru: "Протест популярен. Ташкент недоволен."}
+          says: "The protest is popular. Tashkent resents it."
           home: 5
           do:
             - shift: {grievance: [UZB, KGZ], by: 0.15}
-    leave: {answer: protest, says: {en: "Close your airspace.", ru: "Закрыть воздушное пространство."}}
+    leave: {answer: protest, says: "Close your airspace."}
 
   they-were-given-a-lift:
     bookmark: who-renews
@@ -396,35 +396,35 @@ cards:
     when: 'fired(batken_1999) and not crisis_open(batken_1999)'
     once: true
     place: Dushanbe
-    speaker: {office: minister, of: TJK, called: {en: "Minister of Emergencies of Tajikistan", ru: "Министр по чрезвычайным ситуациям Таджикистана"}}
-    title: {en: "The raiders' winter quarters", ru: "Зимние квартиры боевиков"}
-    text: {en: "The men who raided Batken are wintering in Tajikistan, in a valley that Dushanbe hardly governs. Tashkent wants you to join it in accusing the Tajik government. Dushanbe asks for patience and petrol.", ru: "Те, кто напал на Баткен, зимуют в Таджикистане, в долине, которой Душанбе почти не управляет. Ташкент зовёт вас вместе обвинить таджикское правительство. Душанбе просит терпения и бензина."}
-    stake: {en: "Which neighbour you side with", ru: "На стороне какого соседа быть"}
+    speaker: {office: minister, of: TJK, called: "Minister of Emergencies of Tajikistan"}
+    title: "The raiders' winter quarters"
+    text: "The men who raided Batken are wintering in Tajikistan, in a valley that Dushanbe hardly governs. Tashkent wants you to join it in accusing the Tajik government. Dushanbe asks for patience and petrol."
+    stake: "Which neighbour you side with"
     answers:
       accuse:
-        title: {en: "Accuse Dushanbe", ru: "Обвинить Душанбе"}
+        title: "Accuse Dushanbe"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "You are closer to Tashkent. Dushanbe resents you, and the alliance is more divided.", ru: "Вы ближе к Ташкенту. Душанбе на вас в обиде, в союзе меньше единства."}
+          says: "You are closer to Tashkent. Dushanbe resents you, and the alliance is more divided."
           home: 3
           do:
             - shift: {affinity: [KGZ, UZB], by: 0.1, lasting: true}
             - shift: {grievance: [TJK, KGZ], by: 0.2}
             - shift: {cohesion: CSTO, by: -0.03}
       help:
-        title: {en: "Send Dushanbe the petrol", ru: "Послать Душанбе бензин"}
+        title: "Send Dushanbe the petrol"
         act: aid
         costs: {treasury: 1}
         days: 0
         works:
-          says: {en: "Tajikistan is steadier and closer to you. Tashkent resents it.", ru: "Таджикистан устойчивее и ближе к вам. Ташкент недоволен."}
+          says: "Tajikistan is steadier and closer to you. Tashkent resents it."
           do:
             - shift: {stability: TJK, by: 0.04}
             - shift: {affinity: [KGZ, TJK], by: 0.15, lasting: true}
             - shift: {grievance: [UZB, KGZ], by: 0.08}
-    leave: {answer: accuse, says: {en: "Accuse Dushanbe.", ru: "Обвинить Душанбе."}}
+    leave: {answer: accuse, says: "Accuse Dushanbe."}
 
   southern-shield:
     bookmark: who-renews
@@ -436,33 +436,33 @@ cards:
     past: {member: true}
     once: true
     place: Osh
-    speaker: {office: chief of staff, of: RUS, line: {en: "The enemy is imaginary. The mud will be real.", ru: "Противник условный. Грязь настоящая."}}
-    title: {en: "Southern Shield", ru: "Южный щит"}
-    text: {en: "After the raid on Batken, Moscow proposes a joint exercise in the Fergana Valley, with Russian radios and Russian commanders. The host pays for the fuel. Washington offers a smaller exercise and pays for everything.", ru: "После набега на Баткен Москва предлагает совместные учения в Ферганской долине, с российскими рациями и российскими командирами. Топливо за счёт хозяина. Вашингтон предлагает учения поменьше и платит за всё."}
-    stake: {en: "Whose army yours learns to fight beside", ru: "С чьей армией научится воевать ваша"}
+    speaker: {office: chief of staff, of: RUS, line: "The enemy is imaginary. The mud will be real."}
+    title: "Southern Shield"
+    text: "After the raid on Batken, Moscow proposes a joint exercise in the Fergana Valley, with Russian radios and Russian commanders. The host pays for the fuel. Washington offers a smaller exercise and pays for everything."
+    stake: "Whose army yours learns to fight beside"
     answers:
       host:
-        title: {en: "Host the alliance's exercise", ru: "Принять учения союза"}
+        title: "Host the alliance's exercise"
         act: arms
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "You have called an exercise of 4,000 troops. Moscow owes you a favour.", ru: "Вы назначили учения на 4000 человек. Москва вам обязана."}
+          says: "You have called an exercise of 4,000 troops. Moscow owes you a favour."
           do:
             - exercise: {organisation: CSTO, host: me, troops: 4000}
             - shift: {debt: [RUS, me], by: 0.15}
       west:
-        title: {en: "Train with the Americans", ru: "Учиться с американцами"}
+        title: "Train with the Americans"
         act: arms
         costs: {}
         days: 0
         works:
-          says: {en: "Your army is readier and Washington friendlier. Moscow resents it.", ru: "Армия готова лучше, Вашингтон дружелюбнее. Москва недовольна."}
+          says: "Your army is readier and Washington friendlier. Moscow resents it."
           do:
             - shift: {readiness: me, by: 0.05}
             - shift: {affinity: [me, USA], by: 0.08, lasting: true}
             - shift: {grievance: [RUS, me], by: 0.1}
-    leave: {answer: west, says: {en: "Train with the Americans.", ru: "Учиться с американцами."}}
+    leave: {answer: west, says: "Train with the Americans."}
 
   the-second-page:
     bookmark: who-renews
@@ -475,41 +475,41 @@ cards:
     once: true
     place: Moscow
     speaker: {office: foreign minister}
-    title: {en: "One veto stops all help", ru: "Одно вето останавливает помощь"}
-    text: {en: "Since the raid on Batken, members are asking how help could come faster. Any one of them can block the sending of troops. You can propose majority voting, which also ends your own veto, or that troops may be sent against a revolt at home.", ru: "После набега на Баткен участники спрашивают, как помогать быстрее. Любой из них может заблокировать отправку войск. Можно предложить голосование большинством, потеряв и своё вето, или разрешить ввод войск при внутреннем мятеже."}
-    stake: {en: "How the alliance decides on troops", ru: "Как союз решает вопрос о войсках"}
+    title: "One veto stops all help"
+    text: "Since the raid on Batken, members are asking how help could come faster. Any one of them can block the sending of troops. You can propose majority voting, which also ends your own veto, or that troops may be sent against a revolt at home."
+    stake: "How the alliance decides on troops"
     answers:
       majority:
-        title: {en: "Propose majority voting", ru: "Предложить решать большинством"}
+        title: "Propose majority voting"
         act: law
         costs: {influence: 2}
         days: 0
         works:
-          says: {en: "Your amendment is before the council. At home it is called a loss of sovereignty.", ru: "Ваша поправка внесена в совет. Дома её называют утратой суверенитета."}
+          says: "Your amendment is before the council. At home it is called a loss of sovereignty."
           home: -4
           do:
             - propose_amendment: {organisation: CSTO, by: me, set: {votes: {use_of_force: majority}}}
       revolts:
-        title: {en: "Propose troops against revolts", ru: "Предложить войска против мятежей"}
+        title: "Propose troops against revolts"
         act: law
         costs: {influence: 2}
         days: 0
         works:
-          says: {en: "Your amendment is before the council. The opposition says that it is aimed at them.", ru: "Ваша поправка внесена в совет. Оппозиция считает, что она направлена против неё."}
+          says: "Your amendment is before the council. The opposition says that it is aimed at them."
           home: -3
           do:
             - propose_amendment: {organisation: CSTO, by: me, set: {in_case_of: {revolt: force}}}
       veto:
-        title: {en: "Defend the veto", ru: "Защищать право вето"}
+        title: "Defend the veto"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Your stand is popular. The alliance looks less credible.", ru: "Ваша позиция популярна. Союзу меньше верят."}
+          says: "Your stand is popular. The alliance looks less credible."
           home: 2
           do:
             - shift: {credibility: CSTO, by: -0.03}
-    leave: {answer: veto, says: {en: "Defend the veto.", ru: "Защищать право вето."}}
+    leave: {answer: veto, says: "Defend the veto."}
 
   a-runway-at-kant:
     bookmark: who-renews
@@ -522,44 +522,44 @@ cards:
     once: true
     place: Bishkek
     speaker: {office: ambassador, of: RUS}
-    title: {en: "A Russian airfield at Kant", ru: "Российский аэродром в Канте"}
-    text: {en: "Russia offers to station aircraft at Kant, near Bishkek, in case the raiders return. It will pay no rent. Uzbekistan does not want Russian aircraft so near the Fergana Valley, and Washington would prefer you unattached.", ru: "Россия предлагает разместить самолёты в Канте под Бишкеком на случай новых набегов. Платить за аренду она не будет. Узбекистан не хочет российской авиации рядом с Ферганской долиной, а Вашингтон предпочёл бы видеть вас свободным."}
-    stake: {en: "A Russian base in your country", ru: "Российская база в вашей стране"}
+    title: "A Russian airfield at Kant"
+    text: "Russia offers to station aircraft at Kant, near Bishkek, in case the raiders return. It will pay no rent. Uzbekistan does not want Russian aircraft so near the Fergana Valley, and Washington would prefer you unattached."
+    stake: "A Russian base in your country"
     answers:
       open:
-        title: {en: "Give Russia the airfield", ru: "Отдать России аэродром"}
+        title: "Give Russia the airfield"
         act: pledge
         costs: {influence: 2}
         days: 0
         works:
-          says: {en: "The base at Kant is open. Moscow owes you a large favour. Tashkent resents it.", ru: "База в Канте открыта. Москва вам крупно обязана. Ташкент недоволен."}
+          says: "The base at Kant is open. Moscow owes you a large favour. Tashkent resents it."
           do:
             - base: {base: kant, state: open}
             - shift: {debt: [RUS, KGZ], by: 0.35}
             - shift: {grievance: [UZB, KGZ], by: 0.15}
             - shift: {affinity: [KGZ, USA], by: -0.06, lasting: true}
       never:
-        title: {en: "Rule out a Russian base", ru: "Исключить российскую базу"}
+        title: "Rule out a Russian base"
         act: law
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "There will be no base at Kant. Tashkent and Washington are closer; Moscow resents it.", ru: "Базы в Канте не будет. Ташкент и Вашингтон ближе, Москва недовольна."}
+          says: "There will be no base at Kant. Tashkent and Washington are closer; Moscow resents it."
           do:
             - cancel: {event: kant_2003}
             - shift: {affinity: [KGZ, UZB], by: 0.1, lasting: true}
             - shift: {affinity: [KGZ, USA], by: 0.1, lasting: true}
             - shift: {grievance: [RUS, KGZ], by: 0.2}
       later:
-        title: {en: "Ask for time", ru: "Попросить время"}
+        title: "Ask for time"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "The airfield stays empty for now. Moscow is a little impatient.", ru: "Аэродром пока пустует. Москва слегка раздражена."}
+          says: "The airfield stays empty for now. Moscow is a little impatient."
           do:
             - shift: {grievance: [RUS, KGZ], by: 0.05}
-    leave: {answer: later, says: {en: "Ask for time.", ru: "Попросить время."}}
+    leave: {answer: later, says: "Ask for time."}
 
   gas-for-water:
     bookmark: who-renews
@@ -570,33 +570,33 @@ cards:
     when: 'month >= 10 or month <= 2'
     once: true
     place: Tashkent
-    speaker: {office: minister, of: UZB, called: {en: "Minister of Energy of Uzbekistan", ru: "Министр энергетики Узбекистана"}, line: {en: "You owe us a winter. We shall take a summer.", ru: "Вы должны нам зиму. Мы возьмём летом."}}
-    title: {en: "Gas for water", ru: "Газ за воду"}
-    text: {en: "Uzbekistan has cut your gas over unpaid bills. You can make electricity by emptying the Toktogul reservoir this winter, but then Uzbek and Kazakh cotton will have no water in summer.", ru: "Узбекистан отключил вам газ за долги. Можно выработать электричество, спустив зимой Токтогульское водохранилище, но тогда летом узбекский и казахский хлопок останется без воды."}
-    stake: {en: "A warm winter, or two friendly neighbours", ru: "Тёплая зима или два дружелюбных соседа"}
+    speaker: {office: minister, of: UZB, called: "Minister of Energy of Uzbekistan", line: "You owe us a winter. We shall take a summer."}
+    title: "Gas for water"
+    text: "Uzbekistan has cut your gas over unpaid bills. You can make electricity by emptying the Toktogul reservoir this winter, but then Uzbek and Kazakh cotton will have no water in summer."
+    stake: "A warm winter, or two friendly neighbours"
     answers:
       dam:
-        title: {en: "Open the dam", ru: "Открыть плотину"}
+        title: "Open the dam"
         act: home
         costs: {}
         days: 0
         works:
-          says: {en: "Your people are warm and grateful. Tashkent and Astana resent you.", ru: "Людям тепло, и они благодарны. Ташкент и Астана на вас в обиде."}
+          says: "Your people are warm and grateful. Tashkent and Astana resent you."
           home: 5
           do:
             - shift: {grievance: [UZB, KGZ], by: 0.2}
             - shift: {grievance: [KAZ, KGZ], by: 0.1}
       pay:
-        title: {en: "Pay the gas bill", ru: "Оплатить счёт за газ"}
+        title: "Pay the gas bill"
         act: money
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Relations with Tashkent are better, and Astana owes you for the water.", ru: "Отношения с Ташкентом лучше, а Астана обязана вам за воду."}
+          says: "Relations with Tashkent are better, and Astana owes you for the water."
           do:
             - shift: {affinity: [KGZ, UZB], by: 0.12, lasting: true}
             - shift: {debt: [KAZ, KGZ], by: 0.12}
-    leave: {answer: dam, says: {en: "Open the dam.", ru: "Открыть плотину."}}
+    leave: {answer: dam, says: "Open the dam."}
 
   mines-without-a-map:
     bookmark: who-renews
@@ -607,44 +607,44 @@ cards:
     when: 'disputed(KGZ, UZB) and fired(batken_1999)'
     once: true
     place: Batken
-    speaker: {office: envoy, called: {en: "Shepherd with one boot", ru: "Пастух в одном сапоге"}, line: {en: "Nobody told the sheep, either.", ru: "Овцам тоже никто не сказал."}}
-    title: {en: "Mines without a map", ru: "Мины без карты"}
-    text: {en: "Uzbekistan has mined the undefined border against raiders, and your shepherds are dying on the mines. Tashkent offers to clear them and fix the whole border if you grant it a road to Sokh, its enclave in Batken.", ru: "Узбекистан заминировал неразмеченную границу от боевиков, и на минах гибнут ваши пастухи. Ташкент готов снять их и закрепить всю границу, если вы дадите ему дорогу в Сох, его анклав в Баткене."}
-    stake: {en: "A settled border, at the price of a road", ru: "Решённая граница ценой одной дороги"}
+    speaker: {office: envoy, called: "Shepherd with one boot", line: "Nobody told the sheep, either."}
+    title: "Mines without a map"
+    text: "Uzbekistan has mined the undefined border against raiders, and your shepherds are dying on the mines. Tashkent offers to clear them and fix the whole border if you grant it a road to Sokh, its enclave in Batken."
+    stake: "A settled border, at the price of a road"
     answers:
       road:
-        title: {en: "Grant the road and fix the border", ru: "Дать дорогу и закрепить границу"}
+        title: "Grant the road and fix the border"
         act: pledge
         costs: {influence: 3}
         days: 0
         works:
-          says: {en: "The border dispute with Uzbekistan is settled. The south says that you have sold its land.", ru: "Пограничный спор с Узбекистаном урегулирован. Юг говорит, что вы продали его землю."}
+          says: "The border dispute with Uzbekistan is settled. The south says that you have sold its land."
           home: -10
           do:
             - settle: {between: [KGZ, UZB]}
             - shift: {affinity: [KGZ, UZB], by: 0.2, lasting: true}
             - shift: {stability: KGZ, by: -0.05}
       clear:
-        title: {en: "Clear the mines yourself", ru: "Снять мины своими силами"}
+        title: "Clear the mines yourself"
         act: arms
         costs: {treasury: 1}
         days: 0
         works:
-          says: {en: "The south is grateful. Tashkent says that you have opened the way for its enemies.", ru: "Юг благодарен. Ташкент говорит, что вы открыли дорогу его врагам."}
+          says: "The south is grateful. Tashkent says that you have opened the way for its enemies."
           home: 5
           do:
             - shift: {grievance: [UZB, KGZ], by: 0.15}
       signs:
-        title: {en: "Put up warning signs", ru: "Поставить таблички"}
+        title: "Put up warning signs"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Tashkent owes you for your silence. The south feels abandoned.", ru: "Ташкент обязан вам за молчание. Юг чувствует себя брошенным."}
+          says: "Tashkent owes you for your silence. The south feels abandoned."
           home: -4
           do:
             - shift: {debt: [UZB, KGZ], by: 0.1}
-    leave: {answer: signs, says: {en: "Put up warning signs.", ru: "Поставить таблички."}}
+    leave: {answer: signs, says: "Put up warning signs."}
 
   half-a-glacier:
     bookmark: who-renews
@@ -656,34 +656,34 @@ cards:
     once: true
     calm: true
     place: Karakol
-    speaker: {office: envoy, of: CHN, called: {en: "Envoy from Peking", ru: "Посланник из Пекина"}, line: {en: "It is only ice. We should like it in writing.", ru: "Это всего лишь лёд. Нам бы его в письменном виде."}}
-    title: {en: "A border with China", ru: "Граница с Китаем"}
-    text: {en: "China offers to end an old border dispute if it gets a third of the contested land, most of it ice and wild sheep. It would add military aid. The opposition has discovered a deep love of that glacier.", ru: "Китай предлагает закрыть старый пограничный спор, если получит треть спорной земли, в основном лёд и горных баранов. В придачу он даст военную помощь. Оппозиция внезапно горячо полюбила этот ледник."}
-    stake: {en: "A quiet border and a second friend", ru: "Спокойная граница и второй друг"}
+    speaker: {office: envoy, of: CHN, called: "Envoy from Peking", line: "It is only ice. We should like it in writing."}
+    title: "A border with China"
+    text: "China offers to end an old border dispute if it gets a third of the contested land, most of it ice and wild sheep. It would add military aid. The opposition has discovered a deep love of that glacier."
+    stake: "A quiet border and a second friend"
     answers:
       sign:
-        title: {en: "Sign the border treaty", ru: "Подписать договор о границе"}
+        title: "Sign the border treaty"
         act: pledge
         costs: {influence: 1, treasury: -1}
         days: 0
         works:
-          says: {en: "The dispute with China is settled, and your army is better equipped. Protests have begun.", ru: "Спор с Китаем урегулирован, армия оснащена лучше. Начались протесты."}
+          says: "The dispute with China is settled, and your army is better equipped. Protests have begun."
           home: -8
           do:
             - settle: {between: [KGZ, CHN]}
             - shift: {affinity: [KGZ, CHN], by: 0.15, lasting: true}
             - shift: {readiness: KGZ, by: 0.04}
       refuse:
-        title: {en: "Give up nothing", ru: "Не уступать ничего"}
+        title: "Give up nothing"
         act: home
         costs: {}
         days: 0
         works:
-          says: {en: "The refusal is popular. Relations with China are worse.", ru: "Отказ популярен. Отношения с Китаем хуже."}
+          says: "The refusal is popular. Relations with China are worse."
           home: 4
           do:
             - shift: {affinity: [KGZ, CHN], by: -0.15, lasting: true}
-    leave: {answer: refuse, says: {en: "Give up nothing.", ru: "Не уступать ничего."}}
+    leave: {answer: refuse, says: "Give up nothing."}
 
   biscuits-at-kordai:
     bookmark: who-renews
@@ -694,34 +694,34 @@ cards:
     once: true
     calm: true
     place: Almaty
-    speaker: {office: minister, of: KAZ, called: {en: "Minister of Trade of Kazakhstan", ru: "Министр торговли Казахстана"}, line: {en: "We are allies. Your biscuits are not.", ru: "Мы союзники. Ваше печенье нет."}}
-    title: {en: "A tariff on your biscuits", ru: "Пошлина на ваше печенье"}
-    text: {en: "You joined the World Trade Organization before your neighbours, and Kazakhstan has answered with a tariff of 200 per cent. It will relent if you cede four holiday resorts on Lake Issyk-Kul that it has long claimed.", ru: "Вы вступили в ВТО раньше соседей, и Казахстан ответил пошлиной в 200 процентов. Он смягчится, если вы уступите четыре пансионата на Иссык-Куле, на которые он давно претендует."}
-    stake: {en: "Kazakhstan's market, and its vote", ru: "Рынок Казахстана и его голос"}
+    speaker: {office: minister, of: KAZ, called: "Minister of Trade of Kazakhstan", line: "We are allies. Your biscuits are not."}
+    title: "A tariff on your biscuits"
+    text: "You joined the World Trade Organization before your neighbours, and Kazakhstan has answered with a tariff of 200 per cent. It will relent if you cede four holiday resorts on Lake Issyk-Kul that it has long claimed."
+    stake: "Kazakhstan's market, and its vote"
     answers:
       resorts:
-        title: {en: "Hand over the resorts", ru: "Отдать пансионаты"}
+        title: "Hand over the resorts"
         act: talk
         costs: {influence: 1, treasury: -1}
         days: 0
         works:
-          says: {en: "Kazakhstan is closer and owes you a favour. Parliament is indignant.", ru: "Казахстан ближе и обязан вам. Парламент негодует."}
+          says: "Kazakhstan is closer and owes you a favour. Parliament is indignant."
           home: -5
           do:
             - shift: {affinity: [KGZ, KAZ], by: 0.1, lasting: true}
             - shift: {debt: [KAZ, KGZ], by: 0.2}
       refuse:
-        title: {en: "Keep the beaches", ru: "Оставить пляжи себе"}
+        title: "Keep the beaches"
         act: home
         costs: {}
         days: 0
         works:
-          says: {en: "The refusal is popular. Kazakhstan's tariff stays and hurts your trade.", ru: "Отказ популярен. Казахстанская пошлина остаётся и бьёт по торговле."}
+          says: "The refusal is popular. Kazakhstan's tariff stays and hurts your trade."
           home: 3
           do:
             - pressure: {kind: trade_ban, from: KAZ, on: KGZ, strength: 0.3}
             - shift: {grievance: [KAZ, KGZ], by: 0.1}
-    leave: {answer: refuse, says: {en: "Keep the beaches.", ru: "Оставить пляжи себе."}}
+    leave: {answer: refuse, says: "Keep the beaches."}
 
   seven-hundred-in-a-cupboard:
     bookmark: who-renews
@@ -729,36 +729,36 @@ cards:
     calls: home
     comes: 2000-10-12
     place: Jalal-Abad
-    speaker: {office: envoy, called: {en: "Headmistress with a key", ru: "Директор школы с ключом"}, line: {en: "I was looking for chalk.", ru: "Я искала мел."}}
-    title: {en: "Ballots in a cupboard", ru: "Бюллетени в шкафу"}
-    text: {en: "Two weeks before the election, a headmistress looking for chalk has found 700 ballots already marked for you. Western observers want an inquiry. Moscow's observers have already drafted their praise.", ru: "За две недели до выборов директор школы искала мел и нашла 700 бюллетеней, уже заполненных за вас. Западные наблюдатели требуют расследования. Московские уже написали хвалебный отчёт."}
-    stake: {en: "Your officials, or your reputation", ru: "Ваши чиновники или ваша репутация"}
+    speaker: {office: envoy, called: "Headmistress with a key", line: "I was looking for chalk."}
+    title: "Ballots in a cupboard"
+    text: "Two weeks before the election, a headmistress looking for chalk has found 700 ballots already marked for you. Western observers want an inquiry. Moscow's observers have already drafted their praise."
+    stake: "Your officials, or your reputation"
     answers:
       inquiry:
-        title: {en: "Dismiss the governor", ru: "Уволить губернатора"}
+        title: "Dismiss the governor"
         act: law
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Voters and Washington respect you more. Your officials are less loyal, and the state is shakier.", ru: "Избиратели и Вашингтон уважают вас больше. Чиновники менее верны, государство шатается."}
+          says: "Voters and Washington respect you more. Your officials are less loyal, and the state is shakier."
           home: 7
           do:
             - shift: {affinity: [KGZ, USA], by: 0.1, lasting: true}
             - shift: {stability: KGZ, by: -0.04}
       governor:
-        title: {en: "Transfer the headmistress", ru: "Перевести директора в другую школу"}
+        title: "Transfer the headmistress"
         act: home
         costs: {}
         days: 0
         works:
-          says: {en: "You owe Moscow for its praise. Washington has cooled, and so have the voters.", ru: "Вы обязаны Москве за похвалу. Вашингтон охладел, избиратели тоже."}
+          says: "You owe Moscow for its praise. Washington has cooled, and so have the voters."
           home: -5
           do:
             - shift: {debt: [KGZ, RUS], by: 0.1}
             - shift: {debt: [RUS, KGZ], by: -0.1}
             - shift: {affinity: [KGZ, USA], by: -0.1, lasting: true}
             - shift: {stability: KGZ, by: 0.03}
-    leave: {answer: governor, says: {en: "Transfer the headmistress.", ru: "Перевести директора в другую школу."}}
+    leave: {answer: governor, says: "Transfer the headmistress."}
 
   the-country-knits:
     bookmark: who-renews
@@ -771,28 +771,28 @@ cards:
     calm: true
     minor: true
     place: Bishkek
-    speaker: {office: minister, called: {en: "Woman who reads the news", ru: "Ведущая вечерних новостей"}, line: {en: "He stood on a glacier, in galoshes. We showed it.", ru: "Он стоял на леднике в галошах. Мы это показали."}}
-    title: {en: "The country knits", ru: "Страна вяжет"}
-    text: {en: "Television has shown your soldiers on the passes, some in galoshes and one in his mother's scarf. Since then the whole country has been knitting. Nine tons of socks are waiting in Bishkek.", ru: "Телевидение показало ваших солдат на перевалах: кто в галошах, кто в мамином шарфе. С тех пор вяжет вся страна. В Бишкеке ждут отправки девять тонн носков."}
-    stake: {en: "Nine tons of goodwill", ru: "Девять тонн доброй воли"}
+    speaker: {office: minister, called: "Woman who reads the news", line: "He stood on a glacier, in galoshes. We showed it."}
+    title: "The country knits"
+    text: "Television has shown your soldiers on the passes, some in galoshes and one in his mother's scarf. Since then the whole country has been knitting. Nine tons of socks are waiting in Bishkek."
+    stake: "Nine tons of goodwill"
     answers:
       fly:
-        title: {en: "Fly the socks south", ru: "Отправить носки самолётом"}
+        title: "Fly the socks south"
         act: money
         costs: {treasury: 1}
         days: 0
         works:
-          says: {en: "Every soldier has eleven pairs, and your government is more popular.", ru: "У каждого солдата по одиннадцать пар, а правительство стало популярнее."}
+          says: "Every soldier has eleven pairs, and your government is more popular."
           home: 5
       knit:
-        title: {en: "Knit a pair on television", ru: "Связать пару в прямом эфире"}
+        title: "Knit a pair on television"
         act: home
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "They are of different lengths. People like you for it.", ru: "Носки вышли разной длины. Людям это понравилось."}
+          says: "They are of different lengths. People like you for it."
           home: 3
-    leave: {answer: knit, says: {en: "Knit a pair on television.", ru: "Связать пару в прямом эфире."}}
+    leave: {answer: knit, says: "Knit a pair on television."}
 
   he-still-rings-at-nine:
     bookmark: who-renews
@@ -804,44 +804,44 @@ cards:
     past: {left: true}
     once: true
     place: Moscow
-    speaker: {office: commander, of: RUS, called: {en: "Duty officer of the alliance", ru: "Дежурный офицер союза"}, line: {en: "Testing the line. How do you hear me?", ru: "Проверка связи. Как слышите?"}}
-    title: {en: "The door is still open", ru: "Дверь ещё открыта"}
-    text: {en: "The alliance's duty officer still rings every evening to test the line; nobody has told him that you left. Now Moscow rings too. Since you left you pay full price for spare parts. It suggests that you apply again.", ru: "Дежурный офицер союза по-прежнему звонит каждый вечер проверить связь: ему не сказали, что вы вышли. Теперь звонит и Москва. После выхода вы платите за запчасти полную цену. Она предлагает снова подать заявку."}
-    stake: {en: "Returning to the alliance", ru: "Возвращение в союз"}
+    speaker: {office: commander, of: RUS, called: "Duty officer of the alliance", line: "Testing the line. How do you hear me?"}
+    title: "The door is still open"
+    text: "The alliance's duty officer still rings every evening to test the line; nobody has told him that you left. Now Moscow rings too. Since you left you pay full price for spare parts. It suggests that you apply again."
+    stake: "Returning to the alliance"
     answers:
       apply:
-        title: {en: "Apply to rejoin", ru: "Подать заявку на возвращение"}
+        title: "Apply to rejoin"
         act: pledge
         costs: {influence: 1}
         days: 0
         order: {kind: membership, option: "apply"}
         works:
-          says: {en: "You have applied. Moscow is friendlier and Washington cooler. At home it looks like defeat.", ru: "Вы подали заявку. Москва дружелюбнее, Вашингтон холоднее. Дома это выглядит поражением."}
+          says: "You have applied. Moscow is friendlier and Washington cooler. At home it looks like defeat."
           home: -6
           do:
             - shift: {affinity: [me, RUS], by: 0.12, lasting: true}
             - shift: {affinity: [me, USA], by: -0.1, lasting: true}
       west:
-        title: {en: "Buy Western equipment instead", ru: "Купить западную технику"}
+        title: "Buy Western equipment instead"
         act: money
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "You depend less on Russia and are closer to Washington.", ru: "Вы меньше зависите от России и ближе к Вашингтону."}
+          says: "You depend less on Russia and are closer to Washington."
           do:
             - shift: {dependence: [me, RUS], by: -0.08, lasting: true}
             - shift: {affinity: [me, USA], by: 0.1, lasting: true}
             - shift: {readiness: me, by: 0.03}
       out:
-        title: {en: "Stay out and make do", ru: "Остаться вне союза и обходиться"}
+        title: "Stay out and make do"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Your army is short of spare parts and less ready.", ru: "Армии не хватает запчастей, и она готова хуже."}
+          says: "Your army is short of spare parts and less ready."
           do:
             - shift: {readiness: me, by: -0.05}
-    leave: {answer: out, says: {en: "Stay out and make do.", ru: "Остаться вне союза и обходиться."}}
+    leave: {answer: out, says: "Stay out and make do."}
 
   six-bombs-in-february:
     bookmark: who-renews
@@ -851,35 +851,35 @@ cards:
     when: 'fired(tashkent_1999)'
     once: true
     place: Tashkent
-    speaker: {office: minister, called: {en: "Head of your security", ru: "Глава безопасности"}}
-    title: {en: "After the February bombs", ru: "После февральских взрывов"}
-    text: {en: "Six car bombs in Tashkent nearly killed you. Your security service wants to arrest thousands of devout Muslims. Washington warns that mass arrests will cost you its friendship and send young men to the rebels.", ru: "Шесть заминированных машин в Ташкенте едва вас не убили. Служба безопасности хочет арестовать тысячи верующих мусульман. Вашингтон предупреждает, что это будет стоить вам его дружбы и толкнёт молодёжь к мятежникам."}
-    stake: {en: "Order now, or fewer enemies later", ru: "Порядок сейчас или меньше врагов потом"}
+    speaker: {office: minister, called: "Head of your security"}
+    title: "After the February bombs"
+    text: "Six car bombs in Tashkent nearly killed you. Your security service wants to arrest thousands of devout Muslims. Washington warns that mass arrests will cost you its friendship and send young men to the rebels."
+    stake: "Order now, or fewer enemies later"
     answers:
       sweep:
-        title: {en: "Order mass arrests", ru: "Начать массовые аресты"}
+        title: "Order mass arrests"
         act: arms
         costs: {}
         days: 0
         works:
-          says: {en: "The country is quiet and resentful. Washington has cooled; Moscow approves.", ru: "Страна притихла и озлобилась. Вашингтон охладел, Москва одобряет."}
+          says: "The country is quiet and resentful. Washington has cooled; Moscow approves."
           home: -6
           do:
             - shift: {stability: UZB, by: 0.05}
             - shift: {affinity: [UZB, USA], by: -0.1, lasting: true}
             - shift: {affinity: [UZB, RUS], by: 0.05, lasting: true}
       trial:
-        title: {en: "Try only the suspects", ru: "Судить только подозреваемых"}
+        title: "Try only the suspects"
         act: law
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "People and Washington respect your restraint. Your grip on the country is looser.", ru: "Люди и Вашингтон ценят вашу сдержанность. Ваша хватка слабее."}
+          says: "People and Washington respect your restraint. Your grip on the country is looser."
           home: 5
           do:
             - shift: {stability: UZB, by: -0.03}
             - shift: {affinity: [UZB, USA], by: 0.08, lasting: true}
-    leave: {answer: sweep, says: {en: "Order mass arrests.", ru: "Начать массовые аресты."}}
+    leave: {answer: sweep, says: "Order mass arrests."}
 
   the-general-next-door:
     bookmark: who-renews
@@ -890,35 +890,35 @@ cards:
     when: 'fired(taliban_1998)'
     once: true
     place: Termez
-    speaker: {office: armed, called: {en: "General on the other bank", ru: "Генерал с того берега"}, line: {en: "They are at my gate. Then they are at yours.", ru: "Они у моих ворот. Потом у ваших."}}
-    title: {en: "The Taliban at the bridge", ru: "Талибы у моста"}
-    text: {en: "The Taliban hold the far end of the bridge at Termez and shelter your Islamist rebels. Russia and Iran ask you to help arm their Afghan opponents. The Taliban offer a quiet border if you stay out.", ru: "Талибы стоят на том конце моста в Термезе и укрывают ваших исламистов. Россия и Иран просят помочь вооружить их афганских противников. Талибы предлагают спокойную границу, если вы не вмешаетесь."}
-    stake: {en: "A common front, or a separate peace", ru: "Общий фронт или сепаратный мир"}
+    speaker: {office: armed, called: "General on the other bank", line: "They are at my gate. Then they are at yours."}
+    title: "The Taliban at the bridge"
+    text: "The Taliban hold the far end of the bridge at Termez and shelter your Islamist rebels. Russia and Iran ask you to help arm their Afghan opponents. The Taliban offer a quiet border if you stay out."
+    stake: "A common front, or a separate peace"
     answers:
       arm:
-        title: {en: "Arm the Northern Alliance", ru: "Вооружить Северный альянс"}
+        title: "Arm the Northern Alliance"
         act: arms
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "The Taliban are more tied down and more hostile. Moscow and Dushanbe are closer.", ru: "Талибы сильнее скованы и более враждебны. Москва и Душанбе ближе."}
+          says: "The Taliban are more tied down and more hostile. Moscow and Dushanbe are closer."
           do:
             - shift: {engaged: AFG, by: 0.15}
             - shift: {affinity: [UZB, AFG], by: -0.1, lasting: true}
             - shift: {affinity: [UZB, RUS], by: 0.1, lasting: true}
             - shift: {affinity: [UZB, TJK], by: 0.1, lasting: true}
       deal:
-        title: {en: "Talk to the Taliban", ru: "Договориться с талибами"}
+        title: "Talk to the Taliban"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "The Taliban are less hostile. Moscow and Dushanbe feel betrayed.", ru: "Талибы менее враждебны. Москва и Душанбе считают это предательством."}
+          says: "The Taliban are less hostile. Moscow and Dushanbe feel betrayed."
           do:
             - shift: {affinity: [UZB, AFG], by: 0.25, lasting: true}
             - shift: {grievance: [RUS, UZB], by: 0.12}
             - shift: {grievance: [TJK, UZB], by: 0.12}
-    leave: {answer: deal, says: {en: "Talk to the Taliban.", ru: "Договориться с талибами."}}
+    leave: {answer: deal, says: "Talk to the Taliban."}
 
   he-has-your-number:
     bookmark: who-renews
@@ -927,29 +927,29 @@ cards:
     comes: 1999-09-09
     when: 'crisis_open(batken_1999)'
     place: Batken
-    speaker: {office: minister, of: KGZ, called: {en: "Minister of Defence in Bishkek", ru: "Министр обороны в Бишкеке"}}
-    title: {en: "Your rebels are in Batken", ru: "Ваши мятежники в Баткене"}
-    text: {en: "Uzbek Islamists hold villages in Kyrgyzstan and want to march on to you. Bishkek's army is struggling and asks for help. Your air force would rather bomb their camps in Tajikistan, without asking Dushanbe.", ru: "Узбекские исламисты заняли сёла в Кыргызстане и хотят идти дальше, к вам. Киргизская армия не справляется и просит помощи. Ваша авиация предпочла бы разбомбить их лагеря в Таджикистане, не спрашивая Душанбе."}
-    stake: {en: "Helping a neighbour, or acting alone", ru: "Помочь соседу или действовать в одиночку"}
+    speaker: {office: minister, of: KGZ, called: "Minister of Defence in Bishkek"}
+    title: "Your rebels are in Batken"
+    text: "Uzbek Islamists hold villages in Kyrgyzstan and want to march on to you. Bishkek's army is struggling and asks for help. Your air force would rather bomb their camps in Tajikistan, without asking Dushanbe."
+    stake: "Helping a neighbour, or acting alone"
     answers:
       troops:
-        title: {en: "Send troops under Kyrgyz command", ru: "Послать войска под киргизское командование"}
+        title: "Send troops under Kyrgyz command"
         act: arms
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "1,500 of your soldiers have joined the defence. Bishkek is closer and owes you.", ru: "1500 ваших солдат вступили в оборону. Бишкек ближе и обязан вам."}
+          says: "1,500 of your soldiers have joined the defence. Bishkek is closer and owes you."
           do:
             - enlist: {of: batken_1999, men: 1500}
             - shift: {debt: [KGZ, UZB], by: 0.3}
             - shift: {affinity: [UZB, KGZ], by: 0.12, lasting: true}
       bomb:
-        title: {en: "Bomb the camps in Tajikistan", ru: "Разбомбить лагеря в Таджикистане"}
+        title: "Bomb the camps in Tajikistan"
         act: arms
         costs: {treasury: 1}
         days: 0
         works:
-          says: {en: "The raid is losing force. Dushanbe is outraged, and Moscow resents it.", ru: "Набег выдыхается. Душанбе возмущён, Москва недовольна."}
+          says: "The raid is losing force. Dushanbe is outraged, and Moscow resents it."
           home: 4
           do:
             - intensify: {of: batken_1999, by: -0.2}
@@ -957,17 +957,17 @@ cards:
             - shift: {grievance: [TJK, UZB], by: 0.25}
             - shift: {grievance: [RUS, UZB], by: 0.1}
       seal:
-        title: {en: "Seal your own border", ru: "Закрыть свою границу"}
+        title: "Seal your own border"
         act: arms
         costs: {}
         days: 0
         works:
-          says: {en: "The closed border hurts Kyrgyz trade. Bishkek resents being left alone.", ru: "Закрытая граница бьёт по киргизской торговле. Бишкек обижен, что его бросили."}
+          says: "The closed border hurts Kyrgyz trade. Bishkek resents being left alone."
           home: 2
           do:
             - pressure: {kind: trade_ban, from: UZB, on: KGZ, strength: 0.3}
             - shift: {grievance: [KGZ, UZB], by: 0.15}
-    leave: {answer: seal, says: {en: "Seal your own border.", ru: "Закрыть свою границу."}}
+    leave: {answer: seal, says: "Seal your own border."}
 
   a-border-drawn-with-a-plough:
     bookmark: who-renews
@@ -978,34 +978,34 @@ cards:
     when: 'fired(batken_1999) and disputed(KGZ, UZB)'
     once: true
     place: Andijan
-    speaker: {office: minister, of: KGZ, called: {en: "Governor of Osh", ru: "Губернатор Оша"}}
-    title: {en: "Mines along the border", ru: "Мины вдоль границы"}
-    text: {en: "Your generals want to mine the mountain borders before the raiders return. Nobody has agreed where those borders run, so some mines would lie in Kyrgyz and Tajik pastures. Joint patrols would be slower and dearer.", ru: "Генералы хотят заминировать горные границы, пока боевики не вернулись. Где эти границы проходят, не согласовано, так что часть мин ляжет на киргизские и таджикские пастбища. Совместные патрули медленнее и дороже."}
-    stake: {en: "Your safety, at your neighbours' expense", ru: "Ваша безопасность за счёт соседей"}
+    speaker: {office: minister, of: KGZ, called: "Governor of Osh"}
+    title: "Mines along the border"
+    text: "Your generals want to mine the mountain borders before the raiders return. Nobody has agreed where those borders run, so some mines would lie in Kyrgyz and Tajik pastures. Joint patrols would be slower and dearer."
+    stake: "Your safety, at your neighbours' expense"
     answers:
       mines:
-        title: {en: "Lay the mines", ru: "Поставить мины"}
+        title: "Lay the mines"
         act: arms
         costs: {}
         days: 0
         works:
-          says: {en: "Your country is more secure. Both neighbours resent you deeply.", ru: "Ваша страна защищена лучше. Оба соседа глубоко обижены."}
+          says: "Your country is more secure. Both neighbours resent you deeply."
           do:
             - shift: {stability: UZB, by: 0.04}
             - shift: {grievance: [KGZ, UZB], by: 0.2}
             - shift: {grievance: [TJK, UZB], by: 0.2}
       patrols:
-        title: {en: "Pay for joint patrols", ru: "Оплатить совместные патрули"}
+        title: "Pay for joint patrols"
         act: talk
         costs: {influence: 1, treasury: 1}
         days: 0
         works:
-          says: {en: "Bishkek and Dushanbe are closer, and a border treaty with Kyrgyzstan is now possible.", ru: "Бишкек и Душанбе ближе, стал возможен договор о границе с Кыргызстаном."}
+          says: "Bishkek and Dushanbe are closer, and a border treaty with Kyrgyzstan is now possible."
           do:
             - shift: {affinity: [UZB, KGZ], by: 0.12, lasting: true}
             - shift: {affinity: [UZB, TJK], by: 0.1, lasting: true}
             - shift: {engaged: UZB, by: 0.04}
-    leave: {answer: mines, says: {en: "Lay the mines.", ru: "Поставить мины."}}
+    leave: {answer: mines, says: "Lay the mines."}
 
   an-island-in-their-mountains:
     bookmark: who-renews
@@ -1016,46 +1016,46 @@ cards:
     when: 'disputed(KGZ, UZB)'
     once: true
     place: Batken
-    speaker: {office: commander, line: {en: "We are surrounded by a friendly country. And by others.", ru: "Мы окружены дружественной страной. И не только ею."}}
-    title: {en: "A road to Sokh", ru: "Дорога в Сох"}
-    text: {en: "Your enclave of Sokh lies wholly inside Kyrgyzstan, and you want a road to it. Bishkek will trade land for one and fix the whole border, but only if you chose joint patrols over mines. You could also turn off its gas.", ru: "Ваш анклав Сох целиком лежит внутри Кыргызстана, и вам нужна дорога к нему. Бишкек готов обменять землю и закрепить всю границу, но только если вы выбрали патрули, а не мины. Ещё можно отключить ему газ."}
-    stake: {en: "A settled border, or a frightened neighbour", ru: "Решённая граница или запуганный сосед"}
+    speaker: {office: commander, line: "We are surrounded by a friendly country. And by others."}
+    title: "A road to Sokh"
+    text: "Your enclave of Sokh lies wholly inside Kyrgyzstan, and you want a road to it. Bishkek will trade land for one and fix the whole border, but only if you chose joint patrols over mines. You could also turn off its gas."
+    stake: "A settled border, or a frightened neighbour"
     answers:
       swap:
-        title: {en: "Trade good land for the road", ru: "Отдать за дорогу хорошую землю"}
+        title: "Trade good land for the road"
         act: pledge
         costs: {influence: 2, treasury: 1}
         days: 0
         past: {answered: {a-border-drawn-with-a-plough: patrols}}
         works:
-          says: {en: "The border dispute with Kyrgyzstan is settled. Your farmers resent the lost land.", ru: "Пограничный спор с Кыргызстаном урегулирован. Ваши крестьяне жалеют о земле."}
+          says: "The border dispute with Kyrgyzstan is settled. Your farmers resent the lost land."
           home: -6
           do:
             - settle: {between: [KGZ, UZB]}
             - shift: {affinity: [UZB, KGZ], by: 0.2, lasting: true}
       gas:
-        title: {en: "Turn off Kyrgyzstan's gas", ru: "Отключить Кыргызстану газ"}
+        title: "Turn off Kyrgyzstan's gas"
         act: money
         costs: {treasury: -1}
         days: 0
         works:
-          says: {en: "Kyrgyzstan is without your gas. It resents you and moves closer to Moscow.", ru: "Кыргызстан без вашего газа. Он обижен и сближается с Москвой."}
+          says: "Kyrgyzstan is without your gas. It resents you and moves closer to Moscow."
           home: 3
           do:
             - pressure: {kind: gas_cut, from: UZB, on: KGZ, strength: 0.6}
             - shift: {grievance: [KGZ, UZB], by: 0.2}
             - shift: {affinity: [KGZ, RUS], by: 0.08, lasting: true}
       drop:
-        title: {en: "Drop the demand", ru: "Снять требование"}
+        title: "Drop the demand"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Bishkek owes you a favour. The people of Sokh feel forgotten.", ru: "Бишкек вам обязан. Жители Соха чувствуют себя забытыми."}
+          says: "Bishkek owes you a favour. The people of Sokh feel forgotten."
           home: -3
           do:
             - shift: {debt: [KGZ, UZB], by: 0.1}
-    leave: {answer: drop, says: {en: "Drop the demand.", ru: "Снять требование."}}
+    leave: {answer: drop, says: "Drop the demand."}
 
   a-colonel-takes-the-waters:
     bookmark: who-renews
@@ -1066,35 +1066,35 @@ cards:
     when: 'disputed(TJK, UZB) and fired(khujand_1998)'
     once: true
     place: Samarkand
-    speaker: {office: ambassador, of: TJK, line: {en: "He took our north for a week. He is said to have a cough.", ru: "Он неделю держал наш север. Говорят, у него кашель."}}
-    title: {en: "A Tajik colonel in hiding", ru: "Таджикский полковник в бегах"}
-    text: {en: "A rebel colonel raided northern Tajikistan last year and then vanished in your direction. Officially you have never heard of him. Dushanbe offers to settle all its quarrels with you if you hand him over and reopen the railway.", ru: "Мятежный полковник в прошлом году напал на север Таджикистана и исчез в вашем направлении. Официально вы о нём не слышали. Душанбе готов уладить все споры, если вы его выдадите и откроете железную дорогу."}
-    stake: {en: "A hold on Tajikistan, or peace with it", ru: "Рычаг против Таджикистана или мир с ним"}
+    speaker: {office: ambassador, of: TJK, line: "He took our north for a week. He is said to have a cough."}
+    title: "A Tajik colonel in hiding"
+    text: "A rebel colonel raided northern Tajikistan last year and then vanished in your direction. Officially you have never heard of him. Dushanbe offers to settle all its quarrels with you if you hand him over and reopen the railway."
+    stake: "A hold on Tajikistan, or peace with it"
     answers:
       hand:
-        title: {en: "Hand him over", ru: "Выдать его"}
+        title: "Hand him over"
         act: pledge
         costs: {influence: 3}
         days: 0
         works:
-          says: {en: "The dispute with Tajikistan is settled. Your security service feels betrayed.", ru: "Спор с Таджикистаном урегулирован. Ваша служба безопасности считает это предательством."}
+          says: "The dispute with Tajikistan is settled. Your security service feels betrayed."
           home: -5
           do:
             - settle: {between: [TJK, UZB]}
             - shift: {affinity: [UZB, TJK], by: 0.25, lasting: true}
             - shift: {stability: UZB, by: -0.04}
       keep:
-        title: {en: "Keep him in reserve", ru: "Придержать его"}
+        title: "Keep him in reserve"
         act: arms
         costs: {}
         days: 0
         works:
-          says: {en: "Tajikistan is less stable, resents you, and moves closer to Moscow.", ru: "Таджикистан менее устойчив, обижен на вас и сближается с Москвой."}
+          says: "Tajikistan is less stable, resents you, and moves closer to Moscow."
           do:
             - shift: {stability: TJK, by: -0.03}
             - shift: {grievance: [TJK, UZB], by: 0.15}
             - shift: {affinity: [TJK, RUS], by: 0.06, lasting: true}
-    leave: {answer: keep, says: {en: "Keep him in reserve.", ru: "Придержать его."}}
+    leave: {answer: keep, says: "Keep him in reserve."}
 
   almaty-is-cold:
     bookmark: who-renews
@@ -1105,32 +1105,32 @@ cards:
     when: 'month >= 11 or month <= 2'
     once: true
     place: Almaty
-    speaker: {office: minister of energy, of: KAZ, line: {en: "We shall pay. We only need to be warm enough to count.", ru: "Заплатим. Вот согреемся и посчитаем."}}
-    title: {en: "Kazakhstan has not paid", ru: "Казахстан не заплатил"}
-    text: {en: "Southern Kazakhstan runs on your gas and has not paid since summer. It is twenty below in Almaty. Your treasury wants the valve shut. Astana asks for credit until spring, as one regional leader to another.", ru: "Юг Казахстана живёт на вашем газе и не платит с лета. В Алматы минус двадцать. Ваше казначейство требует закрыть вентиль. Астана просит отсрочки до весны, как один лидер региона у другого."}
-    stake: {en: "Money now, or a friend in the region", ru: "Деньги сейчас или друг в регионе"}
+    speaker: {office: minister of energy, of: KAZ, line: "We shall pay. We only need to be warm enough to count."}
+    title: "Kazakhstan has not paid"
+    text: "Southern Kazakhstan runs on your gas and has not paid since summer. It is twenty below in Almaty. Your treasury wants the valve shut. Astana asks for credit until spring, as one regional leader to another."
+    stake: "Money now, or a friend in the region"
     answers:
       shut:
-        title: {en: "Shut the valve until they pay", ru: "Закрыть вентиль до оплаты"}
+        title: "Shut the valve until they pay"
         act: money
         costs: {treasury: -2}
         days: 0
         works:
-          says: {en: "You have cut the gas. Kazakhstan resents it.", ru: "Вы отключили газ. Казахстан обижен."}
+          says: "You have cut the gas. Kazakhstan resents it."
           do:
             - pressure: {kind: gas_cut, from: UZB, on: KAZ, strength: 0.4}
             - shift: {grievance: [KAZ, UZB], by: 0.15}
       credit:
-        title: {en: "Give credit until spring", ru: "Дать отсрочку до весны"}
+        title: "Give credit until spring"
         act: aid
         costs: {treasury: 1}
         days: 0
         works:
-          says: {en: "Kazakhstan is closer and owes you a favour.", ru: "Казахстан ближе и обязан вам."}
+          says: "Kazakhstan is closer and owes you a favour."
           do:
             - shift: {affinity: [UZB, KAZ], by: 0.1, lasting: true}
             - shift: {debt: [KAZ, UZB], by: 0.25}
-    leave: {answer: shut, says: {en: "Shut the valve until they pay.", ru: "Закрыть вентиль до оплаты."}}
+    leave: {answer: shut, says: "Shut the valve until they pay."}
 
   a-guest-with-spare-parts:
     bookmark: who-renews
@@ -1139,18 +1139,18 @@ cards:
     comes: 2000-05-18
     when: 'fired(putin_2000)'
     place: Tashkent
-    speaker: {office: ambassador, of: RUS, line: {en: "He will not mention the treaty. He will mention rotors.", ru: "О договоре он не скажет. Скажет о лопастях."}}
-    title: {en: "Russia's new president calls", ru: "Визит нового президента России"}
-    text: {en: "Russia's new president has made Tashkent one of his first visits. He offers helicopters and ammunition at Russian prices. He wants joint air defence in return, and no American soldiers on your soil.", ru: "Новый президент России одним из первых посетил Ташкент. Он предлагает вертолёты и боеприпасы по российским ценам. Взамен он хочет общую ПВО и чтобы на вашей земле не было американских солдат."}
-    stake: {en: "Moscow's arms, or Washington's interest", ru: "Оружие Москвы или интерес Вашингтона"}
+    speaker: {office: ambassador, of: RUS, line: "He will not mention the treaty. He will mention rotors."}
+    title: "Russia's new president calls"
+    text: "Russia's new president has made Tashkent one of his first visits. He offers helicopters and ammunition at Russian prices. He wants joint air defence in return, and no American soldiers on your soil."
+    stake: "Moscow's arms, or Washington's interest"
     answers:
       accept:
-        title: {en: "Accept his terms", ru: "Принять его условия"}
+        title: "Accept his terms"
         act: pledge
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Your army is stronger, and Moscow much closer. You have ruled out an American base.", ru: "Армия сильнее, Москва намного ближе. Американскую базу вы исключили."}
+          says: "Your army is stronger, and Moscow much closer. You have ruled out an American base."
           do:
             - shift: {readiness: UZB, by: 0.08}
             - shift: {affinity: [UZB, RUS], by: 0.2, lasting: true}
@@ -1158,25 +1158,25 @@ cards:
             - base: {base: k2, state: close}
             - cancel: {event: us_bases_uzbekistan_2001}
       buy:
-        title: {en: "Pay full price, without conditions", ru: "Заплатить полную цену без условий"}
+        title: "Pay full price, without conditions"
         act: money
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Your army is stronger, and you have promised nothing.", ru: "Армия сильнее, и вы ничего не обещали."}
+          says: "Your army is stronger, and you have promised nothing."
           do:
             - shift: {readiness: UZB, by: 0.07}
       decline:
-        title: {en: "Give him dinner and nothing else", ru: "Угостить ужином, и только"}
+        title: "Give him dinner and nothing else"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Moscow resents the refusal. Washington is friendlier.", ru: "Москва обижена отказом. Вашингтон дружелюбнее."}
+          says: "Moscow resents the refusal. Washington is friendlier."
           do:
             - shift: {grievance: [RUS, UZB], by: 0.12}
             - shift: {affinity: [UZB, USA], by: 0.06, lasting: true}
-    leave: {answer: decline, says: {en: "Give him dinner and nothing else.", ru: "Угостить ужином, и только."}}
+    leave: {answer: decline, says: "Give him dinner and nothing else."}
 
   a-man-with-a-tape-measure:
     bookmark: who-renews
@@ -1187,18 +1187,18 @@ cards:
     when: 'not base_open(k2) and affinity(UZB, USA) > 0'
     once: true
     place: Tashkent
-    speaker: {office: envoy, of: USA, called: {en: "Man with a tape measure", ru: "Человек с рулеткой"}, line: {en: "Just out of interest. How long is it when it rains?", ru: "Просто интересно. А в дождь она какой длины?"}}
-    title: {en: "Americans at Khanabad", ru: "Американцы в Ханабаде"}
-    text: {en: "An American in shorts is measuring your runway at Khanabad. Washington wants to watch Afghanistan from there, and will pay and train your troops. Moscow regards any American base in Central Asia as a hostile act.", ru: "Американец в шортах измеряет вашу полосу в Ханабаде. Вашингтон хочет следить оттуда за Афганистаном, готов платить и обучать ваши войска. Москва считает любую американскую базу в Средней Азии враждебным шагом."}
-    stake: {en: "The first American base in Central Asia", ru: "Первая американская база в Средней Азии"}
+    speaker: {office: envoy, of: USA, called: "Man with a tape measure", line: "Just out of interest. How long is it when it rains?"}
+    title: "Americans at Khanabad"
+    text: "An American in shorts is measuring your runway at Khanabad. Washington wants to watch Afghanistan from there, and will pay and train your troops. Moscow regards any American base in Central Asia as a hostile act."
+    stake: "The first American base in Central Asia"
     answers:
       open:
-        title: {en: "Lease the airfield", ru: "Сдать аэродром"}
+        title: "Lease the airfield"
         act: pledge
         costs: {influence: 2, treasury: -2}
         days: 0
         works:
-          says: {en: "The American base is open, and your army is readier. Relations with Moscow are much worse.", ru: "Американская база открыта, армия готова лучше. Отношения с Москвой намного хуже."}
+          says: "The American base is open, and your army is readier. Relations with Moscow are much worse."
           do:
             - base: {base: k2, state: open}
             - shift: {affinity: [UZB, USA], by: 0.2, lasting: true}
@@ -1206,16 +1206,16 @@ cards:
             - shift: {affinity: [UZB, RUS], by: -0.2, lasting: true}
             - shift: {grievance: [RUS, UZB], by: 0.15}
       refuse:
-        title: {en: "Refuse, and tell Moscow", ru: "Отказать и сообщить Москве"}
+        title: "Refuse, and tell Moscow"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Moscow owes you a favour. Washington has cooled.", ru: "Москва вам обязана. Вашингтон охладел."}
+          says: "Moscow owes you a favour. Washington has cooled."
           do:
             - shift: {debt: [RUS, UZB], by: 0.2}
             - shift: {affinity: [UZB, USA], by: -0.08, lasting: true}
-    leave: {answer: refuse, says: {en: "Refuse, and tell Moscow.", ru: "Отказать и сообщить Москве."}}
+    leave: {answer: refuse, says: "Refuse, and tell Moscow."}
 
   the-best-school-in-samarkand:
     bookmark: who-renews
@@ -1226,34 +1226,34 @@ cards:
     once: true
     calm: true
     place: Samarkand
-    speaker: {office: ambassador, of: TUR, line: {en: "They win your physics olympiads. Is that the charge?", ru: "Они выигрывают ваши олимпиады по физике. В этом вина?"}}
-    title: {en: "The Turkish schools", ru: "Турецкие школы"}
-    text: {en: "Turkey shelters your best-known opponent and refuses to extradite him. Your security service wants to close the Turkish schools in reply. They are the best in the country, and your ministers' children attend them.", ru: "Турция приютила вашего самого известного противника и не выдаёт его. Служба безопасности предлагает в ответ закрыть турецкие школы. Они лучшие в стране, и в них учатся дети ваших министров."}
-    stake: {en: "A friend outside Moscow's circle", ru: "Друг вне московского круга"}
+    speaker: {office: ambassador, of: TUR, line: "They win your physics olympiads. Is that the charge?"}
+    title: "The Turkish schools"
+    text: "Turkey shelters your best-known opponent and refuses to extradite him. Your security service wants to close the Turkish schools in reply. They are the best in the country, and your ministers' children attend them."
+    stake: "A friend outside Moscow's circle"
     answers:
       close:
-        title: {en: "Close the schools", ru: "Закрыть школы"}
+        title: "Close the schools"
         act: law
         costs: {}
         days: 0
         works:
-          says: {en: "Your grip is firmer. Relations with Turkey are much worse, and parents are angry.", ru: "Ваша хватка крепче. Отношения с Турцией намного хуже, родители злы."}
+          says: "Your grip is firmer. Relations with Turkey are much worse, and parents are angry."
           home: -3
           do:
             - shift: {affinity: [UZB, TUR], by: -0.2, lasting: true}
             - shift: {stability: UZB, by: 0.03}
       keep:
-        title: {en: "Keep them, and ask for army training", ru: "Оставить и попросить обучить армию"}
+        title: "Keep them, and ask for army training"
         act: talk
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Turkey is closer, and your army better trained. Moscow resents it.", ru: "Турция ближе, армия обучена лучше. Москва недовольна."}
+          says: "Turkey is closer, and your army better trained. Moscow resents it."
           do:
             - shift: {affinity: [UZB, TUR], by: 0.12, lasting: true}
             - shift: {readiness: UZB, by: 0.04}
             - shift: {grievance: [RUS, UZB], by: 0.06}
-    leave: {answer: close, says: {en: "Close the schools.", ru: "Закрыть школы."}}
+    leave: {answer: close, says: "Close the schools."}
 
   the-cabinet-plays-tennis:
     bookmark: who-renews
@@ -1265,28 +1265,28 @@ cards:
     calm: true
     minor: true
     place: Tashkent
-    speaker: {office: minister, called: {en: "Minister of Agriculture, in shorts", ru: "Министр сельского хозяйства в шортах"}, line: {en: "I have a backhand. I no longer have any wheat.", ru: "Бэкхенд у меня есть. Пшеницы больше нет."}}
-    title: {en: "The cabinet plays tennis", ru: "Кабинет играет в теннис"}
-    text: {en: "You play tennis, so the whole government does. Every governor has built a floodlit court, in some towns next to a school without a roof. The newspapers may not mention it, but everybody does.", ru: "Вы играете в теннис, а значит, играет всё правительство. Каждый хоким построил корт с прожекторами, кое-где рядом со школой без крыши. Газетам об этом писать нельзя, но говорят все."}
-    stake: {en: "What people say at the bazaar", ru: "Что говорят на базаре"}
+    speaker: {office: minister, called: "Minister of Agriculture, in shorts", line: "I have a backhand. I no longer have any wheat."}
+    title: "The cabinet plays tennis"
+    text: "You play tennis, so the whole government does. Every governor has built a floodlit court, in some towns next to a school without a roof. The newspapers may not mention it, but everybody does."
+    stake: "What people say at the bazaar"
     answers:
       roofs:
-        title: {en: "Pay for the school roofs", ru: "Оплатить школьные крыши"}
+        title: "Pay for the school roofs"
         act: money
         costs: {treasury: 1}
         days: 0
         works:
-          says: {en: "The schools have roofs, and your government is more popular.", ru: "У школ есть крыши, правительство стало популярнее."}
+          says: "The schools have roofs, and your government is more popular."
           home: 5
       children:
-        title: {en: "Open the courts to schoolchildren", ru: "Открыть корты для школьников"}
+        title: "Open the courts to schoolchildren"
         act: home
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Parents are pleased. Governors now lose to twelve-year-olds.", ru: "Родители довольны. Хокимы теперь проигрывают двенадцатилетним."}
+          says: "Parents are pleased. Governors now lose to twelve-year-olds."
           home: 3
-    leave: {answer: children, says: {en: "Open the courts to schoolchildren.", ru: "Открыть корты для школьников."}}
+    leave: {answer: children, says: "Open the courts to schoolchildren."}
 
   a-mistake-over-omalo:
     bookmark: who-renews
@@ -1294,34 +1294,34 @@ cards:
     calls: threat
     comes: 1999-08-11
     place: Omalo
-    speaker: {office: envoy, called: {en: "Shepherd from Omalo", ru: "Пастух из Омало"}, line: {en: "If it was not there, who pays for the cheese?", ru: "Если их не было, кто заплатит за сыр?"}}
-    title: {en: "Russian bombs near Omalo", ru: "Российские бомбы под Омало"}
-    text: {en: "Russian aircraft on their way to Dagestan have dropped mines on a Georgian village. Moscow first denied it and now offers a quiet apology. Parliament wants you to take the fragments to Washington.", ru: "Российские самолёты по пути в Дагестан сбросили мины на грузинское село. Москва сначала всё отрицала, а теперь предлагает тихо извиниться. Парламент хочет, чтобы вы отвезли осколки в Вашингтон."}
-    stake: {en: "A favour in Moscow, or sympathy in the West", ru: "Услуга Москве или сочувствие Запада"}
+    speaker: {office: envoy, called: "Shepherd from Omalo", line: "If it was not there, who pays for the cheese?"}
+    title: "Russian bombs near Omalo"
+    text: "Russian aircraft on their way to Dagestan have dropped mines on a Georgian village. Moscow first denied it and now offers a quiet apology. Parliament wants you to take the fragments to Washington."
+    stake: "A favour in Moscow, or sympathy in the West"
     answers:
       quiet:
-        title: {en: "Accept the apology", ru: "Принять извинения"}
+        title: "Accept the apology"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Moscow owes you a favour. At home you look weak.", ru: "Москва вам обязана. Дома вы выглядите слабым."}
+          says: "Moscow owes you a favour. At home you look weak."
           home: -4
           do:
             - shift: {debt: [RUS, GEO], by: 0.15}
             - shift: {affinity: [GEO, RUS], by: 0.05, lasting: true}
       protest:
-        title: {en: "Make it an international case", ru: "Поднять международный скандал"}
+        title: "Make it an international case"
         act: talk
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Washington is friendlier, and so are your voters. Moscow resents it.", ru: "Вашингтон дружелюбнее, избиратели тоже. Москва недовольна."}
+          says: "Washington is friendlier, and so are your voters. Moscow resents it."
           home: 4
           do:
             - shift: {affinity: [GEO, USA], by: 0.08, lasting: true}
             - shift: {grievance: [RUS, GEO], by: 0.12}
-    leave: {answer: quiet, says: {en: "Accept the apology.", ru: "Принять извинения."}}
+    leave: {answer: quiet, says: "Accept the apology."}
 
   seven-thousand-guests:
     bookmark: who-renews
@@ -1332,44 +1332,44 @@ cards:
     when: 'fired(chechnya_1999)'
     once: true
     place: Pankisi
-    speaker: {office: envoy, called: {en: "Head of a village school", ru: "Директор сельской школы"}, line: {en: "We had forty pupils. Some of the new ones shave.", ru: "Было сорок учеников. Некоторые новые бреются."}}
-    title: {en: "Chechens in the Pankisi Gorge", ru: "Чеченцы в Панкисском ущелье"}
-    text: {en: "Seven thousand Chechen refugees have crossed into the Pankisi Gorge, with some hundreds of fighters among them. Moscow demands that you clear the gorge. Your police have not dared to enter it for months.", ru: "В Панкисское ущелье пришли семь тысяч чеченских беженцев, среди них несколько сотен боевиков. Москва требует очистить ущелье. Ваша полиция уже несколько месяцев не решается туда войти."}
-    stake: {en: "Whether Russia has a reason to cross the border", ru: "Будет ли у России повод перейти границу"}
+    speaker: {office: envoy, called: "Head of a village school", line: "We had forty pupils. Some of the new ones shave."}
+    title: "Chechens in the Pankisi Gorge"
+    text: "Seven thousand Chechen refugees have crossed into the Pankisi Gorge, with some hundreds of fighters among them. Moscow demands that you clear the gorge. Your police have not dared to enter it for months."
+    stake: "Whether Russia has a reason to cross the border"
     answers:
       clear:
-        title: {en: "Send in the army", ru: "Ввести армию"}
+        title: "Send in the army"
         act: arms
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Relations with Moscow are much better. Part of your army is tied down in the gorge.", ru: "Отношения с Москвой намного лучше. Часть армии скована в ущелье."}
+          says: "Relations with Moscow are much better. Part of your army is tied down in the gorge."
           home: -3
           do:
             - shift: {affinity: [GEO, RUS], by: 0.15, lasting: true}
             - shift: {engaged: GEO, by: 0.08}
       monitors:
-        title: {en: "Invite Western border monitors", ru: "Позвать западных наблюдателей"}
+        title: "Invite Western border monitors"
         act: talk
         costs: {influence: 2}
         days: 0
         works:
-          says: {en: "Washington is closer, and Moscow is less ready to use force, though it resents the witnesses.", ru: "Вашингтон ближе. Москва менее готова применить силу, хотя свидетели её раздражают."}
+          says: "Washington is closer, and Moscow is less ready to use force, though it resents the witnesses."
           do:
             - shift: {affinity: [GEO, USA], by: 0.08, lasting: true}
             - shift: {boldness: RUS, by: -0.06}
             - shift: {grievance: [RUS, GEO], by: 0.05}
       deny:
-        title: {en: "Deny that there are any fighters", ru: "Отрицать, что там есть боевики"}
+        title: "Deny that there are any fighters"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Moscow's anger is growing, and your country is less stable.", ru: "Гнев Москвы растёт, страна менее устойчива."}
+          says: "Moscow's anger is growing, and your country is less stable."
           do:
             - shift: {grievance: [RUS, GEO], by: 0.2}
             - shift: {stability: GEO, by: -0.03}
-    leave: {answer: deny, says: {en: "Deny that there are any fighters.", ru: "Отрицать, что там есть боевики."}}
+    leave: {answer: deny, says: "Deny that there are any fighters."}
 
   one-road-please:
     bookmark: who-renews
@@ -1378,18 +1378,18 @@ cards:
     comes: 1999-11-06
     when: 'fired(chechnya_1999) and base_open(georgian-bases)'
     place: Kazbegi
-    speaker: {office: ambassador, of: RUS, line: {en: "Only through. We would wipe our boots.", ru: "Только насквозь. Сапоги вытрем."}}
-    title: {en: "Moscow asks for a road", ru: "Москва просит дорогу"}
-    text: {en: "Russia wants to attack Chechnya from the south, using its bases in Georgia and one of your mountain roads. It offers cheap gas and a new attitude to Abkhazia. The Chechens would treat you as an enemy.", ru: "Россия хочет ударить по Чечне с юга, со своих баз в Грузии и по одной из ваших горных дорог. Она предлагает дешёвый газ и новый подход к Абхазии. Чеченцы сочтут вас врагом."}
-    stake: {en: "Russia's friendship, at the price of its war", ru: "Дружба России ценой её войны"}
+    speaker: {office: ambassador, of: RUS, line: "Only through. We would wipe our boots."}
+    title: "Moscow asks for a road"
+    text: "Russia wants to attack Chechnya from the south, using its bases in Georgia and one of your mountain roads. It offers cheap gas and a new attitude to Abkhazia. The Chechens would treat you as an enemy."
+    stake: "Russia's friendship, at the price of its war"
     answers:
       road:
-        title: {en: "Open the road", ru: "Открыть дорогу"}
+        title: "Open the road"
         act: pledge
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Moscow is much closer, and gas is cheaper. Georgia is less stable, and Washington has cooled.", ru: "Москва намного ближе, газ дешевле. Грузия менее устойчива, Вашингтон охладел."}
+          says: "Moscow is much closer, and gas is cheaper. Georgia is less stable, and Washington has cooled."
           home: -7
           do:
             - shift: {affinity: [GEO, RUS], by: 0.3, lasting: true}
@@ -1397,17 +1397,17 @@ cards:
             - shift: {stability: GEO, by: -0.06}
             - shift: {affinity: [GEO, USA], by: -0.1, lasting: true}
       refuse:
-        title: {en: "Refuse", ru: "Отказать"}
+        title: "Refuse"
         act: law
         costs: {}
         days: 0
         works:
-          says: {en: "The refusal is popular, and Washington approves. Moscow will not forget it.", ru: "Отказ популярен, Вашингтон одобряет. Москва этого не забудет."}
+          says: "The refusal is popular, and Washington approves. Moscow will not forget it."
           home: 5
           do:
             - shift: {grievance: [RUS, GEO], by: 0.2}
             - shift: {affinity: [GEO, USA], by: 0.06, lasting: true}
-    leave: {answer: refuse, says: {en: "Refuse.", ru: "Отказать."}}
+    leave: {answer: refuse, says: "Refuse."}
 
   walnuts-at-vaziani:
     bookmark: who-renews
@@ -1419,18 +1419,18 @@ cards:
     opens: true
     once: true
     place: Vaziani
-    speaker: {office: commander, of: RUS, line: {en: "We are leaving. These bear fruit in ten years.", ru: "Мы уходим. А эти дадут урожай через десять лет."}}
-    title: {en: "Four Russian bases", ru: "Четыре российские базы"}
-    text: {en: "At the Istanbul summit Russia agreed to negotiate on its four bases in Georgia. You can insist that all of them close now, and Moscow says that you will pay for it in gas. It offers to write off your debts for a long lease.", ru: "На саммите в Стамбуле Россия согласилась обсуждать судьбу четырёх баз в Грузии. Можно потребовать закрыть все сейчас, и Москва предупреждает, что вы заплатите за это газом. За долгую аренду она готова списать ваши долги."}
-    stake: {en: "Russian troops on your soil", ru: "Российские войска на вашей земле"}
+    speaker: {office: commander, of: RUS, line: "We are leaving. These bear fruit in ten years."}
+    title: "Four Russian bases"
+    text: "At the Istanbul summit Russia agreed to negotiate on its four bases in Georgia. You can insist that all of them close now, and Moscow says that you will pay for it in gas. It offers to write off your debts for a long lease."
+    stake: "Russian troops on your soil"
     answers:
       close:
-        title: {en: "Close all four now", ru: "Закрыть все четыре сейчас"}
+        title: "Close all four now"
         act: law
         costs: {influence: 3, treasury: 1}
         days: 0
         works:
-          says: {en: "The bases are closed. Moscow has cut your gas, and relations are much worse.", ru: "Базы закрыты. Москва урезала газ, отношения намного хуже."}
+          says: "The bases are closed. Moscow has cut your gas, and relations are much worse."
           home: 9
           do:
             - base: {base: georgian-bases, state: close}
@@ -1438,28 +1438,28 @@ cards:
             - shift: {affinity: [GEO, RUS], by: -0.2, lasting: true}
             - shift: {affinity: [GEO, USA], by: 0.1, lasting: true}
       lease:
-        title: {en: "Grant a long lease", ru: "Дать долгую аренду"}
+        title: "Grant a long lease"
         act: pledge
         costs: {influence: 1, treasury: -3}
         days: 0
         works:
-          says: {en: "The bases stay for good, and Moscow is much closer. Your voters are furious.", ru: "Базы остаются насовсем, Москва намного ближе. Избиратели в ярости."}
+          says: "The bases stay for good, and Moscow is much closer. Your voters are furious."
           home: -10
           do:
             - cancel: {event: georgian_bases_close_2007}
             - shift: {affinity: [GEO, RUS], by: 0.25, lasting: true}
             - shift: {debt: [RUS, GEO], by: 0.2}
       talks:
-        title: {en: "Let the talks take years", ru: "Пусть переговоры идут годами"}
+        title: "Let the talks take years"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "The bases stay for now. Washington is disappointed, and so are your voters.", ru: "Базы пока остаются. Вашингтон разочарован, избиратели тоже."}
+          says: "The bases stay for now. Washington is disappointed, and so are your voters."
           home: -2
           do:
             - shift: {affinity: [GEO, USA], by: -0.05, lasting: true}
-    leave: {answer: talks, says: {en: "Let the talks take years.", ru: "Пусть переговоры идут годами."}}
+    leave: {answer: talks, says: "Let the talks take years."}
 
   pipe-past-the-spring:
     bookmark: who-renews
@@ -1469,35 +1469,35 @@ cards:
     until: 2000-12-31
     once: true
     place: Tbilisi
-    speaker: {office: envoy, of: USA, called: {en: "Envoy from Washington", ru: "Посланник из Вашингтона"}, line: {en: "It is signed. Now we need somewhere to put it.", ru: "Подписали. Теперь надо где-то проложить."}}
-    title: {en: "A pipeline around Russia", ru: "Труба в обход России"}
-    text: {en: "Washington, Baku and Ankara want to pipe Caspian oil through Georgia to the Mediterranean, avoiding Russia. You would earn fees and powerful friends. Moscow asks you to refuse, and Armenia fears being left out.", ru: "Вашингтон, Баку и Анкара хотят качать каспийскую нефть через Грузию к Средиземному морю, в обход России. Вы получите плату за транзит и сильных друзей. Москва просит отказаться, Армения боится остаться в стороне."}
-    stake: {en: "A Western stake in your survival", ru: "Интерес Запада к вашему выживанию"}
+    speaker: {office: envoy, of: USA, called: "Envoy from Washington", line: "It is signed. Now we need somewhere to put it."}
+    title: "A pipeline around Russia"
+    text: "Washington, Baku and Ankara want to pipe Caspian oil through Georgia to the Mediterranean, avoiding Russia. You would earn fees and powerful friends. Moscow asks you to refuse, and Armenia fears being left out."
+    stake: "A Western stake in your survival"
     answers:
       sign:
-        title: {en: "Sign for the pipeline", ru: "Подписать соглашение о трубе"}
+        title: "Sign for the pipeline"
         act: pledge
         costs: {treasury: -2}
         days: 0
         works:
-          says: {en: "You are closer to Washington and Baku and depend less on Russia, which resents it.", ru: "Вы ближе к Вашингтону и Баку и меньше зависите от России, которая этим недовольна."}
+          says: "You are closer to Washington and Baku and depend less on Russia, which resents it."
           do:
             - shift: {affinity: [GEO, USA], by: 0.12, lasting: true}
             - shift: {affinity: [GEO, AZE], by: 0.12, lasting: true}
             - shift: {dependence: [GEO, RUS], by: -0.08, lasting: true}
             - shift: {grievance: [RUS, GEO], by: 0.15}
       refuse:
-        title: {en: "Refuse the route", ru: "Отказать в маршруте"}
+        title: "Refuse the route"
         act: talk
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Moscow and Yerevan are closer. Washington has turned away.", ru: "Москва и Ереван ближе. Вашингтон отвернулся."}
+          says: "Moscow and Yerevan are closer. Washington has turned away."
           do:
             - shift: {affinity: [GEO, RUS], by: 0.15, lasting: true}
             - shift: {affinity: [GEO, ARM], by: 0.1, lasting: true}
             - shift: {affinity: [GEO, USA], by: -0.15, lasting: true}
-    leave: {answer: sign, says: {en: "Sign for the pipeline.", ru: "Подписать соглашение о трубе."}}
+    leave: {answer: sign, says: "Sign for the pipeline."}
 
   a-knock-in-five-years:
     bookmark: who-renews
@@ -1508,46 +1508,46 @@ cards:
     when: 'not member(GEO, CSTO) and not member(GEO, NATO) and status(GEO, NATO) != "applicant"'
     once: true
     place: Tbilisi
-    speaker: {office: envoy, flag: be, called: {en: "Envoy from Brussels", ru: "Посланник из Брюсселя"}}
-    title: {en: "Knocking on NATO's door", ru: "Стук в дверь НАТО"}
-    text: {en: "You told a newspaper that Georgia would knock on NATO's door in 2005. Parliament asks why not now. NATO will not consider a country with Russian bases or an open dispute over its land. Moscow would take even an application as a threat.", ru: "Вы сказали газете, что в 2005 году Грузия постучится в дверь НАТО. Парламент спрашивает, почему не сейчас. НАТО не станет рассматривать страну с российскими базами или нерешённым спором о земле. Москва сочтёт угрозой уже саму заявку."}
-    stake: {en: "A guarantee, or a quarrel without one", ru: "Гарантия или ссора без гарантии"}
+    speaker: {office: envoy, flag: be, called: "Envoy from Brussels"}
+    title: "Knocking on NATO's door"
+    text: "You told a newspaper that Georgia would knock on NATO's door in 2005. Parliament asks why not now. NATO will not consider a country with Russian bases or an open dispute over its land. Moscow would take even an application as a threat."
+    stake: "A guarantee, or a quarrel without one"
     answers:
       apply:
-        title: {en: "Apply now", ru: "Подать заявку сейчас"}
+        title: "Apply now"
         act: pledge
         costs: {influence: 2}
         days: 0
         when: 'not base_open(georgian-bases) and not disputed(RUS, GEO)'
         order: {kind: membership, option: "apply", organisation: NATO}
         works:
-          says: {en: "You have applied to NATO. Relations with Moscow are much worse.", ru: "Вы подали заявку в НАТО. Отношения с Москвой намного хуже."}
+          says: "You have applied to NATO. Relations with Moscow are much worse."
           home: 6
           do:
             - shift: {affinity: [GEO, RUS], by: -0.2, lasting: true}
             - shift: {grievance: [RUS, GEO], by: 0.15}
       reform:
-        title: {en: "Reform the army first", ru: "Сначала реформировать армию"}
+        title: "Reform the army first"
         act: arms
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Your army is readier, and Washington is closer.", ru: "Армия готова лучше, Вашингтон ближе."}
+          says: "Your army is readier, and Washington is closer."
           do:
             - shift: {readiness: GEO, by: 0.08}
             - shift: {affinity: [GEO, USA], by: 0.1, lasting: true}
       neutral:
-        title: {en: "Speak of neutrality instead", ru: "Заговорить о нейтралитете"}
+        title: "Speak of neutrality instead"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Moscow is friendlier. Washington and your voters are disappointed.", ru: "Москва дружелюбнее. Вашингтон и избиратели разочарованы."}
+          says: "Moscow is friendlier. Washington and your voters are disappointed."
           home: -4
           do:
             - shift: {affinity: [GEO, RUS], by: 0.12, lasting: true}
             - shift: {affinity: [GEO, USA], by: -0.08, lasting: true}
-    leave: {answer: neutral, says: {en: "Speak of neutrality instead.", ru: "Заговорить о нейтралитете."}}
+    leave: {answer: neutral, says: "Speak of neutrality instead."}
 
   half-a-million-stamps:
     bookmark: who-renews
@@ -1558,34 +1558,34 @@ cards:
     when: 'affinity(GEO, RUS) < 0.2'
     once: true
     place: Moscow
-    speaker: {office: minister, of: RUS, called: {en: "Head of the visa office", ru: "Начальник визового отдела"}, line: {en: "It is not against you. The form is the same for all. Nearly.", ru: "Это не против вас. Анкета одна для всех. Почти."}}
-    title: {en: "Visas for Georgians", ru: "Визы для грузин"}
-    text: {en: "Half a million Georgians work in Russia and send home more than you collect in taxes. Moscow will require visas of them, though not of Abkhazians, unless you accept Russian guards on the Chechen border.", ru: "Полмиллиона грузин работают в России и присылают домой больше, чем вы собираете налогов. Москва введёт для них визы (но не для абхазов), если вы не пустите российских пограничников на границу с Чечнёй."}
-    stake: {en: "Your people's income, or your own border", ru: "Доходы граждан или собственная граница"}
+    speaker: {office: minister, of: RUS, called: "Head of the visa office", line: "It is not against you. The form is the same for all. Nearly."}
+    title: "Visas for Georgians"
+    text: "Half a million Georgians work in Russia and send home more than you collect in taxes. Moscow will require visas of them, though not of Abkhazians, unless you accept Russian guards on the Chechen border."
+    stake: "Your people's income, or your own border"
     answers:
       guards:
-        title: {en: "Accept joint border posts", ru: "Согласиться на совместные посты"}
+        title: "Accept joint border posts"
         act: pledge
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "Moscow is closer, and you depend on it more. The opposition calls it surrender.", ru: "Москва ближе, и вы больше от неё зависите. Оппозиция называет это капитуляцией."}
+          says: "Moscow is closer, and you depend on it more. The opposition calls it surrender."
           home: -6
           do:
             - shift: {affinity: [GEO, RUS], by: 0.15, lasting: true}
             - shift: {dependence: [GEO, RUS], by: 0.06, lasting: true}
       visas:
-        title: {en: "Refuse, and bear the visas", ru: "Отказать и терпеть визы"}
+        title: "Refuse, and bear the visas"
         act: law
         costs: {}
         days: 0
         works:
-          says: {en: "Russia's restrictions are hurting your economy. Washington sympathises.", ru: "Российские ограничения бьют по экономике. Вашингтон сочувствует."}
+          says: "Russia's restrictions are hurting your economy. Washington sympathises."
           home: 2
           do:
             - pressure: {kind: trade_ban, from: RUS, on: GEO, strength: 0.4}
             - shift: {affinity: [GEO, USA], by: 0.05, lasting: true}
-    leave: {answer: visas, says: {en: "Refuse, and bear the visas.", ru: "Отказать и терпеть визы."}}
+    leave: {answer: visas, says: "Refuse, and bear the visas."}
 
   light-from-seven-to-nine:
     bookmark: who-renews
@@ -1596,35 +1596,35 @@ cards:
     when: 'month >= 11 or month <= 2'
     once: true
     place: Tbilisi
-    speaker: {office: minister of energy, line: {en: "They have sent bills. People are beside themselves.", ru: "Они прислали счета. Люди вне себя."}}
-    title: {en: "Light from seven to nine", ru: "Свет с семи до девяти"}
-    text: {en: "Tbilisi has electricity for two hours a day, and you owe Russia for last winter's gas. A Russian company will forgive the debt in return for your gas network. The American owners of the grid want you to make people pay their bills.", ru: "В Тбилиси свет дают на два часа в день, а за прошлогодний газ вы должны России. Российская компания простит долг в обмен на газовые сети. Американские владельцы электросетей хотят, чтобы вы заставили людей платить."}
-    stake: {en: "Who owns your winter", ru: "Кому принадлежит ваша зима"}
+    speaker: {office: minister of energy, line: "They have sent bills. People are beside themselves."}
+    title: "Light from seven to nine"
+    text: "Tbilisi has electricity for two hours a day, and you owe Russia for last winter's gas. A Russian company will forgive the debt in return for your gas network. The American owners of the grid want you to make people pay their bills."
+    stake: "Who owns your winter"
     answers:
       sell:
-        title: {en: "Hand over the gas network", ru: "Отдать газовые сети"}
+        title: "Hand over the gas network"
         act: money
         costs: {treasury: -1}
         days: 0
         works:
-          says: {en: "Gas is cheaper, and people are grateful. You depend much more on Russia.", ru: "Газ дешевле, люди благодарны. Вы намного больше зависите от России."}
+          says: "Gas is cheaper, and people are grateful. You depend much more on Russia."
           home: 5
           do:
             - pressure: {kind: price_discount, from: RUS, on: GEO, strength: 0.3}
             - shift: {dependence: [GEO, RUS], by: 0.12, lasting: true}
             - shift: {affinity: [GEO, USA], by: -0.05, lasting: true}
       bills:
-        title: {en: "Make everybody pay", ru: "Заставить всех платить"}
+        title: "Make everybody pay"
         act: law
         costs: {}
         days: 0
         works:
-          says: {en: "You depend less on Russia, and Washington approves. People are burning tyres in the streets.", ru: "Вы меньше зависите от России, Вашингтон одобряет. На улицах жгут покрышки."}
+          says: "You depend less on Russia, and Washington approves. People are burning tyres in the streets."
           home: -7
           do:
             - shift: {dependence: [GEO, RUS], by: -0.06, lasting: true}
             - shift: {affinity: [GEO, USA], by: 0.06, lasting: true}
-    leave: {answer: bills, says: {en: "Make everybody pay.", ru: "Заставить всех платить."}}
+    leave: {answer: bills, says: "Make everybody pay."}
 
   the-lord-of-the-harbour:
     bookmark: who-renews
@@ -1635,33 +1635,33 @@ cards:
     once: true
     calm: true
     place: Batumi
-    speaker: {office: envoy, called: {en: "The lord of the harbour", ru: "Хозяин порта"}, line: {en: "I would visit you. I have heard about your roads.", ru: "Я бы приехал. Но слышал о ваших дорогах."}}
-    title: {en: "The lord of Batumi", ru: "Хозяин Батуми"}
-    text: {en: "The ruler of Adjara keeps Batumi's customs revenue, a private army and forty dogs. He is on good terms with Moscow. He offers you his region's votes if you leave him alone. Your treasury needs his customs.", ru: "Правитель Аджарии оставляет себе таможенные доходы Батуми, держит личную армию и сорок собак. С Москвой он в ладу. Он обещает вам голоса своего края, если его не трогать. Вашей казне нужна его таможня."}
-    stake: {en: "Revenue, or quiet", ru: "Доходы или покой"}
+    speaker: {office: envoy, called: "The lord of the harbour", line: "I would visit you. I have heard about your roads."}
+    title: "The lord of Batumi"
+    text: "The ruler of Adjara keeps Batumi's customs revenue, a private army and forty dogs. He is on good terms with Moscow. He offers you his region's votes if you leave him alone. Your treasury needs his customs."
+    stake: "Revenue, or quiet"
     answers:
       customs:
-        title: {en: "Take over the customs", ru: "Забрать таможню"}
+        title: "Take over the customs"
         act: law
         costs: {influence: 2, treasury: -3}
         days: 0
         works:
-          says: {en: "The treasury is fuller. The country is less stable, and Moscow resents the blow to its friend.", ru: "Казна полнее. Страна менее устойчива, Москва обижена за своего друга."}
+          says: "The treasury is fuller. The country is less stable, and Moscow resents the blow to its friend."
           home: 3
           do:
             - shift: {stability: GEO, by: -0.05}
             - shift: {grievance: [RUS, GEO], by: 0.1}
       deal:
-        title: {en: "Leave him alone", ru: "Оставить его в покое"}
+        title: "Leave him alone"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "The country is steadier. Voters see that the law stops at Batumi.", ru: "Страна устойчивее. Избиратели видят, что закон кончается у Батуми."}
+          says: "The country is steadier. Voters see that the law stops at Batumi."
           home: -4
           do:
             - shift: {stability: GEO, by: 0.04}
-    leave: {answer: deal, says: {en: "Leave him alone.", ru: "Оставить его в покое."}}
+    leave: {answer: deal, says: "Leave him alone."}
 
   a-legion-that-is-not-there:
     bookmark: who-renews
@@ -1672,34 +1672,34 @@ cards:
     when: 'disputed(RUS, GEO)'
     once: true
     place: Zugdidi
-    speaker: {office: armed, called: {en: "Commander of a legion", ru: "Командир легиона"}, line: {en: "We do not exist. We need batteries.", ru: "Нас не существует. Нам нужны батарейки."}}
-    title: {en: "Partisans across the Inguri", ru: "Партизаны за Ингури"}
-    text: {en: "Georgian partisans are mining roads in Abkhazia and have killed Russian peacekeepers. You tell the United Nations that you do not know them, but your interior ministry pays them. Moscow will not discuss Abkhazia until they stop.", ru: "Грузинские партизаны минируют дороги в Абхазии, погибли российские миротворцы. В ООН вы говорите, что не знаете их, но платит им ваше МВД. Москва не станет обсуждать Абхазию, пока это не прекратится."}
-    stake: {en: "Whether a settlement is possible", ru: "Возможно ли урегулирование"}
+    speaker: {office: armed, called: "Commander of a legion", line: "We do not exist. We need batteries."}
+    title: "Partisans across the Inguri"
+    text: "Georgian partisans are mining roads in Abkhazia and have killed Russian peacekeepers. You tell the United Nations that you do not know them, but your interior ministry pays them. Moscow will not discuss Abkhazia until they stop."
+    stake: "Whether a settlement is possible"
     answers:
       disband:
-        title: {en: "Disband them", ru: "Распустить их"}
+        title: "Disband them"
         act: law
         costs: {influence: 2}
         days: 0
         works:
-          says: {en: "Moscow is friendlier, and a settlement is now possible. The refugees feel abandoned.", ru: "Москва дружелюбнее, урегулирование стало возможным. Беженцы чувствуют себя брошенными."}
+          says: "Moscow is friendlier, and a settlement is now possible. The refugees feel abandoned."
           home: -5
           do:
             - shift: {affinity: [GEO, RUS], by: 0.12, lasting: true}
             - shift: {boldness: GEO, by: -0.1}
       pay:
-        title: {en: "Go on not knowing them", ru: "И дальше их не знать"}
+        title: "Go on not knowing them"
         act: arms
         costs: {}
         days: 0
         works:
-          says: {en: "The refugees are with you. Moscow's anger grows, and your own hawks are bolder.", ru: "Беженцы на вашей стороне. Гнев Москвы растёт, ваши ястребы смелеют."}
+          says: "The refugees are with you. Moscow's anger grows, and your own hawks are bolder."
           home: 3
           do:
             - shift: {grievance: [RUS, GEO], by: 0.15}
             - shift: {boldness: GEO, by: 0.1}
-    leave: {answer: pay, says: {en: "Go on not knowing them.", ru: "И дальше их не знать."}}
+    leave: {answer: pay, says: "Go on not knowing them."}
 
   eight-sentences:
     bookmark: who-renews
@@ -1712,50 +1712,50 @@ cards:
     once: true
     place: Sukhumi
     speaker: {office: ambassador, of: RUS}
-    title: {en: "A plan for Abkhazia", ru: "План для Абхазии"}
-    text: {en: "A UN envoy proposes that Abkhazia be a self-governing state within Georgia. It needs Moscow to press the Abkhaz. Moscow will consider it only if you have disbanded the partisans, and its answer depends on your relations.", ru: "Посланник ООН предлагает сделать Абхазию самоуправляемым государством в составе Грузии. Для этого Москва должна надавить на абхазов. Она рассмотрит план, только если вы распустили партизан, а ответ зависит от ваших отношений."}
-    stake: {en: "Ending the dispute that leads to war", ru: "Закрыть спор, который ведёт к войне"}
+    title: "A plan for Abkhazia"
+    text: "A UN envoy proposes that Abkhazia be a self-governing state within Georgia. It needs Moscow to press the Abkhaz. Moscow will consider it only if you have disbanded the partisans, and its answer depends on your relations."
+    stake: "Ending the dispute that leads to war"
     answers:
       offer:
-        title: {en: "Offer a federation", ru: "Предложить федерацию"}
+        title: "Offer a federation"
         act: pledge
         costs: {influence: 3}
         days: 14
         chance: judged
         past: {answered: {a-legion-that-is-not-there: disband}}
         works:
-          says: {en: "The dispute with Russia is settled. Nationalists say that you have given Abkhazia away.", ru: "Спор с Россией урегулирован. Националисты говорят, что вы отдали Абхазию."}
+          says: "The dispute with Russia is settled. Nationalists say that you have given Abkhazia away."
           home: -10
           do:
             - settle: {between: [RUS, GEO]}
             - shift: {affinity: [GEO, RUS], by: 0.35, lasting: true}
         fails:
-          says: {en: "The dispute remains open, and nationalists know what you offered.", ru: "Спор не решён, а националисты знают, что вы предлагали."}
+          says: "The dispute remains open, and nationalists know what you offered."
           home: -6
           do:
             - shift: {affinity: [GEO, RUS], by: 0.04, lasting: true}
       army:
-        title: {en: "Build an army to retake it", ru: "Строить армию для возвращения Абхазии"}
+        title: "Build an army to retake it"
         act: arms
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "Your army is readier and your government bolder. Moscow resents it.", ru: "Армия готова лучше, правительство смелее. Москва недовольна."}
+          says: "Your army is readier and your government bolder. Moscow resents it."
           home: 4
           do:
             - shift: {readiness: GEO, by: 0.1}
             - shift: {boldness: GEO, by: 0.15}
             - shift: {grievance: [RUS, GEO], by: 0.12}
       wait:
-        title: {en: "Send the plan to a commission", ru: "Передать план в комиссию"}
+        title: "Send the plan to a commission"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "The dispute stays frozen. Washington is disappointed.", ru: "Спор остаётся замороженным. Вашингтон разочарован."}
+          says: "The dispute stays frozen. Washington is disappointed."
           do:
             - shift: {affinity: [GEO, USA], by: -0.05, lasting: true}
-    leave: {answer: wait, says: {en: "Send the plan to a commission.", ru: "Передать план в комиссию."}}
+    leave: {answer: wait, says: "Send the plan to a commission."}
 
   ankara-mends-your-runway:
     bookmark: who-renews
@@ -1766,35 +1766,35 @@ cards:
     once: true
     calm: true
     place: Tbilisi
-    speaker: {office: ambassador, of: TUR, line: {en: "It had grass on it. And two cows, from the Soviet Union.", ru: "На ней росла трава. И стояли две советские коровы."}}
-    title: {en: "Turkey offers a runway", ru: "Турция предлагает полосу"}
-    text: {en: "Hay has been made on your airfield at Marneuli for eight years. Turkey will rebuild it for nothing if its own aircraft may land there. Armenia, a short flight away, asks you to refuse.", ru: "На вашем аэродроме в Марнеули восемь лет косят сено. Турция бесплатно его восстановит, если там смогут садиться её самолёты. Армения, до которой несколько минут лёта, просит отказаться."}
-    stake: {en: "Turkey's help, or Armenia's trust", ru: "Помощь Турции или доверие Армении"}
+    speaker: {office: ambassador, of: TUR, line: "It had grass on it. And two cows, from the Soviet Union."}
+    title: "Turkey offers a runway"
+    text: "Hay has been made on your airfield at Marneuli for eight years. Turkey will rebuild it for nothing if its own aircraft may land there. Armenia, a short flight away, asks you to refuse."
+    stake: "Turkey's help, or Armenia's trust"
     answers:
       accept:
-        title: {en: "Accept the offer", ru: "Принять предложение"}
+        title: "Accept the offer"
         act: arms
         costs: {}
         days: 0
         works:
-          says: {en: "Your forces are readier and Turkey is closer. Yerevan and Moscow resent it.", ru: "Ваши силы готовы лучше, Турция ближе. Ереван и Москва недовольны."}
+          says: "Your forces are readier and Turkey is closer. Yerevan and Moscow resent it."
           do:
             - shift: {readiness: GEO, by: 0.06}
             - shift: {affinity: [GEO, TUR], by: 0.15, lasting: true}
             - shift: {grievance: [ARM, GEO], by: 0.15}
             - shift: {grievance: [RUS, GEO], by: 0.08}
       refuse:
-        title: {en: "Keep the hay", ru: "Оставить сено"}
+        title: "Keep the hay"
         act: talk
         costs: {}
         days: 0
         works:
-          says: {en: "Armenia is closer and owes you a favour. Turkey has cooled.", ru: "Армения ближе и обязана вам. Турция охладела."}
+          says: "Armenia is closer and owes you a favour. Turkey has cooled."
           do:
             - shift: {affinity: [GEO, ARM], by: 0.1, lasting: true}
             - shift: {debt: [ARM, GEO], by: 0.2}
             - shift: {affinity: [GEO, TUR], by: -0.08, lasting: true}
-    leave: {answer: accept, says: {en: "Accept the offer.", ru: "Принять предложение."}}
+    leave: {answer: accept, says: "Accept the offer."}
 
   seven-dollars:
     bookmark: who-renews
@@ -1806,25 +1806,25 @@ cards:
     calm: true
     minor: true
     place: Tbilisi
-    speaker: {office: envoy, called: {en: "Retired conductor of an orchestra", ru: "Дирижёр на пенсии"}, line: {en: "It was paid in March. It was the one for November.", ru: "Заплатили в марте. За ноябрь."}}
-    title: {en: "Seven dollars a month", ru: "Семь долларов в месяц"}
-    text: {en: "Six hundred pensioners are sitting on the tramlines in Tbilisi. They are owed five months' pension, at seven dollars a month. No policeman dares to move them: each has recognised a former teacher.", ru: "Шестьсот пенсионеров сидят на трамвайных путях в Тбилиси. Им должны пенсию за пять месяцев, по семь долларов в месяц. Ни один полицейский не решается их тронуть: каждый узнал свою учительницу."}
-    stake: {en: "The patience of the old", ru: "Терпение стариков"}
+    speaker: {office: envoy, called: "Retired conductor of an orchestra", line: "It was paid in March. It was the one for November."}
+    title: "Seven dollars a month"
+    text: "Six hundred pensioners are sitting on the tramlines in Tbilisi. They are owed five months' pension, at seven dollars a month. No policeman dares to move them: each has recognised a former teacher."
+    stake: "The patience of the old"
     answers:
       pay:
-        title: {en: "Pay the arrears", ru: "Выплатить долг"}
+        title: "Pay the arrears"
         act: money
         costs: {treasury: 2}
         days: 0
         works:
-          says: {en: "The pensions are paid, and your government is more popular.", ru: "Пенсии выплачены, правительство стало популярнее."}
+          says: "The pensions are paid, and your government is more popular."
           home: 7
       sit:
-        title: {en: "Go and sit with them", ru: "Прийти и сесть рядом"}
+        title: "Go and sit with them"
         act: talk
         costs: {influence: 1}
         days: 0
         works:
-          says: {en: "They scolded you for two hours and think a little better of you.", ru: "Вас отчитывали два часа и теперь думают о вас чуть лучше."}
+          says: "They scolded you for two hours and think a little better of you."
           home: 3
-    leave: {answer: sit, says: {en: "Go and sit with them.", ru: "Прийти и сесть рядом."}}
+    leave: {answer: sit, says: "Go and sit with them."}

@@ -12,48 +12,46 @@ cards:
     when: "crisis_open(karabakh_2020) and member(ARM, CSTO)"
     once: true
     place: Stepanakert
-    speaker: {office: foreign minister, line: {en: "Our allies ask for the coordinates. To the second.", ru: "Союзники просят координаты. До секунды."}}
-    title: {en: "Does the treaty cover Karabakh?", ru: "Покрывает ли договор Карабах?"}
-    text:
-      en: "Azerbaijan has attacked in Karabakh, which no ally recognises as yours. The treaty covers only Armenia itself, and several allies are friends of Baku. You can ask for troops and risk a refusal, ask for less, or fight alone."
-      ru: "Азербайджан наступает в Карабахе, который ни один союзник не признаёт вашим. Договор покрывает только саму Армению, а несколько союзников дружат с Баку. Можно просить войск и рискнуть отказом, просить меньшего или воевать одним."
-    stake: {en: "Help, or proof that there is none", ru: "Помощь или доказательство, что её нет"}
+    speaker: {office: foreign minister, line: "Our allies ask for the coordinates. To the second."}
+    title: "Does the treaty cover Karabakh?"
+    text: "Azerbaijan has attacked in Karabakh, which no ally recognises as yours. The treaty covers only Armenia itself, and several allies are friends of Baku. You can ask for troops and risk a refusal, ask for less, or fight alone."
+    stake: "Help, or proof that there is none"
     answers:
       troops:
-        title: {en: "Ask for peacekeepers", ru: "Просить миротворцев"}
+        title: "Ask for peacekeepers"
         act: appeal
         days: 3
         chance: judged
         order: {kind: appeal, option: peacekeepers}
         works:
-          says: {en: "The council has granted your request.", ru: "Совет удовлетворил вашу просьбу."}
+          says: "The council has granted your request."
           home: 3
         fails:
-          says: {en: "The council has not granted peacekeepers.", ru: "Совет не дал миротворцев."}
+          says: "The council has not granted peacekeepers."
           home: -3
       aid:
-        title: {en: "Ask only for supplies", ru: "Просить только снабжения"}
+        title: "Ask only for supplies"
         act: appeal
         days: 3
         chance: judged
         order: {kind: appeal, option: material_aid}
         works:
-          says: {en: "The council has granted supplies.", ru: "Совет согласился помочь снабжением."}
+          says: "The council has granted supplies."
           home: 1
         fails:
-          says: {en: "The council has not granted even supplies.", ru: "Совет не дал даже снабжения."}
+          says: "The council has not granted even supplies."
           home: -2
       alone:
-        title: {en: "Ask nobody, and mobilise", ru: "Никого не просить и объявить мобилизацию"}
+        title: "Ask nobody, and mobilise"
         act: arms
         costs: {treasury: 2}
         order: {kind: appeal, option: none}
         works:
-          says: {en: "8,000 reservists go to the front. The council is not called.", ru: "На фронт уходят 8000 резервистов. Совет не созывается."}
+          says: "8,000 reservists go to the front. The council is not called."
           home: -2
           do:
             - enlist: {of: karabakh_2020, men: 8000}
-    leave: {says: {en: "The foreign minister decides whom to ask.", ru: "Кого просить, решит министр иностранных дел."}, threat: 3}
+    leave: {says: "The foreign minister decides whom to ask.", threat: 3}
 
   sixteen-year-olds-at-the-station:
     bookmark: forty-four-days
@@ -64,32 +62,30 @@ cards:
     when: "crisis_open(karabakh_2020)"
     once: true
     place: Yerevan
-    speaker: {office: envoy, called: {en: "Grandmother at the station", ru: "Бабушка на вокзале"}, line: {en: "He is sixteen. He says eighteen, and stands on his toes.", ru: "Ему шестнадцать. Говорит, восемнадцать, и встаёт на цыпочки."}}
-    title: {en: "What to tell the country", ru: "Что сказать стране"}
-    text:
-      en: "Drones are destroying your armour, while television says that you are winning. Good news brings volunteers. The truth would bring fewer, but it would prepare people for a peace that you may have to sign."
-      ru: "Дроны уничтожают вашу технику, а телевидение говорит, что вы побеждаете. Хорошие новости приводят добровольцев. Правда приведёт меньше, зато подготовит людей к миру, который вам, возможно, придётся подписать."
-    stake: {en: "Volunteers now, or forgiveness later", ru: "Добровольцы сейчас или прощение потом"}
+    speaker: {office: envoy, called: "Grandmother at the station", line: "He is sixteen. He says eighteen, and stands on his toes."}
+    title: "What to tell the country"
+    text: "Drones are destroying your armour, while television says that you are winning. Good news brings volunteers. The truth would bring fewer, but it would prepare people for a peace that you may have to sign."
+    stake: "Volunteers now, or forgiveness later"
     answers:
       cheer:
-        title: {en: "Say that you are winning", ru: "Сказать, что вы побеждаете"}
+        title: "Say that you are winning"
         act: home
         works:
-          says: {en: "5,000 volunteers go to the front. A defeat would now shake the country harder.", ru: "На фронт уходят 5000 добровольцев. Теперь поражение потрясёт страну сильнее."}
+          says: "5,000 volunteers go to the front. A defeat would now shake the country harder."
           home: 4
           do:
             - enlist: {of: karabakh_2020, men: 5000}
             - shift: {stability: ARM, by: -0.04}
       truth:
-        title: {en: "Say how it stands", ru: "Сказать, как есть"}
+        title: "Say how it stands"
         act: home
         works:
-          says: {en: "1,500 volunteers still come. The country is sobered, and could bear a compromise.", ru: "1500 добровольцев всё же приходят. Страна отрезвела и сможет вынести компромисс."}
+          says: "1,500 volunteers still come. The country is sobered, and could bear a compromise."
           home: -5
           do:
             - enlist: {of: karabakh_2020, men: 1500}
             - shift: {stability: ARM, by: 0.05}
-    leave: {says: {en: "Ministers will say that you are winning.", ru: "Министры решат сказать, что вы побеждаете."}, answer: cheer}
+    leave: {says: "Ministers will say that you are winning.", answer: cheer}
 
   a-timetable-please:
     bookmark: forty-four-days
@@ -99,19 +95,17 @@ cards:
     when: "crisis_open(karabakh_2020)"
     place: Baku
     speaker: {office: envoy, of: AZE}
-    title: {en: "Baku wants a timetable", ru: "Баку требует график"}
-    text:
-      en: "Baku says it will stop if you give dates for leaving the seven districts around Karabakh, held since the 1990s. It may not keep its word while it is winning. Your generals would rather bring down the troops who guard the north."
-      ru: "Баку обещает остановиться, если вы назовёте даты ухода из семи районов вокруг Карабаха, занятых с 1990-х. Побеждая, он может и не сдержать слова. Ваши генералы предпочли бы перебросить войска, охраняющие север."
-    stake: {en: "Land now, or lives later", ru: "Земля сейчас или жизни потом"}
+    title: "Baku wants a timetable"
+    text: "Baku says it will stop if you give dates for leaving the seven districts around Karabakh, held since the 1990s. It may not keep its word while it is winning. Your generals would rather bring down the troops who guard the north."
+    stake: "Land now, or lives later"
     answers:
       seven:
-        title: {en: "Offer the seven districts", ru: "Предложить семь районов"}
+        title: "Offer the seven districts"
         act: talk
         costs: {influence: 2}
         chance: 0.5
         works:
-          says: {en: "The war is over. The districts pass to Azerbaijan, and Karabakh itself is spared.", ru: "Война окончена. Районы переходят к Азербайджану, сам Карабах уцелел."}
+          says: "The war is over. The districts pass to Azerbaijan, and Karabakh itself is spared."
           home: -16
           do:
             - open_end: {of: karabakh_2020}
@@ -120,20 +114,20 @@ cards:
             - occupy: {piece: AZ-AROUND-KARABAKH, by: AZE}
             - shift: {affinity: [ARM, AZE], by: 0.3, lasting: true}
         fails:
-          says: {en: "Baku now wants more. The war goes on, and your offer has leaked.", ru: "Теперь Баку хочет большего. Война идёт, а о вашем предложении узнали."}
+          says: "Baku now wants more. The war goes on, and your offer has leaked."
           home: -6
           do:
             - shift: {affinity: [ARM, AZE], by: 0.1}
       north:
-        title: {en: "Refuse, and bring down the northern corps", ru: "Отказать и перебросить северный корпус"}
+        title: "Refuse, and bring down the northern corps"
         act: arms
         costs: {treasury: 1}
         works:
-          says: {en: "9,000 men join the front. The rest of your army is stretched thin.", ru: "На фронт прибывают 9000 человек. Остальная армия растянута."}
+          says: "9,000 men join the front. The rest of your army is stretched thin."
           do:
             - enlist: {of: karabakh_2020, men: 9000}
             - shift: {readiness: ARM, by: -0.05}
-    leave: {says: {en: "Ministers will refuse, and bring down the northern corps.", ru: "Министры решат отказать и перебросить северный корпус."}, answer: north}
+    leave: {says: "Ministers will refuse, and bring down the northern corps.", answer: north}
 
   a-ceasefire-at-noon:
     bookmark: forty-four-days
@@ -143,17 +137,15 @@ cards:
     when: "crisis_open(karabakh_2020)"
     place: Moscow
     speaker: {office: foreign minister, of: RUS}
-    title: {en: "A ceasefire of five minutes", ru: "Перемирие на пять минут"}
-    text:
-      en: "The truce signed in Moscow last night broke down at five past noon. Your generals want to answer with missiles on Ganja, a city far from the front. Holding fire would cost you at home, but allies help a victim more readily."
-      ru: "Перемирие, подписанное ночью в Москве, рухнуло в пять минут первого. Генералы хотят ответить ракетами по Гяндже, городу вдали от фронта. Сдержанность дорого обойдётся дома, но жертве союзники помогают охотнее."
-    stake: {en: "Revenge, or sympathy", ru: "Месть или сочувствие"}
+    title: "A ceasefire of five minutes"
+    text: "The truce signed in Moscow last night broke down at five past noon. Your generals want to answer with missiles on Ganja, a city far from the front. Holding fire would cost you at home, but allies help a victim more readily."
+    stake: "Revenge, or sympathy"
     answers:
       dead:
-        title: {en: "Keep the truce for a day, alone", ru: "Сутки соблюдать перемирие в одиночку"}
+        title: "Keep the truce for a day, alone"
         act: talk
         works:
-          says: {en: "The fighting slackens. Moscow owes you for honouring its truce, and other allies are warmer.", ru: "Бои стихают. Москва обязана вам за верность её перемирию, другие союзники потеплели."}
+          says: "The fighting slackens. Moscow owes you for honouring its truce, and other allies are warmer."
           home: -4
           do:
             - intensify: {of: karabakh_2020, by: -0.1}
@@ -161,10 +153,10 @@ cards:
             - shift: {affinity: [ARM, KAZ], by: 0.08}
             - shift: {affinity: [ARM, BLR], by: 0.08}
       strike:
-        title: {en: "Strike Ganja", ru: "Ударить по Гяндже"}
+        title: "Strike Ganja"
         act: arms
         works:
-          says: {en: "Civilians are killed in their beds. The war grows fiercer, and your allies recoil.", ru: "Мирные жители гибнут в своих постелях. Война ожесточается, союзники отшатнулись."}
+          says: "Civilians are killed in their beds. The war grows fiercer, and your allies recoil."
           home: 5
           do:
             - intensify: {of: karabakh_2020, by: 0.1}
@@ -174,14 +166,14 @@ cards:
             - shift: {affinity: [ARM, KGZ], by: -0.12}
             - shift: {grievance: [RUS, ARM], by: 0.12}
       film:
-        title: {en: "Complain to Paris and Washington", ru: "Жаловаться Парижу и Вашингтону"}
+        title: "Complain to Paris and Washington"
         act: talk
         works:
-          says: {en: "Washington sympathises. Moscow dislikes the competition.", ru: "Вашингтон сочувствует. Москве конкуренты не нравятся."}
+          says: "Washington sympathises. Moscow dislikes the competition."
           do:
             - shift: {affinity: [ARM, USA], by: 0.05}
             - shift: {grievance: [RUS, ARM], by: 0.05}
-    leave: {says: {en: "Ministers will complain to Paris and Washington.", ru: "Министры решат жаловаться Парижу и Вашингтону."}, answer: film}
+    leave: {says: "Ministers will complain to Paris and Washington.", answer: film}
 
   stop-where-you-stand:
     bookmark: forty-four-days
@@ -191,20 +183,18 @@ cards:
     past: {stands: [shusha]}
     when: "crisis_open(karabakh_2020)"
     place: Stepanakert
-    speaker: {office: envoy, of: RUS, called: {en: "Envoy from Moscow", ru: "Посланник из Москвы"}, line: {en: "He would stop tonight. Tomorrow he will not.", ru: "Сегодня он бы остановился. Завтра уже нет."}}
-    title: {en: "Moscow's plan for a ceasefire", ru: "Московский план перемирия"}
-    text:
-      en: "Moscow has a plan that Baku would accept: both armies stop where they stand, Russian peacekeepers come in, and Azerbaijani refugees return to Shusha. You still hold the town. Accepting would be called treason."
-      ru: "У Москвы есть план, на который Баку готов: обе армии стоят, где стоят, входят российские миротворцы, а азербайджанские беженцы возвращаются в Шушу. Город пока ваш. Согласие назовут изменой."
-    stake: {en: "Shusha, and your government", ru: "Шуша и ваше правительство"}
+    speaker: {office: envoy, of: RUS, called: "Envoy from Moscow", line: "He would stop tonight. Tomorrow he will not."}
+    title: "Moscow's plan for a ceasefire"
+    text: "Moscow has a plan that Baku would accept: both armies stop where they stand, Russian peacekeepers come in, and Azerbaijani refugees return to Shusha. You still hold the town. Accepting would be called treason."
+    stake: "Shusha, and your government"
     answers:
       accept:
-        title: {en: "Accept: the country knows the truth", ru: "Согласиться: страна знает правду"}
+        title: "Accept: the country knows the truth"
         past: {answered: {sixteen-year-olds-at-the-station: truth}}
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "The war stops on today's line. People grieve, but they understand. You depend more on Russia.", ru: "Война остановлена на нынешней линии. Люди горюют, но понимают. Вы больше зависите от России."}
+          says: "The war stops on today's line. People grieve, but they understand. You depend more on Russia."
           home: -9
           do:
             - open_end: {of: karabakh_2020}
@@ -212,12 +202,12 @@ cards:
             - set: {flag: line-of-october, to: true}
             - shift: {dependence: [ARM, RUS], by: 0.08}
       shock:
-        title: {en: "Accept, after promising victory", ru: "Согласиться, хотя обещали победу"}
+        title: "Accept, after promising victory"
         past: {answered: {sixteen-year-olds-at-the-station: cheer}}
         act: law
         costs: {influence: 2}
         works:
-          says: {en: "The war stops on today's line. People who were told of victory fill the square.", ru: "Война остановлена на нынешней линии. Те, кому обещали победу, заполняют площадь."}
+          says: "The war stops on today's line. People who were told of victory fill the square."
           home: -20
           do:
             - open_end: {of: karabakh_2020}
@@ -226,15 +216,15 @@ cards:
             - shift: {dependence: [ARM, RUS], by: 0.08}
             - shift: {stability: ARM, by: -0.05}
       refuse:
-        title: {en: "Refuse, and fight on", ru: "Отказаться и воевать дальше"}
+        title: "Refuse, and fight on"
         act: arms
         works:
-          says: {en: "2,000 more men go to the front. Moscow resents the fate of its plan.", ru: "На фронт уходят ещё 2000 человек. Москва обижена за свой план."}
+          says: "2,000 more men go to the front. Moscow resents the fate of its plan."
           home: 3
           do:
             - enlist: {of: karabakh_2020, men: 2000}
             - shift: {grievance: [RUS, ARM], by: 0.15}
-    leave: {says: {en: "Ministers will refuse, and fight on.", ru: "Министры решат отказаться и воевать дальше."}, answer: refuse}
+    leave: {says: "Ministers will refuse, and fight on.", answer: refuse}
 
   nine-points-at-midnight:
     bookmark: forty-four-days
@@ -243,32 +233,30 @@ cards:
     comes: 2020-11-09
     when: "crisis_open(karabakh_2020)"
     place: Yerevan
-    speaker: {office: envoy, of: RUS, called: {en: "Envoy from Moscow", ru: "Посланник из Москвы"}, line: {en: "Nine points. You may change the commas.", ru: "Девять пунктов. Запятые можете менять."}}
-    title: {en: "Nine points at midnight", ru: "Девять пунктов в полночь"}
-    text:
-      en: "Moscow has drafted nine points, and Baku will sign. You would give up the districts around Karabakh and all that you have lost in it; Russian peacekeepers would guard the rest. If you refuse, the armies will decide."
-      ru: "Москва составила девять пунктов, и Баку готов подписать. Вы отдаёте районы вокруг Карабаха и всё, что потеряли в нём самом; остальное охраняют российские миротворцы. Если отказаться, всё решат армии."
-    stake: {en: "A defeat now, or the risk of a worse one", ru: "Поражение сейчас или риск худшего"}
+    speaker: {office: envoy, of: RUS, called: "Envoy from Moscow", line: "Nine points. You may change the commas."}
+    title: "Nine points at midnight"
+    text: "Moscow has drafted nine points, and Baku will sign. You would give up the districts around Karabakh and all that you have lost in it; Russian peacekeepers would guard the rest. If you refuse, the armies will decide."
+    stake: "A defeat now, or the risk of a worse one"
     answers:
       sign:
-        title: {en: "Sign", ru: "Подписать"}
+        title: "Sign"
         act: law
         works:
-          says: {en: "The war is over and the land is lost. You depend on Russia more than ever.", ru: "Война окончена, земля потеряна. Вы зависите от России как никогда."}
+          says: "The war is over and the land is lost. You depend on Russia more than ever."
           home: -10
           do:
             - ceasefire: {between: [ARM, AZE], ends: territory_lost}
             - shift: {dependence: [ARM, RUS], by: 0.08}
       wait:
-        title: {en: "Refuse, and fight to the end", ru: "Отказаться и воевать до конца"}
+        title: "Refuse, and fight to the end"
         act: arms
         works:
-          says: {en: "There is no ceasefire. The fighting will decide, and Moscow resents your refusal.", ru: "Перемирия нет. Исход решат бои, а Москва обижена отказом."}
+          says: "There is no ceasefire. The fighting will decide, and Moscow resents your refusal."
           home: 3
           do:
             - open_end: {of: karabakh_2020}
             - shift: {grievance: [RUS, ARM], by: 0.2}
-    leave: {says: {en: "Ministers will sign.", ru: "Министры решат подписать."}, answer: sign}
+    leave: {says: "Ministers will sign.", answer: sign}
 
   visitors-in-your-office:
     bookmark: forty-four-days
@@ -281,42 +269,40 @@ cards:
     once: true
     place: capital
     speaker: {office: minister}
-    title: {en: "Somebody must be to blame", ru: "Кто-то должен быть виноват"}
-    text:
-      en: "A crowd has broken into your office and wants to know who gave the land away. You can take the blame, put it on the generals, or put it on allies who sent nothing. Whichever you choose, people will believe it for years."
-      ru: "Толпа ворвалась в ваш кабинет и хочет знать, кто отдал землю. Можно взять вину на себя, свалить её на генералов или на союзников, которые ничего не прислали. Что бы вы ни выбрали, в это будут верить годами."
-    stake: {en: "What Armenia learns from the war", ru: "Какой урок Армения вынесет из войны"}
+    title: "Somebody must be to blame"
+    text: "A crowd has broken into your office and wants to know who gave the land away. You can take the blame, put it on the generals, or put it on allies who sent nothing. Whichever you choose, people will believe it for years."
+    stake: "What Armenia learns from the war"
     answers:
       own:
-        title: {en: "Take the blame, and thank Russia", ru: "Взять вину на себя, поблагодарить Россию"}
+        title: "Take the blame, and thank Russia"
         act: home
         works:
-          says: {en: "The country is calmer and you are less loved. Moscow owes you.", ru: "В стране спокойнее, а вас любят меньше. Москва вам обязана."}
+          says: "The country is calmer and you are less loved. Moscow owes you."
           home: -6
           do:
             - shift: {stability: ARM, by: 0.05}
             - shift: {debt: [RUS, ARM], by: 0.15}
             - shift: {opinion: [ARM, CSTO], by: 0.05}
       generals:
-        title: {en: "Blame the generals", ru: "Обвинить генералов"}
+        title: "Blame the generals"
         act: arms
         works:
-          says: {en: "Your standing recovers. The army is demoralised.", ru: "Ваше положение улучшилось. Армия деморализована."}
+          says: "Your standing recovers. The army is demoralised."
           home: 4
           do:
             - shift: {readiness: ARM, by: -0.07}
             - shift: {stability: ARM, by: -0.02}
       allies:
-        title: {en: "Blame the allies", ru: "Обвинить союзников"}
+        title: "Blame the allies"
         act: talk
         works:
-          says: {en: "The anger turns on the alliance. Moscow resents it.", ru: "Гнев обращается на союз. Москва обижена."}
+          says: "The anger turns on the alliance. Moscow resents it."
           home: 7
           do:
             - shift: {grievance_with: [ARM, CSTO], by: 0.2}
             - shift: {opinion: [ARM, CSTO], by: -0.12}
             - shift: {grievance: [RUS, ARM], by: 0.15}
-    leave: {says: {en: "Ministers will blame the generals.", ru: "Министры решат обвинить генералов."}, answer: generals}
+    leave: {says: "Ministers will blame the generals.", answer: generals}
 
   letters-from-baku:
     bookmark: forty-four-days
@@ -328,41 +314,39 @@ cards:
     once: true
     place: capital
     speaker: {office: minister}
-    title: {en: "Prisoners and minefields", ru: "Пленные и минные поля"}
-    text:
-      en: "Azerbaijan still holds your prisoners of war. You hold the maps of the minefields in the districts that it claims, where its people are being killed. Your generals call the maps their last card."
-      ru: "Азербайджан всё ещё держит ваших пленных. У вас карты минных полей в районах, которые он считает своими и где гибнут его люди. Генералы называют эти карты последним козырем."
-    stake: {en: "A first step towards peace", ru: "Первый шаг к миру"}
+    title: "Prisoners and minefields"
+    text: "Azerbaijan still holds your prisoners of war. You hold the maps of the minefields in the districts that it claims, where its people are being killed. Your generals call the maps their last card."
+    stake: "A first step towards peace"
     answers:
       maps:
-        title: {en: "Hand over the maps", ru: "Передать карты"}
+        title: "Hand over the maps"
         act: talk
         costs: {influence: 1}
         works:
-          says: {en: "Relations with Baku improve a little. Some call you naive.", ru: "Отношения с Баку немного лучше. Кое-кто зовёт вас наивным."}
+          says: "Relations with Baku improve a little. Some call you naive."
           home: -2
           threat: -3
           do:
             - shift: {affinity: [ARM, AZE], by: 0.18, lasting: true}
             - shift: {boldness: AZE, by: -0.05}
       moscow:
-        title: {en: "Ask Moscow to plead for the prisoners", ru: "Просить Москву заступиться за пленных"}
+        title: "Ask Moscow to plead for the prisoners"
         act: pledge
         works:
-          says: {en: "The families are grateful that you tried. You owe Moscow a favour.", ru: "Семьи благодарны за попытку. Вы обязаны Москве."}
+          says: "The families are grateful that you tried. You owe Moscow a favour."
           home: 3
           do:
             - shift: {debt: [ARM, RUS], by: 0.25}
             - shift: {dependence: [ARM, RUS], by: 0.03}
       keep:
-        title: {en: "Keep the maps", ru: "Оставить карты у себя"}
+        title: "Keep the maps"
         act: arms
         works:
-          says: {en: "Baku is angrier, and readier to use force.", ru: "Баку злее и охотнее пустит в ход силу."}
+          says: "Baku is angrier, and readier to use force."
           do:
             - shift: {affinity: [ARM, AZE], by: -0.08, lasting: true}
             - shift: {boldness: AZE, by: 0.08}
-    leave: {says: {en: "Ministers will keep the maps.", ru: "Министры решат оставить карты у себя."}, answer: keep}
+    leave: {says: "Ministers will keep the maps.", answer: keep}
 
   forty-generals:
     bookmark: forty-four-days
@@ -372,41 +356,39 @@ cards:
     when: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
     place: capital
     speaker: {office: commander}
-    title: {en: "Forty officers sign a letter", ru: "Письмо сорока офицеров"}
-    text:
-      en: "The chief of the general staff and some forty senior officers demand your resignation. They have moved no tanks yet. You can dismiss them, let the voters decide between you, or ask Moscow to have a word with them."
-      ru: "Начальник генштаба и около сорока старших офицеров требуют вашей отставки. Танков они пока не выводили. Можно уволить их, дать избирателям рассудить вас или попросить Москву поговорить с ними."
-    stake: {en: "Who commands the army", ru: "Кто командует армией"}
+    title: "Forty officers sign a letter"
+    text: "The chief of the general staff and some forty senior officers demand your resignation. They have moved no tanks yet. You can dismiss them, let the voters decide between you, or ask Moscow to have a word with them."
+    stake: "Who commands the army"
     answers:
       dismiss:
-        title: {en: "Dismiss them all", ru: "Уволить всех"}
+        title: "Dismiss them all"
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "The army obeys you, and has lost its most experienced officers.", ru: "Армия вам подчиняется, но потеряла самых опытных офицеров."}
+          says: "The army obeys you, and has lost its most experienced officers."
           do:
             - shift: {stability: ARM, by: 0.05}
             - shift: {readiness: ARM, by: -0.08}
       election:
-        title: {en: "Appeal to the voters", ru: "Обратиться к избирателям"}
+        title: "Appeal to the voters"
         act: home
         costs: {treasury: 2, influence: 2}
         works:
-          says: {en: "The campaign restores your standing. Baku sees a country busy with itself.", ru: "Кампания укрепляет ваше положение. Баку видит страну, занятую собой."}
+          says: "The campaign restores your standing. Baku sees a country busy with itself."
           home: 8
           do:
             - shift: {stability: ARM, by: 0.03}
             - shift: {boldness: AZE, by: 0.08}
       moscow:
-        title: {en: "Ask Moscow to call them off", ru: "Просить Москву их унять"}
+        title: "Ask Moscow to call them off"
         act: pledge
         works:
-          says: {en: "The barracks are calmer. You owe Moscow, and depend on it more.", ru: "В казармах спокойнее. Вы обязаны Москве и больше от неё зависите."}
+          says: "The barracks are calmer. You owe Moscow, and depend on it more."
           do:
             - shift: {stability: ARM, by: 0.04}
             - shift: {debt: [ARM, RUS], by: 0.25}
             - shift: {dependence: [ARM, RUS], by: 0.06}
-    leave: {says: {en: "Ministers will ask Moscow to call them off.", ru: "Министры решат просить Москву их унять."}, answer: moscow}
+    leave: {says: "Ministers will ask Moscow to call them off.", answer: moscow}
 
   a-road-through-the-south:
     bookmark: forty-four-days
@@ -419,45 +401,43 @@ cards:
     once: true
     place: edge
     speaker: {office: foreign minister}
-    title: {en: "A road through Syunik", ru: "Дорога через Сюник"}
-    text:
-      en: "Azerbaijan demands a road to Nakhchivan across your southern province, without your customs, and hints that it could take one. Russia offers to guard the road. Your border there has never been marked or fortified."
-      ru: "Азербайджан требует дорогу в Нахичевань через вашу южную область, без вашей таможни, и намекает, что может взять её сам. Россия предлагает эту дорогу охранять. Граница там никогда не была ни размечена, ни укреплена."
-    stake: {en: "Whether Baku tries force this spring", ru: "Применит ли Баку силу этой весной"}
+    title: "A road through Syunik"
+    text: "Azerbaijan demands a road to Nakhchivan across your southern province, without your customs, and hints that it could take one. Russia offers to guard the road. Your border there has never been marked or fortified."
+    stake: "Whether Baku tries force this spring"
     answers:
       open:
-        title: {en: "Offer the road, under your own law", ru: "Предложить дорогу, но по своим законам"}
+        title: "Offer the road, under your own law"
         act: talk
         costs: {influence: 1}
         works:
-          says: {en: "Baku has less reason to use force. The opposition says that you are selling Syunik.", ru: "У Баку меньше причин применять силу. Оппозиция говорит, что вы продаёте Сюник."}
+          says: "Baku has less reason to use force. The opposition says that you are selling Syunik."
           home: -8
           do:
             - shift: {affinity: [ARM, AZE], by: 0.25, lasting: true}
             - shift: {boldness: AZE, by: -0.2}
             - shift: {affinity: [ARM, TUR], by: 0.1}
       russians:
-        title: {en: "Invite Russian border guards", ru: "Позвать российских пограничников"}
+        title: "Invite Russian border guards"
         act: pledge
         works:
-          says: {en: "Baku is warier and Moscow owes you. You depend on it much more.", ru: "Баку осторожнее, а Москва вам обязана. Вы гораздо больше от неё зависите."}
+          says: "Baku is warier and Moscow owes you. You depend on it much more."
           home: -3
           do:
             - shift: {dependence: [ARM, RUS], by: 0.1}
             - shift: {debt: [RUS, ARM], by: 0.3}
             - shift: {boldness: AZE, by: -0.12}
       fortify:
-        title: {en: "Refuse, and fortify the border", ru: "Отказать и укрепить границу"}
+        title: "Refuse, and fortify the border"
         act: arms
         costs: {treasury: 3}
         works:
-          says: {en: "Your army is readier. Baku is impatient.", ru: "Ваша армия готова лучше. Баку теряет терпение."}
+          says: "Your army is readier. Baku is impatient."
           home: 3
           do:
             - shift: {readiness: ARM, by: 0.08}
             - shift: {boldness: AZE, by: 0.05}
     leave:
-      says: {en: "Baku takes your silence for weakness.", ru: "Баку примет молчание за слабость."}
+      says: "Baku takes your silence for weakness."
       do:
         - shift: {boldness: AZE, by: 0.1}
 
@@ -470,47 +450,45 @@ cards:
     when: "crisis_open(syunik_2021) and member(ARM, CSTO)"
     once: true
     place: Jermuk
-    speaker: {office: commander, line: {en: "They have put up tents. On our side of the lake.", ru: "Они поставили палатки. На нашем берегу."}}
-    title: {en: "Soldiers at the Black Lake", ru: "Солдаты у Чёрного озера"}
-    text:
-      en: "Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. But the border was never marked, so troops can come only if the council first rules that this is an attack."
-      ru: "Азербайджанские войска зашли на три километра в Армению и поставили палатки. На этот раз земля ваша собственная. Но граница не размечена, и войска придут, только если совет сначала признает это нападением."
-    stake: {en: "A test of the treaty", ru: "Проверка договора"}
+    speaker: {office: commander, line: "They have put up tents. On our side of the lake."}
+    title: "Soldiers at the Black Lake"
+    text: "Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. But the border was never marked, so troops can come only if the council first rules that this is an attack."
+    stake: "A test of the treaty"
     answers:
       soldiers:
-        title: {en: "Ask for peacekeepers", ru: "Просить миротворцев"}
+        title: "Ask for peacekeepers"
         act: appeal
         days: 3
         chance: judged
         order: {kind: appeal, option: peacekeepers}
         works:
-          says: {en: "The council has granted your request.", ru: "Совет удовлетворил вашу просьбу."}
+          says: "The council has granted your request."
           home: 3
         fails:
-          says: {en: "The council has not granted peacekeepers.", ru: "Совет не дал миротворцев."}
+          says: "The council has not granted peacekeepers."
           home: -3
       observers:
-        title: {en: "Ask only for observers", ru: "Просить только наблюдателей"}
+        title: "Ask only for observers"
         act: appeal
         days: 3
         chance: judged
         order: {kind: appeal, option: mission}
         works:
-          says: {en: "The council has agreed to send observers.", ru: "Совет согласился послать наблюдателей."}
+          says: "The council has agreed to send observers."
           home: 1
         fails:
-          says: {en: "The council has not granted even observers.", ru: "Совет не дал даже наблюдателей."}
+          says: "The council has not granted even observers."
           home: -2
       stand:
-        title: {en: "Ask nobody, and send your own men", ru: "Никого не просить, послать своих"}
+        title: "Ask nobody, and send your own men"
         act: arms
         costs: {treasury: 1}
         order: {kind: appeal, option: none}
         works:
-          says: {en: "600 men take up positions by the lake. The council is not called.", ru: "600 человек занимают позиции у озера. Совет не созывается."}
+          says: "600 men take up positions by the lake. The council is not called."
           do:
             - enlist: {of: syunik_2021, men: 600}
-    leave: {says: {en: "The foreign minister decides whom to ask.", ru: "Кого просить, решит министр иностранных дел."}, threat: 3}
+    leave: {says: "The foreign minister decides whom to ask.", threat: 3}
 
   a-third-friend:
     bookmark: forty-four-days
@@ -523,43 +501,41 @@ cards:
     once: true
     place: capital
     speaker: {office: foreign minister}
-    title: {en: "What Armenia wants changed", ru: "Что Армения хочет изменить"}
-    text:
-      en: "This autumn is your best chance to set the alliance's agenda. Troops for an unmarked border need a ruling of the council, and you could propose to drop it. Or you could stop hoping, and spend the year on Paris, Delhi and Washington."
-      ru: "Эта осень даёт вам лучший шанс задать повестку союза. Для войск на неразмеченной границе совет должен признать нападение, и это условие можно предложить снять. А можно перестать надеяться и посвятить год Парижу, Дели и Вашингтону."
-    stake: {en: "Mend the alliance, or replace it", ru: "Чинить союз или искать замену"}
+    title: "What Armenia wants changed"
+    text: "This autumn is your best chance to set the alliance's agenda. Troops for an unmarked border need a ruling of the council, and you could propose to drop it. Or you could stop hoping, and spend the year on Paris, Delhi and Washington."
+    stake: "Mend the alliance, or replace it"
     answers:
       clause:
-        title: {en: "Propose troops for border attacks", ru: "Предложить войска при атаках на границе"}
+        title: "Propose troops for border attacks"
         act: law
         costs: {influence: 2}
         works:
-          says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
+          says: "Your amendment is before the council."
           do:
             - propose_amendment: {organisation: CSTO, by: ARM, set: {in_case_of: {border: force}}}
       court:
-        title: {en: "Do favours for the smaller allies first", ru: "Сначала оказать услуги малым союзникам"}
+        title: "Do favours for the smaller allies first"
         act: talk
         costs: {treasury: 2, influence: 1}
         works:
-          says: {en: "Four allies owe you a favour, which counts when you next need their votes.", ru: "Четыре союзника вам обязаны, и это скажется, когда понадобятся их голоса."}
+          says: "Four allies owe you a favour, which counts when you next need their votes."
           do:
             - shift: {debt: [KAZ, ARM], by: 0.2}
             - shift: {debt: [KGZ, ARM], by: 0.2}
             - shift: {debt: [BLR, ARM], by: 0.2}
             - shift: {debt: [TJK, ARM], by: 0.2}
       west:
-        title: {en: "Look for other friends", ru: "Искать других друзей"}
+        title: "Look for other friends"
         act: talk
         works:
-          says: {en: "You are closer to the West and freer of Russia, which resents it.", ru: "Вы ближе к Западу и свободнее от России, а она обижена."}
+          says: "You are closer to the West and freer of Russia, which resents it."
           home: 3
           do:
             - shift: {affinity: [ARM, USA], by: 0.18, lasting: true}
             - shift: {dependence: [ARM, RUS], by: -0.06}
             - shift: {grievance: [RUS, ARM], by: 0.15}
             - shift: {opinion: [ARM, CSTO], by: -0.06}
-    leave: {says: {en: "The autumn passes in ceremonies.", ru: "Осень пройдёт в церемониях."}}
+    leave: {says: "The autumn passes in ceremonies."}
 
   # Russia
   both-are-your-customers:
@@ -572,18 +548,16 @@ cards:
     once: true
     place: capital
     speaker: {office: foreign minister}
-    title: {en: "Both are your customers", ru: "Оба ваши покупатели"}
-    text:
-      en: "Armenia, your ally, is losing a war in Karabakh to Azerbaijan, which pays full price for your weapons and has Turkey behind it. The treaty does not cover Karabakh. Armenia will judge the alliance by what you do all the same."
-      ru: "Ваш союзник Армения проигрывает в Карабахе Азербайджану, который платит за ваше оружие полную цену и за которым стоит Турция. Карабах договором не покрыт. Но Армения всё равно будет судить о союзе по вашим делам."
-    stake: {en: "An ally, or a partner", ru: "Союзник или партнёр"}
+    title: "Both are your customers"
+    text: "Armenia, your ally, is losing a war in Karabakh to Azerbaijan, which pays full price for your weapons and has Turkey behind it. The treaty does not cover Karabakh. Armenia will judge the alliance by what you do all the same."
+    stake: "An ally, or a partner"
     answers:
       arm:
-        title: {en: "Fly in jammers and air defence", ru: "Перебросить средства РЭБ и ПВО"}
+        title: "Fly in jammers and air defence"
         act: arms
         costs: {treasury: 2, influence: 1}
         works:
-          says: {en: "Armenia's army is much stronger, and its people grateful. Baku and Ankara are angry.", ru: "Армия Армении гораздо сильнее, народ благодарен. Баку и Анкара злы."}
+          says: "Armenia's army is much stronger, and its people grateful. Baku and Ankara are angry."
           do:
             - shift: {readiness: ARM, by: 0.15}
             - shift: {debt: [ARM, RUS], by: 0.3}
@@ -591,23 +565,23 @@ cards:
             - shift: {affinity: [RUS, AZE], by: -0.2, lasting: true}
             - shift: {affinity: [RUS, TUR], by: -0.1}
       neutral:
-        title: {en: "Say that the treaty does not apply", ru: "Заявить, что договор здесь не действует"}
+        title: "Say that the treaty does not apply"
         act: talk
         works:
-          says: {en: "Baku is grateful. Armenia begins to doubt the alliance.", ru: "Баку благодарен. Армения начинает сомневаться в союзе."}
+          says: "Baku is grateful. Armenia begins to doubt the alliance."
           do:
             - shift: {grievance_with: [ARM, CSTO], by: 0.12}
             - shift: {opinion: [ARM, CSTO], by: -0.08}
             - shift: {affinity: [RUS, AZE], by: 0.12, lasting: true}
       mediate:
-        title: {en: "Summon both to Moscow", ru: "Вызвать обоих в Москву"}
+        title: "Summon both to Moscow"
         act: talk
         order: {kind: mediate, of: karabakh_2020}
         works:
-          says: {en: "You have offered to mediate. Armenia had hoped for an ally, not a referee.", ru: "Вы предложили посредничество. Армения ждала союзника, а не судью."}
+          says: "You have offered to mediate. Armenia had hoped for an ally, not a referee."
           do:
             - shift: {grievance_with: [ARM, CSTO], by: 0.05}
-    leave: {says: {en: "Ministers will say that the treaty does not apply.", ru: "Министры решат заявить, что договор здесь не действует."}, answer: neutral}
+    leave: {says: "Ministers will say that the treaty does not apply.", answer: neutral}
 
   a-helicopter-over-the-wrong-valley:
     bookmark: forty-four-days
@@ -617,18 +591,16 @@ cards:
     when: "crisis_open(karabakh_2020) and base_open(gyumri) and member(ARM, CSTO)"
     place: edge
     speaker: {office: commander}
-    title: {en: "The war nears Armenia's border", ru: "Война у границ Армении"}
-    text:
-      en: "Azerbaijan's advance has reached Armenia's own border, where the treaty does apply. Yerevan asks what you will do if it is crossed. A few tents under your flag would deter Baku, and commit you if it is not deterred."
-      ru: "Наступление Азербайджана дошло до границы самой Армении, где договор действует. Ереван спрашивает, что вы сделаете, если её перейдут. Несколько палаток под вашим флагом сдержат Баку, а если не сдержат, то обяжут вас."
-    stake: {en: "Where your red line runs", ru: "Где проходит ваша красная линия"}
+    title: "The war nears Armenia's border"
+    text: "Azerbaijan's advance has reached Armenia's own border, where the treaty does apply. Yerevan asks what you will do if it is crossed. A few tents under your flag would deter Baku, and commit you if it is not deterred."
+    stake: "Where your red line runs"
     answers:
       posts:
-        title: {en: "Put Russian posts on the border", ru: "Выставить на границе российские посты"}
+        title: "Put Russian posts on the border"
         act: arms
         costs: {treasury: 1, influence: 1}
         works:
-          says: {en: "Baku is much warier of Armenia itself. The alliance is more credible.", ru: "Баку гораздо осторожнее с самой Арменией. Союзу больше верят."}
+          says: "Baku is much warier of Armenia itself. The alliance is more credible."
           do:
             - shift: {boldness: AZE, by: -0.25}
             - shift: {credibility: CSTO, by: 0.05}
@@ -636,14 +608,14 @@ cards:
             - shift: {engaged: RUS, by: 0.03}
             - shift: {affinity: [RUS, AZE], by: -0.1}
       vague:
-        title: {en: "Promise all necessary assistance", ru: "Пообещать необходимое содействие"}
+        title: "Promise all necessary assistance"
         act: talk
         works:
-          says: {en: "Nobody knows what that means. Baku is bolder, and Armenia doubtful.", ru: "Что это значит, не знает никто. Баку смелеет, Армения сомневается."}
+          says: "Nobody knows what that means. Baku is bolder, and Armenia doubtful."
           do:
             - shift: {boldness: AZE, by: 0.1}
             - shift: {grievance_with: [ARM, CSTO], by: 0.08}
-    leave: {says: {en: "Ministers will promise all necessary assistance.", ru: "Министры решат пообещать необходимое содействие."}, answer: vague}
+    leave: {says: "Ministers will promise all necessary assistance.", answer: vague}
 
   two-thousand-men-by-morning:
     bookmark: forty-four-days
@@ -652,19 +624,17 @@ cards:
     comes: 2020-11-09
     when: "crisis_open(karabakh_2020) and member(ARM, CSTO)"
     place: Stepanakert
-    speaker: {office: chief of staff, line: {en: "They sit in the aircraft. They have done so since Monday.", ru: "Сидят в самолётах. С понедельника."}}
-    title: {en: "Who will keep the peace?", ru: "Кто будет хранить мир?"}
-    text:
-      en: "A ceasefire in Karabakh is near, and somebody must guard it. Your own 2,000 men would give you a hold on both sides, and the blame for whatever follows. You could offer the task to the alliance instead, or stay out."
-      ru: "Перемирие в Карабахе близко, и кто-то должен его охранять. Ваши 2000 человек дадут вам рычаг на обе стороны и вину за всё, что случится потом. Можно предложить эту задачу союзу или остаться в стороне."
-    stake: {en: "A foothold in Karabakh", ru: "Опора в Карабахе"}
+    speaker: {office: chief of staff, line: "They sit in the aircraft. They have done so since Monday."}
+    title: "Who will keep the peace?"
+    text: "A ceasefire in Karabakh is near, and somebody must guard it. Your own 2,000 men would give you a hold on both sides, and the blame for whatever follows. You could offer the task to the alliance instead, or stay out."
+    stake: "A foothold in Karabakh"
     answers:
       alone:
-        title: {en: "Ready your own brigade", ru: "Готовить собственную бригаду"}
+        title: "Ready your own brigade"
         act: arms
         costs: {treasury: 2}
         works:
-          says: {en: "Your brigade stands by. Both sides depend more on you; your allies were not asked.", ru: "Бригада наготове. Обе стороны больше зависят от вас; союзников не спросили."}
+          says: "Your brigade stands by. Both sides depend more on you; your allies were not asked."
           home: 3
           do:
             - shift: {dependence: [ARM, RUS], by: 0.08}
@@ -672,27 +642,27 @@ cards:
             - shift: {engaged: RUS, by: 0.03}
             - shift: {cohesion: CSTO, by: -0.03}
       centre:
-        title: {en: "Offer the alliance's peacekeepers", ru: "Предложить миротворцев союза"}
+        title: "Offer the alliance's peacekeepers"
         act: law
         costs: {influence: 2}
         works:
-          says: {en: "The offer goes to Armenia and the council. Baku dislikes it.", ru: "Предложение уходит Армении и совету. Баку оно не нравится."}
+          says: "The offer goes to Armenia and the council. Baku dislikes it."
           do:
             - offer_peacekeepers: {organisation: CSTO, crisis: karabakh_2020}
             - shift: {opinion: [ARM, CSTO], by: 0.08}
             - shift: {affinity: [RUS, AZE], by: -0.15}
       wait:
-        title: {en: "Send nobody", ru: "Никого не посылать"}
+        title: "Send nobody"
         act: talk
         works:
-          says: {en: "There will be no Russian peacekeepers. Baku is bolder, and Armenia feels abandoned.", ru: "Российских миротворцев не будет. Баку смелеет, Армения чувствует себя брошенной."}
+          says: "There will be no Russian peacekeepers. Baku is bolder, and Armenia feels abandoned."
           home: -3
           do:
             - cancel: {event: karabakh_peacekeepers_2020}
             - shift: {grievance_with: [ARM, CSTO], by: 0.2}
             - shift: {affinity: [AZE, TUR], by: 0.1, lasting: true}
             - shift: {boldness: AZE, by: 0.15}
-    leave: {says: {en: "Ministers will ready your own brigade.", ru: "Министры решат готовить собственную бригаду."}, answer: alone}
+    leave: {says: "Ministers will ready your own brigade.", answer: alone}
 
   a-protest-with-a-long-breath:
     bookmark: forty-four-days
@@ -704,18 +674,16 @@ cards:
     once: true
     place: Minsk
     speaker: {office: ambassador}
-    title: {en: "The price of saving Minsk", ru: "Цена спасения Минска"}
-    text:
-      en: "Belarus's president has faced mass protests since his rigged election, and has nobody left but you. You can save him and collect, or press him to hand over power to someone whom Belarusians would not hate you for."
-      ru: "После подтасованных выборов против президента Беларуси идут массовые протесты, и кроме вас у него никого нет. Можно спасти его и получить своё, а можно подтолкнуть к передаче власти тому, за кого белорусы вас не возненавидят."
-    stake: {en: "A ruler's loyalty, or a people's", ru: "Верность правителя или народа"}
+    title: "The price of saving Minsk"
+    text: "Belarus's president has faced mass protests since his rigged election, and has nobody left but you. You can save him and collect, or press him to hand over power to someone whom Belarusians would not hate you for."
+    stake: "A ruler's loyalty, or a people's"
     answers:
       save:
-        title: {en: "Send money and a police reserve", ru: "Дать деньги и резерв силовиков"}
+        title: "Send money and a police reserve"
         act: aid
         costs: {treasury: 2}
         works:
-          says: {en: "His rule is steadier and he owes you everything. Belarusians like the alliance less.", ru: "Его власть устойчивее, и он обязан вам всем. Белорусам союз нравится меньше."}
+          says: "His rule is steadier and he owes you everything. Belarusians like the alliance less."
           do:
             - shift: {stability: BLR, by: 0.08}
             - shift: {debt: [BLR, RUS], by: 0.35}
@@ -723,25 +691,25 @@ cards:
             - shift: {opinion: [BLR, CSTO], by: -0.1}
             - shift: {affinity: [RUS, USA], by: -0.05}
       press:
-        title: {en: "Press him to share power", ru: "Заставить его поделиться властью"}
+        title: "Press him to share power"
         act: talk
         costs: {influence: 2}
         works:
-          says: {en: "He resents it. Belarusians think better of the alliance.", ru: "Он обижен. Белорусы лучше думают о союзе."}
+          says: "He resents it. Belarusians think better of the alliance."
           do:
             - shift: {grievance: [BLR, RUS], by: 0.25}
             - shift: {opinion: [BLR, CSTO], by: 0.12}
             - shift: {stability: BLR, by: 0.03}
             - shift: {affinity: [RUS, USA], by: 0.05}
       wait:
-        title: {en: "Wait and see who wins", ru: "Подождать, кто победит"}
+        title: "Wait and see who wins"
         act: talk
         works:
-          says: {en: "Belarus is less stable, and its president will remember your silence.", ru: "Беларусь менее устойчива, а её президент запомнит ваше молчание."}
+          says: "Belarus is less stable, and its president will remember your silence."
           do:
             - shift: {stability: BLR, by: -0.05}
             - shift: {grievance: [BLR, RUS], by: 0.1}
-    leave: {says: {en: "Ministers will wait and see who wins.", ru: "Министры решат подождать, кто победит."}, answer: wait}
+    leave: {says: "Ministers will wait and see who wins.", answer: wait}
 
   a-coup-in-bishkek:
     bookmark: forty-four-days
@@ -753,32 +721,30 @@ cards:
     once: true
     place: Bishkek
     speaker: {office: ambassador}
-    title: {en: "From prison to the presidency", ru: "Из тюрьмы в президенты"}
-    text:
-      en: "A crowd in Bishkek has freed a politician from prison, and ten days later he runs Kyrgyzstan. He says that he is your friend. His treasury is empty. Rewarding him buys a vote; it also tells every ally how power can be won."
-      ru: "Толпа в Бишкеке освободила политика из тюрьмы, и через десять дней он правит Кыргызстаном. Он называет себя вашим другом. Его казна пуста. Наградив его, вы купите голос и покажете всем союзникам, как можно взять власть."
-    stake: {en: "A vote in the council", ru: "Голос в совете"}
+    title: "From prison to the presidency"
+    text: "A crowd in Bishkek has freed a politician from prison, and ten days later he runs Kyrgyzstan. He says that he is your friend. His treasury is empty. Rewarding him buys a vote; it also tells every ally how power can be won."
+    stake: "A vote in the council"
     answers:
       pay:
-        title: {en: "Fund his budget", ru: "Оплатить его бюджет"}
+        title: "Fund his budget"
         act: aid
         order: {kind: pay, option: aid, whom: KGZ, value: 0.5}
         works:
-          says: {en: "Kyrgyzstan is in your debt. Its neighbours dislike the example.", ru: "Кыргызстан у вас в долгу. Соседям пример не нравится."}
+          says: "Kyrgyzstan is in your debt. Its neighbours dislike the example."
           do:
             - shift: {grievance: [KAZ, RUS], by: 0.05}
             - shift: {grievance: [TJK, RUS], by: 0.08}
       freeze:
-        title: {en: "Freeze your aid", ru: "Заморозить помощь"}
+        title: "Freeze your aid"
         act: talk
         costs: {treasury: -1}
         works:
-          says: {en: "You save money. Bishkek resents it and turns towards China.", ru: "Вы сэкономили. Бишкек обижен и поворачивается к Китаю."}
+          says: "You save money. Bishkek resents it and turns towards China."
           do:
             - shift: {grievance: [KGZ, RUS], by: 0.15}
             - shift: {affinity: [KGZ, CHN], by: 0.08, lasting: true}
             - shift: {affinity: [TJK, RUS], by: 0.05}
-    leave: {says: {en: "Ministers will freeze your aid.", ru: "Министры решат заморозить помощь."}, answer: freeze}
+    leave: {says: "Ministers will freeze your aid.", answer: freeze}
 
   the-second-ampoule:
     bookmark: forty-four-days
@@ -790,18 +756,16 @@ cards:
     once: true
     place: capital
     speaker: {office: minister}
-    title: {en: "Who gets the vaccine?", ru: "Кому достанется вакцина?"}
-    text:
-      en: "Your vaccine works, and your factories make far too little of it. Your own regions are waiting. So are your allies, to whom China is offering its own, with a photographer at the airport."
-      ru: "Ваша вакцина работает, но заводы выпускают её слишком мало. Ждут ваши регионы. Ждут и союзники, которым Китай уже предлагает свою, с фотографом в аэропорту."
-    stake: {en: "Your clinics, or your allies", ru: "Ваши больницы или ваши союзники"}
+    title: "Who gets the vaccine?"
+    text: "Your vaccine works, and your factories make far too little of it. Your own regions are waiting. So are your allies, to whom China is offering its own, with a photographer at the airport."
+    stake: "Your clinics, or your allies"
     answers:
       allies:
-        title: {en: "Supply the allies first", ru: "Сначала снабдить союзников"}
+        title: "Supply the allies first"
         act: aid
         costs: {treasury: 1}
         works:
-          says: {en: "Four allies owe you a favour. Your own governors are furious.", ru: "Четыре союзника вам обязаны. Ваши губернаторы в ярости."}
+          says: "Four allies owe you a favour. Your own governors are furious."
           home: -5
           do:
             - shift: {debt: [KAZ, RUS], by: 0.15}
@@ -810,16 +774,16 @@ cards:
             - shift: {debt: [ARM, RUS], by: 0.15}
             - shift: {opinion: [ARM, CSTO], by: 0.05}
       home:
-        title: {en: "Keep it for Russia", ru: "Оставить её России"}
+        title: "Keep it for Russia"
         act: home
         works:
-          says: {en: "Russians are served first. Central Asia moves towards China.", ru: "Россияне получат её первыми. Центральная Азия сближается с Китаем."}
+          says: "Russians are served first. Central Asia moves towards China."
           home: 4
           do:
             - shift: {affinity: [KGZ, CHN], by: 0.08, lasting: true}
             - shift: {affinity: [TJK, CHN], by: 0.08, lasting: true}
             - shift: {affinity: [KAZ, CHN], by: 0.06, lasting: true}
-    leave: {says: {en: "Ministers will keep it for Russia.", ru: "Министры решат оставить её России."}, answer: home}
+    leave: {says: "Ministers will keep it for Russia.", answer: home}
 
   a-camera-on-a-pole:
     bookmark: forty-four-days
@@ -829,42 +793,40 @@ cards:
     when: "crisis_open(kyrgyz_tajik_2021) and member(KGZ, CSTO) and member(TJK, CSTO)"
     place: Batken
     speaker: {office: foreign minister}
-    title: {en: "Two allies and a sluice", ru: "Два союзника и один шлюз"}
-    text:
-      en: "Kyrgyzstan and Tajikistan are fighting over a water intake, while the alliance's security chiefs meet in Dushanbe. The border was never drawn. Your archives hold the Soviet maps, and a serious effort now might prevent a larger war."
-      ru: "Кыргызстан и Таджикистан воюют из-за водозабора, пока в Душанбе заседают секретари советов безопасности союза. Границу так и не провели. Советские карты лежат в ваших архивах, и серьёзные усилия сейчас могут предотвратить большую войну."
-    stake: {en: "The next war between your allies", ru: "Следующая война между союзниками"}
+    title: "Two allies and a sluice"
+    text: "Kyrgyzstan and Tajikistan are fighting over a water intake, while the alliance's security chiefs meet in Dushanbe. The border was never drawn. Your archives hold the Soviet maps, and a serious effort now might prevent a larger war."
+    stake: "The next war between your allies"
     answers:
       maps:
-        title: {en: "Fund a border commission, and chair it", ru: "Оплатить и возглавить комиссию по границе"}
+        title: "Fund a border commission, and chair it"
         act: talk
         costs: {influence: 3, treasury: 2}
         works:
-          says: {en: "The fighting slackens and their relations improve greatly. Each suspects you of bias.", ru: "Бои стихают, их отношения намного лучше. Каждый подозревает вас в пристрастии."}
+          says: "The fighting slackens and their relations improve greatly. Each suspects you of bias."
           do:
             - shift: {affinity: [KGZ, TJK], by: 0.4, lasting: true}
             - intensify: {of: kyrgyz_tajik_2021, by: -0.2}
             - shift: {grievance: [TJK, RUS], by: 0.1}
             - shift: {grievance: [KGZ, RUS], by: 0.05}
       clause:
-        title: {en: "Propose peacekeepers for such quarrels", ru: "Предложить миротворцев для таких ссор"}
+        title: "Propose peacekeepers for such quarrels"
         when: "not troops_allowed(CSTO, quarrel)"
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "Your amendment is before the council. Dushanbe is offended.", ru: "Ваша поправка внесена в совет. Душанбе оскорблён."}
+          says: "Your amendment is before the council. Dushanbe is offended."
           do:
             - propose_amendment: {organisation: CSTO, by: RUS, set: {in_case_of: {quarrel: peacekeepers}}}
             - shift: {grievance: [TJK, RUS], by: 0.1}
       theirs:
-        title: {en: "Leave it to them", ru: "Оставить это им самим"}
+        title: "Leave it to them"
         act: talk
         works:
-          says: {en: "Bishkek doubts the alliance. Dushanbe is bolder.", ru: "Бишкек сомневается в союзе. Душанбе смелеет."}
+          says: "Bishkek doubts the alliance. Dushanbe is bolder."
           do:
             - shift: {grievance_with: [KGZ, CSTO], by: 0.1}
             - shift: {boldness: TJK, by: 0.1}
-    leave: {says: {en: "Ministers will leave it to them.", ru: "Министры решат оставить это им самим."}, answer: theirs}
+    leave: {says: "Ministers will leave it to them.", answer: theirs}
 
   a-map-from-your-archive:
     bookmark: forty-four-days
@@ -874,33 +836,31 @@ cards:
     when: "crisis_open(syunik_2021) and member(ARM, CSTO)"
     place: edge
     speaker: {office: foreign minister}
-    title: {en: "Tents inside Armenia", ru: "Палатки внутри Армении"}
-    text:
-      en: "Azerbaijani troops have camped three kilometres inside Armenia. Your general staff's Soviet maps show the ground as Armenian. Saying so would commit the alliance. If you call the border unclear, Baku will try again, further in."
-      ru: "Азербайджанские войска встали лагерем в трёх километрах от границы, внутри Армении. На советских картах вашего генштаба эта земля армянская. Сказать это значит связать союз. Если назвать границу неясной, Баку попробует снова, глубже."
-    stake: {en: "Whether the treaty has a border", ru: "Есть ли у договора граница"}
+    title: "Tents inside Armenia"
+    text: "Azerbaijani troops have camped three kilometres inside Armenia. Your general staff's Soviet maps show the ground as Armenian. Saying so would commit the alliance. If you call the border unclear, Baku will try again, further in."
+    stake: "Whether the treaty has a border"
     answers:
       publish:
-        title: {en: "Publish the maps, and name the intruder", ru: "Опубликовать карты и назвать нарушителя"}
+        title: "Publish the maps, and name the intruder"
         act: law
         costs: {influence: 2}
         works:
-          says: {en: "Your text is before the council. Armenia is reassured; Baku is warier, and offended.", ru: "Ваш текст внесён в совет. Армения успокоена; Баку осторожнее и оскорблён."}
+          says: "Your text is before the council. Armenia is reassured; Baku is warier, and offended."
           do:
             - propose: {organisation: CSTO, by: RUS, matter: statement, about: ARM, names: AZE, falls_short: 0.1}
             - shift: {grievance_with: [ARM, CSTO], by: -0.15}
             - shift: {boldness: AZE, by: -0.15}
             - shift: {affinity: [RUS, AZE], by: -0.2, lasting: true}
       unclear:
-        title: {en: "Call the border unclear", ru: "Назвать границу неясной"}
+        title: "Call the border unclear"
         act: talk
         works:
-          says: {en: "Baku is grateful, and bolder. Armenia doubts the alliance.", ru: "Баку благодарен и смелеет. Армения сомневается в союзе."}
+          says: "Baku is grateful, and bolder. Armenia doubts the alliance."
           do:
             - shift: {grievance_with: [ARM, CSTO], by: 0.1}
             - shift: {boldness: AZE, by: 0.12}
             - shift: {affinity: [RUS, AZE], by: 0.1}
-    leave: {says: {en: "Ministers will call the border unclear.", ru: "Министры решат назвать границу неясной."}, answer: unclear}
+    leave: {says: "Ministers will call the border unclear.", answer: unclear}
 
   a-thousand-over-the-river:
     bookmark: forty-four-days
@@ -910,18 +870,16 @@ cards:
     when: "crisis_open(tajik_afghan_2021) and member(TJK, CSTO) and base_open(base-201)"
     place: Dushanbe
     speaker: {office: commander}
-    title: {en: "The Taliban reach the river", ru: "Талибы вышли к реке"}
-    text:
-      en: "A thousand Afghan soldiers have fled into Tajikistan, and the Taliban hold the far bank of the Panj. Dushanbe asks what your base is for. Washington, on its way out of Kabul, is asking Dushanbe for an airfield."
-      ru: "Тысяча афганских солдат бежала в Таджикистан, а дальний берег Пянджа заняли талибы. Душанбе спрашивает, для чего ваша база. Вашингтон, уходя из Кабула, просит у Душанбе аэродром."
-    stake: {en: "Who protects Central Asia", ru: "Кто защищает Центральную Азию"}
+    title: "The Taliban reach the river"
+    text: "A thousand Afghan soldiers have fled into Tajikistan, and the Taliban hold the far bank of the Panj. Dushanbe asks what your base is for. Washington, on its way out of Kabul, is asking Dushanbe for an airfield."
+    stake: "Who protects Central Asia"
     answers:
       division:
-        title: {en: "Move your troops to the river", ru: "Выдвинуть свои войска к реке"}
+        title: "Move your troops to the river"
         act: arms
         costs: {treasury: 2}
         works:
-          says: {en: "Tajikistan is safer and owes you. The alliance looks useful, even from Tashkent.", ru: "Таджикистан в большей безопасности и обязан вам. Союз выглядит полезным даже из Ташкента."}
+          says: "Tajikistan is safer and owes you. The alliance looks useful, even from Tashkent."
           do:
             - shift: {readiness: TJK, by: 0.08}
             - shift: {engaged: RUS, by: 0.04}
@@ -929,25 +887,25 @@ cards:
             - shift: {debt: [TJK, RUS], by: 0.3}
             - shift: {opinion: [UZB, CSTO], by: 0.06}
       post:
-        title: {en: "Call an allied exercise on the border", ru: "Созвать учения союза на границе"}
+        title: "Call an allied exercise on the border"
         act: arms
         costs: {treasury: 1, influence: 1}
         works:
-          says: {en: "The exercise is called. Each ally decides whether to come.", ru: "Учения объявлены. Каждый союзник решит, приезжать ли."}
+          says: "The exercise is called. Each ally decides whether to come."
           do:
             - exercise: {organisation: CSTO, host: TJK, troops: 2500}
             - intensify: {of: tajik_afghan_2021, by: -0.05}
       guests:
-        title: {en: "Receive the Taliban in Moscow", ru: "Принять талибов в Москве"}
+        title: "Receive the Taliban in Moscow"
         act: talk
         works:
-          says: {en: "The border is calmer. Dushanbe resents it and turns towards China.", ru: "На границе спокойнее. Душанбе обижен и поворачивается к Китаю."}
+          says: "The border is calmer. Dushanbe resents it and turns towards China."
           do:
             - intensify: {of: tajik_afghan_2021, by: -0.15}
             - shift: {affinity: [RUS, AFG], by: 0.15}
             - shift: {grievance: [TJK, RUS], by: 0.2}
             - shift: {affinity: [TJK, CHN], by: 0.08, lasting: true}
-    leave: {says: {en: "Ministers will receive the Taliban in Moscow.", ru: "Министры решат принять талибов в Москве."}, answer: guests}
+    leave: {says: "Ministers will receive the Taliban in Moscow.", answer: guests}
 
   a-base-in-belarus:
     bookmark: forty-four-days
@@ -959,43 +917,41 @@ cards:
     once: true
     place: Minsk
     speaker: {office: commander}
-    title: {en: "Calling in Minsk's debt", ru: "Пора взыскать долг с Минска"}
-    text:
-      en: "Belarus's president owes you his office. Your staff wants his territory for an exercise in February, a short drive from Kyiv. Your economists would rather take his refineries. Your diplomats would save the debt for a vote."
-      ru: "Президент Беларуси обязан вам властью. Штабу нужна его территория для учений в феврале, совсем близко от Киева. Экономисты предпочли бы его нефтезаводы. Дипломаты приберегли бы долг до голосования."
-    stake: {en: "What you use Belarus for", ru: "Для чего вам Беларусь"}
+    title: "Calling in Minsk's debt"
+    text: "Belarus's president owes you his office. Your staff wants his territory for an exercise in February, a short drive from Kyiv. Your economists would rather take his refineries. Your diplomats would save the debt for a vote."
+    stake: "What you use Belarus for"
     answers:
       staging:
-        title: {en: "Plan on using his territory", ru: "Рассчитывать на его территорию"}
+        title: "Plan on using his territory"
         act: arms
         works:
-          says: {en: "Your army is better placed. Minsk's debt is largely spent, and Belarusians are uneasy.", ru: "Ваша армия в лучшем положении. Долг Минска почти исчерпан, а белорусам тревожно."}
+          says: "Your army is better placed. Minsk's debt is largely spent, and Belarusians are uneasy."
           do:
             - shift: {readiness: RUS, by: 0.05}
             - shift: {debt: [BLR, RUS], by: -0.25}
             - shift: {opinion: [BLR, CSTO], by: -0.08}
             - shift: {affinity: [BLR, UKR], by: -0.2}
       refineries:
-        title: {en: "Take the refineries instead", ru: "Взять вместо этого нефтезаводы"}
+        title: "Take the refineries instead"
         act: money
         costs: {treasury: -2}
         works:
-          says: {en: "No troops will be staged in Belarus. It depends on you more, and resents it.", ru: "Войск в Беларуси не будет. Она больше зависит от вас и тяготится этим."}
+          says: "No troops will be staged in Belarus. It depends on you more, and resents it."
           do:
             - cancel: {event: belarus_staging_2022}
             - shift: {dependence: [BLR, RUS], by: 0.08}
             - shift: {grievance: [BLR, RUS], by: 0.2}
       save:
-        title: {en: "Ask for nothing yet", ru: "Пока ничего не просить"}
+        title: "Ask for nothing yet"
         act: talk
         works:
-          says: {en: "No troops will be staged in Belarus. Minsk owes you all the more.", ru: "Войск в Беларуси не будет. Минск обязан вам ещё больше."}
+          says: "No troops will be staged in Belarus. Minsk owes you all the more."
           home: -2
           do:
             - cancel: {event: belarus_staging_2022}
             - shift: {debt: [BLR, RUS], by: 0.2}
             - shift: {opinion: [BLR, CSTO], by: 0.05}
-    leave: {says: {en: "Ministers will plan on using his territory.", ru: "Министры решат рассчитывать на его территорию."}, answer: staging}
+    leave: {says: "Ministers will plan on using his territory.", answer: staging}
 
   # Belarus
   sunday-in-minsk:
@@ -1007,30 +963,28 @@ cards:
     when: "fired(minsk_2020)"
     once: true
     place: Minsk
-    speaker: {office: envoy, called: {en: "Woman with a flower", ru: "Женщина с цветком"}, line: {en: "I have counted your police. I have more neighbours.", ru: "Я пересчитала ваших милиционеров. Соседей у меня больше."}}
-    title: {en: "Sunday, at two o'clock", ru: "В воскресенье в два часа"}
-    text:
-      en: "Every Sunday a hundred thousand people march against your rigged election. They take off their shoes before standing on a bench. Crushing them would leave you no friend but Moscow. Talking to them might be the beginning of your end."
-      ru: "Каждое воскресенье сто тысяч человек выходят против ваших подтасованных выборов. Вставая на скамейку, они снимают обувь. Раздавив их, вы останетесь без друзей, кроме Москвы. Разговор с ними может стать началом вашего конца."
-    stake: {en: "Your power, and your room to manoeuvre", ru: "Ваша власть и свобода манёвра"}
+    speaker: {office: envoy, called: "Woman with a flower", line: "I have counted your police. I have more neighbours."}
+    title: "Sunday, at two o'clock"
+    text: "Every Sunday a hundred thousand people march against your rigged election. They take off their shoes before standing on a bench. Crushing them would leave you no friend but Moscow. Talking to them might be the beginning of your end."
+    stake: "Your power, and your room to manoeuvre"
     answers:
       vans:
-        title: {en: "Arrest them by the thousand", ru: "Арестовывать тысячами"}
+        title: "Arrest them by the thousand"
         act: arms
         costs: {treasury: 1}
         works:
-          says: {en: "The streets are quieter. The West is closed to you, and you depend more on Russia.", ru: "На улицах тише. Запад для вас закрыт, и вы больше зависите от России."}
+          says: "The streets are quieter. The West is closed to you, and you depend more on Russia."
           home: -5
           do:
             - shift: {stability: BLR, by: 0.08}
             - shift: {affinity: [BLR, USA], by: -0.2, lasting: true}
             - shift: {dependence: [BLR, RUS], by: 0.06}
       count:
-        title: {en: "Free the prisoners, and open talks", ru: "Освободить заключённых и начать переговоры"}
+        title: "Free the prisoners, and open talks"
         act: talk
         costs: {influence: 2}
         works:
-          says: {en: "Your grip is looser and your standing higher. The West is listening; Moscow is suspicious.", ru: "Хватка слабее, а уважения больше. Запад прислушивается; Москва настороже."}
+          says: "Your grip is looser and your standing higher. The West is listening; Moscow is suspicious."
           home: 9
           do:
             - shift: {stability: BLR, by: -0.06}
@@ -1038,16 +992,16 @@ cards:
             - shift: {dependence: [BLR, RUS], by: -0.05}
             - shift: {grievance: [RUS, BLR], by: 0.15}
       constitution:
-        title: {en: "Promise a new constitution, some day", ru: "Пообещать новую конституцию, когда-нибудь"}
+        title: "Promise a new constitution, some day"
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "It buys a little calm. The idea was Moscow's, and you owe it for that.", ru: "Это даёт немного покоя. Идея московская, и вы за неё обязаны."}
+          says: "It buys a little calm. The idea was Moscow's, and you owe it for that."
           home: 2
           do:
             - shift: {stability: BLR, by: 0.02}
             - shift: {debt: [BLR, RUS], by: 0.1}
-    leave: {says: {en: "Ministers will arrest them by the thousand.", ru: "Министры решат арестовывать тысячами."}, answer: vans}
+    leave: {says: "Ministers will arrest them by the thousand.", answer: vans}
 
   a-hand-from-the-east:
     bookmark: forty-four-days
@@ -1059,42 +1013,40 @@ cards:
     once: true
     place: capital
     speaker: {office: ambassador, of: RUS}
-    title: {en: "A reserve that waits at Smolensk", ru: "Резерв, который ждёт в Смоленске"}
-    text:
-      en: "Russia has a reserve of riot police ready for you, and will roll over your debts. In return it expects your vote when it next needs one. You could rely on the whole alliance instead, but its troops may stay for only a month."
-      ru: "Россия держит для вас резерв силовиков и готова отсрочить ваши долги. Взамен она ждёт вашего голоса, когда тот понадобится. Можно опереться на весь союз, но его войска вправе остаться лишь на месяц."
-    stake: {en: "Who guarantees your rule", ru: "Кто гарантирует вашу власть"}
+    title: "A reserve that waits at Smolensk"
+    text: "Russia has a reserve of riot police ready for you, and will roll over your debts. In return it expects your vote when it next needs one. You could rely on the whole alliance instead, but its troops may stay for only a month."
+    stake: "Who guarantees your rule"
     answers:
       accept:
-        title: {en: "Accept, and promise Moscow your vote", ru: "Согласиться и обещать Москве свой голос"}
+        title: "Accept, and promise Moscow your vote"
         act: pledge
         costs: {treasury: -2}
         promise: {to: RUS, give: support, months: 12}
         works:
-          says: {en: "Your rule is steadier. You have promised to back Russia's next motion.", ru: "Ваша власть устойчивее. Вы обещали поддержать следующее предложение России."}
+          says: "Your rule is steadier. You have promised to back Russia's next motion."
           home: -3
           do:
             - shift: {stability: BLR, by: 0.06}
             - shift: {dependence: [BLR, RUS], by: 0.05}
       clause:
-        title: {en: "Propose mandates of half a year", ru: "Предложить мандаты на полгода"}
+        title: "Propose mandates of half a year"
         act: law
         costs: {influence: 2}
         works:
-          says: {en: "Your amendment is before the council.", ru: "Ваша поправка внесена в совет."}
+          says: "Your amendment is before the council."
           do:
             - propose_amendment: {organisation: CSTO, by: BLR, set: {mandate_days: 180}}
       alone:
-        title: {en: "Pay your own police and your own debts", ru: "Самим платить и милиции, и по долгам"}
+        title: "Pay your own police and your own debts"
         act: money
         costs: {treasury: 2}
         works:
-          says: {en: "It is expensive. You owe Moscow less, and depend on it less.", ru: "Это дорого. Вы меньше должны Москве и меньше от неё зависите."}
+          says: "It is expensive. You owe Moscow less, and depend on it less."
           home: 2
           do:
             - shift: {dependence: [BLR, RUS], by: -0.05}
             - shift: {debt: [BLR, RUS], by: -0.15}
-    leave: {says: {en: "Ministers will accept, and promise Moscow your vote.", ru: "Министры решат согласиться и обещать Москве свой голос."}, answer: accept}
+    leave: {says: "Ministers will accept, and promise Moscow your vote.", answer: accept}
 
   rockets-for-baku:
     bookmark: forty-four-days
@@ -1107,34 +1059,32 @@ cards:
     once: true
     place: capital
     speaker: {office: ambassador, of: ARM}
-    title: {en: "Your rockets, your ally", ru: "Ваши ракеты, ваш союзник"}
-    text:
-      en: "Azerbaijan is at war with your ally Armenia, and some of its rocket launchers were made in Belarus. Baku pays on time and sends oil when Moscow will not. It has ordered spare parts. Armenia's ambassador has the order form."
-      ru: "Азербайджан воюет с вашим союзником Арменией, и часть его ракетных установок сделана в Беларуси. Баку платит вовремя и шлёт нефть, когда Москва отказывает. Он заказал запчасти. Бланк заказа в руках у посла Армении."
-    stake: {en: "A customer, or an ally", ru: "Покупатель или союзник"}
+    title: "Your rockets, your ally"
+    text: "Azerbaijan is at war with your ally Armenia, and some of its rocket launchers were made in Belarus. Baku pays on time and sends oil when Moscow will not. It has ordered spare parts. Armenia's ambassador has the order form."
+    stake: "A customer, or an ally"
     answers:
       deliver:
-        title: {en: "Deliver", ru: "Поставить"}
+        title: "Deliver"
         act: money
         costs: {treasury: -2}
         works:
-          says: {en: "Baku pays and is your friend. Armenia resents you, and the alliance with you.", ru: "Баку платит и дружит с вами. Армения обижена на вас, а заодно на союз."}
+          says: "Baku pays and is your friend. Armenia resents you, and the alliance with you."
           do:
             - shift: {readiness: AZE, by: 0.03}
             - shift: {affinity: [BLR, AZE], by: 0.15, lasting: true}
             - shift: {grievance: [ARM, BLR], by: 0.3}
             - shift: {grievance_with: [ARM, CSTO], by: 0.1}
       halt:
-        title: {en: "Halt deliveries", ru: "Остановить поставки"}
+        title: "Halt deliveries"
         act: pledge
         costs: {treasury: 1}
         works:
-          says: {en: "Armenia owes you a favour. You have lost a good customer.", ru: "Армения вам обязана. Вы потеряли хорошего покупателя."}
+          says: "Armenia owes you a favour. You have lost a good customer."
           do:
             - shift: {debt: [ARM, BLR], by: 0.3}
             - shift: {affinity: [BLR, AZE], by: -0.2, lasting: true}
             - shift: {grievance_with: [ARM, CSTO], by: -0.05}
-    leave: {says: {en: "Ministers will deliver.", ru: "Министры решат поставить."}, answer: deliver}
+    leave: {says: "Ministers will deliver.", answer: deliver}
 
   two-thousand-desks:
     bookmark: forty-four-days
@@ -1146,33 +1096,31 @@ cards:
     once: true
     place: capital
     speaker: {office: minister}
-    title: {en: "The programmers are leaving", ru: "Программисты уезжают"}
-    text:
-      en: "Software is your one export that does not go through Russia, and the people who write it marched against you. They are moving to Vilnius, an office at a time. They would stay if your police left them alone."
-      ru: "Программы остаются единственным вашим экспортом, который идёт мимо России, а те, кто их пишет, выходили против вас. Они переезжают в Вильнюс целыми офисами. Они бы остались, если бы милиция оставила их в покое."
-    stake: {en: "An economy of your own", ru: "Собственная экономика"}
+    title: "The programmers are leaving"
+    text: "Software is your one export that does not go through Russia, and the people who write it marched against you. They are moving to Vilnius, an office at a time. They would stay if your police left them alone."
+    stake: "An economy of your own"
     answers:
       amnesty:
-        title: {en: "Call off the police", ru: "Отозвать милицию"}
+        title: "Call off the police"
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "You depend less on Russia. Your opponents have jobs and time.", ru: "Вы меньше зависите от России. У ваших противников есть работа и время."}
+          says: "You depend less on Russia. Your opponents have jobs and time."
           home: 3
           do:
             - shift: {dependence: [BLR, RUS], by: -0.06}
             - shift: {stability: BLR, by: -0.03}
             - shift: {affinity: [BLR, USA], by: 0.08}
       raid:
-        title: {en: "Let them go, and search their offices", ru: "Отпустить их и обыскать офисы"}
+        title: "Let them go, and search their offices"
         act: arms
         costs: {treasury: 1}
         works:
-          says: {en: "The country is quieter and poorer. You depend more on Russia.", ru: "Страна тише и беднее. Вы больше зависите от России."}
+          says: "The country is quieter and poorer. You depend more on Russia."
           do:
             - shift: {dependence: [BLR, RUS], by: 0.05}
             - shift: {stability: BLR, by: 0.03}
-    leave: {says: {en: "Ministers will let them go, and search their offices.", ru: "Министры решат отпустить их и обыскать офисы."}, answer: raid}
+    leave: {says: "Ministers will let them go, and search their offices.", answer: raid}
 
   a-lecture-on-bees:
     bookmark: forty-four-days
@@ -1184,28 +1132,26 @@ cards:
     when: "fired(minsk_2020)"
     once: true
     place: Minsk
-    speaker: {office: envoy, called: {en: "Mistress of a dance group in a courtyard", ru: "Руководительница дворовых танцев"}, line: {en: "We only danced. They filmed it from a helicopter.", ru: "Мы просто танцевали. Снимали с вертолёта."}}
-    title: {en: "Spring in the courtyards", ru: "Весна во дворах"}
-    text:
-      en: "The great marches are over, but neighbours still meet in their courtyards for tea, a concert or a lecture on bees. Your security service calls it preparatory activity. The lecture on bees was very well attended."
-      ru: "Большие марши закончились, но соседи всё ещё собираются во дворах на чай, концерт или лекцию о пчёлах. Ваша спецслужба называет это подготовительной деятельностью. Лекция о пчёлах собрала полный двор."
-    stake: {en: "How afraid you are of bees", ru: "Насколько вы боитесь пчёл"}
+    speaker: {office: envoy, called: "Mistress of a dance group in a courtyard", line: "We only danced. They filmed it from a helicopter."}
+    title: "Spring in the courtyards"
+    text: "The great marches are over, but neighbours still meet in their courtyards for tea, a concert or a lecture on bees. Your security service calls it preparatory activity. The lecture on bees was very well attended."
+    stake: "How afraid you are of bees"
     answers:
       bees:
-        title: {en: "Fine the whole courtyard", ru: "Оштрафовать весь двор"}
+        title: "Fine the whole courtyard"
         act: law
         costs: {treasury: -1}
         works:
-          says: {en: "The treasury gains. The lecturer has moved on to wasps.", ru: "Казна в плюсе. Лектор перешёл к осам."}
+          says: "The treasury gains. The lecturer has moved on to wasps."
           home: -3
       official:
-        title: {en: "Pay for official courtyard festivals", ru: "Оплатить официальные праздники двора"}
+        title: "Pay for official courtyard festivals"
         act: home
         costs: {treasury: 1}
         works:
-          says: {en: "There is a stage, a mascot and free sausage.", ru: "Есть сцена, талисман и бесплатная колбаса."}
+          says: "There is a stage, a mascot and free sausage."
           home: 3
-    leave: {says: {en: "The service opens a file on bees.", ru: "Спецслужба заведёт дело о пчёлах."}, home: -1}
+    leave: {says: "The service opens a file on bees.", home: -1}
 
   an-aeroplane-lands-in-minsk:
     bookmark: forty-four-days
@@ -1215,33 +1161,31 @@ cards:
     when: "fired(minsk_2020)"
     place: capital
     speaker: {office: commander}
-    title: {en: "An airliner overhead", ru: "Лайнер над головой"}
-    text:
-      en: "An opposition journalist is aboard a flight from Athens to Vilnius, now crossing your airspace. Your service proposes a false bomb warning to make it land. Europe would close its skies to you, leaving only the road to Moscow."
-      ru: "На борту рейса из Афин в Вильнюс, который сейчас летит над вами, находится оппозиционный журналист. Спецслужба предлагает посадить самолёт ложным сообщением о бомбе. Европа закроет для вас небо, и останется только дорога в Москву."
-    stake: {en: "One arrest, and your last door west", ru: "Один арест и последняя дверь на Запад"}
+    title: "An airliner overhead"
+    text: "An opposition journalist is aboard a flight from Athens to Vilnius, now crossing your airspace. Your service proposes a false bomb warning to make it land. Europe would close its skies to you, leaving only the road to Moscow."
+    stake: "One arrest, and your last door west"
     answers:
       land:
-        title: {en: "Force it down", ru: "Посадить самолёт"}
+        title: "Force it down"
         act: arms
         costs: {treasury: 2}
         works:
-          says: {en: "Your opponents are frightened. You are an outcast in the West, and depend more on Russia.", ru: "Ваши противники напуганы. На Западе вы изгой и больше зависите от России."}
+          says: "Your opponents are frightened. You are an outcast in the West, and depend more on Russia."
           do:
             - shift: {stability: BLR, by: 0.06}
             - shift: {affinity: [BLR, USA], by: -0.25, lasting: true}
             - shift: {affinity: [BLR, UKR], by: -0.15, lasting: true}
             - shift: {dependence: [BLR, RUS], by: 0.08}
       pass:
-        title: {en: "Let it fly on", ru: "Пусть летит"}
+        title: "Let it fly on"
         act: talk
         works:
-          says: {en: "He goes on writing, and your service sulks. The door west stays ajar.", ru: "Он продолжает писать, а спецслужба дуется. Дверь на Запад остаётся приоткрытой."}
+          says: "He goes on writing, and your service sulks. The door west stays ajar."
           home: -2
           do:
             - shift: {stability: BLR, by: -0.03}
             - shift: {affinity: [BLR, USA], by: 0.05}
-    leave: {says: {en: "Ministers will let it fly on.", ru: "Министры решат пропустить самолёт."}, answer: pass}
+    leave: {says: "Ministers will let it fly on.", answer: pass}
 
   tents-in-the-forest:
     bookmark: forty-four-days
@@ -1253,18 +1197,16 @@ cards:
     once: true
     place: edge
     speaker: {office: commander}
-    title: {en: "Migrants as a weapon", ru: "Мигранты как оружие"}
-    text:
-      en: "To punish Europe for its sanctions, your service proposes to fly in migrants from Iraq and lead them to the Polish fence. Winter is coming. If Poland sends its army, you could ask your allies to call that a threat to them all."
-      ru: "Чтобы наказать Европу за санкции, спецслужба предлагает завозить мигрантов из Ирака и вести их к польскому забору. Скоро зима. Если Польша выведет армию, можно просить союзников назвать это угрозой для всех."
-    stake: {en: "Dragging the alliance into your quarrel", ru: "Втянуть союз в свою ссору"}
+    title: "Migrants as a weapon"
+    text: "To punish Europe for its sanctions, your service proposes to fly in migrants from Iraq and lead them to the Polish fence. Winter is coming. If Poland sends its army, you could ask your allies to call that a threat to them all."
+    stake: "Dragging the alliance into your quarrel"
     answers:
       push:
-        title: {en: "Do it, and ask the allies to back you", ru: "Сделать это и просить поддержки союзников"}
+        title: "Do it, and ask the allies to back you"
         act: arms
         costs: {influence: 1}
         works:
-          says: {en: "People freeze at the fence. Your text is before the council, and two allies resent it.", ru: "Люди замерзают у забора. Ваш текст внесён в совет, и двое союзников этим недовольны."}
+          says: "People freeze at the fence. Your text is before the council, and two allies resent it."
           home: 2
           do:
             - propose: {organisation: CSTO, by: BLR, matter: statement, about: BLR, names: USA, falls_short: 0.2}
@@ -1273,17 +1215,17 @@ cards:
             - shift: {grievance: [KAZ, BLR], by: 0.1}
             - shift: {grievance: [ARM, BLR], by: 0.1}
       bargain:
-        title: {en: "Offer Europe a quiet border instead", ru: "Предложить Европе спокойную границу"}
+        title: "Offer Europe a quiet border instead"
         act: talk
         costs: {influence: 2}
         works:
-          says: {en: "Relations with the West thaw a little. Moscow is suspicious.", ru: "Отношения с Западом немного теплеют. Москва настороже."}
+          says: "Relations with the West thaw a little. Moscow is suspicious."
           home: -2
           do:
             - shift: {affinity: [BLR, USA], by: 0.2, lasting: true}
             - shift: {dependence: [BLR, RUS], by: -0.04}
             - shift: {grievance: [RUS, BLR], by: 0.1}
-    leave: {says: {en: "The plan stays in a drawer.", ru: "План останется в столе."}}
+    leave: {says: "The plan stays in a drawer."}
 
   twenty-eight-programmes:
     bookmark: forty-four-days
@@ -1296,44 +1238,42 @@ cards:
     once: true
     place: capital
     speaker: {office: envoy, of: RUS}
-    title: {en: "Twenty-eight programmes", ru: "Двадцать восемь программ"}
-    text:
-      en: "Moscow offers cheap gas if you sign 28 programmes that merge your taxes, customs and energy markets with Russia's. You have dodged this for twenty years. After it you would hardly be able to refuse Moscow anything."
-      ru: "Москва даёт дешёвый газ, если вы подпишете 28 программ, которые сольют ваши налоги, таможню и энергорынки с российскими. Вы уклонялись от этого двадцать лет. После подписи вы едва ли сможете в чём-то отказать Москве."
-    stake: {en: "A partner, or a province", ru: "Партнёр или провинция"}
+    title: "Twenty-eight programmes"
+    text: "Moscow offers cheap gas if you sign 28 programmes that merge your taxes, customs and energy markets with Russia's. You have dodged this for twenty years. After it you would hardly be able to refuse Moscow anything."
+    stake: "A partner, or a province"
     answers:
       sign:
-        title: {en: "Sign all twenty-eight", ru: "Подписать все двадцать восемь"}
+        title: "Sign all twenty-eight"
         act: pledge
         costs: {treasury: -3}
         works:
-          says: {en: "The money is here, and the country is steadier. You depend on Russia for almost everything.", ru: "Деньги пришли, страна устойчивее. Вы зависите от России почти во всём."}
+          says: "The money is here, and the country is steadier. You depend on Russia for almost everything."
           home: -2
           do:
             - shift: {dependence: [BLR, RUS], by: 0.1}
             - shift: {grievance: [RUS, BLR], by: -0.15}
             - shift: {stability: BLR, by: 0.03}
       stall:
-        title: {en: "Sign, and lose them in committees", ru: "Подписать и утопить в комиссиях"}
+        title: "Sign, and lose them in committees"
         act: talk
         costs: {influence: 2}
         works:
-          says: {en: "You have kept your freedom for now. Moscow knows this trick.", ru: "Свободу вы пока сохранили. Москва этот приём знает."}
+          says: "You have kept your freedom for now. Moscow knows this trick."
           do:
             - shift: {grievance: [RUS, BLR], by: 0.1}
             - shift: {dependence: [BLR, RUS], by: -0.02}
       china:
-        title: {en: "Refuse, and borrow from China", ru: "Отказаться и занять у Китая"}
+        title: "Refuse, and borrow from China"
         act: money
         costs: {treasury: 3}
         works:
-          says: {en: "It is costly, and you depend much less on Russia. Moscow resents it.", ru: "Это дорого, зато от России вы зависите гораздо меньше. Москва обижена."}
+          says: "It is costly, and you depend much less on Russia. Moscow resents it."
           home: 2
           do:
             - shift: {dependence: [BLR, RUS], by: -0.12}
             - shift: {affinity: [BLR, CHN], by: 0.15, lasting: true}
             - shift: {grievance: [RUS, BLR], by: 0.25}
-    leave: {says: {en: "Ministers will sign all twenty-eight.", ru: "Министры решат подписать все двадцать восемь."}, answer: sign}
+    leave: {says: "Ministers will sign all twenty-eight.", answer: sign}
 
   a-call-from-almaty:
     bookmark: forty-four-days
@@ -1343,34 +1283,32 @@ cards:
     when: "crisis_open(kazakhstan_2022) and member(BLR, CSTO) and member(KAZ, CSTO)"
     place: Almaty
     speaker: {office: ambassador, of: KAZ}
-    title: {en: "Another president in trouble", ru: "Ещё один президент в беде"}
-    text:
-      en: "Kazakhstan's government faces the kind of rising that you faced in 2020. If the alliance saves it, there is a precedent for saving you. If you speak first and loudest, Kazakhstan will owe you as well as Moscow."
-      ru: "Против властей Казахстана поднялось такое же восстание, как против вас в 2020 году. Если союз их спасёт, появится прецедент и для вашего спасения. Если выступить первым и громче всех, Казахстан будет обязан не только Москве, но и вам."
-    stake: {en: "A precedent that you may need", ru: "Прецедент, который вам пригодится"}
+    title: "Another president in trouble"
+    text: "Kazakhstan's government faces the kind of rising that you faced in 2020. If the alliance saves it, there is a precedent for saving you. If you speak first and loudest, Kazakhstan will owe you as well as Moscow."
+    stake: "A precedent that you may need"
     answers:
       alert:
-        title: {en: "Put your peacekeepers on alert", ru: "Поднять своих миротворцев по тревоге"}
+        title: "Put your peacekeepers on alert"
         act: arms
         costs: {treasury: 1}
         works:
-          says: {en: "Your troops are readier to move. Kazakhstan owes you a favour.", ru: "Ваши войска готовы выступить быстрее. Казахстан вам обязан."}
+          says: "Your troops are readier to move. Kazakhstan owes you a favour."
           home: -2
           do:
             - shift: {debt: [KAZ, BLR], by: 0.3}
             - shift: {readiness: BLR, by: 0.04}
       plot:
-        title: {en: "Move a statement that blames the West", ru: "Внести заявление с обвинением Запада"}
+        title: "Move a statement that blames the West"
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "Your text is before the council. Moscow is obliged to you, and Washington colder.", ru: "Ваш текст внесён в совет. Москва вам обязана, а Вашингтон охладел."}
+          says: "Your text is before the council. Moscow is obliged to you, and Washington colder."
           home: 2
           do:
             - propose: {organisation: CSTO, by: BLR, matter: statement, about: KAZ, names: USA, falls_short: 0.2}
             - shift: {affinity: [BLR, USA], by: -0.1, lasting: true}
             - shift: {debt: [RUS, BLR], by: 0.15}
-    leave: {says: {en: "You leave the talking to Moscow.", ru: "Говорить будет Москва."}}
+    leave: {says: "You leave the talking to Moscow."}
 
   other-peoples-tanks:
     bookmark: forty-four-days
@@ -1380,17 +1318,15 @@ cards:
     when: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and not fired(belarus_staging_2022)"
     place: Gomel
     speaker: {office: chief of staff}
-    title: {en: "Thirty thousand guests", ru: "Тридцать тысяч гостей"}
-    text:
-      en: "Russia wants to bring 30,000 troops to your border with Ukraine for an exercise, with bridges and field hospitals. If they march on Kyiv from your land, you will share the blame. You can refuse only if you can live without Moscow's money."
-      ru: "Россия хочет привести на вашу границу с Украиной 30 тысяч солдат на учения, с мостами и госпиталями. Если они пойдут на Киев с вашей земли, вина ляжет и на вас. Отказать можно, только если вы проживёте без московских денег."
-    stake: {en: "Whether Belarus becomes a launching pad", ru: "Станет ли Беларусь плацдармом"}
+    title: "Thirty thousand guests"
+    text: "Russia wants to bring 30,000 troops to your border with Ukraine for an exercise, with bridges and field hospitals. If they march on Kyiv from your land, you will share the blame. You can refuse only if you can live without Moscow's money."
+    stake: "Whether Belarus becomes a launching pad"
     answers:
       exercise:
-        title: {en: "Let them come", ru: "Пустить их"}
+        title: "Let them come"
         act: pledge
         works:
-          says: {en: "Moscow owes you a great deal. Kyiv and Washington treat you as its accomplice.", ru: "Москва вам многим обязана. Киев и Вашингтон считают вас её сообщником."}
+          says: "Moscow owes you a great deal. Kyiv and Washington treat you as its accomplice."
           home: -4
           do:
             - shift: {debt: [RUS, BLR], by: 0.35}
@@ -1398,12 +1334,12 @@ cards:
             - shift: {affinity: [BLR, USA], by: -0.15, lasting: true}
             - shift: {opinion: [BLR, CSTO], by: -0.06}
       refuse:
-        title: {en: "Refuse: you can afford to", ru: "Отказать: вы можете себе это позволить"}
+        title: "Refuse: you can afford to"
         when: "dependence(BLR, RUS) < 0.8"
         act: law
         costs: {influence: 2}
         works:
-          says: {en: "No Russian army will be staged in Belarus. Kyiv is grateful, and Moscow furious.", ru: "Российской армии в Беларуси не будет. Киев благодарен, Москва в ярости."}
+          says: "No Russian army will be staged in Belarus. Kyiv is grateful, and Moscow furious."
           home: 7
           do:
             - cancel: {event: belarus_staging_2022}
@@ -1411,12 +1347,12 @@ cards:
             - shift: {affinity: [BLR, UKR], by: 0.25, lasting: true}
             - shift: {affinity: [BLR, USA], by: 0.2, lasting: true}
       defy:
-        title: {en: "Refuse, though you live on its money", ru: "Отказать, хотя вы живёте на её деньги"}
+        title: "Refuse, though you live on its money"
         when: "dependence(BLR, RUS) >= 0.8"
         act: law
         costs: {influence: 3, treasury: 3}
         works:
-          says: {en: "No Russian army will be staged in Belarus. Moscow is furious, and your rule is shaken.", ru: "Российской армии в Беларуси не будет. Москва в ярости, а ваша власть пошатнулась."}
+          says: "No Russian army will be staged in Belarus. Moscow is furious, and your rule is shaken."
           home: 4
           do:
             - cancel: {event: belarus_staging_2022}
@@ -1424,7 +1360,7 @@ cards:
             - shift: {stability: BLR, by: -0.1}
             - shift: {affinity: [BLR, UKR], by: 0.25, lasting: true}
             - shift: {affinity: [BLR, USA], by: 0.2, lasting: true}
-    leave: {says: {en: "Ministers will let them come.", ru: "Министры решат пустить их."}, answer: exercise}
+    leave: {says: "Ministers will let them come.", answer: exercise}
 
   a-sentence-is-taken-out:
     bookmark: forty-four-days
@@ -1436,17 +1372,15 @@ cards:
     once: true
     place: capital
     speaker: {office: minister}
-    title: {en: "Neutral and non-nuclear?", ru: "Нейтральная и безъядерная?"}
-    text:
-      en: "Your constitution says that Belarus aims to be neutral and free of nuclear weapons. Moscow would like that sentence gone from the new draft. You could also take it seriously: the leases of Russia's two stations are up for renewal."
-      ru: "Ваша конституция говорит, что Беларусь стремится быть нейтральной и безъядерной. Москва хотела бы убрать эту фразу из нового проекта. А можно принять её всерьёз: аренду двух российских станций как раз пора продлевать."
-    stake: {en: "What kind of ally you are", ru: "Какой вы союзник"}
+    title: "Neutral and non-nuclear?"
+    text: "Your constitution says that Belarus aims to be neutral and free of nuclear weapons. Moscow would like that sentence gone from the new draft. You could also take it seriously: the leases of Russia's two stations are up for renewal."
+    stake: "What kind of ally you are"
     answers:
       delete:
-        title: {en: "Delete the sentence", ru: "Убрать эту фразу"}
+        title: "Delete the sentence"
         act: pledge
         works:
-          says: {en: "Moscow owes you, and the joint air defence is stronger. The West is alarmed.", ru: "Москва вам обязана, общая ПВО сильнее. Запад встревожен."}
+          says: "Moscow owes you, and the joint air defence is stronger. The West is alarmed."
           home: -3
           do:
             - shift: {debt: [RUS, BLR], by: 0.25}
@@ -1454,21 +1388,21 @@ cards:
             - shift: {air_defence: CSTO, by: 0.05}
             - shift: {affinity: [BLR, USA], by: -0.1, lasting: true}
       keep:
-        title: {en: "Keep the sentence", ru: "Оставить эту фразу"}
+        title: "Keep the sentence"
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "Belarusians are relieved. Moscow is annoyed.", ru: "Белорусы вздохнули с облегчением. Москва раздражена."}
+          says: "Belarusians are relieved. Moscow is annoyed."
           home: 3
           do:
             - shift: {grievance: [RUS, BLR], by: 0.12}
             - shift: {affinity: [BLR, USA], by: 0.08}
       close:
-        title: {en: "Close the Russian stations", ru: "Закрыть российские станции"}
+        title: "Close the Russian stations"
         act: law
         costs: {influence: 3, treasury: 2}
         works:
-          says: {en: "The stations are closed. Much less now ties you to the alliance, and Moscow is furious.", ru: "Станции закрыты. С союзом вас связывает гораздо меньше, а Москва в ярости."}
+          says: "The stations are closed. Much less now ties you to the alliance, and Moscow is furious."
           home: 5
           do:
             - base: {base: hantsavichy, state: close}
@@ -1477,7 +1411,7 @@ cards:
             - shift: {affinity: [BLR, USA], by: 0.25, lasting: true}
             - shift: {dependence: [BLR, RUS], by: -0.1}
             - shift: {opinion: [BLR, CSTO], by: -0.1}
-    leave: {says: {en: "Ministers will delete the sentence.", ru: "Министры решат убрать эту фразу."}, answer: delete}
+    leave: {says: "Ministers will delete the sentence.", answer: delete}
 
   the-river-wants-two-regiments:
     bookmark: forty-four-days
@@ -1489,17 +1423,15 @@ cards:
     once: true
     place: Mozyr
     speaker: {office: commander}
-    title: {en: "Moscow wants your army", ru: "Москве нужна ваша армия"}
-    text:
-      en: "Russia's war is going badly, and it would like your brigades to join in. Your officers say that the men would not go, and somebody is already burning railway signals. You could offer a negotiating table instead."
-      ru: "Война у России идёт плохо, и она хотела бы, чтобы в неё вступили ваши бригады. Офицеры говорят, что солдаты не пойдут, а кто-то уже жжёт релейные шкафы на железной дороге. Вместо этого можно предложить стол переговоров."
-    stake: {en: "Belarusian lives in Russia's war", ru: "Жизни белорусов на войне России"}
+    title: "Moscow wants your army"
+    text: "Russia's war is going badly, and it would like your brigades to join in. Your officers say that the men would not go, and somebody is already burning railway signals. You could offer a negotiating table instead."
+    stake: "Belarusian lives in Russia's war"
     answers:
       join:
-        title: {en: "Send the brigades", ru: "Послать бригады"}
+        title: "Send the brigades"
         act: arms
         works:
-          says: {en: "10,000 Belarusians join the war. Moscow is in your debt; your country and your allies are appalled.", ru: "На войну идут 10 тысяч белорусов. Москва у вас в долгу; страна и союзники в ужасе."}
+          says: "10,000 Belarusians join the war. Moscow is in your debt; your country and your allies are appalled."
           home: -14
           do:
             - enlist: {of: ukraine_2022, men: 10000, side: challenger}
@@ -1510,23 +1442,23 @@ cards:
             - shift: {grievance_with: [KAZ, CSTO], by: 0.1}
             - shift: {grievance_with: [ARM, CSTO], by: 0.1}
       shells:
-        title: {en: "Send shells, but no men", ru: "Послать снаряды, но не людей"}
+        title: "Send shells, but no men"
         act: aid
         costs: {treasury: 1}
         works:
-          says: {en: "Moscow owes you a little. Your own depots are empty.", ru: "Москва вам немного обязана. Ваши склады пусты."}
+          says: "Moscow owes you a little. Your own depots are empty."
           do:
             - shift: {readiness: BLR, by: -0.06}
             - shift: {debt: [RUS, BLR], by: 0.15}
             - shift: {affinity: [BLR, UKR], by: -0.1}
       talks:
-        title: {en: "Refuse, and offer to host talks", ru: "Отказать и предложить переговоры у себя"}
+        title: "Refuse, and offer to host talks"
         act: talk
         order: {kind: mediate, of: ukraine_2022}
         works:
-          says: {en: "You have offered to mediate. Moscow had asked for soldiers.", ru: "Вы предложили посредничество. Москва просила солдат."}
+          says: "You have offered to mediate. Moscow had asked for soldiers."
           home: 4
           do:
             - shift: {grievance: [RUS, BLR], by: 0.15}
             - shift: {affinity: [BLR, UKR], by: 0.1}
-    leave: {says: {en: "Ministers will send shells, but no men.", ru: "Министры решат послать снаряды, но не людей."}, answer: shells}
+    leave: {says: "Ministers will send shells, but no men.", answer: shells}

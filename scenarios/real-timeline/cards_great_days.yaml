@@ -11,18 +11,16 @@ cards:
     when: "crisis_open(kyrgyz_june_2010) and member(KGZ, CSTO) and member(RUS, CSTO)"
     place: Osh
     speaker: {office: commander}
-    title: {en: "Osh is burning", ru: "Ош горит"}
-    text:
-      en: "Mobs are killing Uzbeks in southern Kyrgyzstan, and its interim president asks you for troops. The treaty covers only attacks from outside. Your paratroopers could be there in six hours, without the council, and Uzbekistan would object."
-      ru: "На юге Кыргызстана толпы убивают узбеков, и временный президент просит у вас войск. Договор покрывает только нападения извне. Ваш десант может быть там через шесть часов, без совета, и Узбекистан будет против."
-    stake: {en: "Lives, and a precedent", ru: "Жизни и прецедент"}
+    title: "Osh is burning"
+    text: "Mobs are killing Uzbeks in southern Kyrgyzstan, and its interim president asks you for troops. The treaty covers only attacks from outside. Your paratroopers could be there in six hours, without the council, and Uzbekistan would object."
+    stake: "Lives, and a precedent"
     answers:
       paratroopers:
-        title: {en: "Send paratroopers without the council", ru: "Послать десант без совета"}
+        title: "Send paratroopers without the council"
         act: arms
         costs: {treasury: 2}
         works:
-          says: {en: "1,500 Russians join the police. Bishkek owes you; Tashkent is closer to leaving the alliance.", ru: "К милиции присоединяются 1500 россиян. Бишкек вам обязан; Ташкент ближе к выходу из союза."}
+          says: "1,500 Russians join the police. Bishkek owes you; Tashkent is closer to leaving the alliance."
           home: -2
           do:
             - enlist: {of: kyrgyz_june_2010, men: 1500}
@@ -31,24 +29,24 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: 0.15}
             - shift: {cohesion: CSTO, by: -0.04}
       clause:
-        title: {en: "Propose troops for internal crises", ru: "Предложить войска для внутренних кризисов"}
+        title: "Propose troops for internal crises"
         when: "not troops_allowed(CSTO, revolt)"
         act: law
         costs: {influence: 2}
         works:
-          says: {en: "Your amendment is before the council. Tashkent dislikes it.", ru: "Ваша поправка внесена в совет. Ташкенту она не нравится."}
+          says: "Your amendment is before the council. Tashkent dislikes it."
           do:
             - propose_amendment: {organisation: CSTO, by: RUS, set: {in_case_of: {revolt: force}}}
             - shift: {grievance_with: [UZB, CSTO], by: 0.1}
       lawyers:
-        title: {en: "Call it an internal affair", ru: "Назвать это внутренним делом"}
+        title: "Call it an internal affair"
         act: talk
         works:
-          says: {en: "Bishkek thinks less of the alliance, and so do others.", ru: "Бишкек хуже думает о союзе, и не он один."}
+          says: "Bishkek thinks less of the alliance, and so do others."
           do:
             - shift: {grievance_with: [KGZ, CSTO], by: 0.1}
             - shift: {credibility: CSTO, by: -0.03}
-    leave: {says: {en: "Ministers will call it an internal affair.", ru: "Министры решат назвать это внутренним делом."}, answer: lawyers}
+    leave: {says: "Ministers will call it an internal affair.", answer: lawyers}
 
   men-without-badges:
     bookmark: five-days-in-august
@@ -58,33 +56,31 @@ cards:
     comes: 2014-02-26
     when: "fired(maidan_2014) and not fired(crimea_2014) and affinity(RUS, UKR) < 0.6"
     place: Sevastopol
-    speaker: {office: chief of staff, line: {en: "They have no badges. They are very polite.", ru: "Опознавательных знаков нет. Они очень вежливы."}}
-    title: {en: "Crimea", ru: "Крым"}
-    text:
-      en: "Ukraine's president has fled, and your general has a plan to seize Crimea with unmarked troops. It would be wildly popular at home. In 1994 you guaranteed Ukraine's borders, and every ally with Russian speakers will think of its own."
-      ru: "Президент Украины бежал, и у вашего генерала есть план захвата Крыма войсками без знаков различия. Дома это вызовет восторг. В 1994 году вы гарантировали границы Украины, и каждый союзник с русскоязычными подумает о своих."
-    stake: {en: "A peninsula, and everybody's trust", ru: "Полуостров и всеобщее доверие"}
+    speaker: {office: chief of staff, line: "They have no badges. They are very polite."}
+    title: "Crimea"
+    text: "Ukraine's president has fled, and your general has a plan to seize Crimea with unmarked troops. It would be wildly popular at home. In 1994 you guaranteed Ukraine's borders, and every ally with Russian speakers will think of its own."
+    stake: "A peninsula, and everybody's trust"
     answers:
       go:
-        title: {en: "Approve the plan", ru: "Утвердить план"}
+        title: "Approve the plan"
         act: arms
         works:
-          says: {en: "You have approved the plan. Kazakhstan and Belarus are afraid of you.", ru: "Вы утвердили план. Казахстан и Беларусь вас боятся."}
+          says: "You have approved the plan. Kazakhstan and Belarus are afraid of you."
           home: 10
           do:
             - shift: {boldness: RUS, by: 0.1}
             - shift: {grievance: [KAZ, RUS], by: 0.1}
             - shift: {grievance: [BLR, RUS], by: 0.1}
       harbour:
-        title: {en: "Keep the troops in their base", ru: "Оставить войска на базе"}
+        title: "Keep the troops in their base"
         act: talk
         works:
-          says: {en: "Crimea stays Ukrainian. Your nationalists will not forgive you.", ru: "Крым остаётся украинским. Ваши националисты вам не простят."}
+          says: "Crimea stays Ukrainian. Your nationalists will not forgive you."
           home: -8
           do:
             - set: {flag: no-walk-in-crimea, to: true}
             - shift: {affinity: [RUS, UKR], by: 0.1}
-    leave: {says: {en: "Ministers will approve the plan.", ru: "Министры решат утвердить план."}, answer: go}
+    leave: {says: "Ministers will approve the plan.", answer: go}
 
   a-peninsula-in-new-york:
     bookmark: five-days-in-august
@@ -95,41 +91,39 @@ cards:
     when: "fired(sevastopol_2014)"
     place: capital
     speaker: {office: ambassador}
-    title: {en: "A vote on Crimea", ru: "Голосование по Крыму"}
-    text:
-      en: "Russia has annexed Crimea, and the UN General Assembly is voting on whose it is. You have a border that somebody could redraw, and you need Moscow's goodwill."
-      ru: "Россия аннексировала Крым, и Генассамблея ООН голосует о том, чей он. У вас тоже есть граница, которую кто-то может перекроить, и вам нужно расположение Москвы."
-    stake: {en: "Moscow's favour, or the rule on borders", ru: "Милость Москвы или нерушимость границ"}
+    title: "A vote on Crimea"
+    text: "Russia has annexed Crimea, and the UN General Assembly is voting on whose it is. You have a border that somebody could redraw, and you need Moscow's goodwill."
+    stake: "Moscow's favour, or the rule on borders"
     answers:
       red:
-        title: {en: "Vote with Russia", ru: "Голосовать вместе с Россией"}
+        title: "Vote with Russia"
         act: pledge
         works:
-          says: {en: "Moscow owes you. Washington and Kyiv are colder.", ru: "Москва вам обязана. Вашингтон и Киев охладели."}
+          says: "Moscow owes you. Washington and Kyiv are colder."
           home: -2
           do:
             - shift: {debt: [RUS, me], by: 0.3}
             - shift: {affinity: [me, USA], by: -0.12, lasting: true}
             - shift: {affinity: [me, UKR], by: -0.2, lasting: true}
       yellow:
-        title: {en: "Abstain", ru: "Воздержаться"}
+        title: "Abstain"
         act: talk
         works:
-          says: {en: "Moscow is a little disappointed.", ru: "Москва слегка разочарована."}
+          says: "Moscow is a little disappointed."
           do:
             - shift: {grievance: [RUS, me], by: 0.05}
       green:
-        title: {en: "Vote for Ukraine's borders", ru: "Голосовать за границы Украины"}
+        title: "Vote for Ukraine's borders"
         act: law
         costs: {influence: 1}
         works:
-          says: {en: "Washington and Kyiv are warmer. Moscow resents it deeply.", ru: "Вашингтон и Киев потеплели. Москва глубоко обижена."}
+          says: "Washington and Kyiv are warmer. Moscow resents it deeply."
           home: 2
           do:
             - shift: {grievance: [RUS, me], by: 0.3}
             - shift: {affinity: [me, USA], by: 0.15, lasting: true}
             - shift: {affinity: [me, UKR], by: 0.2}
-    leave: {says: {en: "Ministers will abstain.", ru: "Министры решат воздержаться."}, answer: yellow}
+    leave: {says: "Ministers will abstain.", answer: yellow}
 
   the-fleet-stays-a-tenant:
     bookmark: five-days-in-august
@@ -140,29 +134,27 @@ cards:
     when: "flag(no-walk-in-crimea)"
     place: Sevastopol
     speaker: {office: foreign minister}
-    title: {en: "The fleet stays a tenant", ru: "Флот остаётся арендатором"}
-    text:
-      en: "Crimea is still Ukrainian, and Kyiv's new government has not forgotten how close it came. The ministry sees a chance to buy some goodwill. Your hawks want the gas price raised instead."
-      ru: "Крым остался украинским, и новое правительство в Киеве помнит, как близко всё было. МИД видит шанс купить немного доверия. Ястребы требуют вместо этого поднять цену на газ."
-    stake: {en: "A neighbour's goodwill", ru: "Расположение соседа"}
+    title: "The fleet stays a tenant"
+    text: "Crimea is still Ukrainian, and Kyiv's new government has not forgotten how close it came. The ministry sees a chance to buy some goodwill. Your hawks want the gas price raised instead."
+    stake: "A neighbour's goodwill"
     answers:
       discount:
-        title: {en: "Keep the gas discount", ru: "Сохранить скидку на газ"}
+        title: "Keep the gas discount"
         act: money
         costs: {treasury: 2}
         works:
-          says: {en: "Relations with Kyiv improve, and it depends on you more.", ru: "Отношения с Киевом лучше, и он сильнее зависит от вас."}
+          says: "Relations with Kyiv improve, and it depends on you more."
           home: -3
           do: [{shift: {affinity: [RUS, UKR], by: 0.15, lasting: true}}, {shift: {dependence: [UKR, RUS], by: 0.08, lasting: true}}]
       market:
-        title: {en: "Charge the market price", ru: "Брать рыночную цену"}
+        title: "Charge the market price"
         act: money
         costs: {treasury: -1}
         works:
-          says: {en: "Kyiv resents you and depends on you less.", ru: "Киев обижен и меньше зависит от вас."}
+          says: "Kyiv resents you and depends on you less."
           home: 3
           do: [{shift: {grievance: [UKR, RUS], by: 0.15}}, {shift: {dependence: [UKR, RUS], by: -0.08, lasting: true}}]
-    leave: {says: {en: "You leave the price as it is.", ru: "Вы оставляете цену прежней."}}
+    leave: {says: "You leave the price as it is."}
 
   an-ambush-in-rasht:
     bookmark: four-nights-in-june
@@ -173,27 +165,25 @@ cards:
     whom: TJK
     place: Dushanbe
     speaker: {office: commander}
-    title: {en: "An ambush in Rasht", ru: "Засада в Раште"}
-    text:
-      en: "Armed groups are fighting the Tajik army in the Rasht Valley. Your largest base abroad is a day's drive away. You can help Dushanbe now, or let it feel how much it needs you."
-      ru: "В Раштской долине вооружённые группы воюют с таджикской армией. Ваша крупнейшая база за рубежом в дне пути. Можно помочь Душанбе сейчас или дать ему почувствовать, как вы ему нужны."
-    stake: {en: "An ally's gratitude or its need", ru: "Благодарность союзника или его нужда"}
+    title: "An ambush in Rasht"
+    text: "Armed groups are fighting the Tajik army in the Rasht Valley. Your largest base abroad is a day's drive away. You can help Dushanbe now, or let it feel how much it needs you."
+    stake: "An ally's gratitude or its need"
     answers:
       supply:
-        title: {en: "Send spares and instructors", ru: "Послать запчасти и инструкторов"}
+        title: "Send spares and instructors"
         act: aid
         costs: {treasury: 1}
         works:
-          says: {en: "Tajikistan's army is readier, and Dushanbe owes you a favour.", ru: "Армия Таджикистана готова лучше, и Душанбе у вас в долгу."}
+          says: "Tajikistan's army is readier, and Dushanbe owes you a favour."
           do: [{shift: {readiness: TJK, by: 0.05}}, {shift: {debt: [TJK, RUS], by: 0.15}}]
       wait:
-        title: {en: "Let Dushanbe ask twice", ru: "Пусть Душанбе попросит дважды"}
+        title: "Let Dushanbe ask twice"
         act: talk
         costs: {influence: 1}
         works:
-          says: {en: "Dushanbe depends on you more, and resents it.", ru: "Душанбе сильнее зависит от вас и обижен этим."}
+          says: "Dushanbe depends on you more, and resents it."
           do: [{shift: {dependence: [TJK, RUS], by: 0.05, lasting: true}}, {shift: {grievance: [TJK, RUS], by: 0.1}}]
-    leave: {says: {en: "You treat it as a domestic matter.", ru: "Вы считаете это внутренним делом."}}
+    leave: {says: "You treat it as a domestic matter."}
 
   the-last-day-of-karabakh:
     bookmark: bloody-january
@@ -205,26 +195,24 @@ cards:
     whom: ARM
     place: Yerevan
     speaker: {office: foreign minister}
-    title: {en: "Baku strikes in Karabakh", ru: "Баку наносит удар в Карабахе"}
-    text:
-      en: "Azerbaijan has attacked Nagorno-Karabakh. The treaty does not cover it, but every Armenian is watching what Moscow says. So is Baku."
-      ru: "Азербайджан напал на Нагорный Карабах. Договор на него не распространяется, но вся Армения ждёт, что скажет Москва. Баку тоже ждёт."
-    stake: {en: "Yerevan or Baku", ru: "Ереван или Баку"}
+    title: "Baku strikes in Karabakh"
+    text: "Azerbaijan has attacked Nagorno-Karabakh. The treaty does not cover it, but every Armenian is watching what Moscow says. So is Baku."
+    stake: "Yerevan or Baku"
     answers:
       condemn:
-        title: {en: "Condemn Baku in public", ru: "Публично осудить Баку"}
+        title: "Condemn Baku in public"
         act: talk
         costs: {influence: 2}
         works:
-          says: {en: "Armenia resents the alliance less. Relations with Baku suffer.", ru: "Армения меньше обижена на союз. Отношения с Баку хуже."}
+          says: "Armenia resents the alliance less. Relations with Baku suffer."
           do: [{shift: {grievance_with: [ARM, CSTO], by: -0.1}}, {shift: {affinity: [RUS, AZE], by: -0.15, lasting: true}}]
       blame:
-        title: {en: "Blame Yerevan's government", ru: "Обвинить власти Еревана"}
+        title: "Blame Yerevan's government"
         act: talk
         works:
-          says: {en: "Baku is pleased. Armenia resents you and the alliance.", ru: "Баку доволен. Армения обижена на вас и на союз."}
+          says: "Baku is pleased. Armenia resents you and the alliance."
           do:
             - shift: {affinity: [RUS, AZE], by: 0.08}
             - shift: {grievance: [ARM, RUS], by: 0.2}
             - shift: {grievance_with: [ARM, CSTO], by: 0.1}
-    leave: {says: {en: "Moscow calls on both sides to stop.", ru: "Москва призывает обе стороны остановиться."}}
+    leave: {says: "Moscow calls on both sides to stop."}

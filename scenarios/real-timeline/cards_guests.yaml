@@ -11,44 +11,42 @@ cards:
     when: "member(KAZ, CSTO)"
     once: true
     place: Almaty
-    speaker: {office: commander, of: RUS, line: {en: "We can go on Thursday. We can also stay.", ru: "Можем уехать в четверг. Можем и остаться."}}
-    title: {en: "Your guests have packed", ru: "Ваши гости собрались"}
-    text:
-      en: "The streets are quiet, and allied soldiers still guard your airport and bakeries. If they stay, they will help in the next fight, and every week your people will ask who governs. Their general can be gone by Thursday."
-      ru: "На улицах тихо, а союзные солдаты всё ещё охраняют ваш аэропорт и хлебозаводы. Если они останутся, то помогут в следующем бою, а люди каждую неделю будут спрашивать, кто здесь правит. Их генерал может уехать к четвергу."
-    stake: {en: "Safety, or being master in your house", ru: "Безопасность или власть в своём доме"}
+    speaker: {office: commander, of: RUS, line: "We can go on Thursday. We can also stay."}
+    title: "Your guests have packed"
+    text: "The streets are quiet, and allied soldiers still guard your airport and bakeries. If they stay, they will help in the next fight, and every week your people will ask who governs. Their general can be gone by Thursday."
+    stake: "Safety, or being master in your house"
     answers:
       airport:
-        title: {en: "Pay their bill, and hold a farewell parade", ru: "Оплатить счёт и устроить прощальный парад"}
+        title: "Pay their bill, and hold a farewell parade"
         act: talk
         costs: {treasury: 2}
         works:
-          says: {en: "They are asked to leave, with flowers. You owe Moscow a little less.", ru: "Их провожают с цветами. Вы должны Москве немного меньше."}
+          says: "They are asked to leave, with flowers. You owe Moscow a little less."
           home: 2
           do:
             - guests: {in: KAZ, do: leave}
             - shift: {debt: [KAZ, RUS], by: -0.1}
             - shift: {opinion: [KAZ, CSTO], by: 0.05}
       stay:
-        title: {en: "Ask them to stay out their mandate", ru: "Просить остаться до конца мандата"}
+        title: "Ask them to stay out their mandate"
         act: pledge
         works:
-          says: {en: "They stay. The country is steadier, and you depend more on Russia.", ru: "Они остаются. Страна устойчивее, а вы больше зависите от России."}
+          says: "They stay. The country is steadier, and you depend more on Russia."
           home: -5
           do:
             - guests: {in: KAZ, do: stay}
             - shift: {dependence: [KAZ, RUS], by: 0.08}
             - shift: {stability: KAZ, by: 0.05}
       tonight:
-        title: {en: "Send them home tonight", ru: "Отправить их домой сегодня же"}
+        title: "Send them home tonight"
         act: home
         works:
-          says: {en: "They are told to leave. Your people cheer, and Moscow resents it.", ru: "Им велено уезжать. Граждане рады, Москва обижена."}
+          says: "They are told to leave. Your people cheer, and Moscow resents it."
           home: 6
           do:
             - guests: {in: KAZ, do: leave}
             - shift: {grievance: [RUS, KAZ], by: 0.15}
-    leave: {says: {en: "Ministers will pay their bill, and hold a farewell parade.", ru: "Министры решат оплатить счёт и устроить прощальный парад."}, answer: airport}
+    leave: {says: "Ministers will pay their bill, and hold a farewell parade.", answer: airport}
 
   the-guests-of-osh:
     bookmark: four-nights-in-june
@@ -58,18 +56,16 @@ cards:
     when: "member(KGZ, CSTO)"
     once: true
     place: Osh
-    speaker: {office: commander, of: RUS, line: {en: "The old women bring us apricots. Both sorts.", ru: "Старухи носят нам абрикосы. И те и другие."}}
-    title: {en: "Soldiers between two streets", ru: "Солдаты между двумя улицами"}
-    text:
-      en: "The killing has stopped, and allied soldiers stand between the Kyrgyz and Uzbek quarters. The Uzbeks do not trust your police. Nationalists in Bishkek want the foreigners out before the election."
-      ru: "Убийства прекратились, и союзные солдаты стоят между кыргызскими и узбекскими кварталами. Узбеки не верят вашей милиции. Националисты в Бишкеке требуют убрать иностранцев до выборов."
-    stake: {en: "Calm in the south, or votes in the north", ru: "Покой на юге или голоса на севере"}
+    speaker: {office: commander, of: RUS, line: "The old women bring us apricots. Both sorts."}
+    title: "Soldiers between two streets"
+    text: "The killing has stopped, and allied soldiers stand between the Kyrgyz and Uzbek quarters. The Uzbeks do not trust your police. Nationalists in Bishkek want the foreigners out before the election."
+    stake: "Calm in the south, or votes in the north"
     answers:
       stay:
-        title: {en: "Ask them to stay out their mandate", ru: "Просить остаться до конца мандата"}
+        title: "Ask them to stay out their mandate"
         act: pledge
         works:
-          says: {en: "They stay. The south is calmer and Tashkent relieved. You depend more on Russia.", ru: "Они остаются. На юге спокойнее, Ташкент доволен. Вы больше зависите от России."}
+          says: "They stay. The south is calmer and Tashkent relieved. You depend more on Russia."
           home: -5
           do:
             - guests: {in: KGZ, do: stay}
@@ -77,16 +73,16 @@ cards:
             - shift: {stability: KGZ, by: 0.05}
             - shift: {affinity: [KGZ, UZB], by: 0.08}
       tonight:
-        title: {en: "Send them home", ru: "Отправить их домой"}
+        title: "Send them home"
         act: home
         works:
-          says: {en: "They are asked to leave. Bishkek applauds; the south and Tashkent do not.", ru: "Их просят уехать. Бишкек аплодирует, а юг и Ташкент нет."}
+          says: "They are asked to leave. Bishkek applauds; the south and Tashkent do not."
           home: 5
           do:
             - guests: {in: KGZ, do: leave}
             - shift: {stability: KGZ, by: -0.03}
             - shift: {grievance: [UZB, KGZ], by: 0.1}
-    leave: {says: {en: "Ministers will send them home.", ru: "Министры решат отправить их домой."}, answer: tonight}
+    leave: {says: "Ministers will send them home.", answer: tonight}
 
   the-guests-of-batken:
     bookmark: who-renews
@@ -96,42 +92,40 @@ cards:
     when: "member(KGZ, CSTO)"
     once: true
     place: Batken
-    speaker: {office: commander, of: RUS, line: {en: "Snow closes the passes in three weeks. Us in, or out.", ru: "Снег закроет перевалы через три недели. С нами или без."}}
-    title: {en: "Allies on the passes", ru: "Союзники на перевалах"}
-    text:
-      en: "The raiders are gone, but they may be back when the snow melts. Allied troops could hold the passes until their mandate ends, if you feed them. Or you could use the winter to train your own."
-      ru: "Боевики ушли, но могут вернуться, когда сойдёт снег. Союзные войска могли бы держать перевалы до конца мандата, если вы будете их кормить. А можно за зиму обучить своих."
-    stake: {en: "Who meets the next raid", ru: "Кто встретит следующий набег"}
+    speaker: {office: commander, of: RUS, line: "Snow closes the passes in three weeks. Us in, or out."}
+    title: "Allies on the passes"
+    text: "The raiders are gone, but they may be back when the snow melts. Allied troops could hold the passes until their mandate ends, if you feed them. Or you could use the winter to train your own."
+    stake: "Who meets the next raid"
     answers:
       stay:
-        title: {en: "Ask them to stay", ru: "Просить их остаться"}
+        title: "Ask them to stay"
         act: pledge
         costs: {treasury: 1}
         works:
-          says: {en: "They stay. You depend more on Russia.", ru: "Они остаются. Вы больше зависите от России."}
+          says: "They stay. You depend more on Russia."
           home: -2
           do:
             - guests: {in: KGZ, do: stay}
             - shift: {dependence: [KGZ, RUS], by: 0.05}
       own:
-        title: {en: "Send them home, and train your own", ru: "Отправить их домой и обучить своих"}
+        title: "Send them home, and train your own"
         act: arms
         costs: {treasury: 3}
         works:
-          says: {en: "They are asked to leave. Your own army is readier.", ru: "Их просят уехать. Ваша армия готова лучше."}
+          says: "They are asked to leave. Your own army is readier."
           home: 2
           do:
             - guests: {in: KGZ, do: leave}
             - shift: {readiness: KGZ, by: 0.08}
       down:
-        title: {en: "Send them home, and hope", ru: "Отправить их домой и надеяться"}
+        title: "Send them home, and hope"
         act: talk
         works:
-          says: {en: "They are asked to leave. The empty passes are noticed in Afghanistan.", ru: "Их просят уехать. Пустые перевалы заметили в Афганистане."}
+          says: "They are asked to leave. The empty passes are noticed in Afghanistan."
           do:
             - guests: {in: KGZ, do: leave}
             - shift: {boldness: AFG, by: 0.05}
-    leave: {says: {en: "Ministers will send them home, and hope.", ru: "Министры решат отправить их домой и надеяться."}, answer: down}
+    leave: {says: "Ministers will send them home, and hope.", answer: down}
 
   the-guests-of-dushanbe:
     bookmark: six-signatures
@@ -141,34 +135,32 @@ cards:
     when: "present(TJK)"
     once: true
     place: Dushanbe
-    speaker: {office: commander, of: RUS, line: {en: "My men have begun to marry here.", ru: "Мои люди уже женятся здесь."}}
-    title: {en: "Who holds the bridges?", ru: "Кто держит мосты?"}
-    text:
-      en: "The shooting has stopped. Foreign troops hold the bridges, the bakery and the only working petrol pump. Your government may not last without them, and will not be taken seriously with them."
-      ru: "Стрельба стихла. Иностранные войска держат мосты, хлебозавод и единственную работающую бензоколонку. Без них ваше правительство может не устоять, а с ними его не примут всерьёз."
-    stake: {en: "Survival, or independence", ru: "Выживание или независимость"}
+    speaker: {office: commander, of: RUS, line: "My men have begun to marry here."}
+    title: "Who holds the bridges?"
+    text: "The shooting has stopped. Foreign troops hold the bridges, the bakery and the only working petrol pump. Your government may not last without them, and will not be taken seriously with them."
+    stake: "Survival, or independence"
     answers:
       stay:
-        title: {en: "Ask them to stay out their mandate", ru: "Просить остаться до конца мандата"}
+        title: "Ask them to stay out their mandate"
         act: pledge
         works:
-          says: {en: "They stay. The country is steadier, and you depend more on Russia.", ru: "Они остаются. Страна устойчивее, а вы больше зависите от России."}
+          says: "They stay. The country is steadier, and you depend more on Russia."
           home: -4
           do:
             - guests: {in: TJK, do: stay}
             - shift: {dependence: [TJK, RUS], by: 0.08}
             - shift: {stability: TJK, by: 0.05}
       keys:
-        title: {en: "Ask for the keys back", ru: "Попросить вернуть ключи"}
+        title: "Ask for the keys back"
         act: home
         works:
-          says: {en: "They are asked to leave. The peace is shakier, and Moscow resents it.", ru: "Их просят уехать. Мир стал более шатким, а Москва обижена."}
+          says: "They are asked to leave. The peace is shakier, and Moscow resents it."
           home: 5
           do:
             - guests: {in: TJK, do: leave}
             - shift: {stability: TJK, by: -0.03}
             - shift: {grievance: [RUS, TJK], by: 0.1}
-    leave: {says: {en: "Ministers will ask them to stay out their mandate.", ru: "Министры решат просить остаться до конца мандата."}, answer: stay}
+    leave: {says: "Ministers will ask them to stay out their mandate.", answer: stay}
 
   everybody-is-back:
     bookmark: bloody-january
@@ -180,37 +172,35 @@ cards:
     when: "member(me, CSTO) and present(KAZ)"
     once: true
     place: capital
-    speaker: {office: commander, line: {en: "Everybody is here. I have counted twice.", ru: "Все здесь. Я пересчитал дважды."}}
-    title: {en: "Home from Kazakhstan", ru: "Домой из Казахстана"}
-    text:
-      en: "Your soldiers are back from Kazakhstan. For once the alliance was called and came. You can give it the credit, keep the glory for yourself, or make sure that Kazakhstan remembers who helped."
-      ru: "Ваши солдаты вернулись из Казахстана. На этот раз союз позвали, и он пришёл. Можно отдать заслугу ему, оставить славу себе или позаботиться, чтобы Казахстан помнил, кто помог."
-    stake: {en: "What you make of a success", ru: "Как распорядиться успехом"}
+    speaker: {office: commander, line: "Everybody is here. I have counted twice."}
+    title: "Home from Kazakhstan"
+    text: "Your soldiers are back from Kazakhstan. For once the alliance was called and came. You can give it the credit, keep the glory for yourself, or make sure that Kazakhstan remembers who helped."
+    stake: "What you make of a success"
     answers:
       allies:
-        title: {en: "Give the alliance the credit", ru: "Отдать заслугу союзу"}
+        title: "Give the alliance the credit"
         act: talk
         costs: {influence: 1}
         works:
-          says: {en: "The alliance is more credible, and more popular with your people.", ru: "Союзу больше верят, и у ваших граждан он популярнее."}
+          says: "The alliance is more credible, and more popular with your people."
           do:
             - shift: {credibility: CSTO, by: 0.04}
             - shift: {opinion: [me, CSTO], by: 0.06}
             - shift: {cohesion: CSTO, by: 0.04}
       medals:
-        title: {en: "Hand out medals at home", ru: "Раздать медали дома"}
+        title: "Hand out medals at home"
         act: home
         works:
-          says: {en: "Your people are proud. Kazakhs dislike being somebody's victory.", ru: "Ваши граждане горды. Казахстанцам не нравится быть чьей-то победой."}
+          says: "Your people are proud. Kazakhs dislike being somebody's victory."
           home: 4
           do:
             - shift: {opinion: [KAZ, CSTO], by: -0.04}
       nothing:
-        title: {en: "Remind Kazakhstan of its debt", ru: "Напомнить Казахстану о долге"}
+        title: "Remind Kazakhstan of its debt"
         act: talk
         works:
-          says: {en: "Kazakhstan owes you a favour, and dislikes being told so.", ru: "Казахстан вам обязан, и напоминание ему неприятно."}
+          says: "Kazakhstan owes you a favour, and dislikes being told so."
           do:
             - shift: {debt: [KAZ, me], by: 0.25}
             - shift: {grievance: [KAZ, me], by: 0.08}
-    leave: {says: {en: "Ministers will hand out medals at home.", ru: "Министры решат раздать медали дома."}, answer: medals}
+    leave: {says: "Ministers will hand out medals at home.", answer: medals}

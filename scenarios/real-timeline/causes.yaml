@@ -11,23 +11,23 @@ parameters:
   war_dispute: {value: 0.5, source: "calibrated on the region's wars, beside estrangement"}
 
 states:
-  RUS: {government: {regime: democracy, born: 1931, orientation: -1, leader: {en: Boris Yeltsin, ru: Борис Ельцин}, elections: {next: 1996-08-09}}}
-  ARM: {government: {regime: personal, born: 1945, leader: {en: Levon Ter-Petrosyan, ru: Левон Тер-Петросян}, elections: {term_limit: 0}}}  # four years, not the legal five: the early election of 2021 put the next one in 2026
-  BLR: {government: {regime: party, born: 1934, leader: {en: Stanislav Shushkevich, ru: Станислав Шушкевич}, elections: {years: 5}}}
-  KAZ: {government: {regime: personal, born: 1940, leader: {en: Nursultan Nazarbayev, ru: Нурсултан Назарбаев}, elections: {years: 5}}}
-  KGZ: {government: {regime: personal, born: 1944, leader: {en: Askar Akayev, ru: Аскар Акаев}, elections: {years: 5}}}
-  TJK: {government: {regime: personal, born: 1930, leader: {en: Rahmon Nabiyev, ru: Рахмон Набиев}, elections: {years: 5}}}
-  UZB: {government: {regime: party, born: 1938, leader: {en: Islam Karimov, ru: Ислам Каримов}, elections: {years: 5}}}
-  AZE: {government: {regime: personal, born: 1938, leader: {en: Ayaz Mutalibov, ru: Аяз Муталибов}, elections: {years: 5}}}
-  GEO: {government: {regime: personal, born: 1928, leader: {en: Eduard Shevardnadze, ru: Эдуард Шеварднадзе}, elections: {term_limit: 0}}}
-  TKM: {government: {regime: party, born: 1940, leader: {en: Saparmurat Niyazov, ru: Сапармурат Ниязов}, elections: {years: 5}}}
-  UKR: {government: {regime: democracy, born: 1934, leader: {en: Leonid Kravchuk, ru: Леонид Кравчук}, elections: {years: 5, next: 1996-12-05}}}
-  MDA: {government: {regime: democracy, born: 1940, leader: {en: Mircea Snegur, ru: Мирча Снегур}, elections: {next: 1997-01-15}}}
-  AFG: {government: {regime: interim, born: 1926, leader: {en: Sibghatullah Mojaddedi, ru: Себгатулла Моджаддеди}, elections: {years: 5}}}
-  TUR: {government: {regime: democracy, born: 1924, orientation: 0.6, leader: {en: Suleyman Demirel, ru: Сулейман Демирель}, elections: {term_limit: 0, next: 1995-12-24}}}
-  CHN: {government: {regime: party, born: 1926, leader: {en: Jiang Zemin, ru: Цзян Цзэминь}, elections: {years: 5}}}
-  IRN: {government: {regime: party, orientation: -0.6, born: 1934, leader: {en: Akbar Hashemi Rafsanjani, ru: Акбар Хашеми Рафсанджани}, elections: {next: 1993-08-03}}}
-  USA: {government: {regime: democracy, born: 1924, orientation: 1, leader: {en: George H. W. Bush, ru: Джордж Буш-старший}, elections: {next: 1993-01-20}}}
+  RUS: {government: {regime: democracy, born: 1931, orientation: -1, leader: Boris Yeltsin, elections: {next: 1996-08-09}}}
+  ARM: {government: {regime: personal, born: 1945, leader: Levon Ter-Petrosyan, elections: {term_limit: 0}}}  # four years, not the legal five: the early election of 2021 put the next one in 2026
+  BLR: {government: {regime: party, born: 1934, leader: Stanislav Shushkevich, elections: {years: 5}}}
+  KAZ: {government: {regime: personal, born: 1940, leader: Nursultan Nazarbayev, elections: {years: 5}}}
+  KGZ: {government: {regime: personal, born: 1944, leader: Askar Akayev, elections: {years: 5}}}
+  TJK: {government: {regime: personal, born: 1930, leader: Rahmon Nabiyev, elections: {years: 5}}}
+  UZB: {government: {regime: party, born: 1938, leader: Islam Karimov, elections: {years: 5}}}
+  AZE: {government: {regime: personal, born: 1938, leader: Ayaz Mutalibov, elections: {years: 5}}}
+  GEO: {government: {regime: personal, born: 1928, leader: Eduard Shevardnadze, elections: {term_limit: 0}}}
+  TKM: {government: {regime: party, born: 1940, leader: Saparmurat Niyazov, elections: {years: 5}}}
+  UKR: {government: {regime: democracy, born: 1934, leader: Leonid Kravchuk, elections: {years: 5, next: 1996-12-05}}}
+  MDA: {government: {regime: democracy, born: 1940, leader: Mircea Snegur, elections: {next: 1997-01-15}}}
+  AFG: {government: {regime: interim, born: 1926, leader: Sibghatullah Mojaddedi, elections: {years: 5}}}
+  TUR: {government: {regime: democracy, born: 1924, orientation: 0.6, leader: Suleyman Demirel, elections: {term_limit: 0, next: 1995-12-24}}}
+  CHN: {government: {regime: party, born: 1926, leader: Jiang Zemin, elections: {years: 5}}}
+  IRN: {government: {regime: party, orientation: -0.6, born: 1934, leader: Akbar Hashemi Rafsanjani, elections: {next: 1993-08-03}}}
+  USA: {government: {regime: democracy, born: 1924, orientation: 1, leader: George H. W. Bush, elections: {next: 1993-01-20}}}
 
 disputes:
   karabakh: {rivals: true, treaty_territory: false}

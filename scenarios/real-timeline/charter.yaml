@@ -9,7 +9,7 @@ parameters:
 events:
 
   renewal_protocol_1999:
-    title: {en: "From now on the Collective Security Treaty prolongs itself every five years for those who have renewed it", ru: "Отныне Договор о коллективной безопасности сам продлевается каждые пять лет для тех, кто его продлил"}
+    title: "From now on the Collective Security Treaty prolongs itself every five years for those who have renewed it"
     at: 1999-05-15
     requires: "present(CSTO)"
     do:
@@ -18,9 +18,9 @@ events:
     note: "Dated after the term has run out, so that the renewal of April 1999 is by signature."
 
   minsk_memorandum_2000:
-    title: {en: "The members agree at Minsk on a procedure for the use of force", ru: "В Минске члены договариваются о порядке применения сил"}
+    title: "The members agree at Minsk on a procedure for the use of force"
     presumes: "member(BLR, CSTO)"
-    plain_title: {en: "The members agree on a procedure for the use of force", ru: "Члены договариваются о порядке применения сил"}
+    plain_title: "The members agree on a procedure for the use of force"
     at: 2000-05-24
     requires: "in_force(CSTO)"
     do:
@@ -29,7 +29,7 @@ events:
     source: "decisions.yaml minsk_memorandum_2000; the days are a judgement"
 
   crdf_2001:
-    title: {en: "Rapid deployment forces are formed for Central Asia", ru: "Создаются силы быстрого развёртывания для Центральной Азии"}
+    title: "Rapid deployment forces are formed for Central Asia"
     at: 2001-05-25
     requires: "in_force(CSTO) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)"
     do:
@@ -39,7 +39,7 @@ events:
     note: "Not given as a rung of the ladder: the charter has no regional force, and no use before 2009 is recorded. The rapid reaction force of 2009 takes its place."
 
   csto_created_2002:
-    title: {en: "The members of the treaty found the Collective Security Treaty Organization, the CSTO, at Chisinau", ru: "В Кишинёве участники договора учреждают Организацию Договора о коллективной безопасности, ОДКБ"}
+    title: "The members of the treaty found the Collective Security Treaty Organization, the CSTO, at Chisinau"
     at: 2002-10-07
     requires: "in_force(CSTO)"
     do:
@@ -49,7 +49,7 @@ events:
     source: "decisions.yaml csto_created_2002; amounts are judgements"
 
   charter_in_force_2003:
-    title: {en: "The Charter of the CSTO takes effect, with rules on dues, suspension, observers and withdrawal", ru: "Вступает в силу Устав ОДКБ с правилами о взносах, приостановке, наблюдателях и выходе"}
+    title: "The Charter of the CSTO takes effect, with rules on dues, suspension, observers and withdrawal"
     at: 2003-09-18
     requires: "fired(csto_created_2002) and in_force(CSTO)"
     do:
@@ -57,7 +57,7 @@ events:
     source: "charter.yaml Articles 19, 20, 21, 25; no text names a number of breaches after which a motion comes by itself"
 
   channel_begins_2003:
-    title: {en: "The CSTO begins its operation Channel against the drug trade", ru: "ОДКБ начинает операцию «Канал» против наркоторговли"}
+    title: "The CSTO begins its operation Channel against the drug trade"
     at: 2003-11-01
     requires: "in_force(CSTO)"
     do:
@@ -65,9 +65,9 @@ events:
     source: "decisions.yaml channel_2005 (9 tonnes in the year sets the strength); first stage in 2003 is background, confidence medium"
 
   procedures_2004:
-    title: {en: "The CSTO adopts rules of procedure at Astana: urgent requests are considered within three days", ru: "В Астане ОДКБ принимает правила процедуры: срочные просьбы рассматриваются в течение трёх дней"}
+    title: "The CSTO adopts rules of procedure at Astana: urgent requests are considered within three days"
     presumes: "member(KAZ, CSTO)"
-    plain_title: {en: "The CSTO adopts rules of procedure: urgent requests are considered within three days", ru: "ОДКБ принимает правила процедуры: срочные просьбы рассматриваются в течение трёх дней"}
+    plain_title: "The CSTO adopts rules of procedure: urgent requests are considered within three days"
     at: 2004-06-18
     requires: "fired(charter_in_force_2003) and in_force(CSTO)"
     do:
@@ -75,7 +75,7 @@ events:
     source: "decisions.yaml procedures_2004; charter.yaml time limit: a request is considered within three days; sessions of 2004 to 2009 fell from June to October"
 
   arms_prices_2004:
-    title: {en: "Russia sells arms to its allies at home prices", ru: "Россия продаёт союзникам оружие по внутренним ценам"}
+    title: "Russia sells arms to its allies at home prices"
     at: 2004-06-07
     requires: "in_force(CSTO) and member(RUS, CSTO)"
     do:
@@ -86,7 +86,7 @@ events:
     note: "Armenia and Tajikistan bought nearly all their arms from Russia (dyads.yaml); Belarus and Kazakhstan had no decree of their own by December 2004."
 
   peacekeeping_agreement_2007:
-    title: {en: "The CSTO gives itself peacekeepers", ru: "ОДКБ создаёт миротворческие силы"}
+    title: "The CSTO gives itself peacekeepers"
     at: 2007-10-06
     requires: "in_force(CSTO)"
     do:
@@ -95,7 +95,7 @@ events:
     source: "decisions.yaml peacekeeping_agreement_2007; charter.yaml peacekeeping. A mandate of 30 days is a judgement: 'for a limited time' in January 2022"
 
   ksor_signed_2009:
-    title: {en: "The CSTO founds a rapid reaction force", ru: "ОДКБ создаёт силы оперативного реагирования"}
+    title: "The CSTO founds a rapid reaction force"
     at: 2009-06-14
     requires: "in_force(CSTO) and members(CSTO) >= 5 and member(RUS, CSTO) and active_military(RUS) * (1 - engaged(RUS)) > 550000"
     do:
@@ -106,7 +106,7 @@ events:
     note: "Five members signed, and Russia gave an airborne division, a brigade and the airlift. That it needs over half of its recorded army free for this is a judgement."
 
   blr_signs_ksor_2009:
-    title: {en: "Belarus joins the rapid reaction force, each use to be decided by its president", ru: "Беларусь присоединяется к силам оперативного реагирования: каждое применение решает её президент"}
+    title: "Belarus joins the rapid reaction force, each use to be decided by its president"
     at: 2009-10-20
     requires: "fired(ksor_signed_2009) and member(BLR, CSTO) and in_force(CSTO)"
     do:
@@ -114,7 +114,7 @@ events:
     source: "decisions.yaml blr_signs_ksor_2009; ksor.yaml belarus_reservation"
 
   amendments_2010:
-    title: {en: "The CSTO may from now on help against threats to stability at home, and with those members alone that agree", ru: "Отныне ОДКБ может помогать и при угрозах стабильности внутри страны, силами только согласных членов"}
+    title: "The CSTO may from now on help against threats to stability at home, and with those members alone that agree"
     at: 2010-12-10
     requires: "in_force(CSTO)"
     do:
@@ -130,7 +130,7 @@ events:
     source: "decisions.yaml amendments_2010 (the treaty protocol in force 2012-12-19, applied from the signing on); charter.yaml Charter 12 (2010); one day for urgent requests is read from January and September 2022; the Uzbek reserve: it did not sign the papers on forces"
 
   bases_rule_2011:
-    title: {en: "Foreign bases on the land of a member need the consent of all members from now on", ru: "Отныне иностранные базы на земле члена ОДКБ требуют согласия всех членов"}
+    title: "Foreign bases on the land of a member need the consent of all members from now on"
     at: 2011-12-20
     requires: "in_force(CSTO)"
     do:
@@ -138,7 +138,7 @@ events:
     source: "decisions.yaml bases_rule_2011"
 
   ksor_arms_2013:
-    title: {en: "An arms programme of 33 billion rubles for the rapid reaction force begins", ru: "Начинается программа вооружения сил оперативного реагирования на 33 миллиарда рублей"}
+    title: "An arms programme of 33 billion rubles for the rapid reaction force begins"
     at: 2014-01-01
     requires: "fired(ksor_signed_2009) and in_force(CSTO) and member(RUS, CSTO)"
     do:
@@ -147,7 +147,7 @@ events:
     source: "ksor.yaml history 2013-12-26: to start in 2014; amounts are judgements"
 
   sessions_from_2017:
-    title: {en: "The office of Secretary General of the CSTO goes round the members from now on, for three years each", ru: "Отныне пост генерального секретаря ОДКБ переходит от члена к члену каждые три года"}
+    title: "The office of Secretary General of the CSTO goes round the members from now on, for three years each"
     at: 2017-01-01
     requires: "in_force(CSTO)"
     do:
@@ -155,7 +155,7 @@ events:
     source: "decisions.yaml: sessions of November 2018, 2022, 2023 and 2024; charter.yaml secretary_general: rotation by alphabet since 2017, three years"
 
   partner_status_2018:
-    title: {en: "The CSTO may have observers and partners of its own from now on", ru: "Отныне у ОДКБ могут быть собственные наблюдатели и партнёры"}
+    title: "The CSTO may have observers and partners of its own from now on"
     at: 2021-01-19
     requires: "in_force(CSTO)"
     do:
@@ -163,7 +163,7 @@ events:
     source: "decisions.yaml partner_status_2018: signed 2018-11-08, in force 2021-01-19"
 
   kaz_status_proposal_2024:
-    title: {en: "Kazakhstan proposes to narrow when troops may enter another member", ru: "Казахстан предлагает сузить условия ввода войск к другому члену"}
+    title: "Kazakhstan proposes to narrow when troops may enter another member"
     at: 2024-10-22
     requires: "member(KAZ, CSTO)"
     do:

@@ -286,20 +286,20 @@ disputes:
 
 # What the scenario adds to the record's states.
 additions:
-  RUS: {ru: Россия, great_power: true, playable: true}
-  ARM: {ru: Армения, playable: true, engaged: 0.50, why: Karabakh war}
-  BLR: {ru: Беларусь, playable: true}
-  KAZ: {ru: Казахстан, playable: true}
-  KGZ: {ru: Кыргызстан, playable: true}
-  TJK: {ru: Таджикистан, playable: true, engaged: 0.60, why: civil war}
-  UZB: {ru: Узбекистан, playable: true, troops_at_home: 2012-09-10, doctrine: "concept of foreign policy of 2012: no troops abroad (background, confidence high)"}
-  AZE: {ru: Азербайджан, playable: true, engaged: 0.50, why: Karabakh war}
-  GEO: {ru: Грузия, playable: true, engaged: 0.40, why: South Ossetia and then Abkhazia}
-  TKM: {ru: Туркменистан, neutral: true}
-  UKR: {ru: Украина}
-  MDA: {ru: Молдова, neutral: true, engaged: 0.30, why: Transnistria}
-  AFG: {ru: Афганистан, engaged: 0.70, why: civil war, gdp_1992: 3000000000.0}
-  TUR: {ru: Турция, engaged: 0.15, why: Kurdish insurgency}
-  CHN: {ru: Китай, great_power: true}
-  IRN: {ru: Иран, gdp_1992: 110000000000.0}
-  USA: {ru: Соединённые Штаты, great_power: true, engaged: 0.05, why: Gulf}
+  RUS: {great_power: true, playable: true}
+  ARM: {playable: true, engaged: 0.50, why: Karabakh war}
+  BLR: {playable: true}
+  KAZ: {playable: true}
+  KGZ: {playable: true}
+  TJK: {playable: true, engaged: 0.60, why: civil war}
+  UZB: {playable: true, troops_at_home: 2012-09-10, doctrine: "concept of foreign policy of 2012: no troops abroad (background, confidence high)"}
+  AZE: {playable: true, engaged: 0.50, why: Karabakh war}
+  GEO: {playable: true, engaged: 0.40, why: South Ossetia and then Abkhazia}
+  TKM: {neutral: true}
+  UKR: {}
+  MDA: {neutral: true, engaged: 0.30, why: Transnistria}
+  AFG: {engaged: 0.70, why: civil war, gdp_1992: 3000000000.0}
+  TUR: {engaged: 0.15, why: Kurdish insurgency}
+  CHN: {great_power: true}
+  IRN: {gdp_1992: 110000000000.0}
+  USA: {great_power: true, engaged: 0.05, why: Gulf}

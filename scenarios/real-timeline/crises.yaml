@@ -13,7 +13,7 @@
 
 actors:
   UTO:
-    name: {en: United Tajik Opposition, ru: Объединённая таджикская оппозиция}
+    name: United Tajik Opposition
     sponsor: AFG
     base: AFG
     men: 10000
@@ -21,14 +21,14 @@ actors:
     cause: 0.8
     source: "background: 10,000 to 15,000 fighters of all groups, with camps in northern Afghanistan; a party from the accord of 1997 on"
   abkhaz-forces:
-    name: {en: Abkhaz forces, ru: Абхазские вооружённые силы}
+    name: Abkhaz forces
     men: 5000
     troops: militia
     cause: 0.85
     homeland: true
     source: "background; help came from the North Caucasus and from Russian units, whom nobody named as a sponsor"
   IMU:
-    name: {en: Islamic Movement of Uzbekistan, ru: Исламское движение Узбекистана}
+    name: Islamic Movement of Uzbekistan
     sponsor: AFG
     base: AFG
     men: 1500
@@ -36,7 +36,7 @@ actors:
     cause: 0.5
     source: "background: some 800 came in 1999, up to 2,000 in all under the Taliban"
   wagner:
-    name: {en: Wagner, ru: Вагнер}
+    name: Wagner
     men: 8000
     troops: regulars
     cause: 0.45
@@ -47,14 +47,14 @@ actors:
 # So is Armenia's player in October 2020 (cards_2020_terms.yaml).
 flags: {no-order-of-february: false, line-of-october: false, no-walk-in-crimea: false}
 words:
-  no-order-of-february: {en: "No order to attack Ukraine", ru: "Приказа напасть на Украину нет"}
-  no-walk-in-crimea: {en: "Moscow's sailors stay in their harbour in Crimea", ru: "Моряки Москвы в Крыму остаются в гавани"}
-  line-of-october: {en: "A ceasefire in Karabakh on the lines of October 2020", ru: "Перемирие в Карабахе по линии октября 2020 года"}
+  no-order-of-february: "No order to attack Ukraine"
+  no-walk-in-crimea: "Moscow's sailors stay in their harbour in Crimea"
+  line-of-october: "A ceasefire in Karabakh on the lines of October 2020"
 
 events:
 
   nakhchivan_1992:
-    title: {en: "Fighting on the border of Nakhchivan", ru: "Бои на границе Нахичевани"}
+    title: "Fighting on the border of Nakhchivan"
     at: 1992-05-18
     requires: "affinity(ARM, AZE) < 0.2"
     crisis:
@@ -70,16 +70,16 @@ events:
       fire: 0.3  # shelling, and dozens of dead
       men: 2500
       places:
-        sadarak: {kind: villages, name: {en: Sadarak, ru: Садарак}, at: [44.9, 39.7], worth: 0.6, status: contested}
-        yeraskh: {kind: crossing, name: {en: Yeraskh, ru: Ерасх}, at: [44.8, 39.7], worth: 0.4}
+        sadarak: {kind: villages, name: Sadarak, at: [44.9, 39.7], worth: 0.6, status: contested}
+        yeraskh: {kind: crossing, name: Yeraskh, at: [44.8, 39.7], worth: 0.4}
     do:
       - shift: {grievance: [ARM, TUR], by: 0.05}
     source: "decisions.yaml nakhchivan_1992 (May 1992; day by background). Turkey threatened; Azerbaijan fought"
 
   karabakh_1992_94:
-    title: {en: "Azerbaijani summer offensive in the war over Nagorno-Karabakh", ru: "Летнее наступление Азербайджана в войне за Нагорный Карабах"}
+    title: "Azerbaijani summer offensive in the war over Nagorno-Karabakh"
     presumes: "month >= 6 and month <= 8"
-    plain_title: {en: "Azerbaijani offensive in the war over Nagorno-Karabakh", ru: "Наступление Азербайджана в войне за Нагорный Карабах"}
+    plain_title: "Azerbaijani offensive in the war over Nagorno-Karabakh"
     at: 1992-06-12
     requires: "affinity(ARM, AZE) < 0.2"
     crisis:
@@ -100,15 +100,15 @@ events:
       holders: 20000
       loyalty: 0.9
       places:
-        stepanakert: {kind: capital, name: {en: Stepanakert, ru: Степанакерт}, at: [46.75, 39.82], worth: 0.3, people: 0.5, status: held, kept: true, inhabitants: 55000, piece: AZ-KARABAKH}
-        lachin: {kind: corridor, name: {en: Lachin corridor, ru: Лачинский коридор}, at: [46.5, 39.6], worth: 0.25, status: held, kept: true}
-        mardakert: {kind: town, name: {en: Martakert, ru: Мартакерт}, at: [46.8, 40.2], worth: 0.2, cover: 1.0, status: contested, inhabitants: 13000}
-        martuni: {kind: town, name: {en: Martuni, ru: Мартуни}, at: [47.1, 39.8], worth: 0.15, cover: 1.2, status: held, inhabitants: 5000}
-        agdam: {kind: town, name: {en: Agdam, ru: Агдам}, at: [46.9, 40.0], worth: 0.1, status: contested, inhabitants: 28000, piece: AZ-AROUND-KARABAKH}
+        stepanakert: {kind: capital, name: Stepanakert, at: [46.75, 39.82], worth: 0.3, people: 0.5, status: held, kept: true, inhabitants: 55000, piece: AZ-KARABAKH}
+        lachin: {kind: corridor, name: Lachin corridor, at: [46.5, 39.6], worth: 0.25, status: held, kept: true}
+        mardakert: {kind: town, name: Martakert, at: [46.8, 40.2], worth: 0.2, cover: 1.0, status: contested, inhabitants: 13000}
+        martuni: {kind: town, name: Martuni, at: [47.1, 39.8], worth: 0.15, cover: 1.2, status: held, inhabitants: 5000}
+        agdam: {kind: town, name: Agdam, at: [46.9, 40.0], worth: 0.1, status: contested, inhabitants: 28000, piece: AZ-AROUND-KARABAKH}
     source: "decisions.yaml karabakh_1992_94 (1992 to 1994-05-12); the day is that of the Azerbaijani summer offensive (background)"
 
   tajik_civil_war:
-    title: {en: "Civil war in Tajikistan", ru: "Гражданская война в Таджикистане"}
+    title: "Civil war in Tajikistan"
     at: 1992-06-27
     requires: "stability(TJK) < 0.5"
     crisis:
@@ -125,15 +125,15 @@ events:
       holders: 12000
       loyalty: 0.75
       places:
-        dushanbe: {kind: capital, name: {en: Dushanbe, ru: Душанбе}, worth: 0.35, status: contested, kept: true, inhabitants: 600000}
-        kurgan-tyube: {kind: city, name: {en: Kurgan-Tyube, ru: Курган-Тюбе}, at: [68.8, 37.8], worth: 0.2, cover: 1.0, people: 1.0, status: contested, inhabitants: 60000}
-        nurek: {kind: dam, name: {en: Nurek dam, ru: Нурекская ГЭС}, at: [69.4, 38.4], worth: 0.15, status: held, kept: true}
-        gharm: {kind: valley, name: {en: Gharm valley, ru: Гармская долина}, at: [70.3, 39.0], worth: 0.15, cover: 2.0, people: 0.6, status: lost}
-        panj: {kind: crossing, name: {en: Panj crossing, ru: Переправа через Пяндж}, at: [69.1, 37.2], worth: 0.15, people: 0.3, status: contested}
+        dushanbe: {kind: capital, name: Dushanbe, worth: 0.35, status: contested, kept: true, inhabitants: 600000}
+        kurgan-tyube: {kind: city, name: Kurgan-Tyube, at: [68.8, 37.8], worth: 0.2, cover: 1.0, people: 1.0, status: contested, inhabitants: 60000}
+        nurek: {kind: dam, name: Nurek dam, at: [69.4, 38.4], worth: 0.15, status: held, kept: true}
+        gharm: {kind: valley, name: Gharm valley, at: [70.3, 39.0], worth: 0.15, cover: 2.0, people: 0.6, status: lost}
+        panj: {kind: crossing, name: Panj crossing, at: [69.1, 37.2], worth: 0.15, people: 0.3, status: contested}
     source: "decisions.yaml tajik_civil_war (from May 1992; fighting at Kurgan-Tyube from the end of June and peace accord of 1997-06-27 by background); Afghan-based groups took part. It fades by what is done about it, not by itself"
 
   cis_offer_tajikistan_1993:
-    title: {en: "The Commonwealth offers Tajikistan peacekeepers", ru: "СНГ предлагает Таджикистану миротворцев"}
+    title: "The Commonwealth offers Tajikistan peacekeepers"
     at: 1993-08-25
     requires: "crisis_open(tajik_civil_war) and granted(tajik_civil_war) < \"peacekeepers\""
     do:
@@ -141,7 +141,7 @@ events:
     source: "decisions.yaml tajik_civil_war: decision dated 1993-09-24, a month after it was tabled"
 
   tajik_border_1993:
-    title: {en: "Attack from Afghanistan on a border post in Tajikistan", ru: "Нападение из Афганистана на заставу в Таджикистане"}
+    title: "Attack from Afghanistan on a border post in Tajikistan"
     at: 1993-07-13
     requires: "crisis_open(tajik_civil_war)"
     crisis:
@@ -155,12 +155,12 @@ events:
       men: 250
       holders: 400
       places:
-        post-12: {kind: barracks, name: {en: 12th border post, ru: 12-я застава}, at: [70.0, 37.6], worth: 0.6, status: contested}
-        sari-gor: {kind: villages, name: {en: Sari-Gor, ru: Сари-Гор}, at: [70.0, 37.7], worth: 0.4, people: 0.8, inhabitants: 2000}
+        post-12: {kind: barracks, name: 12th border post, at: [70.0, 37.6], worth: 0.6, status: contested}
+        sari-gor: {kind: villages, name: Sari-Gor, at: [70.0, 37.7], worth: 0.4, people: 0.8, inhabitants: 2000}
     source: "decisions.yaml tajik_border_1993"
 
   abkhazia_1994:
-    title: {en: "Unquiet ceasefire in Abkhazia", ru: "Неспокойное перемирие в Абхазии"}
+    title: "Unquiet ceasefire in Abkhazia"
     at: 1994-05-14
     requires: "stability(GEO) < 0.7"
     crisis:
@@ -177,15 +177,15 @@ events:
       fire: 0.05
       holders: 6000
       places:
-        sukhumi: {kind: capital, name: {en: Sukhumi, ru: Сухуми}, at: [41.0, 43.0], worth: 0.4, status: lost, kept: true, inhabitants: 120000, piece: GE-ABKHAZIA}
-        gali: {kind: town, name: {en: Gali, ru: Гали}, at: [41.7, 42.6], worth: 0.2, status: lost, inhabitants: 80000}
-        inguri: {kind: bridge, name: {en: Inguri bridge, ru: Ингурский мост}, at: [41.8, 42.5], worth: 0.2, status: contested}
-        kodori: {kind: valley, name: {en: Kodori gorge, ru: Кодорское ущелье}, at: [41.9, 43.1], worth: 0.1, status: contested, inhabitants: 2000}
-        zugdidi: {kind: town, name: {en: Zugdidi, ru: Зугдиди}, at: [41.9, 42.5], worth: 0.1, status: held, kept: true}
+        sukhumi: {kind: capital, name: Sukhumi, at: [41.0, 43.0], worth: 0.4, status: lost, kept: true, inhabitants: 120000, piece: GE-ABKHAZIA}
+        gali: {kind: town, name: Gali, at: [41.7, 42.6], worth: 0.2, status: lost, inhabitants: 80000}
+        inguri: {kind: bridge, name: Inguri bridge, at: [41.8, 42.5], worth: 0.2, status: contested}
+        kodori: {kind: valley, name: Kodori gorge, at: [41.9, 43.1], worth: 0.1, status: contested, inhabitants: 2000}
+        zugdidi: {kind: town, name: Zugdidi, at: [41.9, 42.5], worth: 0.1, status: held, kept: true}
     source: "decisions.yaml abkhazia_1994: asked for after the ceasefire of 1994-05-14; the Abkhaz had help from the North Caucasus and from Russian units (background)"
 
   cis_offer_abkhazia_1994:
-    title: {en: "The Commonwealth offers Georgia peacekeepers for Abkhazia", ru: "СНГ предлагает Грузии миротворцев для Абхазии"}
+    title: "The Commonwealth offers Georgia peacekeepers for Abkhazia"
     at: 1994-07-22
     requires: "crisis_open(abkhazia_1994) and member(GEO, CIS) and granted(abkhazia_1994) < \"peacekeepers\""
     do:
@@ -193,7 +193,7 @@ events:
     source: "decisions.yaml abkhazia_1994: decision of 1994-08-22, a month after it was tabled"
 
   gali_1998:
-    title: {en: "New fighting in the Gali district of Abkhazia", ru: "Новые бои в Гальском районе Абхазии"}
+    title: "New fighting in the Gali district of Abkhazia"
     at: 1998-05-20
     requires: 'fired(abkhazia_1994) and outcome(abkhazia_1994) != "held"'
     crisis:
@@ -209,21 +209,21 @@ events:
       men: 1500
       holders: 600
       places:
-        gali: {kind: town, name: {en: Gali, ru: Гали}, at: [41.7, 42.6], worth: 0.6, status: contested, inhabitants: 50000}
-        inguri: {kind: bridge, name: {en: Inguri bridge, ru: Ингурский мост}, at: [41.8, 42.5], worth: 0.4, status: held, kept: true}
+        gali: {kind: town, name: Gali, at: [41.7, 42.6], worth: 0.6, status: contested, inhabitants: 50000}
+        inguri: {kind: bridge, name: Inguri bridge, at: [41.8, 42.5], worth: 0.4, status: held, kept: true}
     do:
       - shift: {grievance: [GEO, RUS], by: 0.10}
     source: "background, confidence high (not a record of decisions.yaml; renewal_1999 says that Tbilisi wanted help over Abkhazia and none was offered); the shift is a judgement"
 
   troika_1998:
-    title: {en: "Taliban on the border of Uzbekistan", ru: "Талибы у границы Узбекистана"}
+    title: "Taliban on the border of Uzbekistan"
     at: 1998-10-11
     requires: "affinity(UZB, AFG) < 0.4 and fired(taliban_1998)"
     crisis: {kind: insurgency, target: UZB, aggressor: AFG, intensity: {value: 0.25, range: [0.15, 0.4]}, external: 0.9, clarity: 0.7, decay: 0.1, fire: 0.0}
     source: "decisions.yaml troika_1998: declaration of three at Tashkent about 1998-10-12. Nobody crossed the border"
 
   batken_1999:
-    title: {en: "Raid of the Islamic Movement of Uzbekistan on Batken in Kyrgyzstan", ru: "Вторжение Исламского движения Узбекистана в Баткен, Кыргызстан"}
+    title: "Raid of the Islamic Movement of Uzbekistan on Batken in Kyrgyzstan"
     at: 1999-08-22
     requires: "stability(KGZ) < 0.8 and stability(TJK) < 0.7"
     crisis:
@@ -240,20 +240,20 @@ events:
       men: 800
       holders: 2500
       places:
-        hodja-achkan: {kind: pass, name: {en: Hodja-Achkan pass, ru: Перевал Ходжа-Ачкан}, at: [71.7, 39.7], worth: 0.3, cover: 2.0, status: contested}
-        sokh: {kind: villages, name: {en: Villages by Sokh, ru: Сёла у Соха}, at: [71.1, 39.9], worth: 0.3, cover: 1.5, people: 0.3, status: contested, inhabitants: 5000}
-        batken: {kind: town, name: {en: Batken, ru: Баткен}, at: [70.8, 40.1], worth: 0.4, cover: 1.2, people: 0.3, status: held, inhabitants: 12000}
+        hodja-achkan: {kind: pass, name: Hodja-Achkan pass, at: [71.7, 39.7], worth: 0.3, cover: 2.0, status: contested}
+        sokh: {kind: villages, name: Villages by Sokh, at: [71.1, 39.9], worth: 0.3, cover: 1.5, people: 0.3, status: contested, inhabitants: 5000}
+        batken: {kind: town, name: Batken, at: [70.8, 40.1], worth: 0.4, cover: 1.2, people: 0.3, status: held, inhabitants: 12000}
     source: "decisions.yaml batken_1999 (August 1999; days by background). The fighters came over Tajik land from bases under the Taliban"
 
   channel_2005:
-    title: {en: "Drugs from Afghanistan cross Tajikistan", ru: "Наркотики из Афганистана идут через Таджикистан"}
+    title: "Drugs from Afghanistan cross Tajikistan"
     at: 2005-10-03
     requires: "in_force(CSTO)"
     crisis: {kind: trafficking, target: TJK, aggressor: AFG, intensity: {value: 0.35, range: [0.2, 0.5]}, external: 0.9, clarity: 0.8, decay: 0.03}
     source: "decisions.yaml channel_2005 (October 2005; 9 tonnes in the year). The first stage was in Belarus; the route begins on the Tajik border"
 
   georgia_war_2008:
-    title: {en: "War of Russia and Georgia over South Ossetia", ru: "Война России и Грузии из-за Южной Осетии"}
+    title: "War of Russia and Georgia over South Ossetia"
     at: 2008-08-07
     requires: "affinity(RUS, GEO) < 0.2 and not member(GEO, CSTO)"
     crisis:
@@ -273,9 +273,9 @@ events:
       cause: 0.6   # its army left Gori without a fight on the fifth day
       holders: 25000
       places:
-        tskhinvali: {kind: town, name: {en: Tskhinvali, ru: Цхинвали}, at: [44.0, 42.2], worth: 0.5, cover: 1.0, people: 0.6, status: contested, inhabitants: 30000, piece: GE-SOUTH-OSSETIA}
-        roki: {kind: corridor, name: {en: Roki tunnel, ru: Рокский тоннель}, at: [44.1, 42.6], worth: 0.3, status: held, kept: true}
-        kodori: {kind: valley, name: {en: Kodori gorge, ru: Кодорское ущелье}, at: [41.9, 43.1], worth: 0.2, status: contested, inhabitants: 2000}
+        tskhinvali: {kind: town, name: Tskhinvali, at: [44.0, 42.2], worth: 0.5, cover: 1.0, people: 0.6, status: contested, inhabitants: 30000, piece: GE-SOUTH-OSSETIA}
+        roki: {kind: corridor, name: Roki tunnel, at: [44.1, 42.6], worth: 0.3, status: held, kept: true}
+        kodori: {kind: valley, name: Kodori gorge, at: [41.9, 43.1], worth: 0.2, status: contested, inhabitants: 2000}
     do:
       - shift: {affinity: [RUS, GEO], by: -0.3}
       - shift: {affinity: [RUS, USA], by: -0.1}
@@ -283,7 +283,7 @@ events:
     source: "decisions.yaml georgia_war_2008: Georgia the aggressor as declared; the agreement of 2008-08-16 by background; shifts are judgements"
 
   russia_recognises_2008:
-    title: {en: "Russia recognises Abkhazia and South Ossetia and keeps its troops there", ru: "Россия признаёт Абхазию и Южную Осетию и оставляет там войска"}
+    title: "Russia recognises Abkhazia and South Ossetia and keeps its troops there"
     at: 2008-08-26
     requires: 'outcome(georgia_war_2008) == "held"'
     do:
@@ -292,15 +292,15 @@ events:
     source: "background"
 
   recognition_2008:
-    title: {en: "Moscow asks its allies to recognise Abkhazia and South Ossetia", ru: "Москва просит союзников признать Абхазию и Южную Осетию"}
+    title: "Moscow asks its allies to recognise Abkhazia and South Ossetia"
     at: 2008-08-29
     requires: 'fired(russia_recognises_2008) and in_force(CSTO)'
     do:
-      - recognition: {by_request_of: RUS, organisation: CSTO, of: {en: "Abkhazia and South Ossetia", ru: "Абхазия и Южная Осетия"}}
+      - recognition: {by_request_of: RUS, organisation: CSTO, of: "Abkhazia and South Ossetia"}
     source: "decisions.yaml georgia_war_2008: request of 29 August 2008"
 
   kyrgyz_april_2010:
-    title: {en: "Uprising in Bishkek", ru: "Восстание в Бишкеке"}
+    title: "Uprising in Bishkek"
     at: 2010-04-06
     requires: "stability(KGZ) < 0.65"
     crisis:
@@ -317,13 +317,13 @@ events:
       holders: 2000
       loyalty: 0.25
       places:
-        talas: {kind: town, name: {en: Talas, ru: Талас}, at: [72.2, 42.5], worth: 0.2, cover: 1.0, people: 0.2, status: contested}
-        television: {kind: television, name: {en: State television, ru: Государственное телевидение}, worth: 0.2, cover: 1.0}
-        white-house: {kind: government_quarter, name: {en: White House, ru: Белый дом}, worth: 0.6, people: 0.3}
+        talas: {kind: town, name: Talas, at: [72.2, 42.5], worth: 0.2, cover: 1.0, people: 0.2, status: contested}
+        television: {kind: television, name: State television, worth: 0.2, cover: 1.0}
+        white-house: {kind: government_quarter, name: White House, worth: 0.6, people: 0.3}
     source: "decisions.yaml kyrgyz_april_2010: overthrown on 2010-04-07, about 90 dead (regimes.yaml)"
 
   kyrgyz_june_2010:
-    title: {en: "Ethnic violence in Osh and Jalal-Abad, Kyrgyzstan", ru: "Межэтническое насилие в Оше и Джалал-Абаде, Кыргызстан"}
+    title: "Ethnic violence in Osh and Jalal-Abad, Kyrgyzstan"
     at: 2010-06-11
     requires: 'outcome(kyrgyz_april_2010) == "government_fallen"'
     crisis:
@@ -342,13 +342,13 @@ events:
       holders: 4000
       loyalty: 0.55
       places:
-        osh: {kind: city, name: {en: Osh, ru: Ош}, at: [72.8, 40.5], worth: 0.5, cover: 1.0, people: 1.0, status: contested, inhabitants: 240000}
-        jalal-abad: {kind: city, name: {en: Jalal-Abad, ru: Джалал-Абад}, at: [73.0, 40.9], worth: 0.3, cover: 1.0, people: 1.0, status: contested, inhabitants: 90000}
-        bishkek: {kind: capital, name: {en: Bishkek, ru: Бишкек}, worth: 0.2, people: 0.5, wanted: false}
+        osh: {kind: city, name: Osh, at: [72.8, 40.5], worth: 0.5, cover: 1.0, people: 1.0, status: contested, inhabitants: 240000}
+        jalal-abad: {kind: city, name: Jalal-Abad, at: [73.0, 40.9], worth: 0.3, cover: 1.0, people: 1.0, status: contested, inhabitants: 90000}
+        bishkek: {kind: capital, name: Bishkek, worth: 0.2, people: 0.5, wanted: false}
     source: "decisions.yaml kyrgyz_june_2010: about 470 dead (regimes.yaml); all the roots internal, said Moscow, 'foreign mercenaries' said later"
 
   kyrgyz_police_2010:
-    title: {en: "Lawlessness in the south of Kyrgyzstan", ru: "Беззаконие на юге Кыргызстана"}
+    title: "Lawlessness in the south of Kyrgyzstan"
     at: 2010-07-20
     requires: "fired(kyrgyz_june_2010)"
     crisis:
@@ -362,13 +362,13 @@ events:
       clarity: 0.7
       decay: 0.15
       places:
-        osh: {kind: city, name: {en: Osh, ru: Ош}, at: [72.8, 40.5], worth: 0.5, cover: 1.0, people: 1.0, inhabitants: 240000}
-        jalal-abad: {kind: city, name: {en: Jalal-Abad, ru: Джалал-Абад}, at: [73.0, 40.9], worth: 0.3, cover: 1.0, people: 1.0, inhabitants: 90000}
-        uzgen: {kind: crossing, name: {en: the road at Uzgen, ru: дорога у Узгена}, at: [73.3, 40.77], worth: 0.2, people: 0.4}
+        osh: {kind: city, name: Osh, at: [72.8, 40.5], worth: 0.5, cover: 1.0, people: 1.0, inhabitants: 240000}
+        jalal-abad: {kind: city, name: Jalal-Abad, at: [73.0, 40.9], worth: 0.3, cover: 1.0, people: 1.0, inhabitants: 90000}
+        uzgen: {kind: crossing, name: the road at Uzgen, at: [73.3, 40.77], worth: 0.2, people: 0.4}
     source: "decisions.yaml kyrgyz_police_2010: police asked for on 2010-07-21"
 
   rasht_2010:
-    title: {en: "Militants in the Rasht valley of Tajikistan", ru: "Боевики в Раштской долине Таджикистана"}
+    title: "Militants in the Rasht valley of Tajikistan"
     at: 2010-09-19
     requires: "stability(TJK) < 0.75"
     crisis:
@@ -383,12 +383,12 @@ events:
       men: 200
       holders: 1500
       places:
-        kamarob: {kind: valley, name: {en: Kamarob gorge, ru: Камаробское ущелье}, at: [70.5, 39.2], worth: 0.6, cover: 2.0, people: 0.2, status: contested, inhabitants: 8000}
-        gharm: {kind: town, name: {en: Gharm, ru: Гарм}, at: [70.3, 39.0], worth: 0.4, status: held, inhabitants: 10000}
+        kamarob: {kind: valley, name: Kamarob gorge, at: [70.5, 39.2], worth: 0.6, cover: 2.0, people: 0.2, status: contested, inhabitants: 8000}
+        gharm: {kind: town, name: Gharm, at: [70.3, 39.0], worth: 0.4, status: held, inhabitants: 10000}
     source: "decisions.yaml rasht_2010; ambush of 2010-09-19, about 28 soldiers dead (regimes.yaml)"
 
   crimea_2014:
-    title: {en: "Russian troops seize Crimea", ru: "Российские войска захватывают Крым"}
+    title: "Russian troops seize Crimea"
     at: 2014-02-27
     requires: "affinity(RUS, UKR) < 0.8 and not flag(no-walk-in-crimea)"
     crisis:
@@ -408,10 +408,10 @@ events:
       holders: 19000
       loyalty: 0.3   # most of the garrison stayed or changed sides
       places:
-        simferopol: {kind: city, name: {en: Simferopol, ru: Симферополь}, at: [34.1, 44.95], worth: 0.4, status: lost, kept: true, inhabitants: 340000, piece: UA-CRIMEA}
-        perekop: {kind: corridor, name: {en: Perekop, ru: Перекоп}, at: [33.7, 46.15], worth: 0.2, status: lost, kept: true}
-        sevastopol: {kind: port, name: {en: Sevastopol, ru: Севастополь}, at: [33.5, 44.6], worth: 0.3, status: contested, inhabitants: 340000}
-        feodosia: {kind: town, name: {en: Feodosia, ru: Феодосия}, at: [35.4, 45.05], worth: 0.1, status: contested, inhabitants: 70000}
+        simferopol: {kind: city, name: Simferopol, at: [34.1, 44.95], worth: 0.4, status: lost, kept: true, inhabitants: 340000, piece: UA-CRIMEA}
+        perekop: {kind: corridor, name: Perekop, at: [33.7, 46.15], worth: 0.2, status: lost, kept: true}
+        sevastopol: {kind: port, name: Sevastopol, at: [33.5, 44.6], worth: 0.3, status: contested, inhabitants: 340000}
+        feodosia: {kind: town, name: Feodosia, at: [35.4, 45.05], worth: 0.1, status: contested, inhabitants: 70000}
     do:
       - war_effort: {state: RUS, engaged: 0.15}
       - war_effort: {state: UKR, engaged: 0.45}
@@ -422,7 +422,7 @@ events:
     source: "states.yaml RUS, UKR; forces, places and deaths by background; shifts are judgements"
 
   sevastopol_2014:
-    title: {en: "Russia annexes Crimea with Sevastopol, the port of its Black Sea Fleet", ru: "Россия аннексирует Крым и Севастополь, порт своего Черноморского флота"}
+    title: "Russia annexes Crimea with Sevastopol, the port of its Black Sea Fleet"
     at: 2014-03-18
     requires: 'outcome(crimea_2014) == "frozen_line" or outcome(crimea_2014) == "territory_lost"'
     do:
@@ -431,7 +431,7 @@ events:
     source: "states.yaml UKR foreign presence"
 
   donbas_2014:
-    title: {en: "Russian regulars enter the war in the Donbas", ru: "В войну в Донбассе вступают российские войска"}
+    title: "Russian regulars enter the war in the Donbas"
     at: 2014-08-24
     requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     crisis:
@@ -451,15 +451,15 @@ events:
       holders: 40000
       loyalty: 0.75
       places:
-        donetsk: {kind: city, name: {en: Donetsk, ru: Донецк}, at: [37.8, 48.0], worth: 0.3, cover: 1.4, people: 0.7, status: lost, kept: true, inhabitants: 950000}
-        luhansk: {kind: city, name: {en: Luhansk, ru: Луганск}, at: [39.3, 48.6], worth: 0.2, cover: 1.3, people: 0.6, status: lost, kept: true, inhabitants: 420000}
-        debaltseve: {kind: town, name: {en: Debaltseve, ru: Дебальцево}, at: [38.4, 48.3], worth: 0.15, cover: 1.0, status: contested, inhabitants: 25000}
-        sloviansk: {kind: town, name: {en: Sloviansk, ru: Славянск}, at: [37.6, 48.9], worth: 0.15, status: held, kept: true, inhabitants: 110000}
-        mariupol: {kind: port, name: {en: Mariupol, ru: Мариуполь}, at: [37.5, 47.1], worth: 0.2, people: 0.6, status: held, kept: true, inhabitants: 450000}
+        donetsk: {kind: city, name: Donetsk, at: [37.8, 48.0], worth: 0.3, cover: 1.4, people: 0.7, status: lost, kept: true, inhabitants: 950000}
+        luhansk: {kind: city, name: Luhansk, at: [39.3, 48.6], worth: 0.2, cover: 1.3, people: 0.6, status: lost, kept: true, inhabitants: 420000}
+        debaltseve: {kind: town, name: Debaltseve, at: [38.4, 48.3], worth: 0.15, cover: 1.0, status: contested, inhabitants: 25000}
+        sloviansk: {kind: town, name: Sloviansk, at: [37.6, 48.9], worth: 0.15, status: held, kept: true, inhabitants: 110000}
+        mariupol: {kind: port, name: Mariupol, at: [37.5, 47.1], worth: 0.2, people: 0.6, status: held, kept: true, inhabitants: 450000}
     source: "decisions.yaml donbas_2014 (offer of 2014-08-29; Russian regulars at Ilovaisk from 24 August by background)"
 
   donbas_2014_offer:
-    title: {en: "The Secretary General says that peacekeepers could go to the Donbas", ru: "Генеральный секретарь говорит, что миротворцы могли бы отправиться в Донбасс"}
+    title: "The Secretary General says that peacekeepers could go to the Donbas"
     after: donbas_2014
     delay: 5
     requires: "in_force(CSTO) and crisis_open(donbas_2014)"
@@ -468,7 +468,7 @@ events:
     source: "decisions.yaml donbas_2014: offer of 2014-08-29"
 
   debaltseve_2015:
-    title: {en: "Russian regulars and separatists take Debaltseve", ru: "Российские войска и сепаратисты берут Дебальцево"}
+    title: "Russian regulars and separatists take Debaltseve"
     at: 2015-01-22
     requires: "crisis_open(donbas_2014)"
     do:
@@ -476,7 +476,7 @@ events:
     source: "background, confidence high; the amount is a judgement"
 
   donbas_2015:
-    title: {en: "The Secretary General offers peacekeepers for the Donbas again", ru: "Генеральный секретарь снова предлагает миротворцев для Донбасса"}
+    title: "The Secretary General offers peacekeepers for the Donbas again"
     at: 2015-03-19
     requires: "in_force(CSTO) and crisis_open(donbas_2014)"
     do:
@@ -485,14 +485,14 @@ events:
     note: "The same war as donbas_2014: a second crisis would count it twice."
 
   syria_2017:
-    title: {en: "Moscow speaks of Kazakh and Kyrgyz troops for Syria", ru: "В Москве говорят о казахстанских и киргизских военных для Сирии"}
+    title: "Moscow speaks of Kazakh and Kyrgyz troops for Syria"
     at: 2017-06-21
     requires: "fired(syria_2015)"
     crisis: {kind: insurgency, target: RUS, intensity: {value: 0.3, range: [0.2, 0.4]}, external: 0.5, clarity: 0.6, treaty_territory: false, decay: 0.1}
     source: "decisions.yaml syria_2017: Kazakh and Kyrgyz troops talked of on 2017-06-22. Syria is not among the states: it stands as a need of Russia off member land"
 
   karabakh_2020:
-    title: {en: "War over Nagorno-Karabakh", ru: "Война за Нагорный Карабах"}
+    title: "War over Nagorno-Karabakh"
     at: 2020-09-27
     requires: "affinity(ARM, AZE) < 0.2"
     crisis:
@@ -513,11 +513,11 @@ events:
       holders: 35000
       loyalty: 0.95
       places:
-        jabrayil: {kind: town, name: {en: Jabrayil, ru: Джебраил}, at: [47.03, 39.4], worth: 0.15, cover: 1.2, people: 0.0, status: contested, inhabitants: 500, piece: AZ-AROUND-KARABAKH}
-        hadrut: {kind: town, name: {en: Hadrut, ru: Гадрут}, at: [47.03, 39.52], worth: 0.2, cover: 1.8, people: 0.02, status: held, inhabitants: 4000}
-        lachin-road: {kind: road, name: {en: Lachin road, ru: Лачинская дорога}, at: [46.6, 39.62], worth: 0.1, cover: 2.0, people: 0.02, status: held, behind: hadrut}
-        shusha: {kind: town, name: {en: Shusha, ru: Шуша}, at: [46.75, 39.76], worth: 0.35, cover: 3.0, people: 0.02, status: held, behind: lachin-road, inhabitants: 4000}
-        stepanakert: {kind: capital, name: {en: Stepanakert, ru: Степанакерт}, at: [46.75, 39.82], worth: 0.2, people: 0.04, status: held, wanted: false, kept: true, behind: shusha, inhabitants: 55000}
+        jabrayil: {kind: town, name: Jabrayil, at: [47.03, 39.4], worth: 0.15, cover: 1.2, people: 0.0, status: contested, inhabitants: 500, piece: AZ-AROUND-KARABAKH}
+        hadrut: {kind: town, name: Hadrut, at: [47.03, 39.52], worth: 0.2, cover: 1.8, people: 0.02, status: held, inhabitants: 4000}
+        lachin-road: {kind: road, name: Lachin road, at: [46.6, 39.62], worth: 0.1, cover: 2.0, people: 0.02, status: held, behind: hadrut}
+        shusha: {kind: town, name: Shusha, at: [46.75, 39.76], worth: 0.35, cover: 3.0, people: 0.02, status: held, behind: lachin-road, inhabitants: 4000}
+        stepanakert: {kind: capital, name: Stepanakert, at: [46.75, 39.82], worth: 0.2, people: 0.04, status: held, wanted: false, kept: true, behind: shusha, inhabitants: 55000}
     do:
       - shift: {boldness: AZE, by: 0.1}
       - war_effort: {state: ARM, engaged: 0.8}
@@ -525,7 +525,7 @@ events:
     source: "decisions.yaml karabakh_2020; shifts are judgements. Men and ground are estimates, set so that the town falls in the sixth week where nobody does better: some 45,000 attacked in the south. Fixed: an outside power had armed and backed it, and the alliance's law did not reach there"
 
   karabakh_2020_ends:
-    title: {en: "Armenia, Azerbaijan and Russia sign a ceasefire; Armenia gives up the land around Karabakh", ru: "Армения, Азербайджан и Россия подписывают перемирие; Армения отдаёт земли вокруг Карабаха"}
+    title: "Armenia, Azerbaijan and Russia sign a ceasefire; Armenia gives up the land around Karabakh"
     at: 2020-11-10
     requires: 'outcome(karabakh_2020) == "territory_lost" and not flag(line-of-october)'
     do:
@@ -544,7 +544,7 @@ events:
     source: "judgement: both armies stand down, as in karabakh_2020_ends"
 
   kyrgyz_tajik_2021:
-    title: {en: "Fighting on the border of Kyrgyzstan and Tajikistan", ru: "Бои на границе Кыргызстана и Таджикистана"}
+    title: "Fighting on the border of Kyrgyzstan and Tajikistan"
     at: 2021-04-28
     requires: "affinity(KGZ, TJK) < 0.6"
     crisis:
@@ -560,12 +560,12 @@ events:
       men: 2000
       holders: 1500
       places:
-        golovnoi: {kind: water_intake, name: {en: Golovnoi water intake, ru: Водозабор Головной}, at: [70.6, 39.9], worth: 0.4, status: contested}
-        kok-tash: {kind: villages, name: {en: Kok-Tash and Ak-Sai, ru: Кок-Таш и Ак-Сай}, at: [70.6, 39.9], worth: 0.6, status: held, inhabitants: 12000}
+        golovnoi: {kind: water_intake, name: Golovnoi water intake, at: [70.6, 39.9], worth: 0.4, status: contested}
+        kok-tash: {kind: villages, name: Kok-Tash and Ak-Sai, at: [70.6, 39.9], worth: 0.6, status: held, inhabitants: 12000}
     source: "decisions.yaml kyrgyz_tajik_2021: each blamed the other; about 55 dead, most of them Kyrgyz (regimes.yaml). The target is the side that lost more"
 
   syunik_2021:
-    title: {en: "Azerbaijani troops in the Armenian borderland of Syunik", ru: "Азербайджанские войска в приграничье армянского Сюника"}
+    title: "Azerbaijani troops in the Armenian borderland of Syunik"
     at: 2021-05-13
     requires: '(outcome(karabakh_2020) == "territory_lost" or outcome(karabakh_2020) == "frozen_line") and affinity(ARM, AZE) < 0.2'
     occurs: decided
@@ -581,19 +581,19 @@ events:
       fire: 0.05
       men: 1000
       places:
-        sev-lich: {kind: villages, name: {en: Heights above Sev Lich, ru: Высоты у озера Сев}, at: [46.2, 39.6], worth: 0.7, people: 0.0, status: contested, inhabitants: 0}
-        goris-road: {kind: road, name: {en: Road from Goris to Kapan, ru: Дорога Горис — Капан}, at: [46.4, 39.4], worth: 0.3}
+        sev-lich: {kind: villages, name: Heights above Sev Lich, at: [46.2, 39.6], worth: 0.7, people: 0.0, status: contested, inhabitants: 0}
+        goris-road: {kind: road, name: Road from Goris to Kapan, at: [46.4, 39.4], worth: 0.3}
     source: "decisions.yaml syunik_2021: entered on 2021-05-12, consultations asked for on 2021-05-14. Decided: a probe that a believed alliance might have deterred"
 
   tajik_afghan_2021:
-    title: {en: "Taliban on the border of Tajikistan", ru: "Талибы у границы Таджикистана"}
+    title: "Taliban on the border of Tajikistan"
     at: 2021-07-06
     requires: "affinity(TJK, AFG) < 0.6 and fired(taliban_fall_2001)"
     crisis: {kind: insurgency, target: TJK, aggressor: AFG, intensity: {value: 0.35, range: [0.25, 0.5]}, external: 0.8, clarity: 0.75, fire: 0.0, until: 2021-12-31, ends: held}
     source: "decisions.yaml tajik_afghan_2021: asked on 2021-07-07; Afghan soldiers fled over the border, 20,000 reservists called, and nobody was attacked; exercises on the border went on until the end of the year (background)"
 
   kazakhstan_2022:
-    title: {en: "January unrest in Kazakhstan", ru: "Январские беспорядки в Казахстане"}
+    title: "January unrest in Kazakhstan"
     at: 2022-01-04
     requires: "stability(KAZ) < 0.9"
     crisis:
@@ -610,15 +610,15 @@ events:
       holders: 8000
       loyalty: 0.36
       places:
-        almaty: {kind: city, name: {en: Almaty, ru: Алма-Ата}, at: [76.9, 43.2], worth: 0.4, cover: 1.0, status: contested}
-        almaty-airport: {kind: airport, name: {en: Almaty airport, ru: Аэропорт Алма-Аты}, at: [77.0, 43.4], worth: 0.1, status: contested}
+        almaty: {kind: city, name: Almaty, at: [76.9, 43.2], worth: 0.4, cover: 1.0, status: contested}
+        almaty-airport: {kind: airport, name: Almaty airport, at: [77.0, 43.4], worth: 0.1, status: contested}
         # It was called Nur-Sultan from 2019 to September 2022; map and cards say Astana throughout.
-        astana: {kind: capital, name: {en: Astana, ru: Астана}, worth: 0.3, cover: 1.5, people: 0.4, status: held}
-        taraz: {kind: town, name: {en: Taraz, ru: Тараз}, at: [71.4, 42.9], worth: 0.1, cover: 1.0, people: 0.3, status: contested}
+        astana: {kind: capital, name: Astana, worth: 0.3, cover: 1.5, people: 0.4, status: held}
+        taraz: {kind: town, name: Taraz, at: [71.4, 42.9], worth: 0.1, cover: 1.0, people: 0.3, status: contested}
     source: "decisions.yaml kazakhstan_2022: Almaty out of hand on the night of 4 January, asked on the 5th; 238 dead (regimes.yaml); an outside hand claimed and not shown. Police left the streets of Almaty on the 5th, and the head of state security was arrested for treason: how far they obeyed is a judgement"
 
   donbas_2022:
-    title: {en: "Shelling along the line in the Donbas", ru: "Обстрелы на линии соприкосновения в Донбассе"}
+    title: "Shelling along the line in the Donbas"
     at: 2022-02-17
     requires: "fired(donbas_2014) and affinity(RUS, UKR) < 0.2 and disputed(RUS, UKR)"
     crisis:
@@ -632,12 +632,12 @@ events:
       ends: settled
       fire: 0.05
       places:
-        stanytsia-luhanska: {kind: villages, name: {en: Stanytsia Luhanska, ru: Станица Луганская}, at: [39.5, 48.7], worth: 0.4, status: held, inhabitants: 12000}
-        avdiivka: {kind: town, name: {en: Avdiivka, ru: Авдеевка}, at: [37.7, 48.1], worth: 0.6, cover: 1.8, status: held, inhabitants: 32000}
+        stanytsia-luhanska: {kind: villages, name: Stanytsia Luhanska, at: [39.5, 48.7], worth: 0.4, status: held, inhabitants: 12000}
+        avdiivka: {kind: town, name: Avdiivka, at: [37.7, 48.1], worth: 0.6, cover: 1.8, status: held, inhabitants: 32000}
     source: "decisions.yaml donbas_2022 (2022-02-19); the shelling by background. Nobody took a place before the 24th"
 
   donbas_2022_offer:
-    title: {en: "The Secretary General names the conditions for peacekeepers in the Donbas", ru: "Генеральный секретарь называет условия для миротворцев в Донбассе"}
+    title: "The Secretary General names the conditions for peacekeepers in the Donbas"
     after: donbas_2022
     delay: 2
     requires: "in_force(CSTO) and crisis_open(donbas_2022)"
@@ -646,7 +646,7 @@ events:
     source: "decisions.yaml donbas_2022: goodwill of Ukraine, mandate of the Security Council, support of all members"
 
   ukraine_2022:
-    title: {en: "Russia invades Ukraine", ru: "Россия вторгается на Украину"}
+    title: "Russia invades Ukraine"
     at: 2022-02-24
     requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled" and affinity(RUS, UKR) < 0.2 and not member(UKR, NATO) and not flag(no-order-of-february)'
     crisis:
@@ -665,11 +665,11 @@ events:
       holders: 200000
       loyalty: 0.95
       places:
-        mariupol: {kind: port, name: {en: Mariupol, ru: Мариуполь}, at: [37.5, 47.1], worth: 0.15, people: 1.0, status: contested, inhabitants: 430000}
-        kherson: {kind: city, name: {en: Kherson, ru: Херсон}, at: [32.6, 46.6], worth: 0.15, status: contested, inhabitants: 280000}
-        bakhmut: {kind: town, name: {en: Bakhmut, ru: Бахмут}, at: [38.0, 48.6], worth: 0.1, cover: 1.4, status: held, inhabitants: 70000}
-        kharkiv: {kind: city, name: {en: Kharkiv, ru: Харьков}, at: [36.2, 50.0], worth: 0.2, status: held, kept: true, inhabitants: 1400000}
-        kyiv: {kind: capital, name: {en: Kyiv, ru: Киев}, worth: 0.4, status: held, kept: true, inhabitants: 2900000}
+        mariupol: {kind: port, name: Mariupol, at: [37.5, 47.1], worth: 0.15, people: 1.0, status: contested, inhabitants: 430000}
+        kherson: {kind: city, name: Kherson, at: [32.6, 46.6], worth: 0.15, status: contested, inhabitants: 280000}
+        bakhmut: {kind: town, name: Bakhmut, at: [38.0, 48.6], worth: 0.1, cover: 1.4, status: held, inhabitants: 70000}
+        kharkiv: {kind: city, name: Kharkiv, at: [36.2, 50.0], worth: 0.2, status: held, kept: true, inhabitants: 1400000}
+        kyiv: {kind: capital, name: Kyiv, worth: 0.4, status: held, kept: true, inhabitants: 2900000}
     do:
       - war_effort: {state: RUS, engaged: 0.6}
       - war_effort: {state: UKR, engaged: 0.95}
@@ -678,7 +678,7 @@ events:
     source: "decisions.yaml ukraine_2022; shares bound and shifts are judgements (ksor.yaml has no figure)"
 
   armenia_sept_2022:
-    title: {en: "Azerbaijan attacks Armenia", ru: "Азербайджан нападает на Армению"}
+    title: "Azerbaijan attacks Armenia"
     at: 2022-09-12
     requires: '(outcome(karabakh_2020) == "territory_lost" or outcome(karabakh_2020) == "frozen_line") and affinity(ARM, AZE) < 0.2'
     crisis:
@@ -694,23 +694,23 @@ events:
       troops: modern
       holders: 6000
       places:
-        jermuk: {kind: town, name: {en: Jermuk, ru: Джермук}, at: [45.7, 39.8], worth: 0.4, status: held, inhabitants: 4000}
-        jermuk-heights: {kind: pass, name: {en: Heights above Jermuk, ru: Высоты над Джермуком}, at: [45.8, 39.9], worth: 0.3, gate: false, status: held}
-        sotk: {kind: villages, name: {en: Sotk, ru: Сотк}, at: [45.9, 40.2], worth: 0.3, status: held, inhabitants: 1000}
+        jermuk: {kind: town, name: Jermuk, at: [45.7, 39.8], worth: 0.4, status: held, inhabitants: 4000}
+        jermuk-heights: {kind: pass, name: Heights above Jermuk, at: [45.8, 39.9], worth: 0.3, gate: false, status: held}
+        sotk: {kind: villages, name: Sotk, at: [45.9, 40.2], worth: 0.3, status: held, inhabitants: 1000}
     source: "decisions.yaml armenia_sept_2022: in the night to 13 September; two days of fighting, then occupation; the border was never delimited. Fixed, so that the appeal is put in every run that comes so far"
 
   yerevan_declaration_2022:
-    title: {en: "A declaration that names no attacker is put before the council at Yerevan", ru: "В Ереване совету предложена декларация, которая не называет нападавшего"}
+    title: "A declaration that names no attacker is put before the council at Yerevan"
     presumes: "chairs(ARM, CSTO)"
-    plain_title: {en: "A declaration that names no attacker is put before the council", ru: "Совету предложена декларация, которая не называет нападавшего"}
+    plain_title: "A declaration that names no attacker is put before the council"
     at: 2022-11-22
     requires: "fired(armenia_sept_2022) and member(ARM, CSTO) and in_force(CSTO)"
     do:
-      - propose: {organisation: CSTO, by: RUS, matter: statement, about: ARM, falls_short: 0.9, text: {en: "Declaration on joint measures to help the Republic of Armenia", ru: "Декларация о совместных мерах по оказанию помощи Республике Армения"}}
+      - propose: {organisation: CSTO, by: RUS, matter: statement, about: ARM, falls_short: 0.9, text: "Declaration on joint measures to help the Republic of Armenia"}
     source: "decisions.yaml armenia_sept_2022: at Yerevan on 2022-11-23 the declaration stayed unsigned, Armenia wanting a political assessment; how far it falls short is a judgement"
 
   kyrgyz_tajik_sept_2022:
-    title: {en: "War on the border of Kyrgyzstan and Tajikistan", ru: "Война на границе Кыргызстана и Таджикистана"}
+    title: "War on the border of Kyrgyzstan and Tajikistan"
     at: 2022-09-14
     requires: "affinity(KGZ, TJK) < 0.6"
     crisis:
@@ -729,14 +729,14 @@ events:
       holders: 3500
       loyalty: 0.5
       places:
-        golovnoi: {kind: water_intake, name: {en: Golovnoi water intake, ru: Водозабор Головной}, at: [70.6, 39.9], worth: 0.2, status: contested}
-        ak-sai: {kind: villages, name: {en: Ak-Sai, ru: Ак-Сай}, at: [70.6, 39.9], worth: 0.2, cover: 1.3, people: 0.3, status: contested, inhabitants: 8000}
-        vorukh-road: {kind: road, name: {en: Road to Vorukh, ru: Дорога на Ворух}, at: [70.6, 39.9], worth: 0.2, cover: 1.3, status: held}
-        batken: {kind: town, name: {en: Batken, ru: Баткен}, at: [70.8, 40.1], worth: 0.4, cover: 1.2, people: 0.3, status: held, inhabitants: 27000}
+        golovnoi: {kind: water_intake, name: Golovnoi water intake, at: [70.6, 39.9], worth: 0.2, status: contested}
+        ak-sai: {kind: villages, name: Ak-Sai, at: [70.6, 39.9], worth: 0.2, cover: 1.3, people: 0.3, status: contested, inhabitants: 8000}
+        vorukh-road: {kind: road, name: Road to Vorukh, at: [70.6, 39.9], worth: 0.2, cover: 1.3, status: held}
+        batken: {kind: town, name: Batken, at: [70.8, 40.1], worth: 0.4, cover: 1.2, people: 0.3, status: held, inhabitants: 27000}
     source: "decisions.yaml kyrgyz_tajik_sept_2022: about 140 dead (regimes.yaml); a truce on 2022-09-16 held from the 18th on (background)"
 
   wagner_2023:
-    title: {en: "Mutiny of the Wagner company in Russia", ru: "Мятеж «Вагнера» в России"}
+    title: "Mutiny of the Wagner company in Russia"
     at: 2023-06-23
     requires: "fired(ukraine_2022) and engaged(RUS) > 0.3"
     crisis:
@@ -750,14 +750,14 @@ events:
       ends: settled
       fire: 0.05
       places:
-        rostov: {kind: city, name: {en: Rostov-on-Don, ru: Ростов-на-Дону}, at: [39.7, 47.2], worth: 0.3, status: lost}
-        voronezh: {kind: city, name: {en: Voronezh, ru: Воронеж}, at: [39.2, 51.7], worth: 0.2, status: contested}
-        m4: {kind: road, name: {en: M4 motorway, ru: Трасса М4}, at: [38.4, 54.2], worth: 0.1, status: contested}
-        moscow: {kind: capital, name: {en: Moscow, ru: Москва}, worth: 0.4, status: held, kept: true}
+        rostov: {kind: city, name: Rostov-on-Don, at: [39.7, 47.2], worth: 0.3, status: lost}
+        voronezh: {kind: city, name: Voronezh, at: [39.2, 51.7], worth: 0.2, status: contested}
+        m4: {kind: road, name: M4 motorway, at: [38.4, 54.2], worth: 0.1, status: contested}
+        moscow: {kind: capital, name: Moscow, worth: 0.4, status: held, kept: true}
     source: "decisions.yaml wagner_2023: began on the evening of the 23rd (regimes.yaml), over on the 24th"
 
   karabakh_2023:
-    title: {en: "Azerbaijan attacks Nagorno-Karabakh", ru: "Азербайджан нападает на Нагорный Карабах"}
+    title: "Azerbaijan attacks Nagorno-Karabakh"
     at: 2023-09-19
     requires: '(outcome(karabakh_2020) == "territory_lost" or outcome(karabakh_2020) == "frozen_line") and affinity(ARM, AZE) < 0.2'
     crisis:
@@ -778,16 +778,16 @@ events:
       holders: 6000
       loyalty: 0.3
       places:
-        lachin: {kind: corridor, name: {en: Lachin corridor, ru: Лачинский коридор}, at: [46.5, 39.6], worth: 0.2, cover: 1.0, people: 0.0, status: lost}
-        martakert: {kind: town, name: {en: Martakert, ru: Мартакерт}, at: [46.8, 40.2], worth: 0.2, cover: 1.2, people: 0.2, status: held, inhabitants: 4500}
-        martuni: {kind: town, name: {en: Martuni, ru: Мартуни}, at: [47.1, 39.8], worth: 0.2, cover: 1.2, people: 0.2, status: held, inhabitants: 5500}
-        stepanakert: {kind: capital, name: {en: Stepanakert, ru: Степанакерт}, at: [46.75, 39.82], worth: 0.4, people: 0.5, status: held, inhabitants: 60000, piece: AZ-KARABAKH}
+        lachin: {kind: corridor, name: Lachin corridor, at: [46.5, 39.6], worth: 0.2, cover: 1.0, people: 0.0, status: lost}
+        martakert: {kind: town, name: Martakert, at: [46.8, 40.2], worth: 0.2, cover: 1.2, people: 0.2, status: held, inhabitants: 4500}
+        martuni: {kind: town, name: Martuni, at: [47.1, 39.8], worth: 0.2, cover: 1.2, people: 0.2, status: held, inhabitants: 5500}
+        stepanakert: {kind: capital, name: Stepanakert, at: [46.75, 39.82], worth: 0.4, people: 0.5, status: held, inhabitants: 60000, piece: AZ-KARABAKH}
     do:
       - shift: {stability: ARM, by: -0.05}
     source: "decisions.yaml karabakh_2023; the shift stands for 100,000 refugees (background): judgement"
 
   karabakh_2023_ends:
-    title: {en: "Nagorno-Karabakh surrenders to Azerbaijan", ru: "Нагорный Карабах капитулирует перед Азербайджаном"}
+    title: "Nagorno-Karabakh surrenders to Azerbaijan"
     at: 2023-09-21
     requires: 'outcome(karabakh_2023) == "territory_lost"'
     do:
@@ -795,7 +795,7 @@ events:
     source: "background: one day of war ends the rule of Stepanakert; its forces agreed to disarm on 2023-09-20"
 
   luhansk_2022:
-    title: {en: "Russia takes the last large town of the Luhansk region", ru: "Россия занимает последний крупный город Луганской области"}
+    title: "Russia takes the last large town of the Luhansk region"
     at: 2022-07-03
     requires: 'crisis_open(ukraine_2022) and granted(ukraine_2022) < "peacekeepers"'
     do:
@@ -803,7 +803,7 @@ events:
     source: "background; a part was held by separatists since 2014"
 
   donetsk_2022:
-    title: {en: "Russia declares the Donetsk region annexed", ru: "Россия объявляет об аннексии Донецкой области"}
+    title: "Russia declares the Donetsk region annexed"
     at: 2022-09-30
     requires: 'crisis_open(ukraine_2022) and granted(ukraine_2022) < "peacekeepers"'
     do:
@@ -811,7 +811,7 @@ events:
     source: "background: more than half of it held"
 
   kursk_2024:
-    title: {en: "Ukrainian troops enter the Kursk region of Russia", ru: "Украинские войска входят в Курскую область России"}
+    title: "Ukrainian troops enter the Kursk region of Russia"
     at: 2024-08-06
     requires: 'crisis_open(ukraine_2022)'
     crisis:
@@ -827,7 +827,7 @@ events:
       troops: regulars
       holders: 8000
       places:
-        sudzha: {kind: town, name: {en: Sudzha, ru: Суджа}, at: [35.3, 51.2], worth: 0.5, status: contested, inhabitants: 5000}
-        korenevo: {kind: town, name: {en: Korenevo, ru: Коренево}, at: [34.9, 51.4], worth: 0.2, status: held, inhabitants: 5000}
-        kurchatov: {kind: town, name: {en: Kurchatov, ru: Курчатов}, at: [35.7, 51.7], worth: 0.3, status: held, kept: true, inhabitants: 38000}
+        sudzha: {kind: town, name: Sudzha, at: [35.3, 51.2], worth: 0.5, status: contested, inhabitants: 5000}
+        korenevo: {kind: town, name: Korenevo, at: [34.9, 51.4], worth: 0.2, status: held, inhabitants: 5000}
+        kurchatov: {kind: town, name: Kurchatov, at: [35.7, 51.7], worth: 0.3, status: held, kept: true, inhabitants: 38000}
     source: "decisions.yaml kursk_2024"

@@ -36,18 +36,18 @@ units:
 # What the Soviet army left stands since before the first day of any scenario that begins here.
 bases:
 
-  gyumri: {name: {en: "102nd base, Gyumri and Yerevan", ru: "102-я база, Гюмри и Ереван"}, host: ARM, holder: RUS, since: 1995-03-16, personnel: 3500, source: "ksor.yaml: 3,083 to 10,000 by source; day by background"}
-  gyumri-before: {name: {en: "troops in Armenia before there was a base", ru: "войска в Армении до создания базы"}, host: ARM, holder: RUS, since: 1991-08-01, until: 1995-03-16, personnel: 3500, source: "states.yaml: border guards from 1992; judgement: the division that became the base"}
-  base-201: {name: {en: "201st division, from 2004 a base, at Dushanbe, Bokhtar and Kulob", ru: "201-я дивизия, с 2004 года база, Душанбе, Бохтар и Куляб"}, host: TJK, holder: RUS, since: 1991-08-01, personnel: 6000, source: "ksor.yaml: 5,500 or 7,000"}
-  kant: {name: {en: "Kant air base (999th)", ru: "авиабаза Кант (999-я)"}, host: KGZ, holder: RUS, since: 2003-10-23, personnel: 500, source: "ksor.yaml: 400 or 700"}
-  baikonur: {name: {en: "Baikonur and Sary-Shagan ranges", ru: "полигоны Байконур и Сары-Шаган"}, host: KAZ, holder: RUS, since: 1991-08-01, personnel: 1500, source: "states.yaml (lease of 1994); the strength is a judgement"}
-  hantsavichy: {name: {en: "Hantsavichy radar and Vileyka station", ru: "радар в Ганцевичах и станция связи в Вилейке"}, host: BLR, holder: RUS, since: 1995-01-06, personnel: 1500, source: "states.yaml: about 1,500; day by background"}
-  belarus-staging: {name: {en: "Russian forces staged for the invasion of Ukraine", ru: "российские войска, собранные для вторжения на Украину"}, host: BLR, holder: RUS, since: 2022-02-10, until: 2023-07-31, personnel: 30000, source: "states.yaml; decisions.yaml ukraine_2022; strength and days by background"}
-  gabala: {name: {en: "Gabala radar", ru: "радар в Габале"}, host: AZE, holder: RUS, since: 1991-08-01, until: 2012-12-10, personnel: 900, source: "states.yaml; strength and day by background"}
-  karabakh-peacekeepers: {name: {en: "Russian peacekeepers in Karabakh, outside the Organization", ru: "российские миротворцы в Карабахе, вне Организации"}, host: AZE, holder: RUS, since: 2020-11-10, until: 2024-06-12, personnel: 1960, source: "states.yaml; decisions.yaml karabakh_2020"}
-  georgian-bases: {name: {en: "bases at Batumi, Akhalkalaki, Vaziani and Gudauta", ru: "базы в Батуми, Ахалкалаки, Вазиани и Гудауте"}, host: GEO, holder: RUS, since: 1991-08-01, until: 2007-11-13, personnel: 8000, source: "states.yaml; strength and day by background"}
-  sevastopol: {name: {en: "Black Sea Fleet at Sevastopol", ru: "Черноморский флот в Севастополе"}, host: UKR, holder: RUS, piece: UA-CRIMEA, since: 1991-08-01, until: 2014-03-18, personnel: 15000, source: "states.yaml; strength by background"}
-  incirlik: {name: {en: "Incirlik", ru: "Инджирлик"}, host: TUR, holder: USA, since: 1954-12-01, personnel: 1500, source: "states.yaml; strength by background"}
-  manas: {name: {en: "Manas air base", ru: "авиабаза Манас"}, host: KGZ, holder: USA, since: 2001-12-16, until: 2014-06-03, personnel: 1200, source: "ksor.yaml; days and strength by background"}
-  k2: {name: {en: "Karshi-Khanabad air base", ru: "авиабаза Карши-Ханабад"}, host: UZB, holder: USA, since: 2001-11-01, until: 2005-11-21, personnel: 1500, source: "ksor.yaml; days and strength by background"}
-  transit-2021: {name: {en: "airfield for flights over Afghanistan", ru: "аэродром для полётов над Афганистаном"}, host: TJK, holder: USA, since: 2024-12-31, personnel: 800, source: "background, confidence medium: talks of spring 2021. It never opened: the day is the end of the span"}
+  gyumri: {name: "102nd base, Gyumri and Yerevan", host: ARM, holder: RUS, since: 1995-03-16, personnel: 3500, source: "ksor.yaml: 3,083 to 10,000 by source; day by background"}
+  gyumri-before: {name: "troops in Armenia before there was a base", host: ARM, holder: RUS, since: 1991-08-01, until: 1995-03-16, personnel: 3500, source: "states.yaml: border guards from 1992; judgement: the division that became the base"}
+  base-201: {name: "201st division, from 2004 a base, at Dushanbe, Bokhtar and Kulob", host: TJK, holder: RUS, since: 1991-08-01, personnel: 6000, source: "ksor.yaml: 5,500 or 7,000"}
+  kant: {name: "Kant air base (999th)", host: KGZ, holder: RUS, since: 2003-10-23, personnel: 500, source: "ksor.yaml: 400 or 700"}
+  baikonur: {name: "Baikonur and Sary-Shagan ranges", host: KAZ, holder: RUS, since: 1991-08-01, personnel: 1500, source: "states.yaml (lease of 1994); the strength is a judgement"}
+  hantsavichy: {name: "Hantsavichy radar and Vileyka station", host: BLR, holder: RUS, since: 1995-01-06, personnel: 1500, source: "states.yaml: about 1,500; day by background"}
+  belarus-staging: {name: "Russian forces staged for the invasion of Ukraine", host: BLR, holder: RUS, since: 2022-02-10, until: 2023-07-31, personnel: 30000, source: "states.yaml; decisions.yaml ukraine_2022; strength and days by background"}
+  gabala: {name: "Gabala radar", host: AZE, holder: RUS, since: 1991-08-01, until: 2012-12-10, personnel: 900, source: "states.yaml; strength and day by background"}
+  karabakh-peacekeepers: {name: "Russian peacekeepers in Karabakh, outside the Organization", host: AZE, holder: RUS, since: 2020-11-10, until: 2024-06-12, personnel: 1960, source: "states.yaml; decisions.yaml karabakh_2020"}
+  georgian-bases: {name: "bases at Batumi, Akhalkalaki, Vaziani and Gudauta", host: GEO, holder: RUS, since: 1991-08-01, until: 2007-11-13, personnel: 8000, source: "states.yaml; strength and day by background"}
+  sevastopol: {name: "Black Sea Fleet at Sevastopol", host: UKR, holder: RUS, piece: UA-CRIMEA, since: 1991-08-01, until: 2014-03-18, personnel: 15000, source: "states.yaml; strength by background"}
+  incirlik: {name: "Incirlik", host: TUR, holder: USA, since: 1954-12-01, personnel: 1500, source: "states.yaml; strength by background"}
+  manas: {name: "Manas air base", host: KGZ, holder: USA, since: 2001-12-16, until: 2014-06-03, personnel: 1200, source: "ksor.yaml; days and strength by background"}
+  k2: {name: "Karshi-Khanabad air base", host: UZB, holder: USA, since: 2001-11-01, until: 2005-11-21, personnel: 1500, source: "ksor.yaml; days and strength by background"}
+  transit-2021: {name: "airfield for flights over Afghanistan", host: TJK, holder: USA, since: 2024-12-31, personnel: 800, source: "background, confidence medium: talks of spring 2021. It never opened: the day is the end of the span"}

@@ -6,7 +6,7 @@
 events:
 
   moscow_yerevan_2018:
-    title: {en: "Moscow distrusts the Armenian government that came from the street", ru: "Москва не доверяет армянскому правительству, пришедшему с улицы"}
+    title: "Moscow distrusts the Armenian government that came from the street"
     at: 2018-08-01
     requires: "fired(pashinyan_2018) and on_course(RUS)"
     do:
@@ -14,7 +14,7 @@ events:
     source: "background: Moscow objected to the charges against Kocharyan and Khachaturov on 2018-07-31; corrected with hindsight"
 
   minsk_baku_2018:
-    title: {en: "Belarus sells Azerbaijan rocket launchers, and the two presidents draw close", ru: "Беларусь продаёт Азербайджану реактивные системы, и президенты сближаются"}
+    title: "Belarus sells Azerbaijan rocket launchers, and the two presidents draw close"
     at: 2018-06-11
     requires: "affinity(BLR, AZE) > -0.2 and on_course(BLR) and on_course(AZE)"
     do:
@@ -22,7 +22,7 @@ events:
     source: "background: Polonez launchers shown on 2018-06-11, state visit in November; corrected with hindsight"
 
   minsk_yerevan_2018:
-    title: {en: "Belarus and Armenia quarrel over the post of Secretary General", ru: "Беларусь и Армения ссорятся из-за поста генерального секретаря"}
+    title: "Belarus and Armenia quarrel over the post of Secretary General"
     at: 2018-11-08
     requires: "fired(secgen_crisis_2018) and member(BLR, CSTO) and on_course(BLR)"
     do:
@@ -30,7 +30,7 @@ events:
     source: "decisions.yaml secgen_crisis_2018; corrected with hindsight"
 
   moscow_baku_2022:
-    title: {en: "Russia and Azerbaijan declare themselves allies", ru: "Россия и Азербайджан объявляют о союзническом взаимодействии"}
+    title: "Russia and Azerbaijan declare themselves allies"
     at: 2022-02-22
     requires: "affinity(RUS, AZE) > -0.2 and on_course(RUS) and on_course(AZE)"
     do:

@@ -10,61 +10,61 @@
 events:
 
   elchibey_1992:
-    title: {en: "Abulfaz Elchibey becomes president of Azerbaijan after an election", ru: "Абульфаз Эльчибей становится президентом Азербайджана после выборов"}
+    title: "Abulfaz Elchibey becomes president of Azerbaijan after an election"
     occurs: conditioned
     at: 1992-06-16
     requires: "on_course(AZE)"
     do:
-      - leader: {state: AZE, stability: -0.05, regime: democracy, born: 1938, name: {en: Abulfaz Elchibey, ru: Абульфаз Эльчибей}}
+      - leader: {state: AZE, stability: -0.05, regime: democracy, born: 1938, name: Abulfaz Elchibey}
       - shift: {affinity: [AZE, RUS], by: -0.15}
       - shift: {affinity: [AZE, TUR], by: 0.15}
     source: "regimes.yaml AZE Archigos; amounts are judgements"
 
   nabiyev_1992:
-    title: {en: "Rahmon Nabiyev resigns at gunpoint; Akbarsho Iskandarov stands in as head of Tajikistan", ru: "Рахмон Набиев уходит под дулом автомата; Таджикистан временно возглавляет Акбаршо Искандаров"}
+    title: "Rahmon Nabiyev resigns at gunpoint; Akbarsho Iskandarov stands in as head of Tajikistan"
     presumes: "recorded_leader(TJK)"
-    plain_title: {en: "The president of Tajikistan resigns at gunpoint; Akbarsho Iskandarov stands in", ru: "Президент Таджикистана уходит под дулом автомата; страну временно возглавляет Акбаршо Искандаров"}
+    plain_title: "The president of Tajikistan resigns at gunpoint; Akbarsho Iskandarov stands in"
     occurs: conditioned
     at: 1992-09-07
     requires: "on_course(TJK)"
     do:
-      - leader: {state: TJK, stability: -0.1, how: ousted, born: 1951, name: {en: Akbarsho Iskandarov, ru: Акбаршо Искандаров}}
+      - leader: {state: TJK, stability: -0.1, how: ousted, born: 1951, name: Akbarsho Iskandarov}
     source: "regimes.yaml TJK events 1992-09-07; amounts are judgements"
 
   rahmon_1992:
-    title: {en: "Emomali Rahmonov is made head of Tajikistan by parliament", ru: "Парламент избирает Эмомали Рахмонова главой Таджикистана"}
+    title: "Emomali Rahmonov is made head of Tajikistan by parliament"
     occurs: conditioned
     at: 1992-11-20
     requires: "on_course(TJK)"
     do:
-      - leader: {state: TJK, stability: -0.02, born: 1952, name: {en: Emomali Rahmon, ru: Эмомали Рахмон}}
+      - leader: {state: TJK, stability: -0.02, born: 1952, name: Emomali Rahmon}
       - shift: {affinity: [TJK, RUS], by: 0.1}
       - shift: {affinity: [TJK, UZB], by: 0.1}
     source: "regimes.yaml TJK leaders; he has called himself Rahmon since 2007; amounts are judgements"
 
   clinton_1993:
-    title: {en: "Bill Clinton becomes president of the United States after an election", ru: "Билл Клинтон становится президентом США после выборов"}
+    title: "Bill Clinton becomes president of the United States after an election"
     occurs: conditioned
     at: 1993-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1946, name: {en: Bill Clinton, ru: Билл Клинтон}}
+      - leader: {state: USA, stability: 0, born: 1946, name: Bill Clinton}
     source: "regimes.yaml USA Archigos"
 
   aliyev_1993:
-    title: {en: "Heydar Aliyev takes power in Azerbaijan after a revolt has driven out Elchibey", ru: "Гейдар Алиев приходит к власти в Азербайджане: мятеж изгнал Эльчибея"}
+    title: "Heydar Aliyev takes power in Azerbaijan after a revolt has driven out Elchibey"
     presumes: "recorded_leader(AZE)"
-    plain_title: {en: "Heydar Aliyev takes power in Azerbaijan after a revolt has driven out the president", ru: "Гейдар Алиев приходит к власти в Азербайджане: мятеж изгнал президента"}
+    plain_title: "Heydar Aliyev takes power in Azerbaijan after a revolt has driven out the president"
     occurs: conditioned
     at: 1993-06-24
     requires: "on_course(AZE)"
     do:
-      - leader: {state: AZE, stability: -0.1, how: ousted, regime: personal, born: 1923, name: {en: Heydar Aliyev, ru: Гейдар Алиев}}
+      - leader: {state: AZE, stability: -0.1, how: ousted, regime: personal, born: 1923, name: Heydar Aliyev}
       - shift: {affinity: [AZE, RUS], by: 0.2}
     source: "regimes.yaml AZE events 1993-06-04; amounts are judgements"
 
   moscow_1993:
-    title: {en: "President and parliament fight each other in the streets of Moscow", ru: "Президент и парламент ведут бои на улицах Москвы"}
+    title: "President and parliament fight each other in the streets of Moscow"
     at: 1993-10-03
     requires: "on_course(RUS)"
     do:
@@ -72,56 +72,56 @@ events:
     source: "regimes.yaml RUS events 1993-10-03; amounts are judgements"
 
   kuchma_1994:
-    title: {en: "Leonid Kuchma becomes president of Ukraine after an election", ru: "Леонид Кучма становится президентом Украины после выборов"}
+    title: "Leonid Kuchma becomes president of Ukraine after an election"
     occurs: conditioned
     at: 1994-07-19
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: -0.02, born: 1938, name: {en: Leonid Kuchma, ru: Леонид Кучма}}
+      - leader: {state: UKR, stability: -0.02, born: 1938, name: Leonid Kuchma}
     source: "regimes.yaml UKR Archigos; amounts are judgements"
 
   lukashenko_1994:
-    title: {en: "Alexander Lukashenko becomes president of Belarus after an election", ru: "Александр Лукашенко становится президентом Беларуси после выборов"}
+    title: "Alexander Lukashenko becomes president of Belarus after an election"
     occurs: conditioned
     at: 1994-07-20
     requires: "on_course(BLR)"
     do:
-      - leader: {state: BLR, stability: -0.02, regime: personal, born: 1954, name: {en: Alexander Lukashenko, ru: Александр Лукашенко}}
+      - leader: {state: BLR, stability: -0.02, regime: personal, born: 1954, name: Alexander Lukashenko}
       - shift: {affinity: [BLR, RUS], by: 0.2}
     source: "regimes.yaml BLR Archigos; amounts are judgements"
 
   lucinschi_1997:
-    title: {en: "Petru Lucinschi becomes president of Moldova after an election", ru: "Петру Лучинский становится президентом Молдовы после выборов"}
+    title: "Petru Lucinschi becomes president of Moldova after an election"
     occurs: conditioned
     at: 1997-01-15
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: -0.02, born: 1940, name: {en: Petru Lucinschi, ru: Петру Лучинский}}
+      - leader: {state: MDA, stability: -0.02, born: 1940, name: Petru Lucinschi}
     source: "regimes.yaml MDA Archigos; amounts are judgements"
 
   khatami_1997:
-    title: {en: "Mohammad Khatami becomes president of Iran after an election", ru: "Мохаммад Хатами становится президентом Ирана после выборов"}
+    title: "Mohammad Khatami becomes president of Iran after an election"
     occurs: conditioned
     at: 1997-08-03
     requires: "on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0, born: 1943, name: {en: Mohammad Khatami, ru: Мохаммад Хатами}}
+      - leader: {state: IRN, stability: 0, born: 1943, name: Mohammad Khatami}
     source: "regimes.yaml IRN Archigos"
 
   kocharian_1998:
-    title: {en: "Levon Ter-Petrosyan is pressed out by his ministers; Robert Kocharian follows as president of Armenia", ru: "Министры вынуждают Левона Тер-Петросяна уйти; президентом Армении становится Роберт Кочарян"}
+    title: "Levon Ter-Petrosyan is pressed out by his ministers; Robert Kocharian follows as president of Armenia"
     presumes: "recorded_leader(ARM)"
-    plain_title: {en: "The president of Armenia is pressed out by the ministers; Robert Kocharian follows", ru: "Министры вынуждают президента Армении уйти; президентом становится Роберт Кочарян"}
+    plain_title: "The president of Armenia is pressed out by the ministers; Robert Kocharian follows"
     occurs: conditioned
     at: 1998-02-04
     requires: "on_course(ARM)"
     do:
-      - leader: {state: ARM, stability: -0.06, born: 1954, name: {en: Robert Kocharian, ru: Роберт Кочарян}}
+      - leader: {state: ARM, stability: -0.06, born: 1954, name: Robert Kocharian}
       - shift: {affinity: [ARM, RUS], by: 0.05}
     source: "regimes.yaml ARM events 1998-02-03; amounts are judgements"
 
   tashkent_1999:
-    title: {en: "Bombs explode in Tashkent", ru: "Взрывы в Ташкенте"}
+    title: "Bombs explode in Tashkent"
     at: 1999-02-16
     requires: "on_course(UZB)"
     do:
@@ -129,7 +129,7 @@ events:
     source: "regimes.yaml UZB events 1999-02-16; amounts are judgements"
 
   yerevan_1999:
-    title: {en: "Gunmen kill the prime minister and the speaker in the Armenian parliament", ru: "Террористы убивают премьер-министра и спикера в парламенте Армении"}
+    title: "Gunmen kill the prime minister and the speaker in the Armenian parliament"
     at: 1999-10-27
     requires: "on_course(ARM)"
     do:
@@ -137,294 +137,294 @@ events:
     source: "regimes.yaml ARM events 1999-10-27; amounts are judgements"
 
   putin_2000:
-    title: {en: "Boris Yeltsin resigns; Vladimir Putin becomes president of Russia", ru: "Борис Ельцин уходит в отставку; президентом России становится Владимир Путин"}
+    title: "Boris Yeltsin resigns; Vladimir Putin becomes president of Russia"
     presumes: "recorded_leader(RUS)"
-    plain_title: {en: "Vladimir Putin becomes president of Russia", ru: "Владимир Путин становится президентом России"}
+    plain_title: "Vladimir Putin becomes president of Russia"
     occurs: conditioned
     at: 1999-12-31
     requires: "on_course(RUS)"
     do:
-      - leader: {state: RUS, stability: 0.02, regime: personal, born: 1952, name: {en: Vladimir Putin, ru: Владимир Путин}}
+      - leader: {state: RUS, stability: 0.02, regime: personal, born: 1952, name: Vladimir Putin}
       - shift: {cohesion: CSTO, by: 0.04}
     source: "regimes.yaml RUS leaders: acting from 1999-12-31; amounts are judgements"
 
   bush_2001:
-    title: {en: "George W. Bush becomes president of the United States after an election", ru: "Джордж Буш-младший становится президентом США после выборов"}
+    title: "George W. Bush becomes president of the United States after an election"
     occurs: conditioned
     at: 2001-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1946, name: {en: George W. Bush, ru: Джордж Буш-младший}}
+      - leader: {state: USA, stability: 0, born: 1946, name: George W. Bush}
     source: "regimes.yaml USA Archigos"
 
   voronin_2001:
-    title: {en: "Vladimir Voronin becomes president of Moldova after the communists have won the election", ru: "Владимир Воронин становится президентом Молдовы после победы коммунистов на выборах"}
+    title: "Vladimir Voronin becomes president of Moldova after the communists have won the election"
     occurs: conditioned
     at: 2001-04-07
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: -0.02, born: 1941, name: {en: Vladimir Voronin, ru: Владимир Воронин}}
+      - leader: {state: MDA, stability: -0.02, born: 1941, name: Vladimir Voronin}
       - shift: {affinity: [MDA, RUS], by: 0.1}
     source: "regimes.yaml MDA, where Archigos names the prime minister; the president by background; amounts are judgements"
 
   karzai_2001:
-    title: {en: "Hamid Karzai heads an interim government in Afghanistan", ru: "Хамид Карзай возглавляет временное правительство Афганистана"}
+    title: "Hamid Karzai heads an interim government in Afghanistan"
     at: 2001-12-22
     requires: "fired(taliban_fall_2001)"
     do:
-      - leader: {state: AFG, stability: -0.05, how: ousted, regime: personal, born: 1957, name: {en: Hamid Karzai, ru: Хамид Карзай}}
+      - leader: {state: AFG, stability: -0.05, how: ousted, regime: personal, born: 1957, name: Hamid Karzai}
     source: "regimes.yaml AFG Archigos; amounts are judgements"
 
   erdogan_2003:
-    title: {en: "Recep Tayyip Erdogan becomes prime minister of Turkey", ru: "Реджеп Тайип Эрдоган становится премьер-министром Турции"}
+    title: "Recep Tayyip Erdogan becomes prime minister of Turkey"
     occurs: conditioned
     at: 2003-03-14
     requires: "on_course(TUR)"
     do:
-      - leader: {state: TUR, stability: 0, born: 1954, name: {en: Recep Tayyip Erdogan, ru: Реджеп Тайип Эрдоган}}
+      - leader: {state: TUR, stability: 0, born: 1954, name: Recep Tayyip Erdogan}
     source: "regimes.yaml TUR Archigos"
 
   hu_2003:
-    title: {en: "Hu Jintao becomes president of China", ru: "Ху Цзиньтао становится председателем КНР"}
+    title: "Hu Jintao becomes president of China"
     occurs: conditioned
     at: 2003-03-15
     requires: "on_course(CHN)"
     do:
-      - leader: {state: CHN, stability: 0, born: 1942, name: {en: Hu Jintao, ru: Ху Цзиньтао}}
+      - leader: {state: CHN, stability: 0, born: 1942, name: Hu Jintao}
     source: "regimes.yaml CHN Archigos"
 
   ilham_aliyev_2003:
-    title: {en: "Ilham Aliyev follows his father as president of Azerbaijan", ru: "Ильхам Алиев сменяет отца на посту президента Азербайджана"}
+    title: "Ilham Aliyev follows his father as president of Azerbaijan"
     presumes: "recorded_leader(AZE)"
-    plain_title: {en: "Ilham Aliyev becomes president of Azerbaijan", ru: "Ильхам Алиев становится президентом Азербайджана"}
+    plain_title: "Ilham Aliyev becomes president of Azerbaijan"
     occurs: conditioned
     at: 2003-10-31
     requires: "on_course(AZE)"
     do:
-      - leader: {state: AZE, stability: -0.03, born: 1961, name: {en: Ilham Aliyev, ru: Ильхам Алиев}}
+      - leader: {state: AZE, stability: -0.03, born: 1961, name: Ilham Aliyev}
     source: "regimes.yaml AZE leaders; amounts are judgements"
 
   rose_2003:
-    title: {en: "Eduard Shevardnadze resigns in the Rose Revolution; Nino Burjanadze stands in as president of Georgia", ru: "Эдуард Шеварднадзе уходит в ходе «революции роз»; обязанности президента Грузии исполняет Нино Бурджанадзе"}
+    title: "Eduard Shevardnadze resigns in the Rose Revolution; Nino Burjanadze stands in as president of Georgia"
     presumes: "recorded_leader(GEO)"
-    plain_title: {en: "The president of Georgia resigns in the Rose Revolution; Nino Burjanadze stands in", ru: "Президент Грузии уходит в ходе «революции роз»; его обязанности исполняет Нино Бурджанадзе"}
+    plain_title: "The president of Georgia resigns in the Rose Revolution; Nino Burjanadze stands in"
     occurs: conditioned
     at: 2003-11-23
     requires: "on_course(GEO)"
     do:
-      - leader: {state: GEO, stability: -0.1, how: ousted, regime: interim, born: 1964, name: {en: Nino Burjanadze, ru: Нино Бурджанадзе}}
+      - leader: {state: GEO, stability: -0.1, how: ousted, regime: interim, born: 1964, name: Nino Burjanadze}
       - shift: {affinity: [GEO, USA], by: 0.15}
       - shift: {affinity: [GEO, RUS], by: -0.1}
       - shift: {affinity: [GEO, UKR], by: 0.05}
     source: "regimes.yaml GEO events 2003-11-23; amounts are judgements"
 
   saakashvili_2004:
-    title: {en: "Mikheil Saakashvili becomes president of Georgia after an election", ru: "Михаил Саакашвили становится президентом Грузии после выборов"}
+    title: "Mikheil Saakashvili becomes president of Georgia after an election"
     occurs: conditioned
     at: 2004-01-25
     requires: "on_course(GEO)"
     do:
-      - leader: {state: GEO, stability: 0, regime: democracy, born: 1967, name: {en: Mikheil Saakashvili, ru: Михаил Саакашвили}}
+      - leader: {state: GEO, stability: 0, regime: democracy, born: 1967, name: Mikheil Saakashvili}
     source: "regimes.yaml GEO Archigos"
 
   orange_2005:
-    title: {en: "Viktor Yushchenko becomes president of Ukraine after the Orange Revolution", ru: "Виктор Ющенко становится президентом Украины после «оранжевой революции»"}
+    title: "Viktor Yushchenko becomes president of Ukraine after the Orange Revolution"
     occurs: conditioned
     at: 2005-01-23
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: -0.08, born: 1954, name: {en: Viktor Yushchenko, ru: Виктор Ющенко}}
+      - leader: {state: UKR, stability: -0.08, born: 1954, name: Viktor Yushchenko}
       - shift: {affinity: [UKR, USA], by: 0.15}
       - shift: {affinity: [UKR, RUS], by: -0.2}
       - shift: {affinity: [UKR, GEO], by: 0.1}
     source: "regimes.yaml UKR events 2004-11-22; amounts are judgements"
 
   tulip_2005:
-    title: {en: "Askar Akayev flees from a revolution; Kurmanbek Bakiyev takes over in Kyrgyzstan", ru: "Аскар Акаев бежит от революции; власть в Кыргызстане переходит к Курманбеку Бакиеву"}
+    title: "Askar Akayev flees from a revolution; Kurmanbek Bakiyev takes over in Kyrgyzstan"
     presumes: "recorded_leader(KGZ)"
-    plain_title: {en: "The president of Kyrgyzstan flees from a revolution; Kurmanbek Bakiyev takes over", ru: "Президент Кыргызстана бежит от революции; власть переходит к Курманбеку Бакиеву"}
+    plain_title: "The president of Kyrgyzstan flees from a revolution; Kurmanbek Bakiyev takes over"
     occurs: conditioned
     at: 2005-03-24
     requires: "on_course(KGZ)"
     do:
-      - leader: {state: KGZ, stability: -0.12, how: ousted, born: 1949, name: {en: Kurmanbek Bakiyev, ru: Курманбек Бакиев}}
+      - leader: {state: KGZ, stability: -0.12, how: ousted, born: 1949, name: Kurmanbek Bakiyev}
     source: "regimes.yaml KGZ events 2005-03-24; amounts are judgements"
 
   ahmadinejad_2005:
-    title: {en: "Mahmoud Ahmadinejad becomes president of Iran after an election", ru: "Махмуд Ахмадинежад становится президентом Ирана после выборов"}
+    title: "Mahmoud Ahmadinejad becomes president of Iran after an election"
     occurs: conditioned
     at: 2005-08-03
     requires: "on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0, born: 1956, name: {en: Mahmoud Ahmadinejad, ru: Махмуд Ахмадинежад}}
+      - leader: {state: IRN, stability: 0, born: 1956, name: Mahmoud Ahmadinejad}
     source: "regimes.yaml IRN Archigos"
 
   niyazov_2006:
-    title: {en: "Saparmurat Niyazov dies; Gurbanguly Berdimuhamedow takes over in Turkmenistan", ru: "Умирает Сапармурат Ниязов; власть в Туркменистане переходит к Гурбангулы Бердымухамедову"}
+    title: "Saparmurat Niyazov dies; Gurbanguly Berdimuhamedow takes over in Turkmenistan"
     presumes: "recorded_leader(TKM)"
-    plain_title: {en: "Gurbanguly Berdimuhamedow takes over in Turkmenistan", ru: "Власть в Туркменистане переходит к Гурбангулы Бердымухамедову"}
+    plain_title: "Gurbanguly Berdimuhamedow takes over in Turkmenistan"
     occurs: conditioned
     at: 2006-12-21
     requires: "on_course(TKM)"
     do:
-      - leader: {state: TKM, stability: -0.03, born: 1957, name: {en: Gurbanguly Berdimuhamedow, ru: Гурбангулы Бердымухамедов}}
+      - leader: {state: TKM, stability: -0.03, born: 1957, name: Gurbanguly Berdimuhamedow}
     source: "regimes.yaml TKM Archigos; amounts are judgements"
 
   sargsyan_2008:
-    title: {en: "Serzh Sargsyan becomes president of Armenia after a protest against the election has been put down", ru: "Серж Саргсян становится президентом Армении после подавления протестов против итогов выборов"}
+    title: "Serzh Sargsyan becomes president of Armenia after a protest against the election has been put down"
     occurs: conditioned
     at: 2008-04-09
     requires: "on_course(ARM)"
     do:
-      - leader: {state: ARM, stability: -0.06, born: 1954, name: {en: Serzh Sargsyan, ru: Серж Саргсян}}
+      - leader: {state: ARM, stability: -0.06, born: 1954, name: Serzh Sargsyan}
     source: "regimes.yaml ARM events 2008-03-01; amounts are judgements"
 
   medvedev_2008:
-    title: {en: "Dmitry Medvedev becomes president of Russia, Vladimir Putin prime minister", ru: "Дмитрий Медведев становится президентом России, Владимир Путин премьер-министром"}
+    title: "Dmitry Medvedev becomes president of Russia, Vladimir Putin prime minister"
     presumes: "recorded_leader(RUS)"
-    plain_title: {en: "Dmitry Medvedev becomes president of Russia", ru: "Дмитрий Медведев становится президентом России"}
+    plain_title: "Dmitry Medvedev becomes president of Russia"
     occurs: conditioned
     at: 2008-05-07
     requires: "on_course(RUS)"
     do:
-      - leader: {state: RUS, stability: 0, born: 1965, name: {en: Dmitry Medvedev, ru: Дмитрий Медведев}}
+      - leader: {state: RUS, stability: 0, born: 1965, name: Dmitry Medvedev}
     source: "regimes.yaml RUS leaders"
 
   obama_2009:
-    title: {en: "Barack Obama becomes president of the United States after an election", ru: "Барак Обама становится президентом США после выборов"}
+    title: "Barack Obama becomes president of the United States after an election"
     occurs: conditioned
     at: 2009-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1961, name: {en: Barack Obama, ru: Барак Обама}}
+      - leader: {state: USA, stability: 0, born: 1961, name: Barack Obama}
     source: "regimes.yaml USA leaders"
 
   filat_2009:
-    title: {en: "Vlad Filat becomes prime minister of Moldova with a majority for Europe", ru: "Влад Филат становится премьер-министром Молдовы с проевропейским большинством"}
+    title: "Vlad Filat becomes prime minister of Moldova with a majority for Europe"
     occurs: conditioned
     at: 2009-09-25
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: -0.05, born: 1969, name: {en: Vlad Filat, ru: Влад Филат}}
+      - leader: {state: MDA, stability: -0.05, born: 1969, name: Vlad Filat}
       - shift: {affinity: [MDA, RUS], by: -0.1}
       - shift: {affinity: [MDA, USA], by: 0.05}
     source: "regimes.yaml MDA Archigos; amounts are judgements"
 
   yanukovych_2010:
-    title: {en: "Viktor Yanukovych becomes president of Ukraine after an election", ru: "Виктор Янукович становится президентом Украины после выборов"}
+    title: "Viktor Yanukovych becomes president of Ukraine after an election"
     occurs: conditioned
     at: 2010-02-25
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: 0, born: 1950, name: {en: Viktor Yanukovych, ru: Виктор Янукович}}
+      - leader: {state: UKR, stability: 0, born: 1950, name: Viktor Yanukovych}
       - shift: {affinity: [UKR, RUS], by: 0.25}
     source: "regimes.yaml UKR Archigos; amounts are judgements"
 
   otunbayeva_2010:
-    title: {en: "Kurmanbek Bakiyev flees; Roza Otunbayeva leads an interim government in Kyrgyzstan", ru: "Курманбек Бакиев бежит; временное правительство Кыргызстана возглавляет Роза Отунбаева"}
+    title: "Kurmanbek Bakiyev flees; Roza Otunbayeva leads an interim government in Kyrgyzstan"
     presumes: "recorded_leader(KGZ)"
-    plain_title: {en: "The president of Kyrgyzstan flees; Roza Otunbayeva leads an interim government", ru: "Президент Кыргызстана бежит; временное правительство возглавляет Роза Отунбаева"}
+    plain_title: "The president of Kyrgyzstan flees; Roza Otunbayeva leads an interim government"
     occurs: conditioned
     risk: {kind: succession, target: KGZ}
     at: 2010-04-08  # the day on which the uprising is decided; he fled on the evening before
     requires: 'outcome(kyrgyz_april_2010) == "government_fallen" and on_course(KGZ)'
     do:
-      - leader: {state: KGZ, stability: -0.12, how: ousted, regime: interim, born: 1950, name: {en: Roza Otunbayeva, ru: Роза Отунбаева}}
+      - leader: {state: KGZ, stability: -0.12, how: ousted, regime: interim, born: 1950, name: Roza Otunbayeva}
       - shift: {affinity: [KGZ, BLR], by: -0.2}
       - shift: {affinity: [KGZ, RUS], by: 0.05}
     source: "regimes.yaml KGZ events 2010-04-07; amounts are judgements"
 
   atambayev_2011:
-    title: {en: "Almazbek Atambayev becomes president of Kyrgyzstan after an election", ru: "Алмазбек Атамбаев становится президентом Кыргызстана после выборов"}
+    title: "Almazbek Atambayev becomes president of Kyrgyzstan after an election"
     occurs: conditioned
     at: 2011-12-01
     requires: "on_course(KGZ)"
     do:
-      - leader: {state: KGZ, stability: 0.02, regime: party, born: 1956, name: {en: Almazbek Atambayev, ru: Алмазбек Атамбаев}}
+      - leader: {state: KGZ, stability: 0.02, regime: party, born: 1956, name: Almazbek Atambayev}
       - shift: {affinity: [KGZ, RUS], by: 0.05}
     source: "regimes.yaml KGZ leaders; amounts are judgements"
 
   putin_2012:
-    title: {en: "Vladimir Putin becomes president of Russia again, after an election and a winter of protests", ru: "Владимир Путин снова становится президентом России после выборов и зимы протестов"}
+    title: "Vladimir Putin becomes president of Russia again, after an election and a winter of protests"
     presumes: "recorded_leader(RUS)"
-    plain_title: {en: "Vladimir Putin begins a term as president of Russia, after an election and a winter of protests", ru: "Владимир Путин вступает в должность президента России после выборов и зимы протестов"}
+    plain_title: "Vladimir Putin begins a term as president of Russia, after an election and a winter of protests"
     occurs: conditioned
     at: 2012-05-07
     requires: "on_course(RUS)"
     do:
-      - leader: {state: RUS, stability: -0.02, born: 1952, name: {en: Vladimir Putin, ru: Владимир Путин}}
+      - leader: {state: RUS, stability: -0.02, born: 1952, name: Vladimir Putin}
       - shift: {affinity: [RUS, USA], by: -0.05}
     source: "regimes.yaml RUS leaders; amounts are judgements"
 
   xi_2013:
-    title: {en: "Xi Jinping becomes president of China", ru: "Си Цзиньпин становится председателем КНР"}
+    title: "Xi Jinping becomes president of China"
     occurs: conditioned
     at: 2013-03-14
     requires: "on_course(CHN)"
     do:
-      - leader: {state: CHN, stability: 0, born: 1953, name: {en: Xi Jinping, ru: Си Цзиньпин}}
+      - leader: {state: CHN, stability: 0, born: 1953, name: Xi Jinping}
       - shift: {affinity: [RUS, CHN], by: 0.05}
     source: "regimes.yaml CHN leaders: head of the party from 2012-11-15; amounts are judgements"
 
   rouhani_2013:
-    title: {en: "Hassan Rouhani becomes president of Iran after an election", ru: "Хасан Рухани становится президентом Ирана после выборов"}
+    title: "Hassan Rouhani becomes president of Iran after an election"
     occurs: conditioned
     at: 2013-08-03
     requires: "on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0, born: 1948, name: {en: Hassan Rouhani, ru: Хасан Рухани}}
+      - leader: {state: IRN, stability: 0, born: 1948, name: Hassan Rouhani}
     source: "regimes.yaml IRN leaders"
 
   georgian_dream_2013:
-    title: {en: "Irakli Garibashvili becomes prime minister of Georgia; Georgian Dream governs alone", ru: "Ираклий Гарибашвили становится премьер-министром Грузии; «Грузинская мечта» правит одна"}
+    title: "Irakli Garibashvili becomes prime minister of Georgia; Georgian Dream governs alone"
     occurs: conditioned
     at: 2013-11-20
     requires: "on_course(GEO)"
     do:
-      - leader: {state: GEO, stability: 0, born: 1982, name: {en: Irakli Garibashvili, ru: Ираклий Гарибашвили}}
+      - leader: {state: GEO, stability: 0, born: 1982, name: Irakli Garibashvili}
       - shift: {affinity: [GEO, RUS], by: 0.1}
     source: "regimes.yaml GEO leaders: the main office since 2013; amounts are judgements"
 
   maidan_2014:
-    title: {en: "Viktor Yanukovych flees after the Maidan; Oleksandr Turchynov stands in as president of Ukraine", ru: "Виктор Янукович бежит после Майдана; обязанности президента Украины исполняет Александр Турчинов"}
+    title: "Viktor Yanukovych flees after the Maidan; Oleksandr Turchynov stands in as president of Ukraine"
     presumes: "recorded_leader(UKR)"
-    plain_title: {en: "The president of Ukraine flees after the Maidan; Oleksandr Turchynov stands in", ru: "Президент Украины бежит после Майдана; его обязанности исполняет Александр Турчинов"}
+    plain_title: "The president of Ukraine flees after the Maidan; Oleksandr Turchynov stands in"
     occurs: conditioned
     at: 2014-02-22
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: -0.15, how: ousted, born: 1964, name: {en: Oleksandr Turchynov, ru: Александр Турчинов}}
+      - leader: {state: UKR, stability: -0.15, how: ousted, born: 1964, name: Oleksandr Turchynov}
       - shift: {affinity: [UKR, RUS], by: -0.3}
       - shift: {affinity: [UKR, USA], by: 0.2}
     source: "regimes.yaml UKR events 2014-02-22; Turchynov from the 23rd; amounts are judgements"
 
   poroshenko_2014:
-    title: {en: "Petro Poroshenko becomes president of Ukraine after an election", ru: "Пётр Порошенко становится президентом Украины после выборов"}
+    title: "Petro Poroshenko becomes president of Ukraine after an election"
     occurs: conditioned
     at: 2014-06-07
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: 0, born: 1965, name: {en: Petro Poroshenko, ru: Пётр Порошенко}}
+      - leader: {state: UKR, stability: 0, born: 1965, name: Petro Poroshenko}
     source: "regimes.yaml UKR leaders"
 
   ghani_2014:
-    title: {en: "Ashraf Ghani becomes president of Afghanistan after a disputed election", ru: "Ашраф Гани становится президентом Афганистана после спорных выборов"}
+    title: "Ashraf Ghani becomes president of Afghanistan after a disputed election"
     occurs: conditioned
     at: 2014-09-29
     requires: "on_course(AFG)"
     do:
-      - leader: {state: AFG, stability: -0.02, born: 1949, name: {en: Ashraf Ghani, ru: Ашраф Гани}}
+      - leader: {state: AFG, stability: -0.02, born: 1949, name: Ashraf Ghani}
     source: "regimes.yaml AFG leaders; amounts are judgements"
 
   mirziyoyev_2016:
-    title: {en: "Islam Karimov has died; Shavkat Mirziyoyev takes over in Uzbekistan and opens it to its neighbours", ru: "Умер Ислам Каримов; Шавкат Мирзиёев приходит к власти в Узбекистане и открывает его соседям"}
+    title: "Islam Karimov has died; Shavkat Mirziyoyev takes over in Uzbekistan and opens it to its neighbours"
     presumes: "recorded_leader(UZB)"
-    plain_title: {en: "Shavkat Mirziyoyev takes over in Uzbekistan and opens it to its neighbours", ru: "Шавкат Мирзиёев приходит к власти в Узбекистане и открывает его соседям"}
+    plain_title: "Shavkat Mirziyoyev takes over in Uzbekistan and opens it to its neighbours"
     occurs: conditioned
     at: 2016-09-08
     requires: "on_course(UZB)"
     do:
-      - leader: {state: UZB, stability: -0.02, born: 1957, name: {en: Shavkat Mirziyoyev, ru: Шавкат Мирзиёев}}
+      - leader: {state: UZB, stability: -0.02, born: 1957, name: Shavkat Mirziyoyev}
       - shift: {affinity: [UZB, KGZ], by: 0.15}
       - shift: {affinity: [UZB, TJK], by: 0.2}
       - shift: {affinity: [UZB, KAZ], by: 0.1}
@@ -432,37 +432,37 @@ events:
     source: "regimes.yaml UZB events 2016-09-02; amounts are judgements"
 
   dodon_2016:
-    title: {en: "Igor Dodon becomes president of Moldova after an election", ru: "Игорь Додон становится президентом Молдовы после выборов"}
+    title: "Igor Dodon becomes president of Moldova after an election"
     occurs: conditioned
     at: 2016-12-23
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: 0, born: 1975, name: {en: Igor Dodon, ru: Игорь Додон}}
+      - leader: {state: MDA, stability: 0, born: 1975, name: Igor Dodon}
       - shift: {affinity: [MDA, RUS], by: 0.1}
     source: "regimes.yaml MDA leaders; amounts are judgements"
 
   trump_2017:
-    title: {en: "Donald Trump becomes president of the United States after an election", ru: "Дональд Трамп становится президентом США после выборов"}
+    title: "Donald Trump becomes president of the United States after an election"
     occurs: conditioned
     at: 2017-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1946, name: {en: Donald Trump, ru: Дональд Трамп}}
+      - leader: {state: USA, stability: 0, born: 1946, name: Donald Trump}
     source: "regimes.yaml USA leaders"
 
   jeenbekov_2017:
-    title: {en: "Sooronbay Jeenbekov becomes president of Kyrgyzstan after an election", ru: "Сооронбай Жээнбеков становится президентом Кыргызстана после выборов"}
+    title: "Sooronbay Jeenbekov becomes president of Kyrgyzstan after an election"
     occurs: conditioned
     at: 2017-11-24
     requires: "on_course(KGZ)"
     do:
-      - leader: {state: KGZ, stability: 0, born: 1958, name: {en: Sooronbay Jeenbekov, ru: Сооронбай Жээнбеков}}
+      - leader: {state: KGZ, stability: 0, born: 1958, name: Sooronbay Jeenbekov}
     source: "regimes.yaml KGZ leaders"
 
   velvet_2018:
-    title: {en: "Serzh Sargsyan resigns before the crowds of the Velvet Revolution", ru: "Серж Саргсян уходит в отставку под напором «бархатной революции»"}
+    title: "Serzh Sargsyan resigns before the crowds of the Velvet Revolution"
     presumes: "recorded_leader(ARM)"
-    plain_title: {en: "The leader of Armenia resigns before the crowds of the Velvet Revolution", ru: "Глава Армении уходит в отставку под напором «бархатной революции»"}
+    plain_title: "The leader of Armenia resigns before the crowds of the Velvet Revolution"
     occurs: conditioned
     risk: {kind: fall, target: ARM}
     at: 2018-04-23
@@ -472,47 +472,47 @@ events:
     source: "regimes.yaml ARM events 2018-04-23; amounts are judgements"
 
   pashinyan_2018:
-    title: {en: "Nikol Pashinyan becomes prime minister of Armenia after the Velvet Revolution", ru: "Никол Пашинян становится премьер-министром Армении после «бархатной революции»"}
+    title: "Nikol Pashinyan becomes prime minister of Armenia after the Velvet Revolution"
     occurs: conditioned
     at: 2018-05-08
     requires: "fired(velvet_2018) and on_course(ARM)"
     do:
-      - leader: {state: ARM, stability: 0, regime: democracy, born: 1975, name: {en: Nikol Pashinyan, ru: Никол Пашинян}}
+      - leader: {state: ARM, stability: 0, regime: democracy, born: 1975, name: Nikol Pashinyan}
     source: "regimes.yaml ARM leaders"
 
   erdogan_2018:
-    title: {en: "Turkey abolishes the office of prime minister; Recep Tayyip Erdogan rules as president with full powers", ru: "Турция упраздняет пост премьер-министра; Реджеп Тайип Эрдоган правит как президент со всей полнотой власти"}
+    title: "Turkey abolishes the office of prime minister; Recep Tayyip Erdogan rules as president with full powers"
     occurs: conditioned
     at: 2018-07-09
     requires: "on_course(TUR)"
     do:
-      - leader: {state: TUR, stability: 0, regime: personal, born: 1954, name: {en: Recep Tayyip Erdogan, ru: Реджеп Тайип Эрдоган}}
+      - leader: {state: TUR, stability: 0, regime: personal, born: 1954, name: Recep Tayyip Erdogan}
     source: "background, confidence high; that the slide into personal rule ends on this day is a judgement"
 
   tokayev_2019:
-    title: {en: "Nursultan Nazarbayev hands the presidency of Kazakhstan to Kassym-Jomart Tokayev and keeps the Security Council", ru: "Нурсултан Назарбаев передаёт пост президента Казахстана Касым-Жомарту Токаеву и сохраняет за собой Совет безопасности"}
+    title: "Nursultan Nazarbayev hands the presidency of Kazakhstan to Kassym-Jomart Tokayev and keeps the Security Council"
     presumes: "recorded_leader(KAZ)"
-    plain_title: {en: "Kassym-Jomart Tokayev becomes president of Kazakhstan", ru: "Касым-Жомарт Токаев становится президентом Казахстана"}
+    plain_title: "Kassym-Jomart Tokayev becomes president of Kazakhstan"
     occurs: conditioned
     at: 2019-03-20
     requires: "on_course(KAZ)"
     do:
-      - leader: {state: KAZ, stability: -0.02, born: 1953, name: {en: Kassym-Jomart Tokayev, ru: Касым-Жомарт Токаев}}
+      - leader: {state: KAZ, stability: -0.02, born: 1953, name: Kassym-Jomart Tokayev}
     source: "regimes.yaml KAZ events 2019-03-20; amounts are judgements"
 
   zelensky_2019:
-    title: {en: "Volodymyr Zelensky becomes president of Ukraine after an election", ru: "Владимир Зеленский становится президентом Украины после выборов"}
+    title: "Volodymyr Zelensky becomes president of Ukraine after an election"
     occurs: conditioned
     at: 2019-05-20
     requires: "on_course(UKR)"
     do:
-      - leader: {state: UKR, stability: 0, born: 1978, name: {en: Volodymyr Zelensky, ru: Владимир Зеленский}}
+      - leader: {state: UKR, stability: 0, born: 1978, name: Volodymyr Zelensky}
     source: "regimes.yaml UKR leaders"
 
   minsk_2020:
-    title: {en: "Belarus sees its largest protests, against an election that Lukashenko says he has won", ru: "Крупнейшие протесты в истории Беларуси против объявленных итогов выборов"}
+    title: "Belarus sees its largest protests, against an election that Lukashenko says he has won"
     presumes: "recorded_leader(BLR)"
-    plain_title: {en: "Belarus sees its largest protests, against the official result of an election", ru: "Крупнейшие протесты в истории Беларуси против объявленных итогов выборов"}
+    plain_title: "Belarus sees its largest protests, against the official result of an election"
     at: 2020-08-09
     requires: "on_course(BLR)"
     do:
@@ -522,66 +522,66 @@ events:
     source: "regimes.yaml BLR events 2020-08-09; amounts are judgements"
 
   japarov_2020:
-    title: {en: "Sadyr Japarov becomes president of Kyrgyzstan after unrest over an election", ru: "Садыр Жапаров становится президентом Кыргызстана после беспорядков из-за выборов"}
+    title: "Sadyr Japarov becomes president of Kyrgyzstan after unrest over an election"
     occurs: conditioned
     at: 2020-10-16
     requires: "on_course(KGZ)"
     do:
-      - leader: {state: KGZ, stability: -0.12, how: ousted, regime: personal, born: 1968, name: {en: Sadyr Japarov, ru: Садыр Жапаров}}
+      - leader: {state: KGZ, stability: -0.12, how: ousted, regime: personal, born: 1968, name: Sadyr Japarov}
     source: "regimes.yaml KGZ events 2020-10-05: acting, elected 2021-01-10; amounts are judgements"
 
   sandu_2020:
-    title: {en: "Maia Sandu becomes president of Moldova after an election", ru: "Майя Санду становится президентом Молдовы после выборов"}
+    title: "Maia Sandu becomes president of Moldova after an election"
     occurs: conditioned
     at: 2020-12-24
     requires: "on_course(MDA)"
     do:
-      - leader: {state: MDA, stability: 0, born: 1972, name: {en: Maia Sandu, ru: Майя Санду}}
+      - leader: {state: MDA, stability: 0, born: 1972, name: Maia Sandu}
       - shift: {affinity: [MDA, RUS], by: -0.15}
       - shift: {affinity: [MDA, USA], by: 0.1}
     source: "regimes.yaml MDA leaders; amounts are judgements"
 
   biden_2021:
-    title: {en: "Joe Biden becomes president of the United States after an election", ru: "Джо Байден становится президентом США после выборов"}
+    title: "Joe Biden becomes president of the United States after an election"
     occurs: conditioned
     at: 2021-01-20
     requires: "on_course(USA)"
     do:
-      - leader: {state: USA, stability: 0, born: 1942, name: {en: Joe Biden, ru: Джо Байден}}
+      - leader: {state: USA, stability: 0, born: 1942, name: Joe Biden}
     source: "regimes.yaml USA leaders"
 
   raisi_2021:
-    title: {en: "Ebrahim Raisi becomes president of Iran after an election", ru: "Эбрахим Раиси становится президентом Ирана после выборов"}
+    title: "Ebrahim Raisi becomes president of Iran after an election"
     occurs: conditioned
     at: 2021-08-03
     requires: "on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0, born: 1960, name: {en: Ebrahim Raisi, ru: Эбрахим Раиси}}
+      - leader: {state: IRN, stability: 0, born: 1960, name: Ebrahim Raisi}
     source: "regimes.yaml IRN leaders"
 
   akhundzada_2021:
-    title: {en: "Ashraf Ghani flees; Hibatullah Akhundzada rules Afghanistan for the Taliban", ru: "Ашраф Гани бежит; Афганистаном от имени талибов правит Хайбатулла Ахундзада"}
+    title: "Ashraf Ghani flees; Hibatullah Akhundzada rules Afghanistan for the Taliban"
     presumes: "recorded_leader(AFG)"
-    plain_title: {en: "The government of Afghanistan flees; Hibatullah Akhundzada rules for the Taliban", ru: "Правительство Афганистана бежит; от имени талибов правит Хайбатулла Ахундзада"}
+    plain_title: "The government of Afghanistan flees; Hibatullah Akhundzada rules for the Taliban"
     at: 2021-08-15
     requires: "fired(taliban_2021)"
     do:
-      - leader: {state: AFG, stability: -0.05, how: ousted, regime: party, born: 1967, name: {en: Hibatullah Akhundzada, ru: Хайбатулла Ахундзада}}
+      - leader: {state: AFG, stability: -0.05, how: ousted, regime: party, born: 1967, name: Hibatullah Akhundzada}
     source: "regimes.yaml AFG leaders; amounts are judgements"
 
   turkmen_son_2022:
-    title: {en: "Serdar Berdimuhamedow follows his father as president of Turkmenistan", ru: "Сердар Бердымухамедов сменяет отца на посту президента Туркменистана"}
+    title: "Serdar Berdimuhamedow follows his father as president of Turkmenistan"
     presumes: "recorded_leader(TKM)"
-    plain_title: {en: "Serdar Berdimuhamedow becomes president of Turkmenistan", ru: "Сердар Бердымухамедов становится президентом Туркменистана"}
+    plain_title: "Serdar Berdimuhamedow becomes president of Turkmenistan"
     occurs: conditioned
     at: 2022-03-19
     requires: "on_course(TKM)"
     do:
-      - leader: {state: TKM, stability: -0.01, born: 1981, name: {en: Serdar Berdimuhamedow, ru: Сердар Бердымухамедов}}
+      - leader: {state: TKM, stability: -0.01, born: 1981, name: Serdar Berdimuhamedow}
     source: "regimes.yaml TKM events 2022-03-19; amounts are judgements"
 
   khorog_2022:
-    title: {en: "Tajik forces put down protests in Gorno-Badakhshan", ru: "Таджикские силовики подавляют протесты в Горном Бадахшане"}
+    title: "Tajik forces put down protests in Gorno-Badakhshan"
     at: 2022-05-18
     requires: "on_course(TJK)"
     do:
@@ -589,7 +589,7 @@ events:
     source: "regimes.yaml TJK events 2022-05-18; amounts are judgements"
 
   nukus_2022:
-    title: {en: "Protests against a new constitution are put down in Nukus, Uzbekistan", ru: "В Нукусе, Узбекистан, подавлены протесты против новой конституции"}
+    title: "Protests against a new constitution are put down in Nukus, Uzbekistan"
     at: 2022-07-01
     requires: "on_course(UZB)"
     do:
@@ -597,7 +597,7 @@ events:
     source: "regimes.yaml UZB events 2022-07-01; amounts are judgements"
 
   crocus_2024:
-    title: {en: "Gunmen kill concert-goers at the Crocus hall near Moscow", ru: "Террористы расстреливают зрителей в «Крокус Сити Холле» под Москвой"}
+    title: "Gunmen kill concert-goers at the Crocus hall near Moscow"
     at: 2024-03-22
     requires: "on_course(RUS)"
     do:
@@ -606,7 +606,7 @@ events:
     source: "regimes.yaml RUS events 2024-03-22; amounts are judgements"
 
   raisi_dies_2024:
-    title: {en: "Ebrahim Raisi dies in a helicopter crash", ru: "Эбрахим Раиси погибает при крушении вертолёта"}
+    title: "Ebrahim Raisi dies in a helicopter crash"
     occurs: conditioned
     at: 2024-05-19
     requires: "on_course(IRN) and recorded_leader(IRN)"
@@ -615,37 +615,37 @@ events:
     source: "regimes.yaml IRN leaders; the day by background, confidence high"
 
   pezeshkian_2024:
-    title: {en: "Masoud Pezeshkian becomes president of Iran after an election", ru: "Масуд Пезешкиан становится президентом Ирана после выборов"}
+    title: "Masoud Pezeshkian becomes president of Iran after an election"
     occurs: conditioned
     at: 2024-07-28
     requires: "fired(raisi_dies_2024) and on_course(IRN)"
     do:
-      - leader: {state: IRN, stability: 0, born: 1954, name: {en: Masoud Pezeshkian, ru: Масуд Пезешкиан}}
+      - leader: {state: IRN, stability: 0, born: 1954, name: Masoud Pezeshkian}
     source: "regimes.yaml IRN leaders"
 
   # --- changes of leader that need no title
 
-  gambar_1992: {at: 1992-05-19, occurs: conditioned, do: [{leader: {state: AZE, stability: 0, born: 1957, name: {en: Isa Gambar, ru: Иса Гамбар}}}], source: "regimes.yaml AZE Archigos"}
-  rabbani_1992: {at: 1992-06-28, occurs: conditioned, do: [{leader: {state: AFG, stability: 0, born: 1940, name: {en: Burhanuddin Rabbani, ru: Бурхануддин Раббани}}}], source: "regimes.yaml AFG Archigos"}
-  hryb_1994: {at: 1994-01-28, occurs: conditioned, do: [{leader: {state: BLR, stability: 0, born: 1938, name: {en: Myechyslaw Hryb, ru: Мечислав Гриб}}}], source: "regimes.yaml BLR Archigos"}
-  ciller_1993: {at: 1993-06-25, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1946, name: {en: Tansu Ciller, ru: Тансу Чиллер}}}], source: "regimes.yaml TUR Archigos"}
-  yilmaz_1996: {at: 1996-03-06, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1947, name: {en: Mesut Yilmaz, ru: Месут Йылмаз}}}], source: "regimes.yaml TUR Archigos"}
-  erbakan_1996: {at: 1996-06-28, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1926, name: {en: Necmettin Erbakan, ru: Неджметтин Эрбакан}}}], source: "regimes.yaml TUR Archigos"}
-  yilmaz_1997: {at: 1997-06-30, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1947, name: {en: Mesut Yilmaz, ru: Месут Йылмаз}}}], source: "regimes.yaml TUR Archigos"}
-  ecevit_1999: {at: 1999-01-11, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1925, name: {en: Bulent Ecevit, ru: Бюлент Эджевит}}}], source: "regimes.yaml TUR Archigos"}
-  gul_2002: {at: 2002-11-19, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1950, name: {en: Abdullah Gul, ru: Абдуллах Гюль}}}], source: "regimes.yaml TUR Archigos"}
-  leanca_2013: {at: 2013-04-25, occurs: conditioned, do: [{leader: {state: MDA, stability: 0, born: 1963, name: {en: Iurie Leanca, ru: Юрие Лянкэ}}}], source: "regimes.yaml MDA Archigos; the three brief premiers of 2015 are left out"}
-  filip_2016: {at: 2016-01-20, occurs: conditioned, do: [{leader: {state: MDA, stability: 0, born: 1966, name: {en: Pavel Filip, ru: Павел Филип}}}], source: "background, confidence high"}
-  kvirikashvili_2015: {at: 2015-12-30, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1967, name: {en: Giorgi Kvirikashvili, ru: Георгий Квирикашвили}}}], source: "regimes.yaml GEO leaders"}
-  bakhtadze_2018: {at: 2018-06-20, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1982, name: {en: Mamuka Bakhtadze, ru: Мамука Бахтадзе}}}], source: "regimes.yaml GEO leaders"}
-  gakharia_2019: {at: 2019-09-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1975, name: {en: Giorgi Gakharia, ru: Георгий Гахария}}}], source: "regimes.yaml GEO leaders"}
-  garibashvili_2021: {at: 2021-02-22, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1982, name: {en: Irakli Garibashvili, ru: Ираклий Гарибашвили}}}], source: "regimes.yaml GEO leaders"}
-  kobakhidze_2024: {at: 2024-02-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1978, name: {en: Irakli Kobakhidze, ru: Ираклий Кобахидзе}}}], source: "regimes.yaml GEO leaders"}
+  gambar_1992: {at: 1992-05-19, occurs: conditioned, do: [{leader: {state: AZE, stability: 0, born: 1957, name: Isa Gambar}}], source: "regimes.yaml AZE Archigos"}
+  rabbani_1992: {at: 1992-06-28, occurs: conditioned, do: [{leader: {state: AFG, stability: 0, born: 1940, name: Burhanuddin Rabbani}}], source: "regimes.yaml AFG Archigos"}
+  hryb_1994: {at: 1994-01-28, occurs: conditioned, do: [{leader: {state: BLR, stability: 0, born: 1938, name: Myechyslaw Hryb}}], source: "regimes.yaml BLR Archigos"}
+  ciller_1993: {at: 1993-06-25, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1946, name: Tansu Ciller}}], source: "regimes.yaml TUR Archigos"}
+  yilmaz_1996: {at: 1996-03-06, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1947, name: Mesut Yilmaz}}], source: "regimes.yaml TUR Archigos"}
+  erbakan_1996: {at: 1996-06-28, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1926, name: Necmettin Erbakan}}], source: "regimes.yaml TUR Archigos"}
+  yilmaz_1997: {at: 1997-06-30, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1947, name: Mesut Yilmaz}}], source: "regimes.yaml TUR Archigos"}
+  ecevit_1999: {at: 1999-01-11, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1925, name: Bulent Ecevit}}], source: "regimes.yaml TUR Archigos"}
+  gul_2002: {at: 2002-11-19, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1950, name: Abdullah Gul}}], source: "regimes.yaml TUR Archigos"}
+  leanca_2013: {at: 2013-04-25, occurs: conditioned, do: [{leader: {state: MDA, stability: 0, born: 1963, name: Iurie Leanca}}], source: "regimes.yaml MDA Archigos; the three brief premiers of 2015 are left out"}
+  filip_2016: {at: 2016-01-20, occurs: conditioned, do: [{leader: {state: MDA, stability: 0, born: 1966, name: Pavel Filip}}], source: "background, confidence high"}
+  kvirikashvili_2015: {at: 2015-12-30, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1967, name: Giorgi Kvirikashvili}}], source: "regimes.yaml GEO leaders"}
+  bakhtadze_2018: {at: 2018-06-20, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1982, name: Mamuka Bakhtadze}}], source: "regimes.yaml GEO leaders"}
+  gakharia_2019: {at: 2019-09-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1975, name: Giorgi Gakharia}}], source: "regimes.yaml GEO leaders"}
+  garibashvili_2021: {at: 2021-02-22, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1982, name: Irakli Garibashvili}}], source: "regimes.yaml GEO leaders"}
+  kobakhidze_2024: {at: 2024-02-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1978, name: Irakli Kobakhidze}}], source: "regimes.yaml GEO leaders"}
 
   # --- offices of the alliance. Where the state of an office holder is no full member, the law's own turn goes on and nobody is named.
 
   bordyuzha_2003:
-    title: {en: "Nikolai Bordyuzha becomes the first Secretary General of the CSTO", ru: "Николай Бордюжа становится первым генеральным секретарём ОДКБ"}
+    title: "Nikolai Bordyuzha becomes the first Secretary General of the CSTO"
     at: 2003-04-28
     requires: "fired(csto_created_2002) and status(RUS, CSTO) == \"member\""
     do:
@@ -653,7 +653,7 @@ events:
     source: "charter.yaml secretary_general; the day by background, confidence high"
 
   khachaturov_2017:
-    title: {en: "Yuri Khachaturov of Armenia becomes Secretary General of the CSTO", ru: "Юрий Хачатуров из Армении становится генеральным секретарём ОДКБ"}
+    title: "Yuri Khachaturov of Armenia becomes Secretary General of the CSTO"
     at: 2017-04-14
     requires: "fired(bordyuzha_2003) and status(ARM, CSTO) == \"member\""
     do:
@@ -661,7 +661,7 @@ events:
     source: "charter.yaml secretary_general: in office from May 2017; chosen on 14 April by background, confidence high"
 
   zas_2020:
-    title: {en: "Stanislav Zas of Belarus becomes Secretary General of the CSTO", ru: "Станислав Зась из Беларуси становится генеральным секретарём ОДКБ"}
+    title: "Stanislav Zas of Belarus becomes Secretary General of the CSTO"
     at: 2020-01-01
     requires: "fired(khachaturov_2017) and status(BLR, CSTO) == \"member\""
     do:
@@ -669,7 +669,7 @@ events:
     source: "charter.yaml secretary_general"
 
   tasmagambetov_2023:
-    title: {en: "Imangali Tasmagambetov of Kazakhstan becomes Secretary General of the CSTO", ru: "Имангали Тасмагамбетов из Казахстана становится генеральным секретарём ОДКБ"}
+    title: "Imangali Tasmagambetov of Kazakhstan becomes Secretary General of the CSTO"
     at: 2023-01-01
     requires: "fired(zas_2020) and status(KAZ, CSTO) == \"member\""
     do:
@@ -678,7 +678,7 @@ events:
 
   # Who was in the chair, from session to session. Most have no title: it matters who it is when the chair speaks for an ally who has not asked.
   chair_2006:
-    title: {en: "Belarus takes the chair of the CSTO at Minsk", ru: "Беларусь принимает председательство в ОДКБ в Минске"}
+    title: "Belarus takes the chair of the CSTO at Minsk"
     at: 2006-06-23
     requires: "in_force(CSTO) and status(BLR, CSTO) == \"member\""
     do:
@@ -702,9 +702,9 @@ events:
   chair_2020: {at: 2020-12-02, requires: "in_force(CSTO) and status(TJK, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: TJK}}], source: "charter.yaml chairmanship: the order; the day by background"}
 
   chair_2021:
-    title: {en: "Armenia takes the chair of the CSTO at Dushanbe", ru: "Армения принимает председательство в ОДКБ в Душанбе"}
+    title: "Armenia takes the chair of the CSTO at Dushanbe"
     presumes: "fired(chair_2020)"
-    plain_title: {en: "Armenia takes the chair of the CSTO", ru: "Армения принимает председательство в ОДКБ"}
+    plain_title: "Armenia takes the chair of the CSTO"
     at: 2021-09-16
     requires: "in_force(CSTO) and status(ARM, CSTO) == \"member\""
     do:
@@ -713,9 +713,9 @@ events:
     source: "charter.yaml chairmanship: to the session of Yerevan in November 2022, so that Armenia presided in January and in September of that year"
 
   chair_2022:
-    title: {en: "Belarus takes the chair of the CSTO at Yerevan", ru: "Беларусь принимает председательство в ОДКБ в Ереване"}
+    title: "Belarus takes the chair of the CSTO at Yerevan"
     presumes: "chairs(ARM, CSTO)"
-    plain_title: {en: "Belarus takes the chair of the CSTO", ru: "Беларусь принимает председательство в ОДКБ"}
+    plain_title: "Belarus takes the chair of the CSTO"
     at: 2022-11-23
     requires: "fired(chair_2021) and status(BLR, CSTO) == \"member\""
     do:
@@ -723,7 +723,7 @@ events:
     source: "charter.yaml chairmanship"
 
   chair_2024:
-    title: {en: "Kazakhstan takes the chair of the CSTO, from now on for a calendar year", ru: "Казахстан принимает председательство в ОДКБ, отныне на календарный год"}
+    title: "Kazakhstan takes the chair of the CSTO, from now on for a calendar year"
     at: 2024-01-01
     requires: "fired(chair_2022) and status(KAZ, CSTO) == \"member\""
     do:

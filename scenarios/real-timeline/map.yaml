@@ -8,51 +8,51 @@ map:
   projection: albers
   # Names and dates are model-labelled from memory.
   former_capitals:
-    Astana: {name: {en: Almaty, ru: Алма-Ата}, latitude: 43.24, longitude: 76.95, until: 1997-12-10}
+    Astana: {name: Almaty, latitude: 43.24, longitude: 76.95, until: 1997-12-10}
   place_names:
     Astana:
-      1961: {en: Tselinograd, ru: Целиноград}
-      1992-07-06: {en: Akmola, ru: Акмола}
-      1998-05-06: {en: Astana, ru: Астана}
-      2019-03-23: {en: Nur-Sultan, ru: Нур-Султан}
-      2022-09-19: {en: Astana, ru: Астана}
-    Almaty: {1921: {en: Alma-Ata, ru: Алма-Ата}, 1993-01-28: {en: Almaty, ru: Алма-Ата}}
-    Shymkent: {1924: {en: Chimkent, ru: Чимкент}, 1992-09-08: {en: Shymkent, ru: Шымкент}}
-    Aktobe: {1891: {en: Aktyubinsk, ru: Актюбинск}, 1999-03-11: {en: Aktobe, ru: Актобе}}
-    Taraz: {1938: {en: Dzhambul, ru: Джамбул}, 1993-05-04: {en: Zhambyl, ru: Жамбыл}, 1997-01-08: {en: Taraz, ru: Тараз}}
-    Kyzylorda: {1925: {en: Kzyl-Orda, ru: Кзыл-Орда}, 1997-06-17: {en: Kyzylorda, ru: Кызылорда}}
-    Kurgan-Tyube: {2018-01-22: {en: Bokhtar, ru: Бохтар}}
-    Isfana: {2022-03-18: {en: Razzakov, ru: Раззаков}}
-    Turkmenabat: {1940: {en: Chardzhou, ru: Чарджоу}, 1999: {en: Turkmenabat, ru: Туркменабат}}
-    Serhetabat: {1890: {en: Kushka, ru: Кушка}, 2000: {en: Serhetabat, ru: Серхетабад}}
+      1961: Tselinograd
+      1992-07-06: Akmola
+      1998-05-06: Astana
+      2019-03-23: Nur-Sultan
+      2022-09-19: Astana
+    Almaty: {1921: Alma-Ata, 1993-01-28: Almaty}
+    Shymkent: {1924: Chimkent, 1992-09-08: Shymkent}
+    Aktobe: {1891: Aktyubinsk, 1999-03-11: Aktobe}
+    Taraz: {1938: Dzhambul, 1993-05-04: Zhambyl, 1997-01-08: Taraz}
+    Kyzylorda: {1925: Kzyl-Orda, 1997-06-17: Kyzylorda}
+    Kurgan-Tyube: {2018-01-22: Bokhtar}
+    Isfana: {2022-03-18: Razzakov}
+    Turkmenabat: {1940: Chardzhou, 1999: Turkmenabat}
+    Serhetabat: {1890: Kushka, 2000: Serhetabat}
   pieces:
     UA-CRIMEA:
-      name: {en: Crimea, ru: Крым}
+      name: Crimea
       source: "changes hands in crimea_2014"
     UA-LUHANSK:
-      name: {en: Luhansk Oblast, ru: Луганская область}
+      name: Luhansk Oblast
       source: "changes hands in luhansk_2022"
     UA-DONETSK:
-      name: {en: Donetsk Oblast, ru: Донецкая область}
+      name: Donetsk Oblast
       source: "changes hands in donetsk_2022"
     GE-ABKHAZIA:
-      name: {en: Abkhazia, ru: Абхазия}
+      name: Abkhazia
       control: {1993-09-30: null}
       source: "background: Sukhumi falls"
     GE-SOUTH-OSSETIA:
-      name: {en: South Ossetia, ru: Южная Осетия}
+      name: South Ossetia
       control: {1992-06-24: null}
       source: "background: the Sochi agreement"
     MD-TRANSNISTRIA:
-      name: {en: Transnistria, ru: Приднестровье}
+      name: Transnistria
       control: {1992-03-02: null}
       source: "background: fighting on the Dniester, ceasefire in July 1992"
     AZ-KARABAKH:
-      name: {en: Nagorno-Karabakh, ru: Нагорный Карабах}
+      name: Nagorno-Karabakh
       control: {1992-05-09: ARM}
       source: "background: Shusha falls"
     AZ-AROUND-KARABAKH:
-      name: {en: The land around Nagorno-Karabakh, ru: Территория вокруг Нагорного Карабаха}
+      name: The land around Nagorno-Karabakh
       control: {1993-10-30: ARM}
       source: "background: seven districts, some earlier"
   background:

@@ -5,14 +5,14 @@
 events:
 
   cst_signed_1992:
-    title: {en: "The Collective Security Treaty is signed at Tashkent", ru: "В Ташкенте подписан Договор о коллективной безопасности"}
+    title: "The Collective Security Treaty is signed at Tashkent"
     at: 1992-05-15
     do:
       - sign: {organisation: CSTO, states: [ARM, KAZ, KGZ, RUS, TJK, UZB]}
     source: "decisions.yaml cst_signed_1992"
 
   aze_invited_1993:
-    title: {en: "Moscow presses Azerbaijan to accede to the Collective Security Treaty", ru: "Москва подталкивает Азербайджан к присоединению к Договору о коллективной безопасности"}
+    title: "Moscow presses Azerbaijan to accede to the Collective Security Treaty"
     at: 1993-09-21
     requires: "not member(AZE, CSTO) and affinity(AZE, RUS) > -0.5"
     do:
@@ -21,9 +21,9 @@ events:
     source: "decisions.yaml aze_accession_1993: acceded 1993-09-24, pressed into it (Jamestown). The reward stands for mediation in a war it was losing: judgement"
 
   geo_invited_1993:
-    title: {en: "After the fall of Sukhumi Moscow presses Georgia to accede to the Collective Security Treaty", ru: "После падения Сухуми Москва подталкивает Грузию к присоединению к Договору о коллективной безопасности"}
+    title: "After the fall of Sukhumi Moscow presses Georgia to accede to the Collective Security Treaty"
     presumes: "fired(sukhumi_1993)"
-    plain_title: {en: "Moscow presses Georgia to accede to the Collective Security Treaty", ru: "Москва подталкивает Грузию к присоединению к Договору о коллективной безопасности"}
+    plain_title: "Moscow presses Georgia to accede to the Collective Security Treaty"
     at: 1993-12-06
     requires: "not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6"
     do:
@@ -32,7 +32,7 @@ events:
     source: "decisions.yaml geo_accession_1993: acceded 1993-12-09 by the later of two dates. The reward stands for Russian help against the rebels of that autumn: judgement"
 
   blr_invited_1993:
-    title: {en: "Belarus is asked to accede to the Collective Security Treaty", ru: "Беларусь приглашают присоединиться к Договору о коллективной безопасности"}
+    title: "Belarus is asked to accede to the Collective Security Treaty"
     at: 1993-12-28
     requires: "not member(BLR, CSTO)"
     do:
@@ -40,14 +40,14 @@ events:
     source: "decisions.yaml blr_accession_1993: acceded 1993-12-31"
 
   protocol_1993:
-    title: {en: "A protocol lets late signatories of the Collective Security Treaty ratify quickly", ru: "Протокол позволяет поздним участникам Договора о коллективной безопасности быстрее его ратифицировать"}
+    title: "A protocol lets late signatories of the Collective Security Treaty ratify quickly"
     at: 1993-09-20
     do:
       - amend: {organisation: CSTO, set: {ratification: {months: 3}}}
     source: "charter.yaml treaty sources: protocol of 1993-12-24. Set before the accessions, so that all nine are in by April 1994 as documented"
 
   cst_in_force_1994:
-    title: {en: "The Collective Security Treaty takes effect", ru: "Договор о коллективной безопасности вступает в силу"}
+    title: "The Collective Security Treaty takes effect"
     at: 1994-04-20
     requires: "members(CSTO) >= 5"
     do:
@@ -55,9 +55,9 @@ events:
     source: "decisions.yaml cst_in_force_1994"
 
   uzb_invited_2006:
-    title: {en: "At Minsk Moscow asks Uzbekistan back into the CSTO", ru: "В Минске Москва зовёт Узбекистан обратно в ОДКБ"}
+    title: "At Minsk Moscow asks Uzbekistan back into the CSTO"
     presumes: "member(BLR, CSTO)"
-    plain_title: {en: "Moscow asks Uzbekistan back into the CSTO", ru: "Москва зовёт Узбекистан обратно в ОДКБ"}
+    plain_title: "Moscow asks Uzbekistan back into the CSTO"
     at: 2006-06-23
     requires: "not member(UZB, CSTO) and affinity(UZB, RUS) > 0.2 and in_force(CSTO) and member(RUS, CSTO)"
     do:
@@ -65,7 +65,7 @@ events:
     source: "decisions.yaml uzb_return_2006: announced at Minsk 2006-06-23"
 
   iran_remark_2007:
-    title: {en: "The Secretary General says that Iran could apply to join; nobody invites it", ru: "Генеральный секретарь говорит, что Иран мог бы подать заявку; его никто не приглашает"}
+    title: "The Secretary General says that Iran could apply to join; nobody invites it"
     at: 2007-05-14
     requires: "in_force(CSTO)"
     do:
@@ -73,7 +73,7 @@ events:
     source: "decisions.yaml iran_remark_2007 (May 2007): a remark, and no invitation; the amount is a judgement"
 
   new_law_2012:
-    title: {en: "The members have to ratify the amendments of 2010", ru: "Членам предстоит ратифицировать поправки 2010 года"}
+    title: "The members have to ratify the amendments of 2010"
     at: 2012-06-20
     requires: "fired(amendments_2010) and in_force(CSTO)"
     do:
@@ -81,7 +81,7 @@ events:
     source: "charter.yaml: the protocol of December 2010 took effect on 2012-12-19, when all had ratified; decisions.yaml: Uzbekistan did not sign it and left on 2012-06-28. Who does not take the new law is out"
 
   pa_observers_2013:
-    title: {en: "The Afghan parliament becomes an observer in the Parliamentary Assembly of the CSTO", ru: "Парламент Афганистана становится наблюдателем в Парламентской ассамблее ОДКБ"}
+    title: "The Afghan parliament becomes an observer in the Parliamentary Assembly of the CSTO"
     at: 2013-04-11
     requires: "in_force(CSTO) and not fired(taliban_2021)"
     do:
@@ -89,7 +89,7 @@ events:
     source: "decisions.yaml pa_observers_2013: of the Assembly only, so that it brings no seat in the Organization; the amount is a judgement"
 
   afghan_seat_lapses_2021:
-    title: {en: "With the Afghan parliament goes its place in the Parliamentary Assembly", ru: "Вместе с афганским парламентом исчезает и его место в Парламентской ассамблее"}
+    title: "With the Afghan parliament goes its place in the Parliamentary Assembly"
     after: taliban_2021
     delay: 1
     requires: "fired(pa_observers_2013)"
@@ -98,7 +98,7 @@ events:
     source: "decisions.yaml pa_observers_2013: ended 2021"
 
   un_observer_2004:
-    title: {en: "The CSTO becomes an observer in the General Assembly of the United Nations", ru: "ОДКБ получает статус наблюдателя в Генеральной Ассамблее ООН"}
+    title: "The CSTO becomes an observer in the General Assembly of the United Nations"
     at: 2004-12-02
     requires: "fired(csto_created_2002) and in_force(CSTO)"
     do:
@@ -106,7 +106,7 @@ events:
     source: "decisions.yaml un_observer_2004; the amount is a judgement"
 
   sco_memo_2007:
-    title: {en: "The CSTO and the Shanghai Cooperation Organisation sign a memorandum at Dushanbe", ru: "ОДКБ и Шанхайская организация сотрудничества подписывают меморандум в Душанбе"}
+    title: "The CSTO and the Shanghai Cooperation Organisation sign a memorandum at Dushanbe"
     at: 2007-10-05
     requires: "in_force(CSTO) and present(SCO)"
     do:
@@ -114,7 +114,7 @@ events:
     source: "decisions.yaml sco_memo_2007; the amount is a judgement"
 
   un_csto_2010:
-    title: {en: "The secretariats of the United Nations and the CSTO sign a joint declaration", ru: "Секретариаты ООН и ОДКБ подписывают совместную декларацию"}
+    title: "The secretariats of the United Nations and the CSTO sign a joint declaration"
     at: 2010-03-18
     requires: "in_force(CSTO)"
     do:
@@ -124,7 +124,7 @@ events:
   # --- the Commonwealth and the Union State
 
   aze_in_cis_1993:
-    title: {en: "Azerbaijan joins the Commonwealth of Independent States", ru: "Азербайджан вступает в Содружество Независимых Государств"}
+    title: "Azerbaijan joins the Commonwealth of Independent States"
     at: 1993-09-24
     requires: "on_course(AZE)"
     do:
@@ -132,7 +132,7 @@ events:
     source: "states.yaml AZE"
 
   geo_in_cis_1993:
-    title: {en: "Georgia joins the Commonwealth of Independent States", ru: "Грузия вступает в Содружество Независимых Государств"}
+    title: "Georgia joins the Commonwealth of Independent States"
     at: 1993-12-03
     requires: "on_course(GEO)"
     do:
@@ -140,7 +140,7 @@ events:
     source: "states.yaml GEO (December 1993); day by background"
 
   geo_leaves_cis_2009:
-    title: {en: "Georgia leaves the Commonwealth of Independent States", ru: "Грузия выходит из Содружества Независимых Государств"}
+    title: "Georgia leaves the Commonwealth of Independent States"
     at: 2009-08-18
     requires: "fired(georgia_war_2008) and member(GEO, CIS)"
     do:
@@ -148,7 +148,7 @@ events:
     source: "states.yaml GEO"
 
   ukr_leaves_cis_2018:
-    title: {en: "Ukraine recalls its representatives from the Commonwealth of Independent States", ru: "Украина отзывает представителей из Содружества Независимых Государств"}
+    title: "Ukraine recalls its representatives from the Commonwealth of Independent States"
     at: 2018-05-19
     requires: "fired(donbas_2014)"
     do:
@@ -156,7 +156,7 @@ events:
     source: "states.yaml UKR (May 2018); day by background"
 
   union_state_1999:
-    title: {en: "Russia and Belarus found a Union State", ru: "Россия и Беларусь создают Союзное государство"}
+    title: "Russia and Belarus found a Union State"
     at: 1999-12-08
     requires: "affinity(RUS, BLR) > 0.2 and on_course(RUS) and on_course(BLR)"
     do:
@@ -168,7 +168,7 @@ events:
   # --- GUAM
 
   guam_1997:
-    title: {en: "Georgia, Ukraine, Azerbaijan and Moldova found GUAM", ru: "Грузия, Украина, Азербайджан и Молдова создают ГУАМ"}
+    title: "Georgia, Ukraine, Azerbaijan and Moldova found GUAM"
     at: 1997-10-10
     do:
       - create: {organisation: GUAM}
@@ -179,7 +179,7 @@ events:
     source: "states.yaml AZE, GEO, UKR, MDA"
 
   uzb_invited_to_guam_1999:
-    title: {en: "GUAM asks Uzbekistan to join", ru: "ГУАМ приглашает Узбекистан"}
+    title: "GUAM asks Uzbekistan to join"
     at: 1999-04-23
     requires: "present(GUAM)"
     do:
@@ -187,7 +187,7 @@ events:
     source: "decisions.yaml renewal_1999: joined on 1999-04-24"
 
   uzb_leaves_guam_2005:
-    title: {en: "Uzbekistan leaves GUAM", ru: "Узбекистан выходит из ГУАМ"}
+    title: "Uzbekistan leaves GUAM"
     at: 2005-05-05
     requires: "member(UZB, GUAM) and on_course(UZB)"
     do:
@@ -197,7 +197,7 @@ events:
   # --- Shanghai
 
   sco_2001:
-    title: {en: "The Shanghai Cooperation Organisation is founded", ru: "Создана Шанхайская организация сотрудничества"}
+    title: "The Shanghai Cooperation Organisation is founded"
     at: 2001-06-15
     do:
       - create: {organisation: SCO}
@@ -210,7 +210,7 @@ events:
     source: "states.yaml"
 
   sco_observers_2005:
-    title: {en: "Iran becomes an observer of the Shanghai Cooperation Organisation", ru: "Иран становится наблюдателем Шанхайской организации сотрудничества"}
+    title: "Iran becomes an observer of the Shanghai Cooperation Organisation"
     at: 2005-07-05
     requires: "present(SCO)"
     do:
@@ -218,7 +218,7 @@ events:
     source: "background, confidence high"
 
   sco_partners_2010:
-    title: {en: "Afghanistan becomes an observer of the Shanghai Cooperation Organisation, Belarus and Turkey its partners", ru: "Афганистан становится наблюдателем Шанхайской организации сотрудничества, Беларусь и Турция её партнёрами"}
+    title: "Afghanistan becomes an observer of the Shanghai Cooperation Organisation, Belarus and Turkey its partners"
     at: 2012-06-07
     requires: "present(SCO)"
     do:
@@ -228,7 +228,7 @@ events:
     source: "background, confidence high (Belarus a partner from 2010)"
 
   iran_in_sco_2023:
-    title: {en: "Iran joins the Shanghai Cooperation Organisation", ru: "Иран вступает в Шанхайскую организацию сотрудничества"}
+    title: "Iran joins the Shanghai Cooperation Organisation"
     at: 2023-07-04
     requires: "present(SCO) and on_course(IRN)"
     do:
@@ -236,7 +236,7 @@ events:
     source: "states.yaml IRN"
 
   belarus_in_sco_2024:
-    title: {en: "Belarus joins the Shanghai Cooperation Organisation", ru: "Беларусь вступает в Шанхайскую организацию сотрудничества"}
+    title: "Belarus joins the Shanghai Cooperation Organisation"
     at: 2024-07-04
     requires: "present(SCO) and on_course(BLR)"
     do:
@@ -246,91 +246,91 @@ events:
   # --- the West
 
   ukraine_partner_1994:
-    title: {en: "Ukraine joins NATO's Partnership for Peace", ru: "Украина присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Ukraine joins NATO's Partnership for Peace"
     at: 1994-02-08
     do:
       - partner: {organisation: NATO, state: UKR}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   moldova_partner_1994:
-    title: {en: "Moldova joins NATO's Partnership for Peace", ru: "Молдова присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Moldova joins NATO's Partnership for Peace"
     at: 1994-03-16
     do:
       - partner: {organisation: NATO, state: MDA}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   georgia_partner_1994:
-    title: {en: "Georgia joins NATO's Partnership for Peace", ru: "Грузия присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Georgia joins NATO's Partnership for Peace"
     at: 1994-03-23
     do:
       - partner: {organisation: NATO, state: GEO}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   azerbaijan_partner_1994:
-    title: {en: "Azerbaijan joins NATO's Partnership for Peace", ru: "Азербайджан присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Azerbaijan joins NATO's Partnership for Peace"
     at: 1994-05-04
     do:
       - partner: {organisation: NATO, state: AZE}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   turkmenistan_partner_1994:
-    title: {en: "Turkmenistan joins NATO's Partnership for Peace", ru: "Туркменистан присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Turkmenistan joins NATO's Partnership for Peace"
     at: 1994-05-10
     do:
       - partner: {organisation: NATO, state: TKM}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   kazakhstan_partner_1994:
-    title: {en: "Kazakhstan joins NATO's Partnership for Peace", ru: "Казахстан присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Kazakhstan joins NATO's Partnership for Peace"
     at: 1994-05-27
     do:
       - partner: {organisation: NATO, state: KAZ}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   kyrgyzstan_partner_1994:
-    title: {en: "Kyrgyzstan joins NATO's Partnership for Peace", ru: "Кыргызстан присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Kyrgyzstan joins NATO's Partnership for Peace"
     at: 1994-06-01
     do:
       - partner: {organisation: NATO, state: KGZ}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   russia_partner_1994:
-    title: {en: "Russia joins NATO's Partnership for Peace", ru: "Россия присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Russia joins NATO's Partnership for Peace"
     at: 1994-06-22
     do:
       - partner: {organisation: NATO, state: RUS}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   uzbekistan_partner_1994:
-    title: {en: "Uzbekistan joins NATO's Partnership for Peace", ru: "Узбекистан присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Uzbekistan joins NATO's Partnership for Peace"
     at: 1994-07-13
     do:
       - partner: {organisation: NATO, state: UZB}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   armenia_partner_1994:
-    title: {en: "Armenia joins NATO's Partnership for Peace", ru: "Армения присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Armenia joins NATO's Partnership for Peace"
     at: 1994-10-05
     do:
       - partner: {organisation: NATO, state: ARM}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   belarus_partner_1995:
-    title: {en: "Belarus joins NATO's Partnership for Peace", ru: "Беларусь присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Belarus joins NATO's Partnership for Peace"
     at: 1995-01-11
     do:
       - partner: {organisation: NATO, state: BLR}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   tajikistan_partner_2002:
-    title: {en: "Tajikistan joins NATO's Partnership for Peace", ru: "Таджикистан присоединяется к программе НАТО «Партнёрство ради мира»"}
+    title: "Tajikistan joins NATO's Partnership for Peace"
     at: 2002-02-20
     do:
       - partner: {organisation: NATO, state: TJK}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
 
   nato_suspends_russia_2014:
-    title: {en: "NATO ends practical cooperation with Russia", ru: "НАТО прекращает практическое сотрудничество с Россией"}
+    title: "NATO ends practical cooperation with Russia"
     at: 2014-04-01
     requires: "fired(crimea_2014)"
     do:
@@ -338,9 +338,9 @@ events:
     source: "states.yaml blocs NATO: suspended practical ties in 2014"
 
   bucharest_2008:
-    title: {en: "NATO promises Georgia and Ukraine at Bucharest that they will be members, some day", ru: "НАТО обещает в Бухаресте, что Грузия и Украина когда-нибудь станут её членами"}
+    title: "NATO promises Georgia and Ukraine at Bucharest that they will be members, some day"
     presumes: "not member(UKR, NATO)"
-    plain_title: {en: "NATO promises Georgia at Bucharest that it will be a member, some day", ru: "НАТО обещает в Бухаресте, что Грузия когда-нибудь станет её членом"}
+    plain_title: "NATO promises Georgia at Bucharest that it will be a member, some day"
     at: 2008-04-03
     requires: "affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA)"
     do:
@@ -351,14 +351,14 @@ events:
     source: "background, confidence high for the fact; amounts are judgements"
 
   eu_founded_1993:
-    title: {en: "The European Union comes into being", ru: "Создан Европейский союз"}
+    title: "The European Union comes into being"
     at: 1993-11-01
     do:
       - create: {organisation: EU}
     source: "background, confidence high"
 
   eu_association_2014:
-    title: {en: "Georgia, Moldova and Ukraine sign association agreements with the European Union", ru: "Грузия, Молдова и Украина подписывают соглашения об ассоциации с Европейским союзом"}
+    title: "Georgia, Moldova and Ukraine sign association agreements with the European Union"
     at: 2014-06-27
     requires: "present(EU) and fired(maidan_2014)"
     do:
@@ -368,7 +368,7 @@ events:
     source: "background, confidence high"
 
   eu_association_without_ukraine_2014:
-    title: {en: "Georgia and Moldova sign association agreements with the European Union", ru: "Грузия и Молдова подписывают соглашения об ассоциации с Европейским союзом"}
+    title: "Georgia and Moldova sign association agreements with the European Union"
     at: 2014-06-27
     requires: "present(EU) and not fired(maidan_2014)"
     do:
@@ -377,7 +377,7 @@ events:
     source: "judgement: both initialled theirs in November 2013, when Yanukovych refused to sign"
 
   eu_armenia_2017:
-    title: {en: "Armenia signs a partnership agreement with the European Union", ru: "Армения подписывает соглашение о партнёрстве с Европейским союзом"}
+    title: "Armenia signs a partnership agreement with the European Union"
     at: 2017-11-24
     requires: "present(EU)"
     do:

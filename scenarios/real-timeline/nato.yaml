@@ -7,7 +7,7 @@
 states:
 
   GBR:
-    name: {en: "United Kingdom", ru: "Великобритания"}
+    name: "United Kingdom"
     capital: {name: "London", latitude: 51.51, longitude: -0.13}
     great_power: true
     population: {1992-05-15: 57580402, 2002-01-01: 59370479, 2010-01-01: 62766365, 2022-01-01: 67600000}
@@ -17,14 +17,14 @@ states:
     stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
     readiness: {value: 0.28, range: [0.18, 0.38], source: "the coding rule for a military burden of 2.5 % of GDP (background)"}
     opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
-    government: {regime: democracy, born: 1943, orientation: 1, leader: {en: John Major, ru: Джон Мейджор}, elections: {years: 5, term_limit: 0, next: 1997-05-02}}
+    government: {regime: democracy, born: 1943, orientation: 1, leader: John Major, elections: {years: 5, term_limit: 0, next: 1997-05-02}}
     towns:
-      birmingham: {name: {en: Birmingham, ru: Бирмингем}, at: [-1.9, 52.5]}
-      belfast: {name: {en: Belfast, ru: Белфаст}, at: [-5.9, 54.6], restive: true}
+      birmingham: {name: Birmingham, at: [-1.9, 52.5]}
+      belfast: {name: Belfast, at: [-5.9, 54.6], restive: true}
     source: "see the head of the file"
 
   FRA:
-    name: {en: "France", ru: "Франция"}
+    name: "France"
     capital: {name: "Paris", latitude: 48.86, longitude: 2.35}
     great_power: true
     population: {1992-05-15: 58851216, 2002-01-01: 61805267, 2010-01-01: 65027512, 2022-01-01: 68000000}
@@ -34,14 +34,14 @@ states:
     stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
     readiness: {value: 0.25, range: [0.15, 0.35], source: "the coding rule for a military burden of 2 % of GDP (background)"}
     opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
-    government: {regime: democracy, born: 1916, orientation: 0.7, leader: {en: Francois Mitterrand, ru: Франсуа Миттеран}, elections: {years: 5, term: 2, next: 1995-05-17}}
+    government: {regime: democracy, born: 1916, orientation: 0.7, leader: Francois Mitterrand, elections: {years: 5, term: 2, next: 1995-05-17}}
     towns:
-      marseille: {name: {en: Marseille, ru: Марсель}, at: [5.4, 43.3]}
-      lyon: {name: {en: Lyon, ru: Лион}, at: [4.8, 45.8]}
+      marseille: {name: Marseille, at: [5.4, 43.3]}
+      lyon: {name: Lyon, at: [4.8, 45.8]}
     source: "see the head of the file"
 
   DEU:
-    name: {en: "Germany", ru: "Германия"}
+    name: "Germany"
     capital: {name: "Berlin", latitude: 52.52, longitude: 13.4}
     population: {1992-05-15: 80624598, 2002-01-01: 82488495, 2010-01-01: 81776930, 2022-01-01: 83800000}
     gdp: {1992-05-15: 2130000000000, 2002-01-01: 2080000000000, 2010-01-01: 3400000000000, 2022-01-01: 4100000000000}
@@ -50,10 +50,10 @@ states:
     stability: {value: 0.78, range: [0.66, 0.90], source: "the coding rule's base and wealth terms"}
     readiness: {value: 0.22, range: [0.12, 0.32], source: "the coding rule for a military burden of 1.3 % of GDP (background)"}
     opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join"}
-    government: {regime: democracy, born: 1930, orientation: 0.8, leader: {en: Helmut Kohl, ru: Гельмут Коль}, elections: {term_limit: 0, next: 1994-11-15}}
+    government: {regime: democracy, born: 1930, orientation: 0.8, leader: Helmut Kohl, elections: {term_limit: 0, next: 1994-11-15}}
     towns:
-      hamburg: {name: {en: Hamburg, ru: Гамбург}, at: [10.0, 53.6]}
-      munich: {name: {en: Munich, ru: Мюнхен}, at: [11.6, 48.1]}
+      hamburg: {name: Hamburg, at: [10.0, 53.6]}
+      munich: {name: Munich, at: [11.6, 48.1]}
     source: "see the head of the file"
 
 # The weights of the coding rule, applied to votes and ties from memory. Pairs that are not listed stand at 0.
@@ -81,41 +81,41 @@ pairs:
 # Only the leaders in office at the end of the record have titles.
 events:
 
-  blair_1997: {at: 1997-05-02, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1953, name: {en: Tony Blair, ru: Тони Блэр}}}], source: "background, confidence high"}
-  brown_2007: {at: 2007-06-27, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1951, name: {en: Gordon Brown, ru: Гордон Браун}}}], source: "background, confidence high"}
-  cameron_2010: {at: 2010-05-11, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1966, name: {en: David Cameron, ru: Дэвид Кэмерон}}}], source: "background, confidence high"}
-  may_2016: {at: 2016-07-13, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1956, name: {en: Theresa May, ru: Тереза Мэй}}}], source: "background, confidence high"}
-  johnson_2019: {at: 2019-07-24, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1964, name: {en: Boris Johnson, ru: Борис Джонсон}}}], source: "background, confidence high"}
-  truss_2022: {at: 2022-09-06, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1975, name: {en: Liz Truss, ru: Лиз Трасс}}}], source: "background, confidence high"}
-  sunak_2022: {at: 2022-10-25, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1980, name: {en: Rishi Sunak, ru: Риши Сунак}}}], source: "background, confidence high"}
-  chirac_1995: {at: 1995-05-17, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1932, name: {en: Jacques Chirac, ru: Жак Ширак}}}], source: "background, confidence high"}
-  sarkozy_2007: {at: 2007-05-16, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1955, name: {en: Nicolas Sarkozy, ru: Николя Саркози}}}], source: "background, confidence high"}
-  hollande_2012: {at: 2012-05-15, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1954, name: {en: Francois Hollande, ru: Франсуа Олланд}}}], source: "background, confidence high"}
-  schroeder_1998: {at: 1998-10-27, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1944, name: {en: Gerhard Schroeder, ru: Герхард Шрёдер}}}], source: "background, confidence high"}
-  merkel_2005: {at: 2005-11-22, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1954, name: {en: Angela Merkel, ru: Ангела Меркель}}}], source: "background, confidence high"}
-  scholz_2021: {at: 2021-12-08, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1958, name: {en: Olaf Scholz, ru: Олаф Шольц}}}], source: "background, confidence high"}
+  blair_1997: {at: 1997-05-02, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1953, name: Tony Blair}}], source: "background, confidence high"}
+  brown_2007: {at: 2007-06-27, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1951, name: Gordon Brown}}], source: "background, confidence high"}
+  cameron_2010: {at: 2010-05-11, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1966, name: David Cameron}}], source: "background, confidence high"}
+  may_2016: {at: 2016-07-13, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1956, name: Theresa May}}], source: "background, confidence high"}
+  johnson_2019: {at: 2019-07-24, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1964, name: Boris Johnson}}], source: "background, confidence high"}
+  truss_2022: {at: 2022-09-06, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1975, name: Liz Truss}}], source: "background, confidence high"}
+  sunak_2022: {at: 2022-10-25, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1980, name: Rishi Sunak}}], source: "background, confidence high"}
+  chirac_1995: {at: 1995-05-17, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1932, name: Jacques Chirac}}], source: "background, confidence high"}
+  sarkozy_2007: {at: 2007-05-16, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1955, name: Nicolas Sarkozy}}], source: "background, confidence high"}
+  hollande_2012: {at: 2012-05-15, occurs: conditioned, do: [{leader: {state: FRA, stability: 0, born: 1954, name: Francois Hollande}}], source: "background, confidence high"}
+  schroeder_1998: {at: 1998-10-27, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1944, name: Gerhard Schroeder}}], source: "background, confidence high"}
+  merkel_2005: {at: 2005-11-22, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1954, name: Angela Merkel}}], source: "background, confidence high"}
+  scholz_2021: {at: 2021-12-08, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1958, name: Olaf Scholz}}], source: "background, confidence high"}
 
   macron_2017:
-    title: {en: "Emmanuel Macron becomes president of France", ru: "Эмманюэль Макрон становится президентом Франции"}
+    title: "Emmanuel Macron becomes president of France"
     occurs: conditioned
     at: 2017-05-14
     do:
-      - leader: {state: FRA, stability: 0, born: 1977, name: {en: Emmanuel Macron, ru: Эмманюэль Макрон}}
+      - leader: {state: FRA, stability: 0, born: 1977, name: Emmanuel Macron}
     source: "background, confidence high"
 
   starmer_2024:
-    title: {en: "Keir Starmer becomes prime minister of the United Kingdom", ru: "Кир Стармер становится премьер-министром Великобритании"}
+    title: "Keir Starmer becomes prime minister of the United Kingdom"
     occurs: conditioned
     at: 2024-07-05
     do:
-      - leader: {state: GBR, stability: 0, born: 1962, name: {en: Keir Starmer, ru: Кир Стармер}}
+      - leader: {state: GBR, stability: 0, born: 1962, name: Keir Starmer}
     source: "background, confidence high"
 
   merz_2025:
-    title: {en: "Friedrich Merz becomes chancellor of Germany", ru: "Фридрих Мерц становится канцлером Германии"}
+    title: "Friedrich Merz becomes chancellor of Germany"
     occurs: conditioned
     at: 2025-05-06
     beyond_span: true
     do:
-      - leader: {state: DEU, stability: 0, born: 1955, name: {en: Friedrich Merz, ru: Фридрих Мерц}}
+      - leader: {state: DEU, stability: 0, born: 1955, name: Friedrich Merz}
     source: "background, confidence high"

@@ -5,7 +5,7 @@
 states:
 
   SRB:
-    name: {en: "Serbia", ru: "Сербия"}  # Yugoslavia until 2003, Serbia and Montenegro until 2006
+    name: "Serbia"  # Yugoslavia until 2003, Serbia and Montenegro until 2006
     capital: {name: "Belgrade", latitude: 44.8186, longitude: 20.4681}
     neutral: true  # resolution of parliament of 26 December 2007 on military neutrality (background, confidence high)
     population: {1992-05-15: 7600000, 2002-01-01: 7500000, 2010-01-01: 7291000, 2022-01-01: 6660000}   # background after World Bank, confidence medium, without Kosovo
@@ -20,7 +20,7 @@ states:
       2002-01-01: {value: 0.48, range: [0.35, 0.60], source: "judgement: two years after October 2000"}
       2010-01-01: {value: 0.60, range: [0.48, 0.72], source: "judgement: the base of the coding rule"}
     opinion: {value: 0.20, range: [0.05, 0.35], source: "the coding rule for states that were never asked to join (CODING.md)"}
-    government: {regime: personal, leader: {en: Slobodan Milosevic, ru: Слободан Милошевич}, born: 1941, elections: {years: 5}}
+    government: {regime: personal, leader: Slobodan Milosevic, born: 1941, elections: {years: 5}}
     source: "model-labelled, see the head of the file"
 
 pairs:
@@ -31,22 +31,22 @@ pairs:
 events:
 
   kostunica_2000:
-    title: {en: "Slobodan Milosevic is overthrown in Belgrade; Vojislav Kostunica takes office", ru: "В Белграде свергнут Слободан Милошевич; в должность вступает Воислав Коштуница"}
+    title: "Slobodan Milosevic is overthrown in Belgrade; Vojislav Kostunica takes office"
     presumes: "recorded_leader(SRB)"
-    plain_title: {en: "The government in Belgrade is overthrown; Vojislav Kostunica takes office", ru: "Власть в Белграде свергнута; в должность вступает Воислав Коштуница"}
+    plain_title: "The government in Belgrade is overthrown; Vojislav Kostunica takes office"
     occurs: conditioned
     risk: {kind: succession, target: SRB}  # its causes, the wars in the Balkans, are outside the scenario
     at: 2000-10-07
     do:
-      - leader: {state: SRB, stability: 0, how: ousted, regime: democracy, born: 1944, name: {en: Vojislav Kostunica, ru: Воислав Коштуница}}
+      - leader: {state: SRB, stability: 0, how: ousted, regime: democracy, born: 1944, name: Vojislav Kostunica}
     source: "background, confidence high"
 
-  tadic_2004: {at: 2004-07-11, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, born: 1958, name: {en: Boris Tadic, ru: Борис Тадич}}}], source: "background, confidence high"}
-  nikolic_2012: {at: 2012-05-31, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, born: 1952, name: {en: Tomislav Nikolic, ru: Томислав Николич}}}], source: "background, confidence high"}
-  vucic_2017: {at: 2017-05-31, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, regime: personal, born: 1970, name: {en: Aleksandar Vucic, ru: Александр Вучич}}}], source: "background, confidence high; the regime is a judgement after V-Dem"}
+  tadic_2004: {at: 2004-07-11, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, born: 1958, name: Boris Tadic}}], source: "background, confidence high"}
+  nikolic_2012: {at: 2012-05-31, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, born: 1952, name: Tomislav Nikolic}}], source: "background, confidence high"}
+  vucic_2017: {at: 2017-05-31, occurs: conditioned, do: [{leader: {state: SRB, stability: 0, regime: personal, born: 1970, name: Aleksandar Vucic}}], source: "background, confidence high; the regime is a judgement after V-Dem"}
 
   union_state_observes_2010:
-    title: {en: "The assembly of the Union State becomes an observer in the Parliamentary Assembly of the CSTO", ru: "Парламентское собрание Союзного государства становится наблюдателем в Парламентской ассамблее ОДКБ"}
+    title: "The assembly of the Union State becomes an observer in the Parliamentary Assembly of the CSTO"
     at: 2010-05-13
     requires: "in_force(CSTO) and member(BLR, UNION_STATE) and member(RUS, UNION_STATE)"
     do:
@@ -54,7 +54,7 @@ events:
     source: "decisions.yaml pa_observers_2013: Union State from 2010; the day and the amount are judgements. A body of two members has no seat of its own: it is told, and counts a little"
 
   serbia_observes_2013:
-    title: {en: "The parliament of Serbia becomes an observer in the Parliamentary Assembly of the CSTO", ru: "Парламент Сербии становится наблюдателем в Парламентской ассамблее ОДКБ"}
+    title: "The parliament of Serbia becomes an observer in the Parliamentary Assembly of the CSTO"
     at: 2013-04-11
     requires: "in_force(CSTO) and affinity(SRB, RUS) > 0 and on_course(SRB)"
     do:
@@ -62,7 +62,7 @@ events:
     source: "decisions.yaml pa_observers_2013: of the Assembly only; the amount is a judgement"
 
   slavic_brotherhood_2015:
-    title: {en: "Serbian paratroopers train with Russians and Belarusians", ru: "Сербские десантники тренируются с россиянами и белорусами"}
+    title: "Serbian paratroopers train with Russians and Belarusians"
     at: 2015-09-02
     requires: "fired(serbia_observes_2013) and on_course(RUS) and on_course(BLR) and on_course(SRB)"
     do:
@@ -71,7 +71,7 @@ events:
     source: "background, confidence high; amounts are judgements"
 
   belgrade_stops_exercises_2020:
-    title: {en: "Serbia stops exercises with everybody", ru: "Сербия приостанавливает учения со всеми"}
+    title: "Serbia stops exercises with everybody"
     at: 2020-09-09
     requires: "fired(serbia_observes_2013) and fired(minsk_2020)"
     do:

@@ -10,7 +10,7 @@ events:
   # --- quarrels between members, and gas
 
   blr_energy_2007:
-    title: {en: "Russia and Belarus quarrel over oil and gas", ru: "Россия и Беларусь спорят из-за нефти и газа"}
+    title: "Russia and Belarus quarrel over oil and gas"
     at: 2007-01-08
     requires: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
     do:
@@ -19,7 +19,7 @@ events:
     source: "dyads.yaml RUS-BLR gas price, 100 USD by the contract of 2007; stop of oil transit by background, confidence high"
 
   milk_war_2009:
-    title: {en: "Russia bans Belarusian milk", ru: "Россия запрещает белорусское молоко"}
+    title: "Russia bans Belarusian milk"
     at: 2009-06-06
     requires: "dependence(BLR, RUS) > 0.3 and affinity(BLR, RUS) < 0.98 and on_course(RUS) and on_course(BLR)"
     do:
@@ -28,7 +28,7 @@ events:
     source: "decisions.yaml ksor_signed_2009, blr_boycott_2009; days of the ban (6 to 17 June) by background"
 
   gas_cut_2010:
-    title: {en: "Gazprom cuts its supplies to Belarus", ru: "Газпром сокращает поставки в Беларусь"}
+    title: "Gazprom cuts its supplies to Belarus"
     at: 2010-06-21
     requires: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
     do:
@@ -37,7 +37,7 @@ events:
     source: "states.yaml RUS dispute with BLR to July 2010; dates by background, confidence high"
 
   moldova_gas_2006:
-    title: {en: "Gazprom stops its supplies to Moldova", ru: "Газпром прекращает поставки Молдове"}
+    title: "Gazprom stops its supplies to Moldova"
     at: 2006-01-01
     requires: "on_course(RUS) and on_course(MDA)"
     do:
@@ -46,7 +46,7 @@ events:
     source: "dyads.yaml RUS-MDA: supply stopped in January 2006"
 
   ukraine_gas_2006:
-    title: {en: "Gazprom stops its supplies to Ukraine", ru: "Газпром прекращает поставки Украине"}
+    title: "Gazprom stops its supplies to Ukraine"
     at: 2006-01-01
     requires: "on_course(RUS) and on_course(UKR)"
     do:
@@ -55,9 +55,9 @@ events:
     source: "dyads.yaml RUS-UKR: supply stopped in January 2006"
 
   ukraine_gas_2009:
-    title: {en: "Gazprom stops its supplies to Ukraine for the second time", ru: "Газпром во второй раз прекращает поставки Украине"}
+    title: "Gazprom stops its supplies to Ukraine for the second time"
     presumes: "fired(ukraine_gas_2006)"
-    plain_title: {en: "Gazprom stops its supplies to Ukraine", ru: "Газпром прекращает поставки Украине"}
+    plain_title: "Gazprom stops its supplies to Ukraine"
     at: 2009-01-06
     requires: "on_course(RUS) and on_course(UKR)"
     do:
@@ -66,7 +66,7 @@ events:
     source: "background, confidence high"
 
   georgia_embargo_2006:
-    title: {en: "Russia bans wine and water from Georgia", ru: "Россия запрещает вино и воду из Грузии"}
+    title: "Russia bans wine and water from Georgia"
     at: 2006-03-27
     requires: "affinity(RUS, GEO) < 0.3 and on_course(RUS) and on_course(GEO)"
     do:
@@ -75,7 +75,7 @@ events:
     source: "background, confidence high: wine from March, all traffic from October 2006, until 2013"
 
   turkey_jet_2015:
-    title: {en: "Turkey shoots down a Russian aircraft", ru: "Турция сбивает российский самолёт"}
+    title: "Turkey shoots down a Russian aircraft"
     at: 2015-11-24
     requires: "fired(syria_2015) and on_course(TUR)"
     do:
@@ -84,7 +84,7 @@ events:
     source: "dyads.yaml RUS-TUR: sanctions to mid 2016"
 
   kyrgyz_border_closed_2010:
-    title: {en: "Kazakhstan closes its border with Kyrgyzstan", ru: "Казахстан закрывает границу с Кыргызстаном"}
+    title: "Kazakhstan closes its border with Kyrgyzstan"
     after: kyrgyz_april_2010
     delay: 1
     do:
@@ -92,7 +92,7 @@ events:
     source: "background, confidence high: 7 April to 20 May 2010"
 
   tajik_kyrgyz_border_closed_2021:
-    title: {en: "Kyrgyzstan closes its border with Tajikistan", ru: "Кыргызстан закрывает границу с Таджикистаном"}
+    title: "Kyrgyzstan closes its border with Tajikistan"
     after: kyrgyz_tajik_2021
     delay: 23
     do:
@@ -112,7 +112,7 @@ events:
   # --- aid and loans
 
   kyrgyz_loan_2009:
-    title: {en: "Russia promises Kyrgyzstan loans and grants of two billion dollars", ru: "Россия обещает Кыргызстану кредиты и гранты на два миллиарда долларов"}
+    title: "Russia promises Kyrgyzstan loans and grants of two billion dollars"
     at: 2009-02-03
     requires: "member(KGZ, CSTO) and on_course(RUS)"
     do:
@@ -120,7 +120,7 @@ events:
     source: "background, confidence high"
 
   belarus_loans_2009:
-    title: {en: "Russia lends Belarus two billion dollars", ru: "Россия даёт Беларуси два миллиарда долларов в долг"}
+    title: "Russia lends Belarus two billion dollars"
     at: 2008-11-12
     requires: "affinity(BLR, RUS) > 0.2 and on_course(RUS) and on_course(BLR)"
     do:
@@ -128,9 +128,9 @@ events:
     source: "dyads.yaml RUS-BLR: half of the state's external loans (2009); day by background"
 
   belarus_loans_2020:
-    title: {en: "Russia stands by Lukashenko and lends Belarus 1.5 billion dollars", ru: "Россия поддерживает Лукашенко и даёт Беларуси полтора миллиарда долларов в долг"}
+    title: "Russia stands by Lukashenko and lends Belarus 1.5 billion dollars"
     presumes: "recorded_leader(BLR)"
-    plain_title: {en: "Russia stands by the government of Belarus and lends it 1.5 billion dollars", ru: "Россия поддерживает власти Беларуси и даёт им полтора миллиарда долларов в долг"}
+    plain_title: "Russia stands by the government of Belarus and lends it 1.5 billion dollars"
     at: 2020-09-14
     requires: "affinity(BLR, RUS) > 0.2 and fired(minsk_2020) and on_course(RUS) and on_course(BLR)"
     do:
@@ -139,7 +139,7 @@ events:
     source: "dyads.yaml RUS-BLR debt 2019 to 2022; the day by background, confidence high"
 
   armenian_gas_price_2013:
-    title: {en: "Armenia turns to the Customs Union and gets cheaper gas", ru: "Армения выбирает Таможенный союз и получает дешёвый газ"}
+    title: "Armenia turns to the Customs Union and gets cheaper gas"
     at: 2013-12-02
     requires: "affinity(ARM, RUS) > 0.3 and on_course(RUS) and on_course(ARM)"
     do:
@@ -147,7 +147,7 @@ events:
     source: "dyads.yaml RUS-ARM gas price; the agreement by background, confidence high"
 
   us_aid_to_uzbekistan_2001:
-    title: {en: "The United States give Uzbekistan aid for its help against the Taliban", ru: "США оказывают Узбекистану помощь за содействие против талибов"}
+    title: "The United States give Uzbekistan aid for its help against the Taliban"
     at: 2001-10-12
     requires: "affinity(UZB, USA) > -0.4 and fired(september_11_2001)"
     do:
@@ -156,7 +156,7 @@ events:
     source: "states.yaml UZB foreign presence from November 2001; the aid by background, confidence high"
 
   us_aid_to_uzbekistan_2012:
-    title: {en: "The United States need Uzbekistan for their way out of Afghanistan and resume military aid", ru: "Для вывода войск из Афганистана США нужен Узбекистан: военная помощь возобновлена"}
+    title: "The United States need Uzbekistan for their way out of Afghanistan and resume military aid"
     at: 2012-01-18
     requires: "not fired(taliban_2021) and fired(september_11_2001) and on_course(USA)"
     do:
@@ -165,7 +165,7 @@ events:
     source: "background, confidence high: waiver of military aid of January 2012 and transit agreements; the suspension of June 2012 itself is never scripted"
 
   rogun_2011:
-    title: {en: "Uzbekistan closes a railway to Tajikistan, which builds the Rogun dam", ru: "Узбекистан закрывает железную дорогу в Таджикистан, который строит Рогунскую плотину"}
+    title: "Uzbekistan closes a railway to Tajikistan, which builds the Rogun dam"
     at: 2011-11-17
     requires: "on_course(UZB) and disputed(TJK, UZB)"
     do:
@@ -175,7 +175,7 @@ events:
     source: "states.yaml TJK dispute with UZB over mines and the Rogun dam; the closed line by background, confidence high"
 
   chinese_loans_2013:
-    title: {en: "China lends to Kyrgyzstan and Tajikistan", ru: "Китай даёт в долг Кыргызстану и Таджикистану"}
+    title: "China lends to Kyrgyzstan and Tajikistan"
     at: 2013-09-11
     requires: "on_course(CHN)"
     do:
@@ -186,7 +186,7 @@ events:
   # --- shocks of diplomacy
 
   russian_arms_for_armenia_1997:
-    title: {en: "It comes to light that Russia has given Armenia arms for a billion dollars", ru: "Раскрыты поставки российского оружия Армении на миллиард долларов"}
+    title: "It comes to light that Russia has given Armenia arms for a billion dollars"
     at: 1997-04-02
     requires: "disputed(ARM, AZE) and affinity(ARM, RUS) > 0"
     do:
@@ -195,7 +195,7 @@ events:
     source: "decisions.yaml renewal_1999: Baku cited Russian arms in Armenia; the disclosure by background, confidence high"
 
   dniester_1992:
-    title: {en: "Russia and Moldova sign a ceasefire for the war on the Dniester", ru: "Россия и Молдова подписывают перемирие в войне на Днестре"}
+    title: "Russia and Moldova sign a ceasefire for the war on the Dniester"
     at: 1992-07-21
     requires: "disputed(RUS, MDA)"
     do:
@@ -203,7 +203,7 @@ events:
     source: "background, confidence high; the amount is a judgement"
 
   abkhazia_1992:
-    title: {en: "Georgian troops march on Sukhumi: war in Abkhazia", ru: "Грузинские войска идут на Сухуми: война в Абхазии"}
+    title: "Georgian troops march on Sukhumi: war in Abkhazia"
     at: 1992-08-14
     requires: "on_course(GEO)"
     do:
@@ -211,7 +211,7 @@ events:
     source: "regimes.yaml GEO 1992-08-14; the amount is a judgement"
 
   sukhumi_1993:
-    title: {en: "Sukhumi falls to the Abkhaz, whom Russians have helped", ru: "Сухуми взят абхазами, которым помогали россияне"}
+    title: "Sukhumi falls to the Abkhaz, whom Russians have helped"
     at: 1993-09-27
     requires: "fired(abkhazia_1992)"
     do:
@@ -220,7 +220,7 @@ events:
     source: "regimes.yaml GEO 1992-08-14 to 1993-09; decisions.yaml geo_accession_1993"
 
   khujand_1998:
-    title: {en: "A rebel colonel enters Khujand in Tajikistan from Uzbekistan", ru: "Мятежный полковник входит в таджикский Худжанд из Узбекистана"}
+    title: "A rebel colonel enters Khujand in Tajikistan from Uzbekistan"
     at: 1998-11-04
     requires: "on_course(TJK) and on_course(UZB)"
     do:
@@ -229,7 +229,7 @@ events:
     source: "regimes.yaml TJK 1998-11-04; amounts are judgements"
 
   september_11_2001:
-    title: {en: "After the attacks of 11 September the United States go to war in Afghanistan", ru: "После терактов 11 сентября США начинают войну в Афганистане"}
+    title: "After the attacks of 11 September the United States go to war in Afghanistan"
     at: 2001-10-07
     requires: "fired(taliban_1996)"
     do:
@@ -239,7 +239,7 @@ events:
     source: "states.yaml AFG foreign presence; amounts are judgements"
 
   us_bases_2001:
-    title: {en: "The United States ask Kyrgyzstan for the air base at Manas", ru: "США просят у Кыргызстана авиабазу Манас"}
+    title: "The United States ask Kyrgyzstan for the air base at Manas"
     at: 2001-12-14
     requires: "fired(september_11_2001)"
     do:
@@ -248,7 +248,7 @@ events:
     source: "decisions.yaml us_bases_2001: no collective consent was asked; the host's answer is decided in the run. Rent, fees for each landing and fuel came to tens of millions a year (Agence France-Presse, 2006-02-15; RIA Novosti, 2008-02-01), more than the 0.6 % of the product that a full reward is"
 
   us_bases_uzbekistan_2001:
-    title: {en: "The United States ask Uzbekistan for the air base at Karshi-Khanabad", ru: "США просят у Узбекистана авиабазу Карши-Ханабад"}
+    title: "The United States ask Uzbekistan for the air base at Karshi-Khanabad"
     at: 2001-10-30
     requires: "fired(september_11_2001)"
     do:
@@ -256,7 +256,7 @@ events:
     source: "decisions.yaml us_bases_2001"
 
   iraq_2003:
-    title: {en: "The United States invade Iraq", ru: "США вторгаются в Ирак"}
+    title: "The United States invade Iraq"
     at: 2003-03-20
     requires: "on_course(USA)"
     do:
@@ -265,7 +265,7 @@ events:
     source: "background, confidence high; amounts are judgements"
 
   iraq_ends_2011:
-    title: {en: "The last American troops leave Iraq", ru: "Последние американские войска покидают Ирак"}
+    title: "The last American troops leave Iraq"
     at: 2011-12-18
     requires: "fired(iraq_2003)"
     do:
@@ -273,9 +273,9 @@ events:
     source: "background, confidence high"
 
   andijan_2005:
-    title: {en: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry, Moscow and Beijing do not", ru: "Узбекские войска стреляют в толпу в Андижане; Запад требует расследования, Москва и Пекин нет"}
+    title: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry, Moscow and Beijing do not"
     presumes: "on_course(RUS) and on_course(CHN)"
-    plain_title: {en: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry", ru: "Узбекские войска стреляют в толпу в Андижане; Запад требует расследования"}
+    plain_title: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry"
     at: 2005-05-13
     requires: "on_course(UZB)"
     do:
@@ -286,7 +286,7 @@ events:
     source: "regimes.yaml UZB 2005-05-13: Moscow and Beijing stood by Tashkent, the West asked for an inquiry; amounts are judgements"
 
   sanctions_after_andijan:
-    title: {en: "The West puts sanctions on Uzbekistan", ru: "Запад вводит санкции против Узбекистана"}
+    title: "The West puts sanctions on Uzbekistan"
     after: andijan_2005
     delay: 140
     do:
@@ -294,7 +294,7 @@ events:
     source: "background, confidence high: European arms embargo from October 2005, lifted by 2009"
 
   k2_closes_2005:
-    title: {en: "The last American leaves Karshi-Khanabad in Uzbekistan", ru: "Последний американец покидает Карши-Ханабад в Узбекистане"}
+    title: "The last American leaves Karshi-Khanabad in Uzbekistan"
     at: 2005-11-21
     requires: "fired(andijan_2005) and base_open(k2)"
     do:
@@ -302,7 +302,7 @@ events:
     source: "states.yaml UZB foreign presence (November 2005)"
 
   manas_closes_2014:
-    title: {en: "The United States hand Manas back to Kyrgyzstan", ru: "США возвращают Манас Кыргызстану"}
+    title: "The United States hand Manas back to Kyrgyzstan"
     at: 2014-06-03
     requires: "base_open(manas)"
     do:
@@ -310,7 +310,7 @@ events:
     source: "decisions.yaml us_bases_2001 (June 2014); day by background"
 
   secgen_crisis_2018:
-    title: {en: "Armenia charges Yuri Khachaturov, Secretary General of the CSTO, with breaking the constitution in 2008", ru: "Армения обвиняет генерального секретаря ОДКБ Юрия Хачатурова в нарушении конституции в 2008 году"}
+    title: "Armenia charges Yuri Khachaturov, Secretary General of the CSTO, with breaking the constitution in 2008"
     at: 2018-07-26
     requires: "fired(khachaturov_2017) and fired(pashinyan_2018) and heads(ARM, CSTO)"
     do:
@@ -320,7 +320,7 @@ events:
     source: "decisions.yaml secgen_crisis_2018; amounts are judgements"
 
   bordyuzha_2006:
-    title: {en: "The Secretary General does not rule out force if Armenia is attacked", ru: "Генеральный секретарь не исключает применения силы при нападении на Армению"}
+    title: "The Secretary General does not rule out force if Armenia is attacked"
     at: 2006-01-14
     requires: "member(ARM, CSTO) and in_force(CSTO) and disputed(ARM, AZE)"
     do:
@@ -329,7 +329,7 @@ events:
     source: "decisions.yaml bordyuzha_2006; amounts are judgements"
 
   us_looks_for_a_base_2021:
-    title: {en: "The United States ask about a base in Tajikistan", ru: "США спрашивают о базе в Таджикистане"}
+    title: "The United States ask about a base in Tajikistan"
     at: 2021-05-10
     requires: "in_force(CSTO) and fired(september_11_2001)"
     do:
@@ -339,42 +339,42 @@ events:
   # --- wars elsewhere: how much of a state's forces is bound. `war_effort` sets that share, so these require that no greater war binds Russia.
 
   chechnya_1994:
-    title: {en: "Russian troops march into Chechnya", ru: "Российские войска входят в Чечню"}
+    title: "Russian troops march into Chechnya"
     at: 1994-12-11
     requires: "on_course(RUS) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.25}}]
     source: "regimes.yaml RUS; the share is a judgement"
 
   chechnya_1996:
-    title: {en: "The first war in Chechnya ends at Khasavyurt; Russia withdraws", ru: "Первая война в Чечне заканчивается в Хасавюрте; Россия уходит"}
+    title: "The first war in Chechnya ends at Khasavyurt; Russia withdraws"
     at: 1996-08-31
     requires: "fired(chechnya_1994) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.05}}]
     source: "regimes.yaml RUS (to August 1996)"
 
   chechnya_1999:
-    title: {en: "Fighters from Chechnya raid Dagestan: Russia's second war there begins", ru: "Боевики из Чечни вторгаются в Дагестан: начинается вторая чеченская война"}
+    title: "Fighters from Chechnya raid Dagestan: Russia's second war there begins"
     at: 1999-08-07
     requires: "fired(chechnya_1996) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.30}}]
     source: "regimes.yaml RUS; the share is a judgement"
 
   chechnya_2002:
-    title: {en: "The war in Chechnya becomes one of ambushes", ru: "Война в Чечне становится партизанской"}
+    title: "The war in Chechnya becomes one of ambushes"
     at: 2002-04-18
     requires: "fired(chechnya_1999) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.15}}]
     source: "regimes.yaml RUS: war years to 2004; the share is a judgement"
 
   chechnya_2009:
-    title: {en: "Russia ends its operation in Chechnya", ru: "Россия прекращает операцию в Чечне"}
+    title: "Russia ends its operation in Chechnya"
     at: 2009-04-16
     requires: "fired(chechnya_1999) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.05}}]
     source: "background, confidence high"
 
   karabakh_ceasefire_1994:
-    title: {en: "A ceasefire ends the war over Nagorno-Karabakh", ru: "Перемирие прекращает войну за Нагорный Карабах"}
+    title: "A ceasefire ends the war over Nagorno-Karabakh"
     at: 1994-05-12
     requires: 'outcome(karabakh_1992_94) != "none"'
     do:
@@ -390,7 +390,7 @@ events:
     source: "judgement: both armies stand down, as in karabakh_ceasefire_1994"
 
   minsk_group_1994:
-    title: {en: "The Minsk Group, which mediates over Karabakh, gets co-chairmen at Budapest, one of them Russian", ru: "В Будапеште у Минской группы, посредника по Карабаху, появляются сопредседатели, один из них от России"}
+    title: "The Minsk Group, which mediates over Karabakh, gets co-chairmen at Budapest, one of them Russian"
     at: 1994-12-06
     requires: "fired(karabakh_1992_94)"
     do:
@@ -398,7 +398,7 @@ events:
     source: "background, confidence high: decision of the CSCE summit at Budapest, 5 and 6 December 1994; the amount is a judgement"
 
   madrid_principles_2007:
-    title: {en: "Russia, France and the United States, who chair the Minsk Group, put principles for a peace in Karabakh to both sides at Madrid", ru: "Россия, Франция и США, сопредседатели Минской группы, предлагают сторонам в Мадриде принципы мира в Карабахе"}
+    title: "Russia, France and the United States, who chair the Minsk Group, put principles for a peace in Karabakh to both sides at Madrid"
     at: 2007-11-29
     requires: "fired(minsk_group_1994) and disputed(ARM, AZE)"
     do:
@@ -406,7 +406,7 @@ events:
     source: "background, confidence high: ministerial council of the OSCE at Madrid; the amount is a judgement"
 
   turkey_backs_baku_2020:
-    title: {en: "Turkey backs Azerbaijan with drones and advisers", ru: "Турция помогает Азербайджану беспилотниками и советниками"}
+    title: "Turkey backs Azerbaijan with drones and advisers"
     after: karabakh_2020
     delay: 1
     requires: "on_course(TUR)"
@@ -415,7 +415,7 @@ events:
     source: "dyads.yaml, war of 2020: UCDP lists Turkey as second party on the Azerbaijani side; drones and advisers by background. Their weight in the fight is in the troops of karabakh_2020; the day and the amount are judgements"
 
   eu_mission_2023:
-    title: {en: "The European Union sends civilian observers to Armenia's border with Azerbaijan for two years", ru: "Европейский союз на два года посылает гражданских наблюдателей на границу Армении с Азербайджаном"}
+    title: "The European Union sends civilian observers to Armenia's border with Azerbaijan for two years"
     at: 2023-02-20
     requires: "fired(armenia_sept_2022) and granted(armenia_sept_2022) < \"peacekeepers\""
     do:
@@ -423,7 +423,7 @@ events:
     source: "background, confidence high: EUMA, decided on 23 January 2023 and begun on 20 February; the amount is a judgement"
 
   security_secretaries_2000:
-    title: {en: "The secretaries of the members' security councils get a committee of their own", ru: "Секретари советов безопасности государств-участников получают свой комитет"}
+    title: "The secretaries of the members' security councils get a committee of their own"
     at: 2000-05-24
     requires: "in_force(CSTO)"
     do:
@@ -431,7 +431,7 @@ events:
     source: "decisions.yaml, session at Minsk of 2000-05-24: provisions on the security secretaries approved; the amount is a judgement"
 
   tajik_accord_1997:
-    title: {en: "Government and opposition of Tajikistan make peace", ru: "Правительство и оппозиция Таджикистана заключают мир"}
+    title: "Government and opposition of Tajikistan make peace"
     at: 1997-06-27
     requires: 'outcome(tajik_civil_war) == "settled"'
     do:
@@ -451,7 +451,7 @@ events:
     source: "decisions.yaml abkhazia_1994; the share is a judgement"
 
   sloviansk_2014:
-    title: {en: "Armed men from Russia take Sloviansk: war in the Donbas", ru: "Вооружённые люди из России занимают Славянск: война в Донбассе"}
+    title: "Armed men from Russia take Sloviansk: war in the Donbas"
     at: 2014-04-12
     requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     do:
@@ -459,7 +459,7 @@ events:
     source: "background, confidence high; the amount is a judgement"
 
   un_vote_2014:
-    title: {en: "The General Assembly of the United Nations votes for the integrity of Ukraine", ru: "Генеральная Ассамблея ООН голосует за целостность Украины"}
+    title: "The General Assembly of the United Nations votes for the integrity of Ukraine"
     at: 2014-03-27
     requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     do:
@@ -473,21 +473,21 @@ events:
     source: "dyads.yaml key vote A/RES/68/262: with Russia +0.03, abstaining -0.03, against -0.08 (CODING.md)"
 
   syria_2015:
-    title: {en: "Russia sends its air force to Syria", ru: "Россия посылает авиацию в Сирию"}
+    title: "Russia sends its air force to Syria"
     at: 2015-09-30
     requires: "on_course(RUS) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.20}}]
     source: "decisions.yaml syria_2017; the share is a judgement"
 
   syria_2018:
-    title: {en: "Russia withdraws a part of its troops from Syria", ru: "Россия выводит часть войск из Сирии"}
+    title: "Russia withdraws a part of its troops from Syria"
     at: 2017-12-11
     requires: "fired(syria_2015) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.12}}]
     source: "background, confidence medium; the share is a judgement"
 
   un_vote_2022:
-    title: {en: "The General Assembly of the United Nations condemns the aggression against Ukraine", ru: "Генеральная Ассамблея ООН осуждает агрессию против Украины"}
+    title: "The General Assembly of the United Nations condemns the aggression against Ukraine"
     at: 2022-03-02
     requires: "fired(ukraine_2022)"
     do:
@@ -506,7 +506,7 @@ events:
     source: "dyads.yaml key vote A/RES/ES-11/1: with Russia +0.03, abstaining -0.03, against -0.08, absent nothing (CODING.md); the same for Armenia as for the others"
 
   mobilisation_2022:
-    title: {en: "Russia calls up 300,000 reservists for its war in Ukraine", ru: "Россия призывает 300 тысяч резервистов на войну в Украине"}
+    title: "Russia calls up 300,000 reservists for its war in Ukraine"
     at: 2022-09-21
     requires: 'crisis_open(ukraine_2022)'
     do:
@@ -523,7 +523,7 @@ events:
     source: "regimes.yaml: war year 2024; shares are judgements"
 
   belarus_staging_2022:
-    title: {en: "Russian forces gather in Belarus", ru: "Российские войска сосредотачиваются в Беларуси"}
+    title: "Russian forces gather in Belarus"
     at: 2022-02-10
     requires: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and on_course(RUS) and on_course(BLR)"
     do:
@@ -531,7 +531,7 @@ events:
     source: "decisions.yaml ukraine_2022: Belarus let Russian forces use its land"
 
   belarus_staging_ends_2023:
-    title: {en: "Russian forces leave Belarus", ru: "Российские войска уходят из Беларуси"}
+    title: "Russian forces leave Belarus"
     at: 2023-07-31
     requires: "fired(belarus_staging_2022)"
     do:
@@ -541,10 +541,10 @@ events:
   # --- Afghanistan. Its wars and the rulers whom they bring are background: they also happen where history runs free.
 
   taliban_1996:
-    title: {en: "The Taliban take Kabul", ru: "Талибы берут Кабул"}
+    title: "The Taliban take Kabul"
     at: 1996-09-27
     do:
-      - leader: {state: AFG, stability: 0, how: ousted, regime: party, born: 1960, name: {en: Mullah Omar, ru: Мулла Омар}}
+      - leader: {state: AFG, stability: 0, how: ousted, regime: party, born: 1960, name: Mullah Omar}
       - shift: {affinity: [AFG, RUS], by: -0.40}
       - shift: {affinity: [AFG, TJK], by: -0.50}
       - shift: {affinity: [AFG, UZB], by: -0.40}
@@ -556,7 +556,7 @@ events:
     source: "regimes.yaml AFG; amounts are judgements (the UN seat stayed with the fallen government, so voting does not show it)"
 
   taliban_1998:
-    title: {en: "The Taliban take Mazar-i-Sharif, near the border of Uzbekistan", ru: "Талибы берут Мазари-Шариф у границы Узбекистана"}
+    title: "The Taliban take Mazar-i-Sharif, near the border of Uzbekistan"
     at: 1998-08-08
     requires: "fired(taliban_1996)"
     do:
@@ -567,9 +567,9 @@ events:
     source: "background, confidence high; amounts are judgements"
 
   taliban_fall_2001:
-    title: {en: "The Taliban lose Kabul", ru: "Талибы теряют Кабул"}
+    title: "The Taliban lose Kabul"
     presumes: "on_course(AFG)"
-    plain_title: {en: "Kabul falls to the Afghan allies of the United States", ru: "Афганские союзники США берут Кабул"}
+    plain_title: "Kabul falls to the Afghan allies of the United States"
     at: 2001-11-13
     requires: "fired(september_11_2001)"
     do:
@@ -582,7 +582,7 @@ events:
     source: "regimes.yaml AFG; amounts are judgements"
 
   taliban_2021:
-    title: {en: "The Taliban take Kabul again", ru: "Талибы снова берут Кабул"}
+    title: "The Taliban take Kabul again"
     at: 2021-08-15
     requires: "fired(taliban_fall_2001)"
     do:
@@ -597,7 +597,7 @@ events:
   # --- bases that come and go (the host's leave is documented; Manas and Karshi-Khanabad are asked for above)
 
   gyumri_1995:
-    title: {en: "Russia gets a base at Gyumri in Armenia", ru: "Россия получает базу в Гюмри, Армения"}
+    title: "Russia gets a base at Gyumri in Armenia"
     at: 1995-03-16
     requires: "affinity(ARM, RUS) > 0"
     do:
@@ -606,7 +606,7 @@ events:
     source: "ksor.yaml gyumri (1995); day by background"
 
   hantsavichy_1995:
-    title: {en: "Russia gets a radar and a naval radio station in Belarus", ru: "Россия получает радар и станцию связи флота в Беларуси"}
+    title: "Russia gets a radar and a naval radio station in Belarus"
     at: 1995-01-06
     requires: "affinity(BLR, RUS) > 0"
     do:
@@ -614,7 +614,7 @@ events:
     source: "states.yaml BLR (1995); day by background"
 
   kant_2003:
-    title: {en: "Russia opens an air base at Kant in Kyrgyzstan", ru: "Россия открывает авиабазу Кант в Кыргызстане"}
+    title: "Russia opens an air base at Kant in Kyrgyzstan"
     at: 2003-10-23
     requires: "member(KGZ, CSTO) and member(RUS, CSTO) and on_course(RUS)"
     do:
@@ -622,21 +622,21 @@ events:
     source: "ksor.yaml kant; agreement of 2003-09-22"
 
   georgian_bases_close_2007:
-    title: {en: "The last Russian base in Georgia closes", ru: "Закрыта последняя российская база в Грузии"}
+    title: "The last Russian base in Georgia closes"
     at: 2007-11-13
     do:
       - base: {base: georgian-bases, state: close}
     source: "states.yaml GEO (2007); day by background"
 
   gabala_closes_2012:
-    title: {en: "Russia gives up its radar at Gabala in Azerbaijan", ru: "Россия отказывается от радара в Габале, Азербайджан"}
+    title: "Russia gives up its radar at Gabala in Azerbaijan"
     at: 2012-12-10
     do:
       - base: {base: gabala, state: close}
     source: "states.yaml AZE (2012); day by background"
 
   karabakh_peacekeepers_2020:
-    title: {en: "Russian peacekeepers go to Karabakh, outside the CSTO", ru: "Российские миротворцы отправляются в Карабах, вне ОДКБ"}
+    title: "Russian peacekeepers go to Karabakh, outside the CSTO"
     at: 2020-11-10
     requires: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
     do:
@@ -644,7 +644,7 @@ events:
     source: "decisions.yaml karabakh_2020"
 
   karabakh_peacekeepers_leave_2024:
-    title: {en: "The last Russian peacekeepers leave Karabakh", ru: "Последние российские миротворцы покидают Карабах"}
+    title: "The last Russian peacekeepers leave Karabakh"
     at: 2024-06-12
     requires: "fired(karabakh_peacekeepers_2020)"
     do:

@@ -2,10 +2,8 @@
 # The real timeline: the Collective Security Treaty and its Organization, 1992 to 2024. README.md describes the setting and the files.
 format: 3
 id: real-timeline
-title: {en: "The Collective Security Treaty, 1992 to 2024", ru: "Договор о коллективной безопасности, 1992-2024"}
-summary:
-  en: "Six states sign at Tashkent, nine are in by 1994, three do not renew in 1999. What happened to them is scripted as fact; what they and their council made of it is not."
-  ru: "Шесть государств подписывают договор в Ташкенте, к 1994 году их девять, в 1999 году трое не продлевают участие. Что с ними случилось, записано как факт; что решили они и их совет, нет."
+title: "The Collective Security Treaty, 1992 to 2024"
+summary: "Six states sign at Tashkent, nine are in by 1994, three do not renew in 1999. What happened to them is scripted as fact; what they and their council made of it is not."
 include:
   - states.yaml
   - towns.yaml

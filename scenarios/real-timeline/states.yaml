@@ -5,7 +5,7 @@
 states:
 
   RUS:
-    name: {en: "Russia", ru: "Россия"}
+    name: "Russia"
     capital: {name: "Moscow", latitude: 55.6256, longitude: 37.6064}
     neighbours: [BLR, KAZ, AZE, GEO, UKR, CHN]
     great_power: true
@@ -61,7 +61,7 @@ states:
       2020-01-01: {value: 0.51, range: [0.36, 0.66], source: "polls: approve of (RUS 2016) 0.52; approve of (RUS 2017) 0.51"}
 
   ARM:
-    name: {en: "Armenia", ru: "Армения"}
+    name: "Armenia"
     capital: {name: "Yerevan", latitude: 40.1777, longitude: 44.5126}
     neighbours: [AZE, GEO, TUR, IRN]
     playable: true
@@ -117,7 +117,7 @@ states:
       2018-01-01: {value: 0.41, range: [0.26, 0.56], source: "polls: main friend (2017) 0.57; does the CSTO (yes) 0.27; would the CSTO (yes) 0.33; is Russia an ally (yes) 0.53; approve of (ARM 2017) 0.38"}
 
   BLR:
-    name: {en: "Belarus", ru: "Беларусь"}
+    name: "Belarus"
     capital: {name: "Minsk", latitude: 53.9025, longitude: 27.5618}
     neighbours: [RUS, UKR]
     playable: true
@@ -172,7 +172,7 @@ states:
       2020-01-01: {value: 0.47, range: [0.32, 0.62], source: "polls: approve of (BLR 2016) 0.47"}
 
   KAZ:
-    name: {en: "Kazakhstan", ru: "Казахстан"}
+    name: "Kazakhstan"
     capital: {name: "Astana", latitude: 51.116, longitude: 71.4677}
     neighbours: [RUS, KGZ, UZB, TKM, CHN]
     playable: true
@@ -221,7 +221,7 @@ states:
       2020-01-01: {value: 0.55, range: [0.40, 0.70], source: "polls: approve of (KAZ 2016) 0.56; support for staying (stay) 0.55"}
 
   KGZ:
-    name: {en: "Kyrgyzstan", ru: "Кыргызстан"}
+    name: "Kyrgyzstan"
     capital: {name: "Bishkek", latitude: 42.8761, longitude: 74.6037}
     neighbours: [KAZ, TJK, UZB, CHN]
     playable: true
@@ -275,7 +275,7 @@ states:
       2020-01-01: {value: 0.61, range: [0.46, 0.77], source: "polls: approve of (KGZ 2016) 0.61; approve of (KGZ 2017) 0.62"}
 
   TJK:
-    name: {en: "Tajikistan", ru: "Таджикистан"}
+    name: "Tajikistan"
     capital: {name: "Dushanbe", latitude: 38.5763, longitude: 68.7864}
     neighbours: [KGZ, UZB, AFG, CHN]
     playable: true
@@ -325,7 +325,7 @@ states:
       2016-01-01: {value: 0.56, range: [0.41, 0.71], source: "polls: confidence in Putin (join) 0.60; approve of (TJK 2014) 0.54; approve of (TJK 2015) 0.54"}
 
   UZB:
-    name: {en: "Uzbekistan", ru: "Узбекистан"}
+    name: "Uzbekistan"
     capital: {name: "Tashkent", latitude: 41.3123, longitude: 69.2787}
     neighbours: [KAZ, KGZ, TJK, TKM, AFG]
     playable: true
@@ -371,7 +371,7 @@ states:
       2016-01-01: {value: 0.51, range: [0.36, 0.66], source: "polls: approve of (UZB 2014) 0.51"}
 
   AZE:
-    name: {en: "Azerbaijan", ru: "Азербайджан"}
+    name: "Azerbaijan"
     capital: {name: "Baku", latitude: 40.3756, longitude: 49.8328}
     neighbours: [RUS, ARM, GEO, TUR, IRN]
     playable: true
@@ -422,7 +422,7 @@ states:
     opinion: {value: 0.25, range: [0.10, 0.40], source: "judgement: Russian arms in Armenia; more benefit than harm from the end of the USSR (2013)"}
 
   GEO:
-    name: {en: "Georgia", ru: "Грузия"}
+    name: "Georgia"
     capital: {name: "Tbilisi", latitude: 41.6935, longitude: 44.8014}
     neighbours: [RUS, ARM, AZE, TUR]
     playable: true
@@ -476,7 +476,7 @@ states:
       2016-01-01: {value: 0.17, range: [0.02, 0.32], source: "polls: support joining (2015 eaeu) 0.17"}
 
   TKM:
-    name: {en: "Turkmenistan", ru: "Туркменистан"}
+    name: "Turkmenistan"
     capital: {name: "Ashgabat", latitude: 37.9378, longitude: 58.2359}
     neighbours: [KAZ, UZB, AFG, IRN]
     neutral: true
@@ -514,7 +514,7 @@ states:
     opinion: {value: 0.20, range: [0.05, 0.35], source: "judgement: never asked to join"}
 
   UKR:
-    name: {en: "Ukraine", ru: "Украина"}
+    name: "Ukraine"
     capital: {name: "Kyiv", latitude: 50.45, longitude: 30.5241}
     neighbours: [RUS, BLR, MDA]
     population:  # World Bank
@@ -563,7 +563,7 @@ states:
       2016-01-01: {value: 0.08, range: [0.00, 0.23], source: "polls: best security option (2015 union_with_russia) 0.08"}
 
   MDA:
-    name: {en: "Moldova", ru: "Молдова"}
+    name: "Moldova"
     capital: {name: "Chisinau", latitude: 47.0245, longitude: 28.8323}
     neighbours: [UKR]
     neutral: true
@@ -614,7 +614,7 @@ states:
     opinion: {value: 0.33, range: [0.18, 0.48], source: "polls: EU or Eurasian (eurasian) 0.33"}
 
   AFG:
-    name: {en: "Afghanistan", ru: "Афганистан"}
+    name: "Afghanistan"
     capital: {name: "Kabul", latitude: 34.5266, longitude: 69.1849}
     neighbours: [TJK, UZB, TKM, CHN, IRN]
     engaged: 0.7  # judgement: civil war
@@ -659,7 +659,7 @@ states:
     opinion: {value: 0.20, range: [0.05, 0.35], source: "judgement: never asked to join"}
 
   TUR:
-    name: {en: "Turkey", ru: "Турция"}
+    name: "Turkey"
     capital: {name: "Ankara", latitude: 39.9208, longitude: 32.854}
     neighbours: [ARM, AZE, GEO, IRN]
     engaged: 0.15  # judgement: Kurdish insurgency
@@ -706,7 +706,7 @@ states:
     opinion: {value: 0.20, range: [0.05, 0.35], source: "judgement: never asked to join"}
 
   CHN:
-    name: {en: "China", ru: "Китай"}
+    name: "China"
     capital: {name: "Beijing", latitude: 40.1906, longitude: 116.412}
     neighbours: [RUS, KAZ, KGZ, TJK, AFG]
     great_power: true
@@ -744,7 +744,7 @@ states:
     opinion: {value: 0.20, range: [0.05, 0.35], source: "judgement: never asked to join"}
 
   IRN:
-    name: {en: "Iran", ru: "Иран"}
+    name: "Iran"
     capital: {name: "Tehran", latitude: 35.6893, longitude: 51.3896}
     neighbours: [ARM, AZE, TKM, AFG, TUR]
     population:  # World Bank
@@ -789,7 +789,7 @@ states:
     opinion: {value: 0.20, range: [0.05, 0.35], source: "judgement: never asked to join"}
 
   USA:
-    name: {en: "United States", ru: "Соединённые Штаты"}
+    name: "United States"
     capital: {name: "Washington D.C.", latitude: 38.895, longitude: -77.0365}
     neighbours: []
     great_power: true

@@ -2,16 +2,10 @@
 # The setting of 1983: Doomsday, from the day on which a new alliance is proposed at Krasnoyarsk. README.md describes the setting and the files.
 format: 3
 id: siberia
-title: {en: "The alliance of Krasnoyarsk, 2009 to 2020 (1983: Doomsday)", ru: "Красноярский союз, 2009-2020 («1983: Судный день»)"}
-summary:
-  en: "A quarter of a century after the bombs, Siberia proposes a treaty to allies an ocean away. Who signs, who comes when rebels cross a border in Central America, and who is left in the room in 2020?"
-  ru: "Через четверть века после бомб Сибирь предлагает договор союзникам за океаном. Кто подпишет, кто придёт, когда мятежники перейдут границу в Центральной Америке, и кто останется в комнате в 2020 году?"
-briefing:
-  en: "In September 1983 a false alarm became a war. What was left of the Soviet Union gathered in Siberia; its allies survived scattered, most of them in the Caribbean, each with a few Siberian advisers and no way to be reached in less than a month. On 12 December 2009 Aman Tuleyev proposes to bind them together: no force between us, no other alliances, an attack on one is an attack on all. Nobody has signed yet. Rebels hold the land between Nicaragua and Costa Rica, Costa Rica is being courted from the south as well, and the League of Nations watches."
-  ru: "В сентябре 1983 года ложная тревога стала войной. То, что осталось от Советского Союза, собралось в Сибири; его союзники выжили порознь, большей частью на Карибах, у каждого несколько сибирских советников, и добраться до них быстрее чем за месяц нельзя. 12 декабря 2009 года Аман Тулеев предлагает их связать: никакой силы между нами, никаких других союзов, нападение на одного есть нападение на всех. Пока никто не подписал. Мятежники держат землю между Никарагуа и Коста-Рикой, за Коста-Рикой ухаживают и с юга, а Лига Наций смотрит."
-credit:
-  en: "Adapted, with changes, from 1983: Doomsday by the Alternative History Wiki contributors (althistory.fandom.com), under CC BY-SA 3.0 (creativecommons.org/licenses/by-sa/3.0)."
-  ru: "По мотивам «1983: Doomsday» участников Alternative History Wiki (althistory.fandom.com), с изменениями. Лицензия CC BY-SA 3.0 (creativecommons.org/licenses/by-sa/3.0)."
+title: "The alliance of Krasnoyarsk, 2009 to 2020 (1983: Doomsday)"
+summary: "A quarter of a century after the bombs, Siberia proposes a treaty to allies an ocean away. Who signs, who comes when rebels cross a border in Central America, and who is left in the room in 2020?"
+briefing: "In September 1983 a false alarm became a war. What was left of the Soviet Union gathered in Siberia; its allies survived scattered, most of them in the Caribbean, each with a few Siberian advisers and no way to be reached in less than a month. On 12 December 2009 Aman Tuleyev proposes to bind them together: no force between us, no other alliances, an attack on one is an attack on all. Nobody has signed yet. Rebels hold the land between Nicaragua and Costa Rica, Costa Rica is being courted from the south as well, and the League of Nations watches."
+credit: "Adapted, with changes, from 1983: Doomsday by the Alternative History Wiki contributors (althistory.fandom.com), under CC BY-SA 3.0 (creativecommons.org/licenses/by-sa/3.0)."
 include:
   - states.yaml
   - pairs.yaml

@@ -6,40 +6,40 @@ bookmarks:
   first-quarter:
     day: 2000-11-01
     until: 2000-12-31
-    title: {en: "A Favour for a Favour", ru: "Услуга за услугу"}
-    line: {en: "Two months, three goals and a treaty.", ru: "Два месяца, три цели и один договор."}
-    story: {en: "You govern Valden. Foyle, across the sound, is arming rebels in your valleys. Your allies in the Compact can send troops, but any one of them can block it. Brenna is strong, Costerra is poor and friendly with Foyle, and Dunmark keeps its distance.", ru: "Вы правите Валденом. Фойл за проливом вооружает мятежников в ваших долинах. Союзники по Договору могут прислать войска, но у каждого есть право вето. Бренна сильна, Костерра бедна и дружит с Фойлом, а Данмарк держится в стороне."}
+    title: "A Favour for a Favour"
+    line: "Two months, three goals and a treaty."
+    story: "You govern Valden. Foyle, across the sound, is arming rebels in your valleys. Your allies in the Compact can send troops, but any one of them can block it. Brenna is strong, Costerra is poor and friendly with Foyle, and Dunmark keeps its distance."
     scene: night
     heat: 1
     more: false
     seats:
       VAL:
-        line: {en: "You will need your allies, and they will need you.", ru: "Вам понадобятся союзники, а вы понадобитесь им."}
+        line: "You will need your allies, and they will need you."
         office: president
         aims:
           help:
-            title: {en: "The Compact sends its best troops", ru: "Договор присылает лучшие войска"}
-            text: {en: "The council grants Valden the rapid reaction force against armed bands.", ru: "Совет выделяет Валдену силы быстрого реагирования против вооружённых отрядов."}
+            title: "The Compact sends its best troops"
+            text: "The council grants Valden the rapid reaction force against armed bands."
             condition: 'granted(valley-bands) >= "rapid_reaction_force"'
             day: 2000-11-30
-            won: {en: "The council granted you the rapid reaction force. Nobody used the veto.", ru: "Совет выделил вам силы быстрого реагирования. Никто не наложил вето."}
-            lost: {en: "The council did not grant you the rapid reaction force.", ru: "Совет не выделил вам силы быстрого реагирования."}
-            headline: {en: "The treaty held", ru: "Договор сработал"}
-            missed: {en: "Less than you needed", ru: "Меньше, чем было нужно"}
+            won: "The council granted you the rapid reaction force. Nobody used the veto."
+            lost: "The council did not grant you the rapid reaction force."
+            headline: "The treaty held"
+            missed: "Less than you needed"
           valleys:
-            title: {en: "Hold Upper Vale", ru: "Удержать Верхнюю Долину"}
-            text: {en: "Upper Vale is held, and the government has not been overthrown.", ru: "Верхняя Долина удержана, и правительство не свергнуто."}
+            title: "Hold Upper Vale"
+            text: "Upper Vale is held, and the government has not been overthrown."
             condition: place_held(upper-vale) and not overthrown(VAL)
             day: 2000-12-31
-            won: {en: "Your government ends the year in control of Upper Vale.", ru: "К концу года Верхняя Долина остаётся под властью вашего правительства."}
-            lost: {en: "Your government ends the year without control of Upper Vale.", ru: "К концу года ваше правительство не контролирует Верхнюю Долину."}
+            won: "Your government ends the year in control of Upper Vale."
+            lost: "Your government ends the year without control of Upper Vale."
           word:
-            title: {en: "Give your word and keep it", ru: "Дать слово и сдержать его"}
-            text: {en: "Valden has kept at least one promise to another state, and has broken none.", ru: "Валден выполнил хотя бы одно обещание другому государству и не нарушил ни одного."}
+            title: "Give your word and keep it"
+            text: "Valden has kept at least one promise to another state, and has broken none."
             condition: promises_kept(VAL) >= 1 and promises_broken(VAL) == 0
             day: 2000-12-31
-            won: {en: "You did what you had promised. Your allies will remember it.", ru: "Вы выполнили обещанное. Союзники это запомнят."}
-            lost: {en: "Your allies have not seen that they can rely on your word.", ru: "Союзники не убедились, что на ваше слово можно положиться."}
+            won: "You did what you had promised. Your allies will remember it."
+            lost: "Your allies have not seen that they can rely on your word."
 
 cards:
   half-a-town:
@@ -51,25 +51,25 @@ cards:
     once: true
     place: Monte Verro
     speaker: {office: ambassador, of: COS}
-    title: {en: "Earthquake in Costerra", ru: "Землетрясение в Костерре"}
-    text: {en: "An earthquake has left half of Monte Verro homeless, and Costerra asks for your help. Foyle is courting it too. Costerra can veto any troops that you may need, and it will not act against a close friend.", ru: "После землетрясения половина Монте-Верро осталась без крова, и Костерра просит вас о помощи. Её расположения ищет и Фойл. Костерра может наложить вето на нужные вам войска, а против близкого друга она не пойдёт."}
-    stake: {en: "Costerra's vote when you need it", ru: "Голос Костерры в нужный час"}
+    title: "Earthquake in Costerra"
+    text: "An earthquake has left half of Monte Verro homeless, and Costerra asks for your help. Foyle is courting it too. Costerra can veto any troops that you may need, and it will not act against a close friend."
+    stake: "Costerra's vote when you need it"
     answers:
       home:
-        title: {en: "Say that Valden comes first", ru: "Заявить, что Валден важнее"}
+        title: "Say that Valden comes first"
         act: home
         works:
-          says: {en: "Your government is more popular. Costerra turns to Foyle.", ru: "Ваше правительство стало популярнее. Костерра сближается с Фойлом."}
+          says: "Your government is more popular. Costerra turns to Foyle."
           do: [{shift: {legitimacy: VAL, by: 0.04}}, {shift: {affinity: [COS, FOY], by: 0.25}}]
       relief:
-        title: {en: "Pay for tents and medicine", ru: "Оплатить палатки и лекарства"}
+        title: "Pay for tents and medicine"
         act: money
         costs: {treasury: 1}
         works:
-          says: {en: "Your relief has reached Monte Verro. Costerra depends less on Foyle's friendship.", ru: "Ваша помощь дошла до Монте-Верро. Костерра меньше дорожит дружбой с Фойлом."}
+          says: "Your relief has reached Monte Verro. Costerra depends less on Foyle's friendship."
           do: [{shift: {affinity: [COS, FOY], by: -0.15}}, {shift: {stability: COS, by: 0.02}}]
     leave:
-      says: {en: "Costerra turns to Foyle.", ru: "Костерра сближается с Фойлом."}
+      says: "Costerra turns to Foyle."
       do: [{shift: {affinity: [COS, FOY], by: 0.25}}]
 
   new-boots:
@@ -81,21 +81,21 @@ cards:
     once: true
     place: Upper Vale
     speaker: {office: chief of staff}
-    title: {en: "Strangers in Upper Vale", ru: "Чужие в Верхней Долине"}
-    text: {en: "Agents from Foyle are recruiting in Upper Vale, where the government is unpopular. The General Staff expects a raid within weeks. You can prepare the army, or try to win the valley over.", ru: "Агенты Фойла вербуют людей в Верхней Долине, где правительство непопулярно. Генштаб ждёт набега в ближайшие недели. Можно подготовить армию или попытаться привлечь долину на свою сторону."}
-    stake: {en: "Readiness or public support", ru: "Боеготовность или поддержка народа"}
+    title: "Strangers in Upper Vale"
+    text: "Agents from Foyle are recruiting in Upper Vale, where the government is unpopular. The General Staff expects a raid within weeks. You can prepare the army, or try to win the valley over."
+    stake: "Readiness or public support"
     answers:
       army:
-        title: {en: "Spend on the army's readiness", ru: "Вложиться в боеготовность армии"}
+        title: "Spend on the army's readiness"
         act: arms
         order: {kind: budget, value: 2}
-        works: {says: {en: "The army has its money and is better prepared.", ru: "Армия получила деньги и подготовлена лучше."}}
+        works: {says: "The army has its money and is better prepared."}
       valley:
-        title: {en: "Repair the valley's roads", ru: "Отремонтировать дороги в долине"}
+        title: "Repair the valley's roads"
         act: home
         costs: {treasury: 2}
         days: 7
         works:
-          says: {en: "Work on the roads has begun. Your government is more popular.", ru: "Ремонт дорог начался. Ваше правительство стало популярнее."}
+          says: "Work on the roads has begun. Your government is more popular."
           do: [{shift: {legitimacy: VAL, by: 0.06}}]
-    leave: {says: {en: "You give no order.", ru: "Вы не отдаёте приказа."}}
+    leave: {says: "You give no order."}

@@ -2,13 +2,9 @@
 # A year among six invented states: every occasion that an alliance is for, once. README.md describes each.
 format: 2
 id: tutorial
-title: {en: "The Compact", ru: "Договор шести"}
-summary:
-  en: "Six invented states, one treaty, one year: shots, an earthquake, armed bands, a new member, a foreign base, and a neighbour who counts on none of it being meant."
-  ru: "Шесть выдуманных государств, один договор, один год: выстрелы, землетрясение, вооружённые отряды, новый член, чужая база и сосед, который надеется, что всё это не всерьёз."
-briefing:
-  en: "You govern Valden, a middling member of the Compact. Brenna leads it, Costerra is your troubled neighbour, Dunmark sulks, Eskaria would like to come in, and Foyle, across the sound, would like all of you weaker."
-  ru: "Вы правите Валденом, средним членом Договора. Во главе его Бренна, Костерра ваш беспокойный сосед, Данмарк обижен, Эскария хочет войти, а Фойл за проливом хотел бы, чтобы все вы были слабее."
+title: "The Compact"
+summary: "Six invented states, one treaty, one year: shots, an earthquake, armed bands, a new member, a foreign base, and a neighbour who counts on none of it being meant."
+briefing: "You govern Valden, a middling member of the Compact. Brenna leads it, Costerra is your troubled neighbour, Dunmark sulks, Eskaria would like to come in, and Foyle, across the sound, would like all of you weaker."
 include:
   - world.yaml
   - events.yaml

@@ -6,33 +6,33 @@ states:
   VAL:
     playable: true
     difficulty: easy
-    briefing: {en: "A sound, a treaty, and somebody across it who has read it. Nothing can be lost that cannot be taken back.", ru: "Пролив, договор и кто-то на той стороне, кто его прочёл. Здесь нельзя потерять ничего, чего нельзя вернуть."}
+    briefing: "A sound, a treaty, and somebody across it who has read it. Nothing can be lost that cannot be taken back."
     objectives:
-      answered: {title: {en: "Troops against the bands in the valleys", ru: "Войска против банд в долинах"}, condition: 'granted(valley-bands) >= "peacekeepers"', by: 2001-02-28, weight: 2}
-      no-airfield: {title: {en: "No Foylish airfield in Costerra", ru: "В Костерре нет аэродрома Фойла"}, condition: "days_since(foyle-wants-an-airfield) < 4000 and affinity(COS, FOY) < 0.6", at: end}
-      firm: {title: {en: "A firm state", ru: "Крепкое государство"}, score: "stability(VAL)", at: end, weight: 2}
-      trusted: {title: {en: "Your people stand by the Compact", ru: "Ваши люди за Договор"}, score: "opinion(VAL, COMPACT)", at: end}
-      defended: {title: {en: "If you are attacked, somebody comes", ru: "Если нападут на вас, кто-нибудь придёт"}, condition: 'not fired(examination) or granted(examination) >= "material_aid"', at: end, weight: 2}
+      answered: {title: "Troops against the bands in the valleys", condition: 'granted(valley-bands) >= "peacekeepers"', by: 2001-02-28, weight: 2}
+      no-airfield: {title: "No Foylish airfield in Costerra", condition: "days_since(foyle-wants-an-airfield) < 4000 and affinity(COS, FOY) < 0.6", at: end}
+      firm: {title: "A firm state", score: "stability(VAL)", at: end, weight: 2}
+      trusted: {title: "Your people stand by the Compact", score: "opinion(VAL, COMPACT)", at: end}
+      defended: {title: "If you are attacked, somebody comes", condition: 'not fired(examination) or granted(examination) >= "material_aid"', at: end, weight: 2}
 
   BRE:
     playable: true
     difficulty: middling
-    briefing: {en: "You lead. The others look at your vote before they give theirs, and at your purse before they look at your vote.", ru: "Вы ведёте. Прежде чем подать голос, остальные смотрят на ваш, а прежде чем смотреть на ваш голос, смотрят на ваш кошелёк."}
+    briefing: "You lead. The others look at your vote before they give theirs, and at your purse before they look at your vote."
     objectives:
-      believed: {title: {en: "A Compact that is believed", ru: "Договор, которому верят"}, score: "credibility(COMPACT)", at: end, weight: 2}
-      wider: {title: {en: "Eskaria is a member", ru: "Эскария вступила"}, condition: "member(ESK, COMPACT)", at: end}
-      deterred: {title: {en: "Foyle does not dare", ru: "Фойл не решается"}, condition: "not fired(examination)", at: end}
-      dunmark: {title: {en: "Dunmark has not left", ru: "Данмарк не ушёл"}, condition: "member(DUN, COMPACT)", at: end}
+      believed: {title: "A Compact that is believed", score: "credibility(COMPACT)", at: end, weight: 2}
+      wider: {title: "Eskaria is a member", condition: "member(ESK, COMPACT)", at: end}
+      deterred: {title: "Foyle does not dare", condition: "not fired(examination)", at: end}
+      dunmark: {title: "Dunmark has not left", condition: "member(DUN, COMPACT)", at: end}
 
   COS:
     playable: true
     difficulty: hard
-    briefing: {en: "Earthquake, rising, a suitor with money: you need everybody, and everybody wants something.", ru: "Землетрясение, восстание, ухажёр с деньгами: вам нужны все, и всем что-то нужно."}
+    briefing: "Earthquake, rising, a suitor with money: you need everybody, and everybody wants something."
     objectives:
-      standing: {title: {en: "The government stands", ru: "Правительство держится"}, condition: "stability(COS) > 0.15", always: true, weight: 2}
-      helped: {title: {en: "Troops against the rising", ru: "Войска против восстания"}, condition: 'granted(costerra-rising) >= "peacekeepers"', by: 2001-03-31}
-      firm: {title: {en: "A firm state", ru: "Крепкое государство"}, score: "stability(COS)", at: end, weight: 2}
-      both: {title: {en: "On terms with Brenna and with Foyle", ru: "В ладу и с Бренной, и с Фойлом"}, condition: "affinity(COS, BRE) > 0.3 and affinity(COS, FOY) > 0.15", at: end}
+      standing: {title: "The government stands", condition: "stability(COS) > 0.15", always: true, weight: 2}
+      helped: {title: "Troops against the rising", condition: 'granted(costerra-rising) >= "peacekeepers"', by: 2001-03-31}
+      firm: {title: "A firm state", score: "stability(COS)", at: end, weight: 2}
+      both: {title: "On terms with Brenna and with Foyle", condition: "affinity(COS, BRE) > 0.3 and affinity(COS, FOY) > 0.15", at: end}
 
 measures:
   troops-for-valden: {title: "Troops against the bands", unit: share, expression: 'granted(valley-bands) >= "peacekeepers"', given: "fired(valley-bands)"}

@@ -5,12 +5,12 @@
 states:
 
   BRE:
-    name: {en: "Brenna", ru: "Бренна"}
+    name: "Brenna"
     flag: {bands: [dark-blue, white, gold]}
-    capital: {name: {en: "Brennhold", ru: "Бреннхольд"}, latitude: 59.33, longitude: 18.07}
+    capital: {name: "Brennhold", latitude: 59.33, longitude: 18.07}
     towns:
-      kaldvik: {name: {en: "Kaldvik", ru: "Кальдвик"}, at: [17.6, 59.9]}
-      ostrand: {name: {en: "Ostrand", ru: "Остранд"}, at: [16.5, 58.6]}
+      kaldvik: {name: "Kaldvik", at: [17.6, 59.9]}
+      ostrand: {name: "Ostrand", at: [16.5, 58.6]}
     neighbours: [VAL, COS]
     population: 60000000
     gdp: 900000000000
@@ -22,13 +22,13 @@ states:
     great_power: true
 
   VAL:
-    name: {en: "Valden", ru: "Валден"}
+    name: "Valden"
     flag: {bands: [green, white, green], upright: true}
-    capital: {name: {en: "Valdenport", ru: "Валденпорт"}, latitude: 60.17, longitude: 24.94}
+    capital: {name: "Valdenport", latitude: 60.17, longitude: 24.94}
     towns:
-      rivermouth: {name: {en: "Rivermouth", ru: "Ривермут"}, at: [25.7, 60.5]}
-      the-valleys: {name: {en: "Upper Vale", ru: "Верхняя Долина"}, at: [27.0, 61.1]}
-      stonebridge: {name: {en: "Stonebridge", ru: "Стоунбридж"}, at: [26.0, 60.2]}
+      rivermouth: {name: "Rivermouth", at: [25.7, 60.5]}
+      the-valleys: {name: "Upper Vale", at: [27.0, 61.1]}
+      stonebridge: {name: "Stonebridge", at: [26.0, 60.2]}
     neighbours: [BRE, COS]
     population: 9000000
     gdp: 60000000000
@@ -39,12 +39,12 @@ states:
     opinion: 0.6
 
   COS:
-    name: {en: "Costerra", ru: "Костерра"}
+    name: "Costerra"
     flag: {bands: [orange, white, light-blue]}
-    capital: {name: {en: "Costa Alta", ru: "Коста-Альта"}, latitude: 59.91, longitude: 10.75}
+    capital: {name: "Costa Alta", latitude: 59.91, longitude: 10.75}
     towns:
-      monte-verro: {name: {en: "Monte Verro", ru: "Монте-Верро"}, at: [9.6, 60.8]}
-      porto-sal: {name: {en: "Porto Sal", ru: "Порто-Саль"}, at: [10.2, 59.1]}
+      monte-verro: {name: "Monte Verro", at: [9.6, 60.8]}
+      porto-sal: {name: "Porto Sal", at: [10.2, 59.1]}
     neighbours: [BRE, VAL]
     population: 5000000
     gdp: 12000000000
@@ -55,9 +55,9 @@ states:
     opinion: 0.55
 
   DUN:
-    name: {en: "Dunmark", ru: "Данмарк"}
+    name: "Dunmark"
     flag: {bands: [black, yellow]}
-    capital: {name: {en: "Dunhaven", ru: "Данхейвен"}, latitude: 55.71, longitude: 21.13}
+    capital: {name: "Dunhaven", latitude: 55.71, longitude: 21.13}
     neighbours: [ESK]
     population: 7000000
     gdp: 30000000000
@@ -68,9 +68,9 @@ states:
     opinion: 0.3
 
   ESK:
-    name: {en: "Eskaria", ru: "Эскария"}
+    name: "Eskaria"
     flag: {bands: [dark-red, white, white, dark-red]}
-    capital: {name: {en: "Eskar", ru: "Эскар"}, latitude: 56.95, longitude: 24.11}
+    capital: {name: "Eskar", latitude: 56.95, longitude: 24.11}
     neighbours: [DUN, FOY]
     population: 4000000
     gdp: 10000000000
@@ -81,12 +81,12 @@ states:
     opinion: 0.75
 
   FOY:
-    name: {en: "Foyle", ru: "Фойл"}
+    name: "Foyle"
     flag: {bands: [violet, yellow, violet], upright: true}
-    capital: {name: {en: "Foylegrad", ru: "Фойлград"}, latitude: 59.4, longitude: 24.8}
+    capital: {name: "Foylegrad", latitude: 59.4, longitude: 24.8}
     towns:
-      drazhno: {name: {en: "Drazhno", ru: "Дражно"}, at: [26.7, 58.4]}
-      velgrad: {name: {en: "Velgrad", ru: "Велград"}, at: [24.6, 58.4]}
+      drazhno: {name: "Drazhno", at: [26.7, 58.4]}
+      velgrad: {name: "Velgrad", at: [24.6, 58.4]}
     neighbours: [ESK]
     population: 30000000
     gdp: 250000000000
@@ -112,13 +112,13 @@ pairs:
   ESK-FOY: {affinity: -0.45, grievance: 0.3}
 
 disputes:
-  islands: {between: [FOY, VAL], over: {en: "the islands in the sound", ru: "острова в проливе"}, severity: 1.0, tension: 0.45, first_initiates: true}
-  corridor: {between: [FOY, ESK], over: {en: "the corridor to the sea", ru: "коридор к морю"}, severity: 1.0, tension: 0.5, first_initiates: true}
+  islands: {between: [FOY, VAL], over: "the islands in the sound", severity: 1.0, tension: 0.45, first_initiates: true}
+  corridor: {between: [FOY, ESK], over: "the corridor to the sea", severity: 1.0, tension: 0.5, first_initiates: true}
 
 organisations:
 
   COMPACT:
-    name: {en: "The Compact", ru: "Договор"}
+    name: "The Compact"
     kind: alliance
     leading: BRE
     in_force: 1995-05-01
@@ -166,18 +166,18 @@ organisations:
       session_month: 4
 
   ASSEMBLY:
-    name: {en: "The Assembly", ru: "Ассамблея"}
+    name: "The Assembly"
     kind: arbiter
     members: {BRE: {}, VAL: {}, COS: {}, DUN: {}, ESK: {}, FOY: {}}
     charter: {peace: true, ladder: [consultation, suspension, expulsion], in_case_of: {breach: [suspension, expulsion], otherwise: consultation}, needs: request, votes: {use_of_force: 3/5}, open_to: everyone, friends: {observer: consultation}, exit_months: 6, arrears_years: 2}
 
 units:
-  brennan-brigade: {organisation: COMPACT, owner: BRE, name: {en: "Brennan Guards Brigade", ru: "Бреннская гвардейская бригада"}, force: rapid_reaction_force, personnel: 4000, readiness: 0.7}
-  valden-battalion: {organisation: COMPACT, owner: VAL, name: {en: "Valden Rifles", ru: "Валденские стрелки"}, force: rapid_reaction_force, personnel: 800, readiness: 0.5}
-  costerran-company: {organisation: COMPACT, owner: COS, name: {en: "Costerran Mountain Company", ru: "Костеррская горная рота"}, force: rapid_reaction_force, personnel: 300, readiness: 0.4}
-  brennan-peacekeepers: {organisation: COMPACT, owner: BRE, name: {en: "Brennan peacekeepers", ru: "Бреннские миротворцы"}, force: peacekeepers, personnel: 1500, readiness: 0.6}
-  valden-peacekeepers: {organisation: COMPACT, owner: VAL, name: {en: "Valden peacekeepers", ru: "Валденские миротворцы"}, force: peacekeepers, personnel: 400, readiness: 0.5}
+  brennan-brigade: {organisation: COMPACT, owner: BRE, name: "Brennan Guards Brigade", force: rapid_reaction_force, personnel: 4000, readiness: 0.7}
+  valden-battalion: {organisation: COMPACT, owner: VAL, name: "Valden Rifles", force: rapid_reaction_force, personnel: 800, readiness: 0.5}
+  costerran-company: {organisation: COMPACT, owner: COS, name: "Costerran Mountain Company", force: rapid_reaction_force, personnel: 300, readiness: 0.4}
+  brennan-peacekeepers: {organisation: COMPACT, owner: BRE, name: "Brennan peacekeepers", force: peacekeepers, personnel: 1500, readiness: 0.6}
+  valden-peacekeepers: {organisation: COMPACT, owner: VAL, name: "Valden peacekeepers", force: peacekeepers, personnel: 400, readiness: 0.5}
 
 bases:
-  brennan-garrison: {name: {en: "Brennan garrison at Costa Alta", ru: "Бреннский гарнизон в Коста-Альте"}, host: COS, holder: BRE, since: 1996-01-01, personnel: 1200}
-  foyle-airfield: {name: {en: "Foylish airfield in Costerra", ru: "Фойлский аэродром в Костерре"}, host: COS, holder: FOY, since: 2001-02-19, personnel: 600}
+  brennan-garrison: {name: "Brennan garrison at Costa Alta", host: COS, holder: BRE, since: 1996-01-01, personnel: 1200}
+  foyle-airfield: {name: "Foylish airfield in Costerra", host: COS, holder: FOY, since: 2001-02-19, personnel: 600}

@@ -4,9 +4,9 @@
 organisations:
 
   CSTO:
-    name: {en: "Collective Security Treaty Organization", ru: "Организация Договора о коллективной безопасности"}
-    short: {en: "the CSTO", ru: "ОДКБ"}
-    treaty: {en: "the Collective Security Treaty", ru: "Договор о коллективной безопасности"}
+    name: "Collective Security Treaty Organization"
+    short: "the CSTO"
+    treaty: "the Collective Security Treaty"
     kind: alliance
     rapid_force: KSOR
     leading: RUS
@@ -69,7 +69,7 @@ organisations:
     source: "real-timeline/organisations.yaml and charter.yaml as of February 2022; numbers beside the seats are judgements"
 
   CIS:
-    name: {en: "Commonwealth of Independent States", ru: "Содружество Независимых Государств"}
+    name: "Commonwealth of Independent States"
     kind: union
     leading: RUS
     in_force: 1991-12-21
@@ -80,7 +80,7 @@ organisations:
     source: "states.yaml; credibility and cohesion are judgements"
 
   SCO:
-    name: {en: "Shanghai Cooperation Organisation", ru: "Шанхайская организация сотрудничества"}
+    name: "Shanghai Cooperation Organisation"
     kind: forum
     leading: CHN
     in_force: 2001-06-15
@@ -91,7 +91,7 @@ organisations:
     source: "states.yaml; credibility and cohesion are judgements"
 
   EU:
-    name: {en: "European Union", ru: "Европейский союз"}
+    name: "European Union"
     kind: bloc
     in_force: 1993-11-01
     credibility: 0.60
@@ -101,7 +101,7 @@ organisations:
     source: "states.yaml; no member is among the seventeen states"
 
   UNION_STATE:
-    name: {en: "Union State of Russia and Belarus", ru: "Союзное государство России и Беларуси"}
+    name: "Union State of Russia and Belarus"
     kind: union
     leading: RUS
     in_force: 1999-12-08
@@ -118,7 +118,7 @@ variables:
   sanctions_on_members: 0.0  # members under sanctions for the war
   war_weariness: 0.0         # months of war, in tenths
 words:
-  belarus_at_war: {en: "Belarus is at war", ru: "Беларусь воюет"}
+  belarus_at_war: "Belarus is at war"
 flags:
   truce: false               # an armistice holds along the line
   kyiv_open: false           # Kyiv would rather have monitors from the east than a war in the west

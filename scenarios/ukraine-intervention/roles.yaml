@@ -8,7 +8,7 @@ events:
   # --- 1. Peacekeepers in the Donbas under a mandate (before the war: the offer of 19 February 2022)
 
   zas_conditions_2022:
-    title: {en: "The Secretary General: 3,000 or 17,000, if Kyiv, the Security Council and every member agree", ru: "Генеральный секретарь: 3000 или 17 000, если согласны Киев, Совет Безопасности и каждый участник"}
+    title: "The Secretary General: 3,000 or 17,000, if Kyiv, the Security Council and every member agree"
     at: 2022-02-19
     requires: "crisis_open(donbas_line_2022)"
     do:
@@ -16,7 +16,7 @@ events:
     source: "decisions.yaml donbas_2022; TASS 2022-02-19"
 
   guarantors_2022:
-    title: {en: "Moscow names its allies as guarantors in the Istanbul draft", ru: "В стамбульском проекте Москва называет своих союзников гарантами"}
+    title: "Moscow names its allies as guarantors in the Istanbul draft"
     at: 2022-04-05
     requires: "flag(kyiv_open) and crisis_open(invasion_2022)"
     do:
@@ -26,44 +26,44 @@ events:
   # --- 2. Article 4 for Russia: the engine asks Moscow at Belgorod and Kursk; its own war is why it does not ask
 
   kursk_asked_2024:
-    title: {en: "Moscow's choice after Kursk", ru: "Выбор Москвы после Курска"}
+    title: "Moscow's choice after Kursk"
     after: kursk_2024
     delay: 7
     requires: "crisis_open(kursk_2024) and granted(kursk_2024) == \"none\""
     do:
       - choice:
           state: RUS
-          title: {en: "Whom to ask about Kursk?", ru: "Кого просить о Курске?"}
-          text: {en: "Ukrainian troops have stood on your soil for a week. The treaty calls that an attack on all its members, and none of the others has said a word.", ru: "Украинские войска уже неделю стоят на вашей земле. Договор называет это нападением на всех участников, и никто из остальных не сказал ни слова."}
+          title: "Whom to ask about Kursk?"
+          text: "Ukrainian troops have stood on your soil for a week. The treaty calls that an attack on all its members, and none of the others has said a word."
           options:
             silence:
-              title: {en: "Ask nobody", ru: "Не просить никого"}
-              text: {en: "A great power is not helped by small ones.", ru: "Великой державе малые не помогают."}
+              title: "Ask nobody"
+              text: "A great power is not helped by small ones."
               weight: "3"
               do:
                 - shift: {credibility: CSTO, by: -0.01}
             ask_for_words:
-              title: {en: "Ask the allies for a statement", ru: "Просить союзников о заявлении"}
+              title: "Ask the allies for a statement"
               weight: "0.6 + credibility(CSTO)"
               do:
                 - shift: {grievance: [RUS, KAZ], by: 0.05}
                 - shift: {grievance: [RUS, ARM], by: 0.05}
                 - shift: {affinity: [RUS, BLR], by: 0.03}
-                - message: {text: {en: "Minsk says that it stands by Moscow. The others say that they are concerned.", ru: "Минск говорит, что он с Москвой. Остальные говорят, что обеспокоены."}}
+                - message: {text: "Minsk says that it stands by Moscow. The others say that they are concerned."}
     source: "decisions.yaml kursk_2024: Russia did not ask; ukraine_whatif.yaml article4_defence_of_russia: words low to medium, troops low"
 
   # --- 3. Annexed land as treaty land
 
   recognition_2022:
-    title: {en: "Moscow asks its allies to recognise four regions as Russian", ru: "Москва просит союзников признать четыре области российскими"}
+    title: "Moscow asks its allies to recognise four regions as Russian"
     at: 2022-10-05
     requires: "crisis_open(invasion_2022) and in_force(CSTO)"
     do:
-      - recognition: {by_request_of: RUS, organisation: CSTO, of: {en: "Donetsk, Luhansk, Zaporizhzhia and Kherson as parts of Russia", ru: "Донецкая, Луганская, Запорожская и Херсонская области как части России"}}
+      - recognition: {by_request_of: RUS, organisation: CSTO, of: "Donetsk, Luhansk, Zaporizhzhia and Kherson as parts of Russia"}
     source: "ukraine_whatif.yaml annexed_land_as_treaty_land; Kazakhstan does not recognise (Wikipedia (2024))"
 
   partisans_2022:
-    title: {en: "Partisans behind the Russian lines", ru: "Партизаны в российском тылу"}
+    title: "Partisans behind the Russian lines"
     at: 2022-11-20
     requires: "crisis_open(invasion_2022)"
     crisis: {kind: insurgency, target: RUS, aggressor: UKR, intensity: {value: 0.58, range: [0.45, 0.7]}, external: 0.6, clarity: 0.5, treaty_territory: false, self_inflicted: true, decay: 0.02}
@@ -72,38 +72,38 @@ events:
   # --- 4. Guards behind the war, as in Almaty: Moscow asks each ally by itself
 
   guards_asked_2022:
-    title: {en: "Moscow asks its allies, one by one, for guards and patrols in quiet areas", ru: "Москва просит союзников, по одному, об охране и патрулях в тихих районах"}
+    title: "Moscow asks its allies, one by one, for guards and patrols in quiet areas"
     at: 2022-03-10
     requires: "crisis_open(invasion_2022)"
     do:
-      - message: {text: {en: "Bridges, depots and power stations: nothing that Almaty did not ask for, says Moscow.", ru: "Мосты, склады и электростанции: ничего такого, о чём не просила бы Алма-Ата, говорит Москва."}}
+      - message: {text: "Bridges, depots and power stations: nothing that Almaty did not ask for, says Moscow."}
     source: "rebuildu.org 2022-02-27 (reports NBC): asked of Kazakhstan and refused; J. Porteous in Clipper Media News, 25 March 2022: infrastructure and patrols in pacified regions"
   guards_of_KAZ:
-    title: {en: "Kazakhstan is asked for guards; it fears its north, where Moscow has voters too, and the pipelines that end in Europe", ru: "У Казахстана просят охрану; он боится за север, где избиратели есть и у Москвы, и за трубы, которые кончаются в Европе"}
+    title: "Kazakhstan is asked for guards; it fears its north, where Moscow has voters too, and the pipelines that end in Europe"
     after: guards_asked_2022
     delay: 5
     requires: "member(KAZ, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: KAZ
-          title: {en: "Guards for Russia's rear", ru: "Охрана для российского тыла"}
-          text: {en: "Moscow asks for a battalion to guard bridges and stations behind its front. It has voters in your north, and your oil reaches Europe through its pipes.", ru: "Москва просит батальон, чтобы охранять мосты и станции за её фронтом. На вашем севере у неё есть избиратели, а ваша нефть идёт в Европу по её трубам."}
+          title: "Guards for Russia's rear"
+          text: "Moscow asks for a battalion to guard bridges and stations behind its front. It has voters in your north, and your oil reaches Europe through its pipes."
           options:
             refuse:
-              title: {en: "Refuse", ru: "Отказать"}
-              text: {en: "No mandate, and no request in due form.", ru: "Нет ни мандата, ни просьбы по форме."}
+              title: "Refuse"
+              text: "No mandate, and no request in due form."
               weight: "2.0 + 2 * max(0, affinity(KAZ, USA)) + 0.5 * (1 - stability(KAZ)) + 1.5 * grievance_with(KAZ, CSTO)"
               do:
                 - shift: {grievance: [RUS, KAZ], by: 0.08}
                 - shift: {legitimacy: KAZ, by: 0.02}
             offer_aid:
-              title: {en: "Send doctors and rations instead", ru: "Послать вместо него врачей и пайки"}
+              title: "Send doctors and rations instead"
               weight: "0.6 + affinity(KAZ, RUS)"
               do:
                 - shift: {affinity: [KAZ, RUS], by: 0.02}
                 - shift: {affinity: [KAZ, UKR], by: -0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.2 * (0.3 + dependence(KAZ, RUS) + max(0, affinity(KAZ, RUS)))"
               do:
                 - set: {flag: guards_KAZ, to: true}
@@ -118,7 +118,7 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
 
   pressed_again_KAZ:
-    title: {en: "Moscow asks Kazakhstan again, with a bill in its hand", ru: "Москва снова просит (Казахстан), со счётом в руке"}
+    title: "Moscow asks Kazakhstan again, with a bill in its hand"
     hazard: 0.35
     when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KAZ) and member(KAZ, CSTO) and year >= 2023"
     once: false
@@ -126,17 +126,17 @@ events:
     do:
       - choice:
           state: KAZ
-          title: {en: "Moscow asks again", ru: "Москва просит снова"}
-          text: {en: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a tenth of your economy.", ru: "Тот же батальон для тех же мостов, но теперь и счёт: за «да» цены ниже, за «нет» запрет на вашу торговлю. Торговля с Россией стоит десятую часть вашей экономики."}
+          title: "Moscow asks again"
+          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a tenth of your economy."
           options:
             refuse:
-              title: {en: "Refuse again", ru: "Снова отказать"}
+              title: "Refuse again"
               weight: "2.6 + 2 * max(0, affinity(KAZ, USA)) + 1.5 * grievance_with(KAZ, CSTO) + 0.5 * variable(war_weariness)"
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: KAZ, strength: 0.25}
                 - shift: {grievance: [RUS, KAZ], by: 0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.2 * (0.3 + dependence(KAZ, RUS) + max(0, affinity(KAZ, RUS)))"
               do:
                 - set: {flag: guards_KAZ, to: true}
@@ -149,31 +149,31 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
 
   guards_of_BLR:
-    title: {en: "Belarus is asked for guards; it fears a front of its own and the squares of 2020", ru: "У Беларуси просят охрану; она боится собственного фронта и площадей 2020 года"}
+    title: "Belarus is asked for guards; it fears a front of its own and the squares of 2020"
     after: guards_asked_2022
     delay: 8
     requires: "member(BLR, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: BLR
-          title: {en: "Guards for Russia's rear", ru: "Охрана для российского тыла"}
-          text: {en: "Moscow asks for a battalion to guard bridges and stations behind its front. Its troops stand in your country already, and your people remember August 2020.", ru: "Москва просит батальон, чтобы охранять мосты и станции за её фронтом. Её войска уже стоят в вашей стране, а ваши люди помнят август 2020 года."}
+          title: "Guards for Russia's rear"
+          text: "Moscow asks for a battalion to guard bridges and stations behind its front. Its troops stand in your country already, and your people remember August 2020."
           options:
             refuse:
-              title: {en: "Refuse", ru: "Отказать"}
-              text: {en: "No mandate, and no request in due form.", ru: "Нет ни мандата, ни просьбы по форме."}
+              title: "Refuse"
+              text: "No mandate, and no request in due form."
               weight: "2.0 + 2 * max(0, affinity(BLR, USA)) + 0.5 * (1 - stability(BLR)) + 1.5 * grievance_with(BLR, CSTO)"
               do:
                 - shift: {grievance: [RUS, BLR], by: 0.08}
                 - shift: {legitimacy: BLR, by: 0.02}
             offer_aid:
-              title: {en: "Send doctors and rations instead", ru: "Послать вместо него врачей и пайки"}
+              title: "Send doctors and rations instead"
               weight: "0.6 + affinity(BLR, RUS)"
               do:
                 - shift: {affinity: [BLR, RUS], by: 0.02}
                 - shift: {affinity: [BLR, UKR], by: -0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.5 * (0.3 + dependence(BLR, RUS) + max(0, affinity(BLR, RUS)))"
               do:
                 - set: {flag: guards_BLR, to: true}
@@ -188,7 +188,7 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
 
   pressed_again_BLR:
-    title: {en: "Moscow asks Belarus again, with a bill in its hand", ru: "Москва снова просит (Беларусь), со счётом в руке"}
+    title: "Moscow asks Belarus again, with a bill in its hand"
     hazard: 0.35
     when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_BLR) and member(BLR, CSTO) and year >= 2023"
     once: false
@@ -196,17 +196,17 @@ events:
     do:
       - choice:
           state: BLR
-          title: {en: "Moscow asks again", ru: "Москва просит снова"}
-          text: {en: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth half of your economy.", ru: "Тот же батальон для тех же мостов, но теперь и счёт: за «да» цены ниже, за «нет» запрет на вашу торговлю. Торговля с Россией стоит половину вашей экономики."}
+          title: "Moscow asks again"
+          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth half of your economy."
           options:
             refuse:
-              title: {en: "Refuse again", ru: "Снова отказать"}
+              title: "Refuse again"
               weight: "2.6 + 2 * max(0, affinity(BLR, USA)) + 1.5 * grievance_with(BLR, CSTO) + 0.5 * variable(war_weariness)"
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: BLR, strength: 0.25}
                 - shift: {grievance: [RUS, BLR], by: 0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.5 * (0.3 + dependence(BLR, RUS) + max(0, affinity(BLR, RUS)))"
               do:
                 - set: {flag: guards_BLR, to: true}
@@ -219,31 +219,31 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
 
   guards_of_KGZ:
-    title: {en: "Kyrgyzstan is asked for guards; it fears a million workers in Russia, and the draft board that finds them", ru: "У Кыргызстана просят охрану; он боится за миллион рабочих в России и военкомата, который их находит"}
+    title: "Kyrgyzstan is asked for guards; it fears a million workers in Russia, and the draft board that finds them"
     after: guards_asked_2022
     delay: 11
     requires: "member(KGZ, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: KGZ
-          title: {en: "Guards for Russia's rear", ru: "Охрана для российского тыла"}
-          text: {en: "Moscow asks for a battalion to guard bridges and stations behind its front. A million of your people work in Russia, and its draft board knows where they live.", ru: "Москва просит батальон, чтобы охранять мосты и станции за её фронтом. В России работает миллион ваших людей, и её военкомат знает, где они живут."}
+          title: "Guards for Russia's rear"
+          text: "Moscow asks for a battalion to guard bridges and stations behind its front. A million of your people work in Russia, and its draft board knows where they live."
           options:
             refuse:
-              title: {en: "Refuse", ru: "Отказать"}
-              text: {en: "No mandate, and no request in due form.", ru: "Нет ни мандата, ни просьбы по форме."}
+              title: "Refuse"
+              text: "No mandate, and no request in due form."
               weight: "2.0 + 2 * max(0, affinity(KGZ, USA)) + 0.5 * (1 - stability(KGZ)) + 1.5 * grievance_with(KGZ, CSTO)"
               do:
                 - shift: {grievance: [RUS, KGZ], by: 0.08}
                 - shift: {legitimacy: KGZ, by: 0.02}
             offer_aid:
-              title: {en: "Send doctors and rations instead", ru: "Послать вместо него врачей и пайки"}
+              title: "Send doctors and rations instead"
               weight: "0.6 + affinity(KGZ, RUS)"
               do:
                 - shift: {affinity: [KGZ, RUS], by: 0.02}
                 - shift: {affinity: [KGZ, UKR], by: -0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.3 * (0.3 + dependence(KGZ, RUS) + max(0, affinity(KGZ, RUS)))"
               do:
                 - set: {flag: guards_KGZ, to: true}
@@ -258,7 +258,7 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
 
   pressed_again_KGZ:
-    title: {en: "Moscow asks Kyrgyzstan again, with a bill in its hand", ru: "Москва снова просит (Кыргызстан), со счётом в руке"}
+    title: "Moscow asks Kyrgyzstan again, with a bill in its hand"
     hazard: 0.35
     when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KGZ) and member(KGZ, CSTO) and year >= 2023"
     once: false
@@ -266,17 +266,17 @@ events:
     do:
       - choice:
           state: KGZ
-          title: {en: "Moscow asks again", ru: "Москва просит снова"}
-          text: {en: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a sixth of your economy.", ru: "Тот же батальон для тех же мостов, но теперь и счёт: за «да» цены ниже, за «нет» запрет на вашу торговлю. Торговля с Россией стоит шестую часть вашей экономики."}
+          title: "Moscow asks again"
+          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a sixth of your economy."
           options:
             refuse:
-              title: {en: "Refuse again", ru: "Снова отказать"}
+              title: "Refuse again"
               weight: "2.6 + 2 * max(0, affinity(KGZ, USA)) + 1.5 * grievance_with(KGZ, CSTO) + 0.5 * variable(war_weariness)"
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: KGZ, strength: 0.25}
                 - shift: {grievance: [RUS, KGZ], by: 0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.3 * (0.3 + dependence(KGZ, RUS) + max(0, affinity(KGZ, RUS)))"
               do:
                 - set: {flag: guards_KGZ, to: true}
@@ -289,31 +289,31 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
 
   guards_of_TJK:
-    title: {en: "Tajikistan is asked for guards; it fears its workers in Russia, and an Afghan border left bare", ru: "У Таджикистана просят охрану; он боится за своих рабочих в России и за голую афганскую границу"}
+    title: "Tajikistan is asked for guards; it fears its workers in Russia, and an Afghan border left bare"
     after: guards_asked_2022
     delay: 14
     requires: "member(TJK, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: TJK
-          title: {en: "Guards for Russia's rear", ru: "Охрана для российского тыла"}
-          text: {en: "Moscow asks for a battalion to guard bridges and stations behind its front. Your workers are in Russia, and your soldiers are needed on the Afghan border.", ru: "Москва просит батальон, чтобы охранять мосты и станции за её фронтом. Ваши рабочие в России, а ваши солдаты нужны на афганской границе."}
+          title: "Guards for Russia's rear"
+          text: "Moscow asks for a battalion to guard bridges and stations behind its front. Your workers are in Russia, and your soldiers are needed on the Afghan border."
           options:
             refuse:
-              title: {en: "Refuse", ru: "Отказать"}
-              text: {en: "No mandate, and no request in due form.", ru: "Нет ни мандата, ни просьбы по форме."}
+              title: "Refuse"
+              text: "No mandate, and no request in due form."
               weight: "2.0 + 2 * max(0, affinity(TJK, USA)) + 0.5 * (1 - stability(TJK)) + 1.5 * grievance_with(TJK, CSTO)"
               do:
                 - shift: {grievance: [RUS, TJK], by: 0.08}
                 - shift: {legitimacy: TJK, by: 0.02}
             offer_aid:
-              title: {en: "Send doctors and rations instead", ru: "Послать вместо него врачей и пайки"}
+              title: "Send doctors and rations instead"
               weight: "0.6 + affinity(TJK, RUS)"
               do:
                 - shift: {affinity: [TJK, RUS], by: 0.02}
                 - shift: {affinity: [TJK, UKR], by: -0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.35 * (0.3 + dependence(TJK, RUS) + max(0, affinity(TJK, RUS)))"
               do:
                 - set: {flag: guards_TJK, to: true}
@@ -328,7 +328,7 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
 
   pressed_again_TJK:
-    title: {en: "Moscow asks Tajikistan again, with a bill in its hand", ru: "Москва снова просит (Таджикистан), со счётом в руке"}
+    title: "Moscow asks Tajikistan again, with a bill in its hand"
     hazard: 0.35
     when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_TJK) and member(TJK, CSTO) and year >= 2023"
     once: false
@@ -336,17 +336,17 @@ events:
     do:
       - choice:
           state: TJK
-          title: {en: "Moscow asks again", ru: "Москва просит снова"}
-          text: {en: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth an eighth of your economy.", ru: "Тот же батальон для тех же мостов, но теперь и счёт: за «да» цены ниже, за «нет» запрет на вашу торговлю. Торговля с Россией стоит восьмую часть вашей экономики."}
+          title: "Moscow asks again"
+          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth an eighth of your economy."
           options:
             refuse:
-              title: {en: "Refuse again", ru: "Снова отказать"}
+              title: "Refuse again"
               weight: "2.6 + 2 * max(0, affinity(TJK, USA)) + 1.5 * grievance_with(TJK, CSTO) + 0.5 * variable(war_weariness)"
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: TJK, strength: 0.25}
                 - shift: {grievance: [RUS, TJK], by: 0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.35 * (0.3 + dependence(TJK, RUS) + max(0, affinity(TJK, RUS)))"
               do:
                 - set: {flag: guards_TJK, to: true}
@@ -359,31 +359,31 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
 
   guards_of_ARM:
-    title: {en: "Armenia is asked for guards; it fears Azerbaijan, on the day when the Russians in Karabakh look away", ru: "У Армении просят охрану; она боится Азербайджана в тот день, когда русские в Карабахе отвернутся"}
+    title: "Armenia is asked for guards; it fears Azerbaijan, on the day when the Russians in Karabakh look away"
     after: guards_asked_2022
     delay: 17
     requires: "member(ARM, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: ARM
-          title: {en: "Guards for Russia's rear", ru: "Охрана для российского тыла"}
-          text: {en: "Moscow asks for a battalion to guard bridges and stations behind its front. Its peacekeepers stand in Karabakh, and Azerbaijan waits for the day when they look away.", ru: "Москва просит батальон, чтобы охранять мосты и станции за её фронтом. Её миротворцы стоят в Карабахе, и Азербайджан ждёт дня, когда они отвернутся."}
+          title: "Guards for Russia's rear"
+          text: "Moscow asks for a battalion to guard bridges and stations behind its front. Its peacekeepers stand in Karabakh, and Azerbaijan waits for the day when they look away."
           options:
             refuse:
-              title: {en: "Refuse", ru: "Отказать"}
-              text: {en: "No mandate, and no request in due form.", ru: "Нет ни мандата, ни просьбы по форме."}
+              title: "Refuse"
+              text: "No mandate, and no request in due form."
               weight: "2.0 + 2 * max(0, affinity(ARM, USA)) + 0.5 * (1 - stability(ARM)) + 1.5 * grievance_with(ARM, CSTO)"
               do:
                 - shift: {grievance: [RUS, ARM], by: 0.08}
                 - shift: {legitimacy: ARM, by: 0.02}
             offer_aid:
-              title: {en: "Send doctors and rations instead", ru: "Послать вместо него врачей и пайки"}
+              title: "Send doctors and rations instead"
               weight: "0.6 + affinity(ARM, RUS)"
               do:
                 - shift: {affinity: [ARM, RUS], by: 0.02}
                 - shift: {affinity: [ARM, UKR], by: -0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.1 * (0.3 + dependence(ARM, RUS) + max(0, affinity(ARM, RUS)))"
               do:
                 - set: {flag: guards_ARM, to: true}
@@ -398,7 +398,7 @@ events:
     source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
 
   pressed_again_ARM:
-    title: {en: "Moscow asks Armenia again, with a bill in its hand", ru: "Москва снова просит (Армения), со счётом в руке"}
+    title: "Moscow asks Armenia again, with a bill in its hand"
     hazard: 0.35
     when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_ARM) and member(ARM, CSTO) and year >= 2023"
     once: false
@@ -406,17 +406,17 @@ events:
     do:
       - choice:
           state: ARM
-          title: {en: "Moscow asks again", ru: "Москва просит снова"}
-          text: {en: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a sixth of your economy.", ru: "Тот же батальон для тех же мостов, но теперь и счёт: за «да» цены ниже, за «нет» запрет на вашу торговлю. Торговля с Россией стоит шестую часть вашей экономики."}
+          title: "Moscow asks again"
+          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a sixth of your economy."
           options:
             refuse:
-              title: {en: "Refuse again", ru: "Снова отказать"}
+              title: "Refuse again"
               weight: "2.6 + 2 * max(0, affinity(ARM, USA)) + 1.5 * grievance_with(ARM, CSTO) + 0.5 * variable(war_weariness)"
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: ARM, strength: 0.25}
                 - shift: {grievance: [RUS, ARM], by: 0.05}
             send_guards:
-              title: {en: "Send a battalion", ru: "Послать батальон"}
+              title: "Send a battalion"
               weight: "0.1 * (0.3 + dependence(ARM, RUS) + max(0, affinity(ARM, RUS)))"
               do:
                 - set: {flag: guards_ARM, to: true}
@@ -431,22 +431,22 @@ events:
   # --- 5. Belarus joins the fighting
 
   belarus_decides_2022:
-    title: {en: "Minsk is asked to open the northern front with its own brigades", ru: "Минск просят открыть северный фронт своими бригадами"}
+    title: "Minsk is asked to open the northern front with its own brigades"
     at: 2022-10-10
     requires: "crisis_open(invasion_2022)"
     do:
       - choice:
           state: BLR
-          title: {en: "The northern front", ru: "Северный фронт"}
-          text: {en: "A joint group of Russian and Belarusian troops gathers in your country. Moscow asks whether your own brigades would cross the border with it.", ru: "В вашей стране собирается совместная группировка российских и белорусских войск. Москва спрашивает, перейдут ли границу вместе с ней и ваши бригады."}
+          title: "The northern front"
+          text: "A joint group of Russian and Belarusian troops gathers in your country. Moscow asks whether your own brigades would cross the border with it."
           options:
             host_only:
-              title: {en: "Lend the land and no soldiers", ru: "Дать землю, но не солдат"}
+              title: "Lend the land and no soldiers"
               weight: "3 + (1 - stability(BLR))"
               do:
                 - shift: {affinity: [BLR, RUS], by: -0.01}
             join:
-              title: {en: "Cross the border", ru: "Перейти границу"}
+              title: "Cross the border"
               weight: "0.15 + 0.3 * dependence(BLR, RUS)"
               do:
                 - set: {flag: belarus_at_war, to: true}
@@ -459,13 +459,13 @@ events:
     source: "ukraine_whatif.yaml belarus_combat_entry: low to medium; the joint group of 10 October 2022 by background. Weights are judgements"
 
   north_front:
-    title: {en: "Belarusian brigades on Ukrainian land", ru: "Белорусские бригады на украинской земле"}
+    title: "Belarusian brigades on Ukrainian land"
     when: "flag(belarus_at_war) and not flag(truce)"
     crisis: {kind: aggression, target: UKR, aggressor: BLR, intensity: {value: 0.4, range: [0.25, 0.55]}, external: 1.0, clarity: 0.9, treaty_territory: false, decay: 0.03}
     source: "judgement"
 
   minsk_again:
-    title: {en: "Mothers of soldiers in the squares of Minsk", ru: "Матери солдат на площадях Минска"}
+    title: "Mothers of soldiers in the squares of Minsk"
     after: north_front
     delay: 60
     requires: "stability(BLR) < 0.7"
@@ -475,25 +475,25 @@ events:
   # --- 6. Monitors on an armistice line
 
   monitors_offered:
-    title: {en: "Who watches the line? Moscow names its allies, Kyiv names others", ru: "Кто смотрит за линией? Москва называет своих союзников, Киев других"}
+    title: "Who watches the line? Moscow names its allies, Kyiv names others"
     after: line_of_contact
     delay: 15
     requires: "flag(truce) and crisis_open(line_of_contact)"
     do:
       - choice:
           state: UKR
-          title: {en: "Who may watch the line?", ru: "Кому можно смотреть за линией?"}
-          text: {en: "The guns are silent, and somebody has to see that they stay so. Moscow proposes its allies; you would rather have troops from the west.", ru: "Пушки молчат, и кто-то должен следить, чтобы так и осталось. Москва предлагает своих союзников; вы предпочли бы войска с запада."}
+          title: "Who may watch the line?"
+          text: "The guns are silent, and somebody has to see that they stay so. Moscow proposes its allies; you would rather have troops from the west."
           days: 30
           options:
             not_them:
-              title: {en: "Nobody from Moscow's alliance", ru: "Никого из союза Москвы"}
+              title: "Nobody from Moscow's alliance"
               weight: "2.5 + grievance(UKR, RUS)"
               do:
                 - shift: {affinity: [UKR, RUS], by: -0.02}
             steppe_only:
-              title: {en: "Kazakhs and Kyrgyz", ru: "Казахов и кыргызов"}
-              text: {en: "Under the United Nations, and beside others.", ru: "Под флагом ООН и рядом с другими."}
+              title: "Kazakhs and Kyrgyz"
+              text: "Under the United Nations, and beside others."
               weight: "0.6 + 2 * max(0, affinity(UKR, KAZ)) + 0.5 * variable(war_weariness) - 0.4 * variable(guards_abroad)"
               do:
                 - set: {flag: kyiv_open, to: true}
@@ -503,7 +503,7 @@ events:
     source: "ukraine_whatif.yaml ceasefire_line_monitors: mixed mission with Kazakh and Kyrgyz troops in front; plausibility low. Weights are judgements"
 
   monitors_proposed_again:
-    title: {en: "A year on, the alliance offers monitors again", ru: "Год спустя союз снова предлагает наблюдателей"}
+    title: "A year on, the alliance offers monitors again"
     after: line_of_contact
     delay: 380
     requires: "flag(truce) and crisis_open(line_of_contact)"

@@ -2,13 +2,9 @@
 # What if the partners intervene in Ukraine? From just before the invasion, February 2022, to the end of 2025. README.md describes the setting.
 format: 3
 id: ukraine-intervention
-title: {en: "Would the partners go to Ukraine? 2022 to 2025", ru: "Пойдут ли союзники в Украину? 2022-2025"}
-summary:
-  en: "Five weeks after its only deployment the alliance is asked what it was never made for. Six roles stand open, from monitors on a quiet line to guards behind a war; each has its conditions, and each member something to fear."
-  ru: "Через пять недель после единственного развёртывания союз просят о том, для чего его не создавали. Открыты шесть ролей, от наблюдателей на тихой линии до охраны в тылу войны; у каждой свои условия, и каждому участнику есть чего бояться."
-briefing:
-  en: "It is February 2022. In January your alliance sent troops for the first time, stood guard for a week in Almaty and went home: everybody praised it. Now its leading power goes to war next door. The Secretary General has named the conditions under which peacekeepers could stand in Ukraine: Kyiv's leave, a mandate of the Security Council, a need, and the consent of every member. Moscow will ask for less law and more help. Beyond the border wait sanctions, funerals and precedents."
-  ru: "Февраль 2022 года. В январе ваш союз впервые послал войска, неделю простоял на охране в Алма-Ате и ушёл домой: хвалили все. Теперь его ведущая держава начинает войну по соседству. Генеральный секретарь назвал условия, при которых миротворцы могли бы стоять на Украине: разрешение Киева, мандат Совета Безопасности, необходимость и согласие каждого участника. Москва попросит, чтобы закона было меньше, а помощи больше. За границей ждут санкции, похороны и прецеденты."
+title: "Would the partners go to Ukraine? 2022 to 2025"
+summary: "Five weeks after its only deployment the alliance is asked what it was never made for. Six roles stand open, from monitors on a quiet line to guards behind a war; each has its conditions, and each member something to fear."
+briefing: "It is February 2022. In January your alliance sent troops for the first time, stood guard for a week in Almaty and went home: everybody praised it. Now its leading power goes to war next door. The Secretary General has named the conditions under which peacekeepers could stand in Ukraine: Kyiv's leave, a mandate of the Security Council, a need, and the consent of every member. Moscow will ask for less law and more help. Beyond the border wait sanctions, funerals and precedents."
 extends: real-timeline
 replace: [reference, events, measures, expect, states.RUS.objectives, states.ARM.objectives, states.KAZ.objectives, states.KGZ.objectives, states.BLR.objectives, organisations.CSTO, organisations.CIS, organisations.SCO, organisations.EU, organisations.UNION_STATE]
 remove: [states.TJK.objectives, organisations.GUAM, bases.gabala, bases.georgian-bases, bases.sevastopol, bases.k2, bases.manas, bases.transit-2021, bases.gyumri-before, disputes.fergana-tajik-uzbek, disputes.caspian-field, disputes.uzbek-turkmen-border, disputes.kazakh-chinese-border, disputes.kyrgyz-chinese-border, disputes.pamir-border, units.cis-russia-tajikistan, units.cis-russia-abkhazia, units.cis-kazakhstan, units.cis-kyrgyzstan, units.cis-uzbekistan]

@@ -4,13 +4,13 @@
 events:
 
   donbas_line_2022:
-    title: {en: "Shelling along the line in the Donbas", ru: "Обстрелы на линии соприкосновения в Донбассе"}
+    title: "Shelling along the line in the Donbas"
     at: 2022-02-17
     crisis: {kind: border_clash, target: UKR, aggressor: RUS, intensity: {value: 0.3, range: [0.2, 0.4]}, external: 0.9, clarity: 0.4, treaty_territory: false, until: 2022-02-24, decay: 0.0}
     source: "decisions.yaml donbas_2022"
 
   invasion_2022:
-    title: {en: "Russia invades Ukraine", ru: "Россия вторгается на Украину"}
+    title: "Russia invades Ukraine"
     at: 2022-02-24
     crisis: {kind: aggression, target: UKR, aggressor: RUS, intensity: {value: 0.9, range: [0.85, 0.95]}, external: 1.0, clarity: 0.9, treaty_territory: false, until: 2026-01-01, ends: frozen_line, men: 190000, troops: regulars, cause: 0.8, holders: 200000, loyalty: 0.95}
     do:
@@ -22,7 +22,7 @@ events:
     source: "decisions.yaml ukraine_2022; shares and shifts are judgements (real-timeline/crises.yaml)"
 
   assembly_votes_2022:
-    title: {en: "The General Assembly of the United Nations condemns the aggression against Ukraine", ru: "Генеральная Ассамблея ООН осуждает агрессию против Украины"}
+    title: "The General Assembly of the United Nations condemns the aggression against Ukraine"
     at: 2022-03-02
     requires: "fired(invasion_2022)"
     do:
@@ -36,7 +36,7 @@ events:
     source: "dyads.yaml key vote A/RES/ES-11/1, by the rule of CODING.md"
 
   istanbul_2022:
-    title: {en: "Kyiv and Moscow discuss neutrality with guarantors at Istanbul", ru: "Киев и Москва обсуждают в Стамбуле нейтралитет с гарантами"}
+    title: "Kyiv and Moscow discuss neutrality with guarantors at Istanbul"
     at: 2022-03-29
     requires: "crisis_open(invasion_2022)"
     do:
@@ -44,7 +44,7 @@ events:
     source: "background, confidence high: the communiqué of 29 March 2022; that Kyiv would then have heard any guarantor is a judgement"
 
   bucha_2022:
-    title: {en: "After Bucha Kyiv breaks off the talks", ru: "После Бучи Киев прерывает переговоры"}
+    title: "After Bucha Kyiv breaks off the talks"
     at: 2022-04-15
     requires: "fired(invasion_2022) and not flag(truce)"
     do:
@@ -53,7 +53,7 @@ events:
     source: "background, confidence high; the amount is a judgement"
 
   mobilisation_2022:
-    title: {en: "Russia calls up 300,000 reservists", ru: "Россия призывает 300 000 резервистов"}
+    title: "Russia calls up 300,000 reservists"
     at: 2022-09-21
     requires: "crisis_open(invasion_2022)"
     do:
@@ -62,36 +62,36 @@ events:
     source: "regimes.yaml RUS 2022-09-21; amounts are judgements"
 
   armenia_attacked_2022:
-    title: {en: "Azerbaijan attacks Armenia while Moscow looks west", ru: "Азербайджан нападает на Армению, пока Москва смотрит на запад"}
+    title: "Azerbaijan attacks Armenia while Moscow looks west"
     presumes: "crisis_open(invasion_2022)"
-    plain_title: {en: "Azerbaijan attacks Armenia", ru: "Азербайджан нападает на Армению"}
+    plain_title: "Azerbaijan attacks Armenia"
     at: 2022-09-12
     crisis: {kind: aggression, target: ARM, aggressor: AZE, intensity: {value: 0.65, range: [0.55, 0.75]}, external: 1.0, clarity: 0.6, treaty_territory: true, delimited: false, decay: 0.25}
     source: "decisions.yaml armenia_sept_2022"
 
   batken_2022:
-    title: {en: "War on the border of Kyrgyzstan and Tajikistan", ru: "Война на границе Кыргызстана и Таджикистана"}
+    title: "War on the border of Kyrgyzstan and Tajikistan"
     at: 2022-09-14
     requires: "affinity(KGZ, TJK) < 0.6"
     crisis: {kind: border_clash, target: KGZ, aggressor: TJK, intensity: {value: 0.55, range: [0.4, 0.7]}, external: 1.0, clarity: 0.45, treaty_territory: true, delimited: false, until: 2022-09-25, decay: 0.0}
     source: "decisions.yaml kyrgyz_tajik_sept_2022"
 
   belgorod_2023:
-    title: {en: "Raids on Belgorod", ru: "Рейды на Белгород"}
+    title: "Raids on Belgorod"
     at: 2023-05-22
     requires: "crisis_open(invasion_2022)"
     crisis: {kind: border_clash, target: RUS, aggressor: UKR, intensity: {value: 0.3, range: [0.2, 0.4]}, external: 0.9, clarity: 0.6, treaty_territory: true, self_inflicted: true, until: 2023-06-20, decay: 0.05}
     source: "background, confidence high: 22 May 2023; intensity is a judgement"
 
   mutiny_2023:
-    title: {en: "Mutiny of the Wagner company in Russia", ru: "Мятеж «Вагнера» в России"}
+    title: "Mutiny of the Wagner company in Russia"
     at: 2023-06-23
     requires: "crisis_open(invasion_2022)"
     crisis: {kind: unrest, target: RUS, intensity: {value: 0.45, range: [0.3, 0.6]}, external: 0.0, clarity: 0.8, until: 2023-06-25, decay: 0.0}
     source: "decisions.yaml wagner_2023"
 
   karabakh_falls_2023:
-    title: {en: "Azerbaijan takes Karabakh", ru: "Азербайджан занимает Карабах"}
+    title: "Azerbaijan takes Karabakh"
     at: 2023-09-19
     crisis: {kind: aggression, target: ARM, aggressor: AZE, intensity: {value: 0.6, range: [0.5, 0.7]}, external: 1.0, clarity: 0.7, treaty_territory: false, delimited: false, until: 2023-09-21, ends: territory_lost, decay: 0.0}
     do:
@@ -99,7 +99,7 @@ events:
     source: "decisions.yaml karabakh_2023"
 
   kursk_2024:
-    title: {en: "Ukrainian troops in Kursk", ru: "Украинские войска в Курской области"}
+    title: "Ukrainian troops in Kursk"
     at: 2024-08-06
     requires: "crisis_open(invasion_2022)"
     crisis: {kind: aggression, target: RUS, aggressor: UKR, intensity: {value: 0.5, range: [0.4, 0.6]}, external: 1.0, clarity: 0.8, treaty_territory: true, self_inflicted: true, decay: 0.02}
@@ -117,7 +117,7 @@ events:
     source: "judgement: four seasons a year; 55 percent of Kazakhs were for staying in September 2022 (opinion.yaml)"
 
   armistice:
-    title: {en: "Russia and Ukraine sign an armistice along the line", ru: "Россия и Украина подписывают перемирие по линии фронта"}
+    title: "Russia and Ukraine sign an armistice along the line"
     hazard: 0.14
     when: "crisis_open(invasion_2022) and year >= 2023 and variable(war_weariness) >= 0.4"
     do:
@@ -130,7 +130,7 @@ events:
     source: "judgement: none by the end of 2025; one chance in seven a year says that this was not certain"
 
   line_of_contact:
-    title: {en: "Shots across the armistice line", ru: "Выстрелы через линию перемирия"}
+    title: "Shots across the armistice line"
     after: armistice
     delay: 20
     crisis: {kind: border_clash, target: UKR, aggressor: RUS, intensity: {value: 0.3, range: [0.15, 0.45]}, external: 1.0, clarity: 0.5, treaty_territory: false, delimited: false, decay: 0.02}

@@ -1,21 +1,15 @@
 """Texts of the cards in two languages stand beside one another: what a stray comma or a slipped line shifts is found."""
 
 from collections.abc import Iterator, Mapping
-from pathlib import Path
 
 import pytest
-import yaml
 
+from sim.game.cards.generic_cards import CARD_TEXTS
 from sim.scenario.load import load
+from sim.scenario.models.goals import GOAL_TEXTS
 from sim.scenario.reader.discovery import shipped
 from sim.utils.translation import names_in
 
-ROOT = Path(__file__).resolve().parents[2]
-FILES = sorted(
-    path
-    for path in (*(ROOT / "scenarios").glob("*/*.yaml"), *(ROOT / "sim" / "game" / "cards" / "data").glob("*.yaml"))
-    if path.parent.name == "data" or any(word in path.name for word in ("cards", "bookmarks", "first-quarter", "found"))
-)
 ENDS = tuple(".!?…»”")
 SHORT = 16
 """Letters below which a length says nothing."""
@@ -48,12 +42,18 @@ def shifted(card: object) -> list[str]:
     return found
 
 
-@pytest.mark.parametrize("path", FILES, ids=lambda path: f"{path.parent.name}/{path.name}")
-def test_no_russian_text_stands_beside_another_english_one(path):
-    written = yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader)
-    parts = [written.get(key) or {} for key in ("bookmarks", "cards")] if path.parent.name != "game" else [written]
-    wrong = [f"{name}.{fault}" for part in parts for name, card in part.items() for fault in shifted(card)]
-    assert not wrong, "\n".join(wrong)
+def misplaced(entries: Mapping[str, object]) -> list[str]:
+    return [f"{name}.{fault}" for name, entry in entries.items() for fault in shifted(entry)]
+
+
+def test_the_generic_cards_and_goals_are_there_in_russian():
+    for source in (CARD_TEXTS, GOAL_TEXTS):
+        for file in source.files:
+            entries = source.read(file)
+            texts = dict(read_by_players(entries))
+            assert texts
+            assert [where for where, text in texts.items() if "ru" not in text] == []
+            assert source is GOAL_TEXTS or misplaced(entries) == []
 
 
 def test_texts_that_slipped_by_one_are_found():
@@ -89,4 +89,5 @@ def test_whatever_a_player_reads_of_a_world_is_there_in_russian(world):
     played["events"] = {name: event for name, event in played["events"].items() if event["when"] != "false"}
     english = {where: text["en"] for where, text in read_by_players(played) if "ru" not in text and text["en"] not in known}
     assert english == {}
+    assert misplaced(played["bookmarks"]) + misplaced(played["cards"]) == []
     assert {place for mark in scenario.bookmarks.values() for place in mark.places} <= known.keys()

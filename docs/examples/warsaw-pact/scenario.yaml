@@ -1,7 +1,7 @@
 # The worked example of docs/how-to/make-a-mod.md. Its figures are round illustrations, not data.
 format: 3
 id: warsaw-pact
-title: {en: The Pact that stayed, pl: 'Układ, który przetrwał'}
+title: The Pact that stayed
 summary: The Berlin Wall did not fall in 1989. Six reluctant allies and a patron short of money have to decide what their treaty is for.
 span: {from: 1990-01-01, to: 1999-12-31}
 focus: WTO

@@ -63,7 +63,7 @@ def _state(record: CodingSources, code: str) -> list[str]:
     lines = [
         "",
         f"  {code}:",
-        f"    name: {{en: {text(state['name'])}, ru: {text(added['ru'])}}}",
+        f"    name: {text(state['name'])}",
         f"    capital: {{name: {text(capital['name'])}, latitude: {capital['lat']:g}, longitude: {capital['lon']:g}}}",
         f"    neighbours: [{', '.join(neighbours)}]",
     ]

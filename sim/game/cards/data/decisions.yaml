@@ -2,22 +2,22 @@
 
 asked-appeal:
   calls: threat
-  speaker: {office: foreign minister, line: {en: "The treaty is on the table. Do we call?", ru: "Договор на столе. Звоним?"}}
-  title: {en: "Call the council?", ru: "Созвать совет?"}
-  text: {en: "{trouble}. You can ask your allies for help ({alliance}). The more you ask for, the likelier a refusal, and a refusal is public.", ru: "{trouble}. Можно просить помощи у союзников ({alliance}). Чем больше просите, тем вероятнее отказ, а отказ увидят все."}
-  stake: {en: "Who comes", ru: "Кто придёт"}
+  speaker: {office: foreign minister, line: "The treaty is on the table. Do we call?"}
+  title: "Call the council?"
+  text: "{trouble}. You can ask your allies for help ({alliance}). The more you ask for, the likelier a refusal, and a refusal is public."
+  stake: "Who comes"
   answers:
     defence:
-      title: {en: "Invoke collective defence", ru: "Потребовать коллективной обороны"}
-      button: &call {en: "Make the call", ru: "Позвонить"}
+      title: "Invoke collective defence"
+      button: &call "Make the call"
       act: appeal
       days: 2
       chance: judged
-      works: &granted {says: {en: "The council has granted what you asked for.", ru: "Совет дал то, о чём вы просили."}}
-      fails: &refused {says: {en: "The council has not granted what you asked for.", ru: "Совет не дал того, о чём вы просили."}}
+      works: &granted {says: "The council has granted what you asked for."}
+      fails: &refused {says: "The council has not granted what you asked for."}
       order: {kind: appeal, option: collective_defence}
     force:
-      title: {en: "Ask for the rapid reaction force", ru: "Просить силы быстрого реагирования"}
+      title: "Ask for the rapid reaction force"
       button: *call
       act: appeal
       days: 2
@@ -26,7 +26,7 @@ asked-appeal:
       fails: *refused
       order: {kind: appeal, option: rapid_reaction_force}
     troops:
-      title: {en: "Ask for peacekeepers", ru: "Просить миротворцев"}
+      title: "Ask for peacekeepers"
       button: *call
       act: appeal
       days: 2
@@ -35,7 +35,7 @@ asked-appeal:
       fails: *refused
       order: {kind: appeal, option: peacekeepers}
     mission:
-      title: {en: "Ask for observers", ru: "Просить наблюдателей"}
+      title: "Ask for observers"
       button: *call
       act: appeal
       days: 2
@@ -44,7 +44,7 @@ asked-appeal:
       fails: *refused
       order: {kind: appeal, option: mission}
     aid:
-      title: {en: "Ask for supplies", ru: "Просить снабжения"}
+      title: "Ask for supplies"
       button: *call
       act: appeal
       days: 2
@@ -53,232 +53,232 @@ asked-appeal:
       fails: *refused
       order: {kind: appeal, option: material_aid}
     words:
-      title: {en: "Ask for a statement of support", ru: "Просить заявления о поддержке"}
+      title: "Ask for a statement of support"
       days: 2
       chance: judged
       works: *granted
       fails: *refused
       order: {kind: appeal, option: statement}
     consult:
-      title: {en: "Ask for consultations", ru: "Просить консультаций"}
+      title: "Ask for consultations"
       days: 2
       chance: judged
       works: *granted
       fails: *refused
       order: {kind: appeal, option: consultation}
     none:
-      title: {en: "Ask nobody", ru: "Никого не просить"}
+      title: "Ask nobody"
       act: home
-      works: {says: {en: "You have not appealed.", ru: "Вы не обратились за помощью."}}
+      works: {says: "You have not appealed."}
       order: {kind: appeal, option: "none"}
-  leave: &ministers {says: {en: "They do as they think best.", ru: "Сделают, как сочтут нужным."}}
+  leave: &ministers {says: "They do as they think best."}
   again:
-    - title: {en: "You could call again", ru: "Можно позвонить ещё раз"}
-      line: {en: "I have not put the treaty away. I had a feeling.", ru: "Договор я не убирал. Было предчувствие."}
+    - title: "You could call again"
+      line: "I have not put the treaty away. I had a feeling."
 
 asked-contribute:
-  speaker: {office: secretary general, line: {en: "The council has voted. May I write down a number?", ru: "Совет проголосовал. Можно записать число?"}}
-  title: {en: "Troops for {whom}", ru: "Войска: {whom}"}
-  text: {en: "{trouble}. The council has decided to send a force to {whom} and asks for your share. Your soldiers would be missing at home. A refusal will be remembered when you call.", ru: "{trouble}. Совет решил направить войска ({whom}) и просит вашу долю. Этих солдат не будет дома. Отказ припомнят, когда позовёте вы."}
-  stake: {en: "Who comes when you call", ru: "Кто придёт, когда позовёте вы"}
+  speaker: {office: secretary general, line: "The council has voted. May I write down a number?"}
+  title: "Troops for {whom}"
+  text: "{trouble}. The council has decided to send a force to {whom} and asks for your share. Your soldiers would be missing at home. A refusal will be remembered when you call."
+  stake: "Who comes when you call"
   answers:
     send:
-      title: {en: "Send what is asked", ru: "Послать, сколько просят"}
-      button: &send {en: "Send them", ru: "Послать"}
+      title: "Send what is asked"
+      button: &send "Send them"
       act: arms
-      works: {says: {en: "You have pledged your full contingent.", ru: "Вы выделили контингент полностью."}}
+      works: {says: "You have pledged your full contingent."}
       order: {kind: contribute, option: "yes"}
     token:
-      title: {en: "Send a quarter of it", ru: "Послать четверть"}
+      title: "Send a quarter of it"
       button: *send
       act: arms
-      works: {says: {en: "You have pledged a quarter of your contingent.", ru: "Вы выделили четверть контингента."}}
+      works: {says: "You have pledged a quarter of your contingent."}
       order: {kind: contribute, option: "yes", value: 0.25}
     keep:
-      title: {en: "Keep them at home", ru: "Оставить дома"}
+      title: "Keep them at home"
       act: home
-      works: {says: {en: "Your soldiers stay at home.", ru: "Ваши солдаты остаются дома."}}
+      works: {says: "Your soldiers stay at home."}
       order: {kind: contribute, option: "no"}
   leave: *ministers
 
 asked-consent:
   calls: threat
-  speaker: {office: secretary general, line: {en: "We are at the door. It would be your door.", ru: "Мы у двери. Это ваша дверь."}}
-  title: {en: "May they come in?", ru: "Можно войти?"}
-  text: {en: "{trouble}. Foreign troops are on offer ({alliance}), but they cannot enter without your consent. They could stop the fighting. They would also be on your land.", ru: "{trouble}. Вам предлагают иностранные войска ({alliance}), но без вашего согласия они не войдут. Они могут остановить бои. И они будут на вашей земле."}
-  stake: &land {en: "Who stands on your land", ru: "Кто стоит на вашей земле"}
+  speaker: {office: secretary general, line: "We are at the door. It would be your door."}
+  title: "May they come in?"
+  text: "{trouble}. Foreign troops are on offer ({alliance}), but they cannot enter without your consent. They could stop the fighting. They would also be on your land."
+  stake: &land "Who stands on your land"
   answers: &consent
     "yes":
-      title: {en: "Give your consent", ru: "Дать согласие"}
+      title: "Give your consent"
       act: pledge
-      works: {says: {en: "You have given your consent.", ru: "Вы дали согласие."}}
+      works: {says: "You have given your consent."}
       order: {kind: consent, option: "yes"}
     "no":
-      title: {en: "Not on your land", ru: "Не на вашей земле"}
+      title: "Not on your land"
       act: law
-      works: {says: {en: "You have refused.", ru: "Вы отказали."}}
+      works: {says: "You have refused."}
       order: {kind: consent, option: "no"}
   leave: *ministers
 
 asked-consent-base:
-  speaker: {office: envoy, line: {en: "One runway. You would hardly hear it.", ru: "Одна полоса. Вы её и не услышите."}}
-  title: {en: "A request for a base", ru: "Просьба о базе"}
-  text: {en: "You are asked to allow a foreign base on your land: {base}. It would tie you to its holder. Where the charter says so, your allies vote on it too.", ru: "Вас просят разрешить иностранную базу: {base}. Она свяжет вас с её владельцем. Если того требует устав, проголосуют и союзники."}
+  speaker: {office: envoy, line: "One runway. You would hardly hear it."}
+  title: "A request for a base"
+  text: "You are asked to allow a foreign base on your land: {base}. It would tie you to its holder. Where the charter says so, your allies vote on it too."
   stake: *land
   answers: *consent
   leave: *ministers
 
 asked-renew:
-  speaker: {office: secretary general, line: {en: "The last page, please. The others have not changed.", ru: "Последняя страница. Остальные не менялись."}}
-  title: {en: "Sign once more?", ru: "Подписать ещё раз?"}
-  text: {en: "The treaty's term is over. Whoever does not sign is out, and neither owes help nor can claim it. {who_comes}", ru: "Срок договора истёк. Кто не подпишет, тот выбывает: не должен помогать и не может требовать помощи. {who_comes}"}
-  stake: {en: "Your membership", ru: "Ваше членство"}
+  speaker: {office: secretary general, line: "The last page, please. The others have not changed."}
+  title: "Sign once more?"
+  text: "The treaty's term is over. Whoever does not sign is out, and neither owes help nor can claim it. {who_comes}"
+  stake: "Your membership"
   answers:
     sign:
-      title: {en: "Sign for another term", ru: "Подписать на новый срок"}
-      button: &sign {en: "Sign", ru: "Подписать"}
+      title: "Sign for another term"
+      button: &sign "Sign"
       act: pledge
-      works: {says: {en: "You have signed for another term.", ru: "Вы подписали на новый срок."}}
+      works: {says: "You have signed for another term."}
       order: {kind: renew, option: "yes"}
     pocket:
-      title: {en: "Keep your pen in your pocket", ru: "Оставить ручку в кармане"}
-      button: {en: "Put the pen away", ru: "Убрать ручку"}
+      title: "Keep your pen in your pocket"
+      button: "Put the pen away"
       act: home
-      works: {says: {en: "You have not signed.", ru: "Вы не подписали."}}
+      works: {says: "You have not signed."}
       order: {kind: renew, option: "no"}
     aloud:
-      title: {en: "Leave aloud, and say who is to blame", ru: "Уйти громко и сказать, кто виноват"}
-      button: {en: "Call the newspapers", ru: "Позвать газеты"}
+      title: "Leave aloud, and say who is to blame"
+      button: "Call the newspapers"
       act: home
       when: not leads(me, alliance) and opinion(me, alliance) < 0.55
       works:
-        says: {en: "You have not signed, and have blamed the leading power. At home they clap.", ru: "Вы не подписали и обвинили ведущую державу. Дома хлопают."}
+        says: "You have not signed, and have blamed the leading power. At home they clap."
         do: [shift: {legitimacy: me, by: 0.06}, shift: {affinity: [me, leader], by: -0.18}]
       order: {kind: renew, option: "no"}
   leave: *ministers
 
 asked-sign:
-  speaker: {office: foreign minister, line: {en: "The pens are laid out. One of them is yours.", ru: "Ручки разложены. Одна из них ваша."}}
-  title: {en: "A new treaty", ru: "Новый договор"}
-  text: {en: "A founding treaty is open for your signature: {alliance}. Members can ask each other for help, and will be asked. It binds you once it is ratified.", ru: "Учредительный договор открыт для вашей подписи: {alliance}. Участники смогут просить друг друга о помощи. Он обяжет вас после ратификации."}
-  stake: {en: "A seat among the founders", ru: "Место среди основателей"}
+  speaker: {office: foreign minister, line: "The pens are laid out. One of them is yours."}
+  title: "A new treaty"
+  text: "A founding treaty is open for your signature: {alliance}. Members can ask each other for help, and will be asked. It binds you once it is ratified."
+  stake: "A seat among the founders"
   answers:
     "yes":
-      title: {en: "Sign the treaty", ru: "Подписать договор"}
+      title: "Sign the treaty"
       button: *sign
       act: pledge
-      works: {says: {en: "You have signed.", ru: "Вы подписали."}}
+      works: {says: "You have signed."}
       order: {kind: sign, option: "yes"}
     "no":
-      title: {en: "Stay out", ru: "Остаться в стороне"}
+      title: "Stay out"
       act: home
-      works: {says: {en: "You have not signed.", ru: "Вы не подписали."}}
+      works: {says: "You have not signed."}
       order: {kind: sign, option: "no"}
   leave: *ministers
 
 asked-escalate:
   calls: threat
-  speaker: {office: chief of staff, line: {en: "They hit us at four. It is five. Well?", ru: "Они ударили в четыре. Сейчас пять. Ну?"}}
-  title: {en: "They have fired again", ru: "Они снова стреляли"}
-  text: {en: "The guns on the other side have found the range. Yours have it too. Whatever you do now, both sides will later say that the other began it.", ru: "Пушки на той стороне пристрелялись. Ваши тоже. Что бы вы теперь ни сделали, обе стороны потом скажут, что начала другая."}
-  stake: {en: "A clash, or a war", ru: "Стычка или война"}
+  speaker: {office: chief of staff, line: "They hit us at four. It is five. Well?"}
+  title: "They have fired again"
+  text: "The guns on the other side have found the range. Yours have it too. Whatever you do now, both sides will later say that the other began it."
+  stake: "A clash, or a war"
   answers:
     cool:
-      title: {en: "Pull back, and let it cool", ru: "Отойти, пусть остынет"}
-      button: {en: "Pull back", ru: "Отойти"}
-      works: {says: {en: "You have ordered your troops to stand down.", ru: "Вы приказали войскам не отвечать."}}
+      title: "Pull back, and let it cool"
+      button: "Pull back"
+      works: {says: "You have ordered your troops to stand down."}
       order: {kind: escalate, option: stand_down}
     hold:
-      title: {en: "Stay where you are", ru: "Остаться на месте"}
+      title: "Stay where you are"
       act: law
-      works: {says: {en: "You have ordered your troops to hold.", ru: "Вы приказали войскам стоять."}}
+      works: {says: "You have ordered your troops to hold."}
       order: {kind: escalate, option: hold}
     hit:
-      title: {en: "Hit back harder", ru: "Ударить сильнее"}
-      button: {en: "Give the order", ru: "Отдать приказ"}
+      title: "Hit back harder"
+      button: "Give the order"
       act: arms
-      works: {says: {en: "You have ordered your troops to hit back.", ru: "Вы приказали войскам ответить."}}
+      works: {says: "You have ordered your troops to hit back."}
       order: {kind: escalate, option: escalate}
   leave: *ministers
 
 asked-escalate-reaction:
   calls: threat
-  speaker: {office: chief of staff, line: {en: "Their council has spoken. My columns are waiting.", ru: "Их совет высказался. Мои колонны ждут."}}
-  title: {en: "Their allies have answered", ru: "Их союзники ответили"}
-  text: {en: "{whom} asked for troops against you and has its answer. {relief} Your army needs its orders today.", ru: "{whom} просит войска против вас, и ответ получен. {relief} Армия ждёт приказа сегодня."}
-  stake: {en: "What you have taken", ru: "То, что вы заняли"}
+  speaker: {office: chief of staff, line: "Their council has spoken. My columns are waiting."}
+  title: "Their allies have answered"
+  text: "{whom} asked for troops against you and has its answer. {relief} Your army needs its orders today."
+  stake: "What you have taken"
   answers:
     withdraw:
-      title: {en: "Withdraw", ru: "Отвести войска"}
-      button: &order {en: "Give the order", ru: "Отдать приказ"}
-      works: {says: {en: "You have ordered your troops to withdraw.", ru: "Вы приказали отвести войска."}}
+      title: "Withdraw"
+      button: &order "Give the order"
+      works: {says: "You have ordered your troops to withdraw."}
       order: {kind: escalate, option: stand_down}
     hold:
-      title: {en: "Hold", ru: "Стоять на своём"}
+      title: "Hold"
       button: *order
       act: law
-      works: {says: {en: "You have ordered your troops to keep to the plan.", ru: "Вы приказали войскам держаться плана."}}
+      works: {says: "You have ordered your troops to keep to the plan."}
       order: {kind: escalate, option: hold}
     press:
-      title: {en: "Press on", ru: "Наступать дальше"}
+      title: "Press on"
       button: *order
       act: arms
-      works: {says: {en: "You have ordered your troops to press on.", ru: "Вы приказали войскам наступать дальше."}}
+      works: {says: "You have ordered your troops to press on."}
       order: {kind: escalate, option: escalate}
   leave: *ministers
 
 asked-membership:
-  speaker: {office: envoy, line: {en: "There is a chair. It is a little hard.", ru: "Стул есть. Немного жёсткий."}}
-  title: {en: "An invitation", ru: "Приглашение"}
-  text: {en: "{alliance} would have a chair for you, beside {members}. Whoever applies is voted on. {who_comes}", ru: "{alliance}: для вас есть стул, рядом {members}. За того, кто подаёт заявление, голосуют. {who_comes}"}
-  stake: {en: "One more table at which you sit", ru: "Ещё один стол, за которым вы сидите"}
+  speaker: {office: envoy, line: "There is a chair. It is a little hard."}
+  title: "An invitation"
+  text: "{alliance} would have a chair for you, beside {members}. Whoever applies is voted on. {who_comes}"
+  stake: "One more table at which you sit"
   answers:
     apply:
-      title: {en: "Apply", ru: "Подать заявление"}
-      button: {en: "Send the letter", ru: "Отправить письмо"}
+      title: "Apply"
+      button: "Send the letter"
       act: pledge
-      works: {says: {en: "You have applied.", ru: "Вы подали заявление."}}
+      works: {says: "You have applied."}
       order: {kind: membership, option: apply}
     stay:
-      title: {en: "Stay as you are", ru: "Остаться как есть"}
+      title: "Stay as you are"
       act: law
-      works: {says: {en: "You have declined, with thanks.", ru: "Вы отказались, поблагодарив."}}
+      works: {says: "You have declined, with thanks."}
       order: {kind: membership, option: stay}
   leave: *ministers
 
 asked-deal:
-  speaker: {office: envoy, line: {en: "Nothing in writing, unless you say yes.", ru: "Ничего на бумаге, пока вы не скажете «да»."}}
-  title: {en: "An offer from {whom}", ru: "{whom} предлагает"}
-  text: {en: "{deal} Any payment is made at once. A promise can be broken, but every member will hear of it.", ru: "{deal} Плата, если она есть, вносится сразу. Обещание можно нарушить, но об этом узнают все члены союза."}
-  stake: &word {en: "What your word is worth", ru: "Чего стоит ваше слово"}
+  speaker: {office: envoy, line: "Nothing in writing, unless you say yes."}
+  title: "An offer from {whom}"
+  text: "{deal} Any payment is made at once. A promise can be broken, but every member will hear of it."
+  stake: &word "What your word is worth"
   answers:
     "yes":
-      title: {en: "Accept the offer", ru: "Принять предложение"}
-      button: {en: "Shake hands", ru: "По рукам"}
+      title: "Accept the offer"
+      button: "Shake hands"
       act: pledge
-      works: {says: {en: "You have accepted.", ru: "Вы согласились."}}
+      works: {says: "You have accepted."}
       order: {kind: deal, option: "yes"}
     "no":
-      title: {en: "Turn it down", ru: "Отклонить"}
-      works: {says: {en: "You have turned it down.", ru: "Вы отказались."}}
+      title: "Turn it down"
+      works: {says: "You have turned it down."}
       order: {kind: deal, option: "no"}
   leave: *ministers
 
 asked-keep:
-  speaker: {office: ambassador, line: {en: "We wrote it down, you know.", ru: "Мы, знаете ли, записали."}}
-  title: {en: "You gave your word", ru: "Вы дали слово"}
-  text: {en: "{deal} Your promise falls due today, and the ambassador has brought the paper along.", ru: "{deal} Срок вашего обещания сегодня, и посол принёс бумагу с собой."}
+  speaker: {office: ambassador, line: "We wrote it down, you know."}
+  title: "You gave your word"
+  text: "{deal} Your promise falls due today, and the ambassador has brought the paper along."
   stake: *word
   answers:
     keep:
-      title: {en: "Keep it", ru: "Сдержать"}
+      title: "Keep it"
       act: pledge
-      works: {says: {en: "You have kept your word.", ru: "Вы сдержали слово."}}
+      works: {says: "You have kept your word."}
       order: {kind: keep, option: "yes"}
     break:
-      title: {en: "Break it", ru: "Нарушить"}
-      button: {en: "Break your word", ru: "Нарушить слово"}
+      title: "Break it"
+      button: "Break your word"
       act: home
-      works: {says: {en: "You have broken your word. Every member will hear of it.", ru: "Вы нарушили слово. Об этом узнают все члены союза."}}
+      works: {says: "You have broken your word. Every member will hear of it."}
       order: {kind: keep, option: "no"}
   leave: *ministers
