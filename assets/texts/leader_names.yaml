@@ -1,146 +1,146 @@
-# Given names and surnames from which the chronicle invents leaders, as "English Russian" pairs. Model-labelled: chosen to be
-# ordinary in each country, and to leave out the surnames of its well-known politicians. `states` are scenario ids. Women are
-# listed only where surnames have one form.
+# Given names and surnames from which the chronicle invents leaders. Model-labelled: chosen to be ordinary in each country, and to
+# leave out the surnames of its well-known politicians. `states` are scenario ids. Women are listed only where surnames have one
+# form. A catalogue spells each word under the context "person".
 
 russian:
   states: [RUS, SIB, UNI, SUN]
-  men: Andrei Андрей, Viktor Виктор, Gennady Геннадий, Igor Игорь, Konstantin Константин, Leonid Леонид, Oleg Олег, Pavel Павел, Roman Роман, Stepan Степан, Vadim Вадим, Fyodor Фёдор
-  surnames: Arsenyev Арсеньев, Beregovoi Береговой, Vereshchagin Верещагин, Gorelov Горелов, Dorokhov Дорохов, Yelagin Елагин, Zavyalov Завьялов, Kashirin Каширин, Ladygin Ладыгин, Meshcherin Мещерин, Nelidov Нелидов, Ozerov Озеров, Polozov Полозов, Rudnev Руднев, Sarychev Сарычев, Tveritin Тверитин, Uvarov Уваров, Kholmogorov Холмогоров, Cherkasov Черкасов, Shatrov Шатров
+  men: Andrei Viktor Gennady Igor Konstantin Leonid Oleg Pavel Roman Stepan Vadim Fyodor
+  surnames: Arsenyev Beregovoi Vereshchagin Gorelov Dorokhov Yelagin Zavyalov Kashirin Ladygin Meshcherin Nelidov Ozerov Polozov Rudnev Sarychev Tveritin Uvarov Kholmogorov Cherkasov Shatrov
 ukrainian:
   states: [UKR]
-  men: Andriy Андрей, Bohdan Богдан, Vasyl Василий, Hryhoriy Григорий, Dmytro Дмитрий, Mykola Николай, Ostap Остап, Pavlo Павел, Taras Тарас, Yaroslav Ярослав
-  women: Halyna Галина, Oksana Оксана, Larysa Лариса
-  surnames: Berezhniuk Бережнюк, Verbenko Вербенко, Haidarenko Гайдаренко, Dibrova Диброва, Zhuravel Журавель, Zozulenko Зозуленко, Kalynchuk Калинчук, Lozovenko Лозовенко, Maistrenko Майстренко, Nechyporuk Нечипорук, Ocheretko Очеретько, Pasichnyk Пасечник, Rudenchuk Руденчук, Stelmashenko Стельмашенко, Tertyshnyk Тертышник, Khmeliuk Хмелюк, Cherednyk Чередник, Yavorenko Яворенко
+  men: Andriy Bohdan Vasyl Hryhoriy Dmytro Mykola Ostap Pavlo Taras Yaroslav
+  women: Halyna Oksana Larysa
+  surnames: Berezhniuk Verbenko Haidarenko Dibrova Zhuravel Zozulenko Kalynchuk Lozovenko Maistrenko Nechyporuk Ocheretko Pasichnyk Rudenchuk Stelmashenko Tertyshnyk Khmeliuk Cherednyk Yavorenko
 belarusian:
   states: [BLR]
-  men: Anatol Анатолий, Vasil Василий, Viktar Виктор, Henadz Геннадий, Ihar Игорь, Mikalai Николай, Piotr Пётр, Uladzislau Владислав, Yauhen Евгений
-  women: Alena Елена, Iryna Ирина
-  surnames: Astapovich Астапович, Buyevich Буевич, Valadzko Володько, Hrynkevich Гринкевич, Dubovik Дубовик, Zhylevich Жилевич, Kavalionak Ковалёнок, Lapitsevich Лапицевич, Mialeshka Мелешко, Navitsevich Новицевич, Piatrashka Петрашко, Rusakovich Русакович, Savionak Савёнок, Tarasevich Тарасевич, Khatkevich Хаткевич, Yurchyk Юрчик
+  men: Anatol Vasil Viktar Henadz Ihar Mikalai Piotr Uladzislau Yauhen
+  women: Alena Iryna
+  surnames: Astapovich Buyevich Valadzko Hrynkevich Dubovik Zhylevich Kavalionak Lapitsevich Mialeshka Navitsevich Piatrashka Rusakovich Savionak Tarasevich Khatkevich Yurchyk
 armenian:
   states: [ARM]
-  men: Aram Арам, Ashot Ашот, Gagik Гагик, Hrant Грант, Mher Мгер, Norayr Норайр, Ruben Рубен, Suren Сурен, Tigran Тигран, Vahan Ваган
-  women: Anahit Анаит, Gayane Гаяне
-  surnames: Aslamazyan Асламазян, Berberyan Берберян, Varzhapetyan Варжапетян, Gyulumyan Гюлумян, Darbinyants Дарбинянц, Yesayan Есаян, Zurnachyan Зурначян, Kirakosyants Киракосянц, Lalayan Лалаян, Mesropyan Месропян, Nersisyants Нерсисянц, Otaryan Отарян, Pirumyan Пирумян, Sevunts Севунц, Tonikyan Тоникян, Khanzadyan Ханзадян, Chilingaryan Чилингарян, Shirinyan Ширинян
+  men: Aram Ashot Gagik Hrant Mher Norayr Ruben Suren Tigran Vahan
+  women: Anahit Gayane
+  surnames: Aslamazyan Berberyan Varzhapetyan Gyulumyan Darbinyants Yesayan Zurnachyan Kirakosyants Lalayan Mesropyan Nersisyants Otaryan Pirumyan Sevunts Tonikyan Khanzadyan Chilingaryan Shirinyan
 azerbaijani:
   states: [AZE]
-  men: Anar Анар, Elshan Эльшан, Farid Фарид, Kamran Кямран, Nariman Нариман, Orkhan Орхан, Rauf Рауф, Tofig Тофик, Vugar Вугар, Zaur Заур
-  surnames: Alasgarli Алескерли, Babirov Бабиров, Valibeyli Велибейли, Dadashli Дадашлы, Eyvazov Эйвазов, Farzaliyev Фарзалиев, Gadirli Гадирли, Ismikhanov Исмиханов, Jabbarli Джаббарлы, Kalantarov Калантаров, Mirzabeyli Мирзабейли, Novruzbeyov Новрузбеков, Rustamkhanov Рустамханов, Safarli Сафарли, Tahirzade Тахирзаде, Zeynalli Зейналлы
+  men: Anar Elshan Farid Kamran Nariman Orkhan Rauf Tofig Vugar Zaur
+  surnames: Alasgarli Babirov Valibeyli Dadashli Eyvazov Farzaliyev Gadirli Ismikhanov Jabbarli Kalantarov Mirzabeyli Novruzbeyov Rustamkhanov Safarli Tahirzade Zeynalli
 georgian:
   states: [GEO]
-  men: Archil Арчил, Davit Давид, Giorgi Георгий, Levan Леван, Merab Мераб, Nodar Нодар, Otar Отар, Revaz Реваз, Tamaz Тамаз, Vakhtang Вахтанг
-  women: Ketevan Кетеван, Manana Манана
-  surnames: Abuladze Абуладзе, Berikashvili Берикашвили, Gelovani Геловани, Dvalishvili Двалишвили, Eliava Элиава, Zedgenidze Зедгенидзе, Kvinikadze Квиникадзе, Lomtatidze Ломтатидзе, Mchedlidze Мчедлидзе, Nozadze Нозадзе, Orjonia Орджония, Pirtskhalava Пирцхалава, Robakidze Робакидзе, Sulaberidze Сулаберидзе, Tsulukidze Цулукидзе, Chkhaidze Чхаидзе
+  men: Archil Davit Giorgi Levan Merab Nodar Otar Revaz Tamaz Vakhtang
+  women: Ketevan Manana
+  surnames: Abuladze Berikashvili Gelovani Dvalishvili Eliava Zedgenidze Kvinikadze Lomtatidze Mchedlidze Nozadze Orjonia Pirtskhalava Robakidze Sulaberidze Tsulukidze Chkhaidze
 kazakh:
   states: [KAZ]
-  men: Askar Аскар, Bolat Болат, Daulet Даулет, Yerlan Ерлан, Kairat Кайрат, Marat Марат, Nurlan Нурлан, Serik Серик, Talgat Талгат, Zhanibek Жанибек
-  surnames: Aldabergenov Алдабергенов, Baizhigitov Байжигитов, Dauletkaliyev Даулеткалиев, Yesentayev Есентаев, Zhaksylykov Жаксылыков, Itemgenov Итемгенов, Kenzhegarin Кенжегарин, Myrzakhanov Мырзаханов, Nauryzbekov Наурызбеков, Orazalin Оразалин, Sarsenbin Сарсенбин, Toleubekov Толеубеков, Uteshev Утешев, Shalkarov Шалкаров, Koishybayev Койшибаев, Berdalin Бердалин
+  men: Askar Bolat Daulet Yerlan Kairat Marat Nurlan Serik Talgat Zhanibek
+  surnames: Aldabergenov Baizhigitov Dauletkaliyev Yesentayev Zhaksylykov Itemgenov Kenzhegarin Myrzakhanov Nauryzbekov Orazalin Sarsenbin Toleubekov Uteshev Shalkarov Koishybayev Berdalin
 kyrgyz:
   states: [KGZ]
-  men: Adilet Адилет, Bakyt Бакыт, Chyngyz Чингиз, Emil Эмиль, Kubat Кубат, Melis Мелис, Mirlan Мирлан, Nurbek Нурбек, Talant Талант, Ulan Улан
-  surnames: Alymkulov Алымкулов, Borubayev Борубаев, Chotonov Чотонов, Duishembiyev Дуйшембиев, Esenkulov Эсенкулов, Jakypbekov Жакыпбеков, Kozhomkulov Кожомкулов, Moldokanov Молдоканов, Nazarkulov Назаркулов, Orozaliyev Орозалиев, Satarkulov Сатаркулов, Toktonazarov Токтоназаров, Usupbekov Усупбеков, Sherimbekov Шеримбеков, Kydyrmayev Кыдырмаев, Beishekeyev Бейшекеев
+  men: Adilet Bakyt Chyngyz Emil Kubat Melis Mirlan Nurbek Talant Ulan
+  surnames: Alymkulov Borubayev Chotonov Duishembiyev Esenkulov Jakypbekov Kozhomkulov Moldokanov Nazarkulov Orozaliyev Satarkulov Toktonazarov Usupbekov Sherimbekov Kydyrmayev Beishekeyev
 tajik:
   states: [TJK]
-  men: Anvar Анвар, Daler Далер, Farrukh Фаррух, Firuz Фируз, Jamshed Джамшед, Khurshed Хуршед, Manuchehr Манучехр, Parviz Парвиз, Suhrob Сухроб
-  surnames: Ashurmatov Ашурматов, Bobokalonov Бобокалонов, Davlatshoyev Давлатшоев, Fayzulloyev Файзуллоев, Gadoyev Гадоев, Hakimzoda Хакимзода, Kholnazarov Холназаров, Loiqov Лоиков, Mirzosharifov Мирзошарифов, Nekqadamov Неккадамов, Odinayev Одинаев, Pirnazarov Пирназаров, Rajabaliyev Раджабалиев, Sangov Сангов, Tabarov Табаров, Vohidzoda Вохидзода
+  men: Anvar Daler Farrukh Firuz Jamshed Khurshed Manuchehr Parviz Suhrob
+  surnames: Ashurmatov Bobokalonov Davlatshoyev Fayzulloyev Gadoyev Hakimzoda Kholnazarov Loiqov Mirzosharifov Nekqadamov Odinayev Pirnazarov Rajabaliyev Sangov Tabarov Vohidzoda
 uzbek:
   states: [UZB]
-  men: Alisher Алишер, Bakhtiyor Бахтиёр, Dilshod Дильшод, Farhod Фарход, Jahongir Джахонгир, Otabek Отабек, Ravshan Равшан, Sherzod Шерзод, Ulugbek Улугбек
-  surnames: Abdujabborov Абдужабборов, Boymurodov Боймуродов, Choriyev Чориев, Eshonkulov Эшонкулов, Fozilbekov Фозилбеков, Holmatov Холматов, Jurakulov Журакулов, Kuchkorov Кучкоров, Mamatkulov Маматкулов, Normatov Норматов, Ochilov Очилов, Rustambekov Рустамбеков, Sobitov Собитов, Toshpulatov Тошпулатов, Urinboyev Уринбоев, Yodgorov Ёдгоров
+  men: Alisher Bakhtiyor Dilshod Farhod Jahongir Otabek Ravshan Sherzod Ulugbek
+  surnames: Abdujabborov Boymurodov Choriyev Eshonkulov Fozilbekov Holmatov Jurakulov Kuchkorov Mamatkulov Normatov Ochilov Rustambekov Sobitov Toshpulatov Urinboyev Yodgorov
 turkmen:
   states: [TKM]
-  men: Aman Аман, Batyr Батыр, Begench Бегенч, Dovlet Довлет, Guvanch Гуванч, Maksat Максат, Merdan Мердан, Myrat Мурад, Yazmyrat Язмурад
-  surnames: Akmyradov Акмурадов, Bayramgeldiyev Байрамгельдыев, Charyyarov Чарыяров, Durdyklychev Дурдыклычев, Esenov Эсенов, Garlyyev Гарлыев, Hangeldiyev Хангельдыев, Ilamanov Иламанов, Kakabayev Какабаев, Mollayev Моллаев, Nobatov Нобатов, Ovezmyradov Овезмурадов, Sahedov Сахедов, Tachmammedov Тачмамедов, Veliyev Велиев, Yagshyyev Ягшиев
+  men: Aman Batyr Begench Dovlet Guvanch Maksat Merdan Myrat Yazmyrat
+  surnames: Akmyradov Bayramgeldiyev Charyyarov Durdyklychev Esenov Garlyyev Hangeldiyev Ilamanov Kakabayev Mollayev Nobatov Ovezmyradov Sahedov Tachmammedov Veliyev Yagshyyev
 tatar:
   states: [TAT]
-  men: Airat Айрат, Damir Дамир, Ildar Ильдар, Lenar Ленар, Nail Наиль, Rafael Рафаэль, Rinat Ринат
-  surnames: Akhmetzyanov Ахметзянов, Bikmullin Бикмуллин, Valiakhmetov Валиахметов, Gainutdinov Гайнутдинов, Davletshin Давлетшин, Zinnatullin Зиннатуллин, Latfullin Латфуллин, Mingazov Мингазов, Nigmatzyanov Нигматзянов, Sitdikov Ситдиков, Fatkhullin Фатхуллин, Yarullin Яруллин
+  men: Airat Damir Ildar Lenar Nail Rafael Rinat
+  surnames: Akhmetzyanov Bikmullin Valiakhmetov Gainutdinov Davletshin Zinnatullin Latfullin Mingazov Nigmatzyanov Sitdikov Fatkhullin Yarullin
 romanian:
   states: [MDA, ROU]
-  men: Andrei Андрей, Dorin Дорин, Gheorghe Георге, Ion Ион, Mihai Михай, Nicolae Николае, Radu Раду, Tudor Тудор, Vasile Василе
-  women: Doina Дойна, Viorica Виорика
-  surnames: Arnaut Арнаут, Bostan Бостан, Cazacu Казаку, Dascalu Даскэлу, Frunzeanu Фрунзяну, Gradinaru Грэдинару, Ianovici Янович, Lozovanu Лозовану, Morarescu Морэреску, Negrescu Негреску, Olaru Олару, Prisacaru Присэкару, Rotundu Ротунду, Scutaru Скутару, Tabacaru Табакару, Ursachi Урсаки, Vieru Виеру, Zaharia Захария
+  men: Andrei Dorin Gheorghe Ion Mihai Nicolae Radu Tudor Vasile
+  women: Doina Viorica
+  surnames: Arnaut Bostan Cazacu Dascalu Frunzeanu Gradinaru Ianovici Lozovanu Morarescu Negrescu Olaru Prisacaru Rotundu Scutaru Tabacaru Ursachi Vieru Zaharia
 serbian:
   states: [SRB, MNE]
-  men: Branko Бранко, Dejan Деян, Dragan Драган, Goran Горан, Milan Милан, Nenad Ненад, Predrag Предраг, Slavko Славко
-  women: Jasmina Ясмина, Vesna Весна
-  surnames: Arsenijević Арсениевич, Blagojević Благоевич, Cvetinović Цветинович, Damnjanović Дамнянович, Gavrilović Гаврилович, Jevremović Евремович, Kostadinović Костадинович, Lazarević Лазаревич, Milenković Миленкович, Obrenić Обренич, Pantelić Пантелич, Radivojević Радивоевич, Simeunović Симеунович, Trifunović Трифунович, Vasiljković Василькович, Živanović Живанович
+  men: Branko Dejan Dragan Goran Milan Nenad Predrag Slavko
+  women: Jasmina Vesna
+  surnames: Arsenijević Blagojević Cvetinović Damnjanović Gavrilović Jevremović Kostadinović Lazarević Milenković Obrenić Pantelić Radivojević Simeunović Trifunović Vasiljković Živanović
 turkish:
   states: [TUR]
-  men: Cem Джем, Erdal Эрдал, Haluk Халук, Kerem Керем, Levent Левент, Murat Мурат, Orhan Орхан, Selim Селим, Tarık Тарык
-  women: Aylin Айлин, Nermin Нермин
-  surnames: Akbulak Акбулак, Bozdemir Боздемир, Çamlıbel Чамлыбель, Dağdelen Дагделен, Erkoç Эркоч, Göktepe Гёктепе, Işıkdağ Ышыкдаг, Karabulut Карабулут, Kocatürk Коджатюрк, Özkanlı Озканлы, Pekcan Пекджан, Sarıgöl Сарыгёль, Tanyeli Таньели, Uzunalp Узуналп, Yalçınöz Ялчыноз, Yurdakul Юрдакул, Demirsoy Демирсой, Ersöz Эрсёз
+  men: Cem Erdal Haluk Kerem Levent Murat Orhan Selim Tarık
+  women: Aylin Nermin
+  surnames: Akbulak Bozdemir Çamlıbel Dağdelen Erkoç Göktepe Işıkdağ Karabulut Kocatürk Özkanlı Pekcan Sarıgöl Tanyeli Uzunalp Yalçınöz Yurdakul Demirsoy Ersöz
 iranian:
   states: [IRN]
-  men: Abbas Аббас, Davud Давуд, Hamid Хамид, Javad Джавад, Kazem Казем, Majid Маджид, Morteza Мортеза, Naser Насер, Reza Реза
-  surnames: Abarkuhi Абаркухи, Bojnurdi Боджнурди, Damghani Дамгани, Estahbani Эстахбани, Farahmand Фарахманд, Golestani Голестани, Kermanpur Керманпур, Lavasanian Лавасаниан, Meybodi Мейбоди, Natanzi Натанзи, Ravandi Раванди, Saveji Саведжи, Tafreshi Тафреши, Zavarei Завареи
+  men: Abbas Davud Hamid Javad Kazem Majid Morteza Naser Reza
+  surnames: Abarkuhi Bojnurdi Damghani Estahbani Farahmand Golestani Kermanpur Lavasanian Meybodi Natanzi Ravandi Saveji Tafreshi Zavarei
 afghan:
   states: [AFG]
-  men: Aziz Азиз, Daud Дауд, Farid Фарид, Habib Хабиб, Jalil Джалиль, Latif Латиф, Nasir Насир, Wahid Вахид, Zalmai Залмай
-  surnames: Andarabwal Андарабваль, Baghlani Баглани, Charkhi Чархи, Farahi Фарахи, Ghorbandi Горбанди, Kohdamani Кохдамани, Laghmanwal Лагманваль, Maiwandi Майванди, Nijrabi Ниджраби, Paghmani Пагмани, Sangari Сангари, Tagabi Тагаби, Urgunwal Ургунваль, Zurmati Зурмати, Khostwal Хостваль, Rustaqi Рустаки
+  men: Aziz Daud Farid Habib Jalil Latif Nasir Wahid Zalmai
+  surnames: Andarabwal Baghlani Charkhi Farahi Ghorbandi Kohdamani Laghmanwal Maiwandi Nijrabi Paghmani Sangari Tagabi Urgunwal Zurmati Khostwal Rustaqi
 chinese:
   states: [CHN, IMC]
   surname_first: true
-  men: Changlin Чанлинь, Dewen Дэвэнь, Guoliang Голян, Haifeng Хайфэн, Jiansheng Цзяньшэн, Mingde Миндэ, Shuren Шужэнь, Weiguang Вэйгуан, Yongnian Юннянь, Zhenhai Чжэньхай
-  surnames: Bai Бай, Cui Цуй, Dou Доу, Fang Фан, Geng Гэн, Kang Кан, Lan Лань, Mo Мо, Niu Ню, Pei Пэй, Qu Цюй, Shao Шао, Tan Тань, Weng Вэн
+  men: Changlin Dewen Guoliang Haifeng Jiansheng Mingde Shuren Weiguang Yongnian Zhenhai
+  surnames: Bai Cui Dou Fang Geng Kang Lan Mo Niu Pei Qu Shao Tan Weng
 american:
   states: [USA, CAN]
-  men: Alan Алан, Charles Чарльз, Daniel Дэниел, Douglas Дуглас, Frank Фрэнк, Howard Говард, Martin Мартин, Russell Рассел, Thomas Томас, Walter Уолтер
-  women: Carol Кэрол, Ellen Эллен, Joanne Джоан
-  surnames: Ashcombe Эшком, Brandell Брэнделл, Calloway Кэллоуэй, Denholm Денхолм, Eastlake Истлейк, Fenwright Фенрайт, Garrity Гэррити, Hallam Халлам, Kessler Кесслер, Lathrop Латроп, Merriman Мерриман, Norcott Норкотт, Prewitt Пруитт, Rainsford Рейнсфорд, Stroud Страуд, Whitlock Уитлок
+  men: Alan Charles Daniel Douglas Frank Howard Martin Russell Thomas Walter
+  women: Carol Ellen Joanne
+  surnames: Ashcombe Brandell Calloway Denholm Eastlake Fenwright Garrity Hallam Kessler Lathrop Merriman Norcott Prewitt Rainsford Stroud Whitlock
 british:
   states: [GBR, ANZ, ECF, AUS, NZL]
-  men: Adrian Эдриан, Colin Колин, Edmund Эдмунд, Giles Джайлс, Hugh Хью, Ian Иэн, Malcolm Малькольм, Philip Филип, Simon Саймон
-  women: Alison Элисон, Fiona Фиона, Judith Джудит
-  surnames: Aldersey Олдерси, Birtwell Бертуэлл, Cattermole Каттермол, Dunmore Данмор, Ellwand Элванд, Fairhurst Фэрхерст, Gresley Гресли, Harcombe Харком, Inskip Инскип, Kenworth Кенуорт, Lockyer Локьер, Marchbank Марчбанк, Pemberley Пемберли, Radwell Радуэлл, Selwood Селвуд, Thackray Такрей, Wetherall Уэзеролл, Yelland Йелланд
+  men: Adrian Colin Edmund Giles Hugh Ian Malcolm Philip Simon
+  women: Alison Fiona Judith
+  surnames: Aldersey Birtwell Cattermole Dunmore Ellwand Fairhurst Gresley Harcombe Inskip Kenworth Lockyer Marchbank Pemberley Radwell Selwood Thackray Wetherall Yelland
 french:
   states: [FRA, BEL, LUX]
-  men: Alain Ален, Bertrand Бертран, Étienne Этьен, Gérard Жерар, Henri Анри, Laurent Лоран, Olivier Оливье, Thierry Тьерри
-  women: Claire Клер, Hélène Элен, Sylvie Сильви
-  surnames: Aubertin Обертен, Bellecour Белькур, Chastenet Шастене, Delorme Делорм, Estival Эстиваль, Fauvarel Фоварель, Grandval Гранваль, Lavergne Лавернь, Marcillac Марсийяк, Noirot Нуаро, Perrochon Перрошон, Rivoal Ривоаль, Sauvestre Совестр, Tessandier Тессандье, Vauquelin Воклен, Verdurand Вердюран
+  men: Alain Bertrand Étienne Gérard Henri Laurent Olivier Thierry
+  women: Claire Hélène Sylvie
+  surnames: Aubertin Bellecour Chastenet Delorme Estival Fauvarel Grandval Lavergne Marcillac Noirot Perrochon Rivoal Sauvestre Tessandier Vauquelin Verdurand
 german:
   states: [DEU, AUT]
-  men: Bernd Бернд, Dieter Дитер, Jürgen Юрген, Klaus Клаус, Matthias Маттиас, Rainer Райнер, Stefan Штефан, Ulrich Ульрих
-  women: Birgit Биргит, Renate Ренате, Sabine Сабине
-  surnames: Ahlbrecht Альбрехт, Brinkhoff Бринкхоф, Dornbusch Дорнбуш, Eschweiler Эшвайлер, Feldkamp Фельдкамп, Grunewald Груневальд, Hollerbach Холлербах, Kettner Кеттнер, Lindhorst Линдхорст, Mertesheim Мертесхайм, Nordhoff Нордхоф, Overbeck Овербек, Reinecke Райнеке, Steinhauer Штайнхауэр, Tiedemann Тидеман, Wendland Вендланд, Ziegenhain Цигенхайн, Wittkamp Витткамп
+  men: Bernd Dieter Jürgen Klaus Matthias Rainer Stefan Ulrich
+  women: Birgit Renate Sabine
+  surnames: Ahlbrecht Brinkhoff Dornbusch Eschweiler Feldkamp Grunewald Hollerbach Kettner Lindhorst Mertesheim Nordhoff Overbeck Reinecke Steinhauer Tiedemann Wendland Ziegenhain Wittkamp
 spanish:
   states: [ESP, ANU, ARG, BOL, CHL, COL, CRI, CUB, DOM, ECU, GTM, HND, MEX, NCY, NIC, PAN, PER, PRY, SLV, URY, VEN]
-  men: Alonso Алонсо, Emilio Эмилио, Esteban Эстебан, Gonzalo Гонсало, Ignacio Игнасио, Joaquín Хоакин, Ramiro Рамиро, Rodrigo Родриго, Tomás Томас, Vicente Висенте
-  women: Amalia Амалия, Beatriz Беатрис, Inés Инес
-  surnames: Almonacid Альмонасид, Barrantes Баррантес, Cifuentes Сифуэнтес, Dorantes Дорантес, Escalante Эскаланте, Ferrándiz Феррандис, Galindo Галиндо, Hinojosa Инохоса, Izaguirre Исагирре, Jaramillo Харамильо, Landaverde Ландаверде, Mondragón Мондрагон, Narváez Нарваэс, Olmedo Ольмедо, Pedraza Педраса, Quintanar Кинтанар, Robledo Робледо, Salcedo Сальседо, Tejerina Техерина, Urbina Урбина, Valcárcel Валькарсель, Zamudio Самудио, Arriaga Арриага, Bustillo Бустильо, Carranco Карранко, Montalbán Монтальбан
+  men: Alonso Emilio Esteban Gonzalo Ignacio Joaquín Ramiro Rodrigo Tomás Vicente
+  women: Amalia Beatriz Inés
+  surnames: Almonacid Barrantes Cifuentes Dorantes Escalante Ferrándiz Galindo Hinojosa Izaguirre Jaramillo Landaverde Mondragón Narváez Olmedo Pedraza Quintanar Robledo Salcedo Tejerina Urbina Valcárcel Zamudio Arriaga Bustillo Carranco Montalbán
 portuguese:
   states: [BRA, PRT, CPV, GNB]
-  men: Afonso Афонсу, Álvaro Алвару, Duarte Дуарте, Henrique Энрике, Nuno Нуну, Otávio Отавиу, Renato Ренату, Vasco Вашку
-  women: Helena Элена, Teresa Тереза
-  surnames: Alvarenga Алваренга, Bettencourt Бетанкур, Carvalhal Карвальял, Drummond Друммонд, Figueiral Фигейрал, Gouveia Говейя, Lacerdino Ласердину, Magalhão Магальян, Noronha Норонья, Peçanha Песанья, Quaresma Куарежма, Rebouças Ребоусас, Sarmento Сарменту, Taveira Тавейра, Valadares Валадарес, Vilarinho Виларинью
+  men: Afonso Álvaro Duarte Henrique Nuno Otávio Renato Vasco
+  women: Helena Teresa
+  surnames: Alvarenga Bettencourt Carvalhal Drummond Figueiral Gouveia Lacerdino Magalhão Noronha Peçanha Quaresma Rebouças Sarmento Taveira Valadares Vilarinho
 ethiopian:
   states: [ETH, ERI]
-  men: Alemu Алему, Berhane Берхане, Dawit Давит, Fikre Фикре, Kidane Кидане, Mulugeta Мулугета, Tekle Текле, Yonas Йонас
-  surnames: Andemariam Андемариам, Beyene Бейене, Fessehaye Фессехайе, Gebrekidan Гебрекидан, Habtemichael Хабтемикаэль, Kahsay Кахсай, Mebrahtu Мебрахту, Negassi Негасси, Tesfalem Тесфалем, Weldeab Вельдеаб, Yohannes Йоханнес, Zerai Зерай
+  men: Alemu Berhane Dawit Fikre Kidane Mulugeta Tekle Yonas
+  surnames: Andemariam Beyene Fessehaye Gebrekidan Habtemichael Kahsay Mebrahtu Negassi Tesfalem Weldeab Yohannes Zerai
 south_sudanese:
   states: [SSD]
-  men: Abraham Абрахам, Daniel Даниэль, Gabriel Габриэль, Isaac Айзек, Moses Мозес, Simon Саймон
-  surnames: Achiek Ачиек, Bol Бол, Chuol Чуол, Gatkuoth Гаткуот, Kenyi Кеньи, Ladu Ладу, Majok Маджок, Ngor Нгор, Ruot Руот, Wol Вол
+  men: Abraham Daniel Gabriel Isaac Moses Simon
+  surnames: Achiek Bol Chuol Gatkuoth Kenyi Ladu Majok Ngor Ruot Wol
 sahelian:
   states: [MLI, GIN, SEN, GMB, BFA, NER, CIV]
-  men: Abdoulaye Абдулай, Bakary Бакари, Cheick Шейк, Demba Демба, Idrissa Идрисса, Lassana Лассана, Oumar Умар, Seydou Сейду, Souleymane Сулейман, Yacouba Якуба
-  surnames: Bagayoko Багайоко, Berthé Берте, Dabo Дабо, Diaby Диаби, Diakhaté Диахате, Doucouré Дукуре, Fadiga Фадига, Gassama Гассама, Kanouté Кануте, Konaté-Sy Конате-Си, Magassa Магасса, Niakaté Ниакате, Simaga Симага, Samassa Самасса, Sangaré Сангаре, Siby Сиби, Tandia Тандия, Tounkara Тункара, Wagué Ваге, Yattara Яттара
+  men: Abdoulaye Bakary Cheick Demba Idrissa Lassana Oumar Seydou Souleymane Yacouba
+  surnames: Bagayoko Berthé Dabo Diaby Diakhaté Doucouré Fadiga Gassama Kanouté Konaté-Sy Magassa Niakaté Simaga Samassa Sangaré Siby Tandia Tounkara Wagué Yattara
 beninese:
   states: [BEN, TGO]
-  men: Ayité Айите, Codjo Коджо, Comlan Комлан, Koffi Коффи, Lucien Люсьен, Messan Мессан, Prosper Проспер
-  surnames: Adjovi Аджови, Agossou Агоссу, Amouzou Амузу, Attiogbé Аттиогбе, Dossavi Доссави, Gbaguidi Гбагиди, Hounsa Хунса, Kouassivi Куассиви, Locossou Локоссу, Sossou Соссу, Tossou Тоссу, Zannou Занну
+  men: Ayité Codjo Comlan Koffi Lucien Messan Prosper
+  surnames: Adjovi Agossou Amouzou Attiogbé Dossavi Gbaguidi Hounsa Kouassivi Locossou Sossou Tossou Zannou
 ghanaian:
   states: [GHA]
-  men: Ebo Эбо, Kwabena Квабена, Kwaku Кваку, Kwesi Квеси, Samuel Самуэль, Yaw Яу
-  surnames: Acquaye Аквайе, Amponsem Ампонсем, Bediako Бедиако, Darkwa Дарква, Essilfie Эссилфи, Frimpong Фримпонг, Gyamera Гьямера, Nkansah Нканса, Oduro Одуро, Sarkodee Саркоди, Tetteh Тетте, Yeboah Йебоа
+  men: Ebo Kwabena Kwaku Kwesi Samuel Yaw
+  surnames: Acquaye Amponsem Bediako Darkwa Essilfie Frimpong Gyamera Nkansah Oduro Sarkodee Tetteh Yeboah
 nigerian:
   states: [NGA]
-  men: Daniel Даниэль, Emmanuel Эммануэль, Felix Феликс, Gabriel Габриэль, Julius Джулиус, Solomon Соломон
-  surnames: Adegoke Адегоке, Akinwande Акинванде, Bamidele Бамиделе, Danladi Данлади, Ekwueze Эквуэзе, Igbokwe Игбокве, Maikudi Майкуди, Nwachukwu Нвачукву, Ogunleye Огунлейе, Okereke Окереке, Oyelaran Ойеларан, Tanko Танко
+  men: Daniel Emmanuel Felix Gabriel Julius Solomon
+  surnames: Adegoke Akinwande Bamidele Danladi Ekwueze Igbokwe Maikudi Nwachukwu Ogunleye Okereke Oyelaran Tanko
 liberian:
   states: [LBR, SLE]
-  men: Alfred Альфред, Augustine Огастин, Edwin Эдвин, Francis Фрэнсис, Josiah Джозайя, Moses Мозес
-  surnames: Bockari Бокари, Fahnbul Фанбул, Gbondo Гбондо, Kallon Каллон, Kollie Колли, Lahai Лахаи, Massaley Массалей, Momolu Момолу, Sandy Сэнди, Sumo Сумо, Vandi Ванди, Zinnah Зинна
+  men: Alfred Augustine Edwin Francis Josiah Moses
+  surnames: Bockari Fahnbul Gbondo Kallon Kollie Lahai Massaley Momolu Sandy Sumo Vandi Zinnah
 arabic:
   states: [DZA, LBY, MAR, MRT, IRQ, SYR]
-  men: Adel Адель, Farouk Фарук, Hisham Хишам, Karim Карим, Mounir Мунир, Nabil Набиль, Rashid Рашид, Tarek Тарек
-  surnames: Attar Аттар, Barakat Баракат, Dabbagh Даббаг, Fakhouri Фахури, Ghazal Газаль, Hallak Халлак, Kattan Каттан, Mahfouz Махфуз, Naggar Наггар, Qassab Кассаб, Sabbagh Саббаг, Tahhan Таххан, Warrak Варрак, Zayyat Зайят
+  men: Adel Farouk Hisham Karim Mounir Nabil Rashid Tarek
+  surnames: Attar Barakat Dabbagh Fakhouri Ghazal Hallak Kattan Mahfouz Naggar Qassab Sabbagh Tahhan Warrak Zayyat

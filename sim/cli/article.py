@@ -9,14 +9,14 @@ import typer
 from sim.cli.common import DONE, FAULT
 from sim.cli.options import Crises, SetOption, beginning, compile_first
 from sim.cli.output import print_notice, show_line
-from sim.cli.run import Language
+from sim.cli.run import check_language
 
 
 def command(
     source: Annotated[str, typer.Argument(metavar="SAVE|SCENARIO", help="A saved game, or a scenario's id, folder or file.")],
     seed: Annotated[int | None, typer.Option(min=0, max=2**64 - 1, help="Random seed of a scenario's run; default 1.")] = None,
     overrides: SetOption = None,
-    language: Annotated[Language, typer.Option(help="The language of the article.")] = Language.en,
+    language: Annotated[str, typer.Option(callback=check_language, help="The language of the article, such as ru.")] = "en",
     out: Annotated[Path | None, typer.Option(help="The page to write; default NAME.html in the current folder.")] = None,
     about: Annotated[
         str | None, typer.Option(metavar="ID", help="The organisation to describe; default the map's union, or the one in focus.")
@@ -52,7 +52,7 @@ def command(
         raise typer.BadParameter(f"the scenario has no organisation {about!r}; it has {known}", param_hint="'--about'")
     out = out or Path(f"{name}.html")
     try:
-        write_article(replace(timeline, about=about), out, language.value)
+        write_article(replace(timeline, about=about), out, language)
     except OSError as error:
         print_notice(f"error: the article cannot be written to {out}: {error.strerror or error}; name another file with --out")
         return FAULT

@@ -1,7 +1,6 @@
 """`article4 run`: run one simulation and print its chronicle."""
 
 from collections.abc import Iterable, Iterator
-from enum import StrEnum
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -25,6 +24,7 @@ from sim.cli.options import (
 )
 from sim.cli.output import print_notice, show_folded, show_line, write_json
 from sim.experiments.options import day_within
+from sim.utils.translation import languages, names_in, translate
 
 if TYPE_CHECKING:
     from sim.engine.run import Drained, Run
@@ -33,16 +33,15 @@ if TYPE_CHECKING:
 
 INDENT = 12
 """Width of the date column, used as the indent of wrapped lines."""
-ENDING = {"en": "Ending", "ru": "Финал"}
 STEP = 365
 """Days simulated between two printouts."""
 
 
-class Language(StrEnum):
-    """The languages of the chronicle."""
-
-    en = "en"
-    ru = "ru"
+def check_language(language: str) -> str:
+    """Return the code of a language, if it has a catalogue."""
+    if language not in languages():
+        raise typer.BadParameter(f"{language!r} has no catalogue; choose one of {', '.join(languages())}")
+    return language
 
 
 def command(
@@ -60,7 +59,9 @@ def command(
     everything: Annotated[
         bool, typer.Option("--all", help="Print every step: the routine that is otherwise folded, votes, sessions and lobbying.")
     ] = False,
-    language: Annotated[Language, typer.Option(help="The language of the chronicle.")] = Language.en,
+    language: Annotated[
+        str, typer.Option(callback=check_language, help="The language of the chronicle: en, ru, or another that has a catalogue.")
+    ] = "en",
     quiet: Annotated[bool, typer.Option("--quiet", help="Print the digest alone, and errors.")] = False,
     agents: AgentsOption = None,
 ) -> int:
@@ -74,16 +75,16 @@ def command(
         for _ in parts:
             pass
     elif as_json or everything:
-        show_steps(parts, start, seed, as_json, everything, "en" if as_json else language.value)
+        show_steps(parts, start, seed, as_json, everything, "en" if as_json else language)
     else:
-        show_chronicle(parts, start, seed, last, language.value)
+        show_chronicle(parts, start, seed, last, language)
     if run.fault is not None:
         print_notice(f"error: the run failed: {run.fault}; increase the limit under `capacity:` in the scenario, or report it")
         return FAULT
     digest = run.space.digest()
     ending = ending_of(start, run) if last == start.scenario.span.last.toordinal() else None
     if ending is not None and not (as_json or quiet):
-        show_ending(start, ending, language.value)
+        show_ending(start, ending, language)
     if as_json:
         write_json({"seed": seed, "digest": digest, **({"ending": ending} if ending else {})})
     elif quiet:
@@ -103,16 +104,13 @@ def ending_of(start: "Start", run: "Run") -> str | None:
 def show_ending(start: "Start", name: str, language: str) -> None:
     """Print a named ending as the last line of the chronicle."""
     title, text = (start.names.words(sort, name, language) for sort in ("endings", "ending_texts"))
-    show_folded(f"{start.scenario.span.last}  {ENDING[language]}: {title}{'. ' + text if text else ''}", INDENT)
+    ending = translate("Ending: {title}", language, title=f"{title}. {text}" if text else title)
+    show_folded(f"{start.scenario.span.last}  {ending}", INDENT)
 
 
 def translated_names(start: "Start", language: str) -> "Names":
     """Return the scenario's names in a language."""
-    if language == "en":
-        return start.names
-    from sim.utils.translation import names_in
-
-    return start.names.in_language(language, names_in(language))
+    return start.names if language == start.names.language else start.names.in_language(language, names_in(language))
 
 
 def show_chronicle(parts: "Iterable[Drained]", start: "Start", seed: int, last_day: int, language: str) -> None:

@@ -12,12 +12,14 @@ from sim.charter.articles import ARTICLES
 from sim.game.article import words
 from sim.gui.handbook_texts import read_glossary, read_paragraphs
 from sim.report.names import display_name
+from sim.report.sentences import list_event_messages
+from sim.report.templates import CONTEXT, list_template_messages
 from sim.scenario.models.effects import deals, diplomacy, organisations, world
 from sim.utils.asset_paths import asset
 from sim.utils.atomic_files import open_atomically
 from sim.utils.messages import message_id
 from sim.utils.po_files import decode_po
-from sim.utils.translation import NAME_CONTEXT, read_catalogue, text_folders
+from sim.utils.translation import NAME_CONTEXTS, read_catalogue, text_folders
 from sim.vocab import kinds, theatre
 from sim.world.parameters import PARAMETERS
 from sim.world.tables.quantities import REGISTER
@@ -26,7 +28,8 @@ Entry = tuple[str, str | tuple[str, str]]
 """A context with a message id, or with the singular and plural ids."""
 
 MARKERS = {
-    "translate": 0, "Message": 0, "translatable": 0, "Refusal": 1, ".say": 0, "of_seat": 0, "of_organisation": 0, "of_event": 0,
+    "translate": 0, ".translate": 0, "Message": 0, "translatable": 0, "Refusal": 1, ".say": 0,
+    "of_seat": 0, "of_organisation": 0, "of_event": 0,
 }  # fmt: skip
 """The calls that take a message id, with the position of that argument. A dot marks a method."""
 TABLES = ("words", "meanings", "titles")
@@ -75,7 +78,11 @@ def extract_call(node: ast.Call) -> Iterator[Entry]:
     elif (position := MARKERS.get(name)) is not None:
         for text in find_literals(node.args[position : position + 1]):
             ids = (
-                [text] if name == "translate" else [message_id(text)] if name in ("Message", "translatable") else text.split("|")
+                [text]
+                if name.endswith("translate")
+                else [message_id(text)]
+                if name in ("Message", "translatable")
+                else text.split("|")
             )
             yield from ((context, one) for one in ids)
 
@@ -128,13 +135,20 @@ def extract_documents() -> Iterator[Entry]:
 
 
 def collect_messages() -> Catalog:
-    """Return all translatable messages. The names of places are those that the shipped Russian catalogue has."""
-    names = [key for key in read_catalogue(asset("texts", "ru.po")).texts if key[0] == NAME_CONTEXT]
+    """Return all translatable messages. The names of places and persons are those that the shipped Russian catalogue has."""
+    names = [key for key in read_catalogue(asset("texts", "ru.po")).texts if key[0] in NAME_CONTEXTS]
+    entries = (
+        *extract_sources(Path(__file__).parents[1]),
+        *(("", text) for text in extract_data()),
+        *extract_documents(),
+        *list_event_messages(),
+        *names,
+    )
     messages = Catalog()
-    data = [("", text) for text in extract_data()]
-    for context, text in (*extract_sources(Path(__file__).parents[1]), *data, *extract_documents(), *names):
-        if text:
-            messages.add(text, context=context or None)
+    for entry in entries:
+        for context, text in list_template_messages(str(entry[1])) if entry[0] == CONTEXT else (entry,):
+            if text:
+                messages.add(text, context=context or None)
     return messages
 
 
@@ -156,10 +170,10 @@ def update_catalogue(path: Path, messages: Catalog) -> None:
         if any(message.string or ()) and catalogue.get(message.id, message.context) is None:
             catalogue[message.id] = message
     catalogue.obsolete.clear()
-    own_names = [message for message in catalogue if message.context == NAME_CONTEXT]
+    own_names = [message for message in catalogue if message.context in NAME_CONTEXTS]
     catalogue.update(messages, no_fuzzy_matching=True, update_creation_date=False)
     for message in own_names:
-        if catalogue.obsolete.pop((str(message.id), NAME_CONTEXT), None):
+        if catalogue.obsolete.pop((str(message.id), str(message.context)), None):
             catalogue[message.id] = message
     for message in (*catalogue, *catalogue.obsolete.values()):
         message.flags -= {"python-brace-format", "python-format"}  # with these, gettext's tools reject `{state:gen}`

@@ -11,8 +11,12 @@ import numpy as np
 
 from sim.engine.run import Ruling
 from sim.report.motions import AGAINST, describe_motion, finding_words
-from sim.report.phrases import ASKED, BECAUSE, CONCERNS, DECIDED, GOT, NAMED, SEVERAL, TOWARDS, listed, with_article
+from sim.report.names import instrument_words, state_in_sentence
+from sim.report.phrases import BECAUSE, CONCERNS, DECIDED, SEVERAL
+from sim.report.templates import fill_template
 from sim.scenario.models.name_index import Names
+from sim.utils.messages import translatable
+from sim.utils.translation import list_names, translate, translate_plural
 from sim.vocab import kinds
 
 ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
@@ -24,82 +28,42 @@ FORTNIGHT, TWO_MONTHS = 14, 61
 
 def format_delay(days: int, language: str = "en") -> str:
     """Format a delay given in days."""
-    if language == "ru":
-        if days < 2:
-            return "на следующий день" if days else "в тот же день"
-        return f"через {days} дн." if days < FORTNIGHT else f"через {round(days / 7)} нед."
     if days < 2:
-        return "the next day" if days else "the same day"
+        return translate("the next day" if days else "the same day", language, context="delay")
     if days < FORTNIGHT:
-        return f"{days} days later"
-    return f"{round(days / 7)} weeks later" if days < TWO_MONTHS else f"{round(days / 30)} months later"
+        return translate_plural("{n} day later", "{n} days later", days, language, context="delay")
+    if days < TWO_MONTHS:
+        return translate_plural("{n} week later", "{n} weeks later", round(days / 7), language, context="delay")
+    return translate_plural("{n} month later", "{n} months later", round(days / 30), language, context="delay")
 
 
-SEATS = {
-    "en": {
-        kinds.MEMBER: ("{whose} admits {who}", "{whose} does not admit {who}"),
-        kinds.SUSPENDED: (
-            "{whose} suspends the membership of {who} at its own request",
-            "{whose} does not let {who} suspend its membership",
-        ),
-        kinds.EXPELLED: ("{whose} expels {who}", "{whose} does not expel {who}"),
-        kinds.OBSERVER: ("{whose} makes {who} an observer", "{whose} does not make {who} an observer"),
-        kinds.PARTNER: ("{whose} makes {who} a partner", "{whose} does not make {who} a partner"),
-    },
-    "ru": {
-        kinds.MEMBER: ("{whose}: в члены принята новая сторона ({who})", "{whose}: в приёме отказано ({who})"),
-        kinds.SUSPENDED: (
-            "{whose}: членство приостановлено по собственной просьбе ({who})",
-            "{whose}: просьба приостановить членство отклонена ({who})",
-        ),
-        kinds.EXPELLED: ("{whose}: исключение ({who})", "{whose}: исключения нет ({who})"),
-        kinds.OBSERVER: ("{whose}: новый наблюдатель ({who})", "{whose}: статус наблюдателя не дан ({who})"),
-        kinds.PARTNER: ("{whose}: новый партнёр ({who})", "{whose}: статус партнёра не дан ({who})"),
-    },
-}
+SEATS = translatable({
+    kinds.MEMBER: ("{whose} admits {who}", "{whose} does not admit {who}"),
+    kinds.SUSPENDED: (
+        "{whose} suspends the membership of {who} at its own request", "{whose} does not let {who} suspend its membership",
+    ),
+    kinds.EXPELLED: ("{whose} expels {who}", "{whose} does not expel {who}"),
+    kinds.OBSERVER: ("{whose} makes {who} an observer", "{whose} does not make {who} an observer"),
+    kinds.PARTNER: ("{whose} makes {who} a partner", "{whose} does not make {who} a partner"),
+}, context="chronicle")  # fmt: skip
 """Templates (adopted, rejected) for membership votes. An involuntary suspension is a sanction and is handled separately."""
-MATTERS = {
-    "en": {
-        kinds.RECOGNITION: ("{whose} recognises {what}", "{whose} does not recognise {what}"),
-        kinds.AMENDMENT: ("", "{whose} does not agree on an amendment"),
-        kinds.FOREIGN_BASE: ("{whose} agrees to a foreign base in {who}", "{whose} does not agree to a foreign base in {who}"),
-        kinds.DECLARATION: ("{whose} issues the statement", "{whose} does not agree on the statement"),
-    },
-    "ru": {
-        kinds.RECOGNITION: ("{whose} признаёт: {what}", "{whose} не признаёт: {what}"),
-        kinds.AMENDMENT: ("", "{whose}: поправка не принята"),
-        kinds.FOREIGN_BASE: ("{whose}: иностранная база разрешена ({who})", "{whose}: иностранная база запрещена ({who})"),
-        kinds.DECLARATION: ("{whose}: заявление принято", "{whose}: заявление не принято"),
-    },
-}
+MATTERS = translatable({
+    kinds.RECOGNITION: ("{whose} recognises {what}", "{whose} does not recognise {what}"),
+    kinds.AMENDMENT: ("", "{whose} does not agree on an amendment"),
+    kinds.FOREIGN_BASE: ("{whose} agrees to a foreign base in {who}", "{whose} does not agree to a foreign base in {who}"),
+    kinds.DECLARATION: ("{whose} issues the statement", "{whose} does not agree on the statement"),
+}, context="chronicle")  # fmt: skip
 """Templates (adopted, rejected) for other votes.
 
 An adopted amendment has none, because the new text of the clause is reported. `{what}` is the subject of a recognition.
 """
-OTHER_MOTIONS = {
-    "en": ("{whose} approves {motion}", "{whose} does not approve {motion}"),
-    "ru": ("{whose}: {motion}, принято", "{whose}: {motion}, не принято"),
-}
+OTHER_MOTIONS = translatable(("{whose} approves {motion}", "{whose} does not approve {motion}"), context="chronicle")
 """Templates (adopted, rejected) for votes that have none of their own."""
-CLAIMS = {
-    "en": {
-        "upheld": "the council rules that {finding} ({yes} to {no})",
-        "rejected": "the council refuses to rule that {finding} ({yes} to {no}{against})",
-        "withdrawn": "the claim that {finding} is withdrawn", "against": ", with {} against", "so": "{}, so {}",
-    },
-    "ru": {
-        "upheld": "совет признаёт, что {finding} (за {yes}, против {no})",
-        "rejected": "совет отказывается признать, что {finding} (за {yes}, против {no}{against})",
-        "withdrawn": "требование признать, что {finding}, отозвано", "against": ": {}", "so": "{}, поэтому {}",
-    },
-}  # fmt: skip
-"""Templates for a ruling within the sentence on an appeal."""
 
 
 def objectors(one: Ruling, names: Names, language: str = "en") -> list[str]:
     """Return the names of the states that voted against a motion."""
-    found = [names.text("states", int(row), language) for row in np.flatnonzero(one.votes["choice"] == kinds.NO)]
-    return [with_article(name) for name in found] if language == "en" else found
+    return [state_in_sentence(names, state, language) for state in np.flatnonzero(one.votes["choice"] == kinds.NO).tolist()]
 
 
 def vote_words(one: Ruling, names: Names, language: str = "en", what: str = "") -> str:
@@ -109,27 +73,19 @@ def vote_words(one: Ruling, names: Names, language: str = "en", what: str = "") 
     """
     row = one.ruling
     is_adopted = row.verdict in ADOPTED
-    table = SEATS[language].get(int(row.subject)) if row.matter == kinds.MEMBERSHIP else MATTERS[language].get(int(row.matter))
-    who = names.text("states", int(row.target), language)
+    table = SEATS.get(int(row.subject)) if row.matter == kinds.MEMBERSHIP else MATTERS.get(int(row.matter))
     motion = describe_motion(row, names)
-    if table is None:
-        if language == "en" and row.instrument in AGAINST:
-            motion = f"{'a' if motion.partition(' on ')[0].endswith('ban') else 'the'} {motion}"
-        table = OTHER_MOTIONS[language]
-    text = table[0 if is_adopted else 1].format(
-        whose=names.called(int(row.organisation), int(row.day), language),
-        who=with_article(who) if language == "en" else who,
-        what=what or motion,
-        motion=motion,
-    )
+    if table is None and row.instrument in AGAINST:
+        is_ban = row.instrument in (kinds.TRAVEL_BAN, kinds.ARMS_BAN, kinds.BAN_ON_TRADE)
+        motion = translate("a {motion}" if is_ban else "the {motion}", language, motion=motion)
+    whose, who = names.called(int(row.organisation), int(row.day), language), state_in_sentence(names, row.target, language)
+    text = translate((table or OTHER_MOTIONS)[not is_adopted], language, whose=whose, who=who, what=what or motion, motion=motion)
     against = objectors(one, names, language)
     if is_adopted or not against:
         return text
-    if language == "ru":
-        return f"{text}; против {listed(against, 'ru') if len(against) <= MANY else len(against)}"
     if len(against) > MANY:
-        return f"{text}: {len(against)} members vote against it"
-    return f"{text}: {listed(against)} {'objects' if len(against) == 1 else 'object'}"
+        return translate("{vote}: {n} members vote against it", language, vote=text, n=len(against))
+    return translate("{vote}: {states} {states:sg=objects|pl=object}", language, vote=text, states=list_names(against, language))
 
 
 class AppealSummary:
@@ -192,98 +148,85 @@ class AppealSummary:
 
     def claim_words(self, one: Ruling) -> str:
         """Describe a ruling on a claim, naming a few objectors if they stopped it."""
-        row, texts, against = one.ruling, CLAIMS[self.language], objectors(one, self.names, self.language)
-        result = "upheld" if row.verdict in ADOPTED else "withdrawn" if row.verdict == kinds.WITHDRAWN else "rejected"
-        return texts[result].format(
-            finding=finding_words(int(row.claim), int(row.target), self.names, self.language), yes=row.yes, no=row.no,
-            against=texts["against"].format(listed(against, self.language)) if 0 < len(against) <= MANY else "",
-        )  # fmt: skip
+        row, against = one.ruling, objectors(one, self.names, self.language)
+        finding = finding_words(int(row.claim), int(row.target), self.names, self.language)
+        values = {"finding": finding, "yes": row.yes, "no": row.no, "states": list_names(against, self.language)}
+        if row.verdict in ADOPTED:
+            return self.translate("the council rules that {finding} ({yes} to {no})", **values)
+        if row.verdict == kinds.WITHDRAWN:
+            return self.translate("the claim that {finding} is withdrawn", **values)
+        if 0 < len(against) <= MANY:
+            return self.translate("the council refuses to rule that {finding} ({yes} to {no}, with {states} against)", **values)
+        return self.translate("the council refuses to rule that {finding} ({yes} to {no})", **values)
 
     def words(self, over: int | None = None) -> str:
         """Return the sentence. `over` is the last day of the crisis, or None while it continues."""
         self.came_late = over is not None and over <= self.granted_on and over > self.day
         clauses = [*self.failures()] if self.asked or (self.has_mandate and self.host_agrees is not False) else []
         if not self.asked:
-            return self.unasked_words(clauses)
-        who, whose = self.state(self.who), self.called(self.organisation)
-        clauses[:0] = map(self.claim_words, self.upheld())
+            return self.tabled_words(clauses) if self.chair >= 0 else self.unasked_words(clauses)
+        who = self.state(self.who)
         if self.asked == kinds.CONSULTATION:
-            if self.language == "ru":
-                return f"{who} созывает консультации ({whose})"
-            return f"{who} calls the members of {whose} to consultations"
-        if self.language == "ru":
-            return f"{who} просит {ASKED['ru'][self.asked]} ({whose}){self.end_in_russian(clauses)}"
-        return f"{who} asks {self.asked_of(whose)} for {ASKED['en'][self.asked]}{self.end_in_english(clauses)}"
-
-    def asked_of(self, whose: str) -> str:
-        """Return the addressee of the request: the organisation, or the treaty's members if there is no organisation yet."""
-        return f"the members of {whose}" if self.names.treaty(self.organisation, self.day) == whose else whose
-
-    def end_in_english(self, clauses: list[str]) -> str:
-        """Return the end of the English sentence, which gives the result of the appeal."""
-        when = format_delay(self.granted_on - self.day)
+            return self.translate(
+                "{who} calls the members of {whose} to consultations", who=who, whose=self.called(self.organisation)
+            )
+        clauses[:0] = map(self.claim_words, self.upheld())
+        when = format_delay(self.granted_on - self.day, self.language)
         if self.came_late and self.granted >= kinds.MISSION:
-            when += ", after the crisis has ended"
+            when = self.translate("{when}, after the crisis has ended", when=when)
+        values = {"who": who, "whose": self.addressee(), "help": instrument_words(self.asked, self.language), "when": when}
         if self.granted == self.asked and not clauses:
-            return f" and gets {'them' if self.asked in SEVERAL else 'it'} {when}"
+            if self.asked in SEVERAL:
+                return self.translate("{who} asks {whose} for {help} and gets them {when}", **values)
+            return self.translate("{who} asks {whose} for {help} and gets it {when}", **values)
         if self.granted > kinds.CONSULTATION:
-            end = f"it gets {GOT['en'][self.granted]} {when}"
+            result = self.translate("it gets {help} {when}", help=instrument_words(self.granted, self.language), when=when)
         else:
-            end = "it gets no more than consultations" if self.granted else "nothing comes of it"
-        return "".join(f"; {clause}" for clause in (*clauses, end))
+            result = self.translate("it gets no more than consultations" if self.granted else "nothing comes of it")
+        return "; ".join((self.translate("{who} asks {whose} for {help}", **values), *clauses, result))
 
-    def end_in_russian(self, clauses: list[str]) -> str:
-        """Return the end of the Russian sentence, which gives the result of the appeal."""
-        when = format_delay(self.granted_on - self.day, "ru")
-        if self.came_late and self.granted >= kinds.MISSION:
-            when += ", когда всё уже позади"
-        if self.granted == self.asked and not clauses:
-            return f" и получает помощь {when}"
-        if self.granted > kinds.CONSULTATION:
-            end = f"получает {GOT['ru'][self.granted]} {when}"
-        else:
-            end = "дело ограничивается консультациями" if self.granted else "помощи нет"
-        return "".join(f"; {clause}" for clause in (*clauses, end))
+    def addressee(self) -> str:
+        """Return whom a request is made to: the organisation, or the treaty's members if there is no organisation yet."""
+        whose = self.called(self.organisation)
+        is_treaty = self.names.treaty(self.organisation, self.day, self.language) == whose
+        return self.translate("the members of {treaty}", treaty=whose) if is_treaty else whose
+
+    def decision_words(self, state: str = "") -> str:
+        """Describe the measure that the organisation took on its own initiative, naming the state if one is given."""
+        return fill_template((DECIDED[self.granted],), self.language, {"whose": self.called(self.organisation), "who": state}.get)
 
     def unasked_words(self, failures: list[str]) -> str:
         """Describe what an organisation did or offered without an appeal."""
-        who, whose, clauses = self.state(self.who), self.called(self.organisation), []
-        is_russian = self.language == "ru"
-        if self.host_agrees is not None:
-            if is_russian:
-                clauses.append(f"миротворцы: {who} {'за' if self.host_agrees else 'против'}")
-            else:
-                clauses.append(f"{who} {'agrees to let' if self.host_agrees else 'refuses to let'} peacekeepers in")
+        who, clauses = self.state(self.who), []
+        if self.host_agrees:
+            clauses.append(self.translate("{who} agrees to let peacekeepers in", who=who))
+        elif self.host_agrees is not None:
+            clauses.append(self.translate("{who} refuses to let peacekeepers in", who=who))
         if not self.has_mandate:
-            arbiter = self.called(self.arbiter)
-            clauses.append(f"{arbiter}: мандата нет" if is_russian else f"{arbiter} refuses a mandate")
-        if self.chair >= 0:
-            return self.tabled_words(who, whose, failures)
+            clauses.append(self.translate("{arbiter} refuses a mandate", arbiter=self.called(self.arbiter)))
         if self.host_agrees and self.granted in kinds.TROOPS:
             when = format_delay(self.granted_on - self.day, self.language)
-            clauses.append(f"{whose} принимает решение {when}" if is_russian else f"{whose} approves them {when}")
+            clauses.append(self.translate("{whose} approves them {when}", whose=self.called(self.organisation), when=when))
+        elif self.granted and self.host_agrees:
+            clauses += [*failures[:1], self.translate("{decision} instead", decision=self.decision_words(who))]
         elif self.granted:
-            clauses += failures[:1] if self.host_agrees else []
-            about = f" ({who})" if is_russian else f" {TOWARDS.get(self.granted, 'to')} {who}"
-            other = ("вместо этого " if is_russian else " instead") if self.host_agrees else ""
-            deed = DECIDED[self.language][self.granted]
-            clauses.append(f"{other}{whose} {deed}{about}" if is_russian else f"{whose} {deed}{about}{other}")
+            clauses.append(self.decision_words(who))
         elif self.has_mandate:
             clauses += failures[:1]
         return "; ".join(clauses)
 
-    def tabled_words(self, who: str, whose: str, failures: list[str]) -> str:
+    def tabled_words(self, failures: list[str]) -> str:
         """Describe what the chair brought before the council, and the result."""
-        chair, deed = self.state(self.chair), DECIDED[self.language].get(self.granted, "")
-        if self.language == "ru":
-            since = f", так как {CONCERNS['ru'][self.concern]}" if self.concern else ""
-            end = f"; {whose} {deed}" if deed else "".join(f"; {one}" for one in failures[:1])
-            return f"{chair}, председатель, выносит вопрос ({who}) на совет{since}{end}"
-        since = f"because {CONCERNS['en'][self.concern]}, " if self.concern else ""
-        end = f"; {whose} {deed}" if deed else "".join(f"; {one}" for one in failures[:1]) or "; nothing comes of it"
+        values = {"chair": self.state(self.chair), "whose": self.addressee(), "who": self.state(self.who)}
+        measure = instrument_words(self.tabled, self.language)
+        request = self.translate("{chair}, as chair, asks {whose} for {help} on {who}", help=measure, **values)
+        if self.concern:
+            request = self.translate("because {concern}, {request}", concern=CONCERNS[self.concern], request=request)
         if self.granted == self.tabled:
-            end = " and gets it"
-        return f"{since}{chair}, as chair, asks {self.asked_of(whose)} for {ASKED['en'][self.tabled]} on {who}{end}"
+            return self.translate("{request} and gets it", request=request)
+        if self.granted in DECIDED:
+            return f"{request}; {self.decision_words()}"
+        return f"{request}; {failures[0] if failures else self.translate('nothing comes of it')}"
 
     def failures(self) -> Iterator[str]:
         """Yield clauses that explain the failed instruments, grouping those that failed for the same reason."""
@@ -300,7 +243,8 @@ class AppealSummary:
             if isinstance(reason, int) and reason > 0:
                 rungs = [int(one.ruling.instrument) for one in together]
                 if claims and rungs[0] in kinds.TROOPS:
-                    yield CLAIMS[self.language]["so"].format(claims.pop(), self.ruled_out(rungs, kinds.NO_REASON, False))
+                    result = self.ruled_out(rungs, kinds.NO_REASON, False)
+                    yield self.translate("{ruling}, so {result}", ruling=claims.pop(), result=result)
                 else:
                     yield self.ruled_out(rungs, reason, reason in said)
                 said.add(reason)
@@ -318,58 +262,64 @@ class AppealSummary:
 
     def ruled_out(self, rungs: list[int], reason: int, is_known: bool) -> str:
         """Describe the instruments that the charter ruled out. The reason is omitted if it is 0 or `is_known`."""
-        because = " too" if is_known else f", because {BECAUSE['en'][reason]}" if reason else ""
         troops = [rung for rung in rungs if rung in kinds.TROOPS]
-        others = [rung for rung in rungs if rung not in kinds.TROOPS]
-        names = [NAMED[self.language][rung] for rung in (others if len(troops) > 1 else rungs)]
-        if self.language == "ru":
-            names = ["войска", *names] if len(troops) > 1 else names
-            if not reason:
-                return f"исключены такие меры: {listed(names, 'ru')}" if others or len(troops) == 1 else "войска исключены"
-            return f"невозможно: {listed(names, 'ru')}" + ("" if is_known else f", так как {BECAUSE['ru'][reason]}")
-        names = ["troops", *names] if len(troops) > 1 else names
+        measures = [instrument_words(rung, self.language) for rung in rungs if len(troops) < 2 or rung not in troops]
+        measures[:0] = [translate("troops", self.language, context="instrument")] if len(troops) > 1 else []
+        is_plural, subject = len(rungs) > 1 or rungs[0] in SEVERAL, list_names(measures, self.language)
         if reason and rungs == [self.asked or (kinds.PEACEKEEPERS if self.host_agrees else kinds.NO_INSTRUMENT)]:
-            names = ["they" if rungs[0] in SEVERAL else "it"]
-        verb = "are" if len(names) > 1 or len(troops) > 1 or rungs[0] in SEVERAL else "is"
-        return f"{listed(names)} {verb} ruled out{because}"
+            text = self.translate("they are ruled out" if is_plural else "it is ruled out")
+        else:
+            text = self.translate("{measures} are ruled out" if is_plural else "{measures} is ruled out", measures=subject)
+        if is_known:
+            return self.translate("{exclusion} too", exclusion=text)
+        return self.translate("{exclusion}, because {reason}", exclusion=text, reason=BECAUSE[reason]) if reason else text
 
     def voted_down(self, one: Ruling, others: list[int]) -> str:
         """Describe a motion that the council rejected. `others` are further instruments that the same members blocked."""
-        rung = NAMED[self.language][int(one.ruling.instrument)]
+        measure, *further = (instrument_words(rung, self.language) for rung in (int(one.ruling.instrument), *others))
         is_asked = one.ruling.instrument == self.asked
         against = objectors(one, self.names, self.language)
         if one.ruling.verdict == kinds.WITHDRAWN:
             return self.not_put(one)
         if one.ruling.verdict == kinds.NOBODY_PAYS:
-            return f"никто не платит ({rung})" if self.language == "ru" else f"nobody pays for {'it' if is_asked else rung}"
-        if self.language == "ru":
-            who = listed(against, "ru") if len(against) <= MANY else f"{len(against)} членов"
-            every = listed([rung, *(NAMED["ru"][other] for other in others)], "ru")
-            return f"против: {who} ({every})" if against else f"нет кворума ({rung})"
+            return self.translate("nobody pays for it" if is_asked else "nobody pays for {measure}", measure=measure)
         if not against or one.ruling.verdict == kinds.NO_QUORUM:
-            return f"too few members take part to decide on {rung}"
+            return self.translate("too few members take part to decide on {measure}", measure=measure)
         if len(against) > MANY:
-            return f"{len(against)} members vote against {'it' if is_asked else rung}"
-        verb = "objects" if len(against) == 1 else "object"
-        on_record = ", and that is on record" if one.ruling.instrument in self.insisted else ""
-        rungs = [NAMED["en"][other] for other in others]
-        what = f", also to {listed(rungs)}" if is_asked and others else "" if is_asked else f" to {listed([rung, *rungs])}"
-        return f"{listed(against)} {verb}{what}" + on_record
+            values = {"n": len(against), "measure": measure}
+            return self.translate("{n} members vote against it" if is_asked else "{n} members vote against {measure}", **values)
+        states, measures = (
+            list_names(against, self.language),
+            list_names(further if is_asked else [measure, *further], self.language),
+        )
+        if not is_asked:
+            text = self.translate("{states} {states:sg=objects|pl=object} to {measures}", states=states, measures=measures)
+        elif further:
+            text = self.translate("{states} {states:sg=objects|pl=object}, also to {measures}", states=states, measures=measures)
+        else:
+            text = self.translate("{states} {states:sg=objects|pl=object}", states=states)
+        is_insisted = one.ruling.instrument in self.insisted
+        return self.translate("{objection}, and that is on record", objection=text) if is_insisted else text
 
     def not_put(self, one: Ruling) -> str:
         """Explain why the request was not put to a vote, naming the members that would have blocked it."""
         would_not = (one.votes["utility"] != 0.0) & (one.votes["probability"] < EVEN)
         against = [self.state(row) for row in np.flatnonzero(would_not).tolist()]
-        if self.language == "ru":
-            return f"до голосования не дошло, против были бы: {listed(against, 'ru') if len(against) <= MANY else len(against)}"
         if len(against) > MANY:
-            return f"it is not put to the vote, because {len(against)} members would be against it"
-        return f"it is not put to the vote, because {listed(against)} would object" if against else "too few would vote for it"
+            return self.translate("it is not put to the vote, because {n} members would be against it", n=len(against))
+        if not against:
+            return self.translate("too few would vote for it")
+        return self.translate(
+            "it is not put to the vote, because {states} would object", states=list_names(against, self.language)
+        )
 
-    def state(self, place: int) -> str:
+    def translate(self, text: str, /, **values: object) -> str:
+        """Translate a message into the language of the summary."""
+        return translate(text, self.language, context="", **values)
+
+    def state(self, index: int) -> str:
         """Return the display name of a state."""
-        name = self.names.text("states", int(place), self.language)
-        return with_article(name) if self.language == "en" else name
+        return state_in_sentence(self.names, index, self.language)
 
     def called(self, organisation: int) -> str:
         """Return the name that an organisation had on the day of the appeal."""

@@ -11,7 +11,7 @@ import numpy as np
 from sim.engine.run import Ruling
 from sim.report.matter_wording import MatterWriter
 from sim.report.matters import Matter, MatterGrouper
-from sim.report.names import date_text
+from sim.report.names import date_text, sentence_case
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.world.layout import World
@@ -61,6 +61,10 @@ class Chronicler(MatterGrouper):
     def lines(self, matters: Iterable[Matter]) -> Iterator[Line]:
         """Yield a line for each matter that has any text."""
         for matter in matters:
-            self.names = self.names.on(matter.day, matter.rows[0]["serial"])
-            if text := self.writer.format_matter(matter):
-                yield Line(matter.day, text)
+            if text := self.describe(matter):
+                yield Line(matter.day, sentence_case(text))
+
+    def describe(self, matter: Matter) -> str:
+        """Return a matter as a clause, with the names of its day, or "" if it has no text."""
+        self.names = self.names.on(matter.day, matter.rows[0]["serial"])
+        return self.writer.format_matter(matter)

@@ -39,9 +39,9 @@ class Viewpoint(NamedTuple):
     def organisation(self, place: float) -> str:
         """Return the short name of an organisation."""
         name = self.names.organisations[int(place)]
-        shorts = [text.get("en", name) for text in self.names.texts.get(("shorts", name), {}).values()]
-        if self.names.language == "en" and len(shorts) == 1 and name not in shorts[0]:  # other languages would have to decline it
-            return shorts[0]
+        shorts = [*self.names.texts.get(("shorts", name), {}).values()]
+        if len(shorts) == 1 and name not in shorts[0].get("en", name) and self.names.language in shorts[0]:
+            return shorts[0][self.names.language]
         return self.say(display_name(name))
 
     def title(self, event: float) -> str:

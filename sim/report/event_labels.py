@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from sim.report.history_phrases import LEADER_CHANGE
+from sim.report.history_phrases import LEADER_EXITS
 from sim.report.names import display_name, sentence_case
 from sim.report.phrases import listed
 from sim.scenario.models.battlefields import attacker_of
@@ -33,13 +33,12 @@ def _label_crisis(scenario: Scenario, crisis: CrisisEffect) -> str:
 
 
 def _label_effect(scenario: Scenario, effect: object) -> str:
-    exits = LEADER_CHANGE["en"]
     if isinstance(effect, Leader):
-        leaving = f"the leader {exits[effect.how]} and " if effect.how and effect.how != "term_ended" else ""
+        leaving = f"the leader {LEADER_EXITS[effect.how]} and " if effect.how and effect.how != "term_ended" else ""
         successor = _english(effect.name) if effect.name else "a successor" if leaving else "a new leader"
         return f"{_state(scenario, effect.state)}: {leaving}{successor} takes office"
     if isinstance(effect, LeaderExit):
-        return f"{_state(scenario, effect.state)}: the leader {exits[effect.how]}"
+        return f"{_state(scenario, effect.state)}: the leader {LEADER_EXITS[effect.how]}"
     if isinstance(effect, Split):
         return f"{_state(scenario, effect.state)} splits into {listed([_state(scenario, one) for one in _parts(effect)], 'en')}"
     return ""

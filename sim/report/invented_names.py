@@ -10,6 +10,7 @@ from zlib import crc32
 import yaml
 
 from sim.utils.asset_paths import asset
+from sim.utils.grammar import Person
 
 Name = Mapping[str, str]
 """A name by language."""
@@ -20,9 +21,9 @@ ONE_WOMAN_IN = 6
 class NameList(NamedTuple):
     """The given names and surnames of a group of countries."""
 
-    men: tuple[Name, ...]
-    women: tuple[Name, ...]
-    surnames: tuple[Name, ...]
+    men: tuple[str, ...]
+    women: tuple[str, ...]
+    surnames: tuple[str, ...]
     is_surname_first: bool
 
 
@@ -32,10 +33,7 @@ def name_lists() -> dict[str, NameList]:
     text = asset("texts", "leader_names.yaml").read_text(encoding="utf-8")
     lists = {}
     for entry in yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)).values():
-        men, women, surnames = (
-            tuple(dict(zip(("en", "ru"), pair.split(), strict=True)) for pair in entry.get(key, "").split(",") if pair)
-            for key in ("men", "women", "surnames")
-        )
+        men, women, surnames = (tuple(entry.get(key, "").split()) for key in ("men", "women", "surnames"))
         lists |= dict.fromkeys(entry["states"], NameList(men, women, surnames, entry.get("surname_first", False)))
     return lists
 
@@ -50,7 +48,7 @@ class NameInventor:
         """How often each full name, given name and surname has been given."""
 
     def invent(self, state: str, day: int, own: Sequence[Name] = (), is_peaceful: bool = True) -> Name | None:
-        """Return a new name, or None if the state has no list or its list is used up.
+        """Return a new name, in English unless it is one of `own`, or None if the state has no list or its list is used up.
 
         Args:
             state: The state's id.
@@ -59,24 +57,22 @@ class NameInventor:
             is_peaceful: Whether the predecessor left peacefully. Juntas and rebels are led by men.
         """
 
-        def shuffled(names: Sequence[Name]) -> list[Name]:
-            """Return names in a random order, the least used first."""
-            return sorted(names, key=lambda name: (self.used[_key(name)], self._draw(state, day, _key(name))))
+        def rank(name: str) -> tuple[int, int]:
+            """Order names at random, the least used first."""
+            return self.used[name], self._draw(state, day, name)
 
-        for name in shuffled(own):
+        for name in sorted(own, key=lambda name: rank(_key(name))):
             if _key(name) not in self.used:
                 self.used[_key(name)] += 1
                 return name
         if (names := name_lists().get(state)) is None:
             return None
         is_woman = is_peaceful and bool(names.women) and self._draw(state, day, "woman") % ONE_WOMAN_IN == 0
-        given_names = shuffled(names.women if is_woman else names.men)
-        for surname, given in product(shuffled(names.surnames), given_names):
-            first, last = (surname, given) if names.is_surname_first else (given, surname)
-            name = {language: f"{first[language]} {last[language]}" for language in surname}
-            if _key(name) not in self.used:
-                self.used.update(map(_key, (name, given, surname)))
-                return name
+        for surname, given in product(sorted(names.surnames, key=rank), sorted(names.women if is_woman else names.men, key=rank)):
+            full = f"{surname} {given}" if names.is_surname_first else f"{given} {surname}"
+            if full not in self.used:
+                self.used.update((full, given, surname))
+                return {"en": Person(full, "f" if is_woman else "m")}
         return None
 
     def _draw(self, state: str, day: int, about: str) -> int:

@@ -2,13 +2,15 @@
 
 import numpy as np
 
-from sim.report.history_phrases import LEADER_CHANGE, OF_LIVING_HISTORY
+from sim.report.history_phrases import LEADER_CHANGE, LEADER_EXITS, OF_LIVING_HISTORY
 from sim.report.invented_names import Name, NameInventor
 from sim.report.sentences import EventContext
 from sim.scenario.models.effects import EffectEntry, bodies, choice_in
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.utils.grammar import Person
+from sim.utils.translation import translate, translate_person
 from sim.vocab import history, kinds, theatre
 from sim.world.layout import World
 
@@ -108,8 +110,8 @@ class Leaders:
             self.current[state] = effect.name or (None if is_recorded else self._invent(context, how))
             text = self._join(context, leaving) if leaving else self._format(context, "arrives")
             if text and effect.regime:
-                regime = OF_LIVING_HISTORY["regime"][context.language][history.REGIMES.index(effect.regime)]
-                text += LEADER_CHANGE[context.language]["regime"].format(regime=regime)
+                regime = OF_LIVING_HISTORY["regime"][history.REGIMES.index(effect.regime)]
+                text = translate(LEADER_CHANGE["regime"], context.language, text=text, regime=regime)
             return text
         self.current[state], self.unannounced = effect.name, int(row.serial)
         return self._format(context, "arrives")
@@ -136,19 +138,20 @@ class Leaders:
         return self.inventor.invent(self.names.states[context.row.who], int(context.row.day), own, how not in FORCED)
 
     def _join(self, context: EventContext, leaving: str) -> str:
-        return f"{leaving}; {self._format(context, 'succeeds') or LEADER_CHANGE[context.language]['nameless successor']}"
+        successor = self._format(context, "succeeds") or translate(LEADER_CHANGE["nameless succeeds"], context.language)
+        return f"{leaving}; {successor}"
 
     def _exit_words(self, context: EventContext, how: str) -> str:
-        words = LEADER_CHANGE[context.language]
-        leader = self._format(context, "leader") or words["nameless leader"].format(who=context.state(context.row.who))
-        return f"{leader} {words[how]}"
+        values = {"who": context.state(context.row.who), "exit": LEADER_EXITS[how]}
+        return self._format(context, "leaves", how) or translate(LEADER_CHANGE["nameless leaves"], context.language, **values)
 
-    def _format(self, context: EventContext, key: str) -> str:
+    def _format(self, context: EventContext, key: str, how: str = "none") -> str:
         """Fill in a template with the state and its present leader. Return "" if the leader has no name."""
-        name = self.name_of(int(context.row.who), context.language)
-        return name and LEADER_CHANGE[context.language][key].format(who=context.state(context.row.who), name=name)
+        name, state = self.name_of(int(context.row.who), context.language), context.state(context.row.who)
+        return name and translate(LEADER_CHANGE[key], context.language, who=state, name=name, exit=LEADER_EXITS[how])
 
     def name_of(self, state: int, language: str) -> str:
         """Return the name of a state's present leader, or "" if it is not known."""
         name = self.current[state] or {}
-        return name.get(language) or next(iter(name.values()), "")
+        own = name.get(language)
+        return Person(own) if own else translate_person(next(iter(name.values()), ""), language)

@@ -1,23 +1,19 @@
 """Word a finished matter as one sentence of the chronicle."""
 
-import re
-
 import numpy as np
 
 from sim.report.appeals import vote_words
 from sim.report.history_phrases import ALIENATED
 from sim.report.matters import Matter, MatterGrouper
-from sim.report.names import sentence_case
 from sim.report.narrator import with_new_course
-from sim.report.phrases import BETWEEN, FOLDED, OWN_TALKS, RATIFIED, TOPPLED, listed
+from sim.report.phrases import BETWEEN, FOLDED, OWN_TALKS, RATIFIED, TOPPLED
 from sim.report.script import ending_of, recognitions
-from sim.report.sentences import EventContext, fill_first_complete, format_event
+from sim.report.sentences import EventContext, describe_event, fill_first_complete
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.utils.translation import format_number, list_names, translate
 from sim.vocab import kinds
 
-COMMA = re.compile(r"(?<=\d),(?=\d{3})")
-"""The English thousands separator, which is replaced by a space in Russian."""
 A_MAN = 0.5
 """Minimum size of a reported contingent. Shares of a small force can be less than one soldier."""
 LEAST_ALIENATION = 0.25
@@ -37,9 +33,8 @@ class MatterWriter:
         return self.grouper.names
 
     def format_matter(self, matter: Matter) -> str:
-        """Return the text of a matter's line, or "" if it has none."""
-        text = self.words(matter) + self.motive_words(matter)
-        return sentence_case(COMMA.sub("\u00a0", text) if self.language == "ru" else text)
+        """Return the text of a matter's line, without a capital letter of its own, or "" if it has none."""
+        return self.words(matter) + self.motive_words(matter)
 
     def words(self, matter: Matter) -> str:
         """Format a matter as a sentence."""
@@ -49,7 +44,7 @@ class MatterWriter:
         if matter.text:
             states = [self.state(place) for place in matter.states]
             unnamed = len(states) > 1 and not all(name.casefold() in matter.text.casefold() for name in states)
-            return f"{matter.text}: {listed(states, self.language)}" if unnamed else matter.text
+            return f"{matter.text}: {list_names(states, self.language)}" if unnamed else matter.text
         if matter.sentence:
             return with_new_course(matter.sentence, matter.rows[1:], EventContext(first, self.names, language=self.language))
         if first.kind == kinds.E_MOBILISED:
@@ -63,18 +58,18 @@ class MatterWriter:
         group = tuple(int(row.who) for row in matter.rows) if len(matter.rows) > 1 else ()
         begun = self.grouper.crises.get(int(first.subject))
         if matter.is_folded:
-            return fill_first_complete(FOLDED[self.language], EventContext(first, self.names, language=self.language))
+            return fill_first_complete(FOLDED, EventContext(first, self.names, language=self.language))
         if first.kind == kinds.E_SPOKE and begun is not None and begun.detail == kinds.INSURGENCY:
             first = first.copy()
             first.whom = -1  # a state that shelters rebels is not a party
         if first.kind == kinds.E_MEDIATED and begun is not None and begun.whom >= 0 and begun.detail != kinds.INSURGENCY:
             broker, whom, who = (self.state(place) for place in (first.who, begun.whom, begun.who))
             if first.who in (begun.who, begun.whom):
-                return OWN_TALKS[self.language].format(broker=broker, other=whom if first.who == begun.who else who)
-            return BETWEEN[self.language].format(broker=broker, whom=whom, who=who)
-        if first.kind in RATIFIED["en"] and first.day == self.grouper.ratified_on:
+                return translate(OWN_TALKS, self.language, broker=broker, other=whom if first.who == begun.who else who)
+            return translate(BETWEEN, self.language, broker=broker, whom=whom, who=who)
+        if first.kind in RATIFIED and first.day == self.grouper.ratified_on:
             context = EventContext(first, self.names, language=self.language, group=group)
-            return fill_first_complete((RATIFIED[self.language][int(first.kind)],), context)
+            return fill_first_complete((RATIFIED[int(first.kind)],), context)
         if first.kind == kinds.E_OUTCOME and begun is not None:
             first = first.copy()
             serial = int(first.subject)
@@ -83,13 +78,13 @@ class MatterWriter:
             )
             if begun.detail not in (kinds.AGGRESSION, kinds.BORDER_CLASH):
                 first.whom = -1  # an internal conflict, even if it had a foreign sponsor
-        return format_event(EventContext(first, self.names, "", False, self.language, group))
+        return describe_event(EventContext(first, self.names, "", False, self.language, group))
 
     def motive_words(self, matter: Matter) -> str:
         """Return the clauses that give the strongest motive of each member that goes."""
         weighty = sorted((row for row in matter.motives if -row.value >= LEAST_ALIENATION), key=lambda row: -row.value)
         clauses = (
-            ALIENATED[self.language][int(row.detail)].format(who=self.state(row.who), whom=self.state(row.whom))
+            translate(ALIENATED[int(row.detail)], self.language, who=self.state(row.who), whom=self.state(row.whom))
             for row in {int(row.who): row for row in weighty}.values()
         )
         return "".join(f"; {clause}" for clause in dict.fromkeys(clauses))
@@ -101,15 +96,17 @@ class MatterWriter:
         for row in matter.rows[1:]:
             sender = self.sender(row, matter.unions.get(int(row.who)))
             came[sender] = came.get(sender, 0.0) + float(row.value)
-        total = sum(came.values()) or float(first.value)
-        parts = [f"{who} {troops:,.0f}" for who, troops in sorted(came.items(), key=lambda one: -one[1]) if troops >= A_MAN]
-        whose, behind = self.grouper.called(first), f": {listed(parts, self.language)}" if parts else ""
+        language, whose = self.language, self.grouper.called(first)
+        total = format_number(sum(came.values()) or float(first.value), language)
+        text = translate("{whose} sends {troops} troops to {who}", language, whose=whose, troops=total, who=self.state(first.who))
         if len(came) == 1:
-            only = next(iter(came))
-            behind = "" if only == whose else f": только {only}" if self.language == "ru" else f", all from {only}"
-        if self.language == "ru":
-            return f"{whose}: {total:,.0f} военных отправляются на место ({self.state(first.who)}){behind}"
-        return f"{whose} sends {total:,.0f} troops to {self.state(first.who)}{behind}"
+            return text if whose in came else translate("{force}, all from {state}", language, force=text, state=next(iter(came)))
+        contingents = [
+            translate("{state} {troops:,.0f}", language, context="contingent", state=sender, troops=troops)
+            for sender, troops in sorted(came.items(), key=lambda one: -one[1])
+            if troops >= A_MAN
+        ]
+        return f"{text}: {list_names(contingents, language)}" if contingents else text
 
     def sender(self, row: np.record, union: int | None) -> str:
         """Return the name of the contributing state, or of the union whose single army its troops belong to."""
@@ -120,9 +117,7 @@ class MatterWriter:
         held = next((row for row in matter.rows if row.kind == kinds.E_EXERCISE), None)
         absent = tuple(int(row.who) for row in matter.rows if row.kind == kinds.E_EXERCISE_BOYCOTTED)
         if held is None:
-            return format_event(EventContext(matter.rows[0], self.names, "", False, self.language, absent))
-        whole = format_event(EventContext(held, self.names, "", False, self.language))
-        away = listed([self.state(place) for place in absent], self.language)
-        if self.language == "ru":
-            return f"{whole}; без участия: {away}"
-        return f"{whole}; {away} {'stays' if len(absent) == 1 else 'stay'} away"
+            return describe_event(EventContext(matter.rows[0], self.names, "", False, self.language, absent))
+        whole = describe_event(EventContext(held, self.names, "", False, self.language))
+        states = list_names(map(self.state, absent), self.language)
+        return translate("{exercise}; {states} {states:sg=stays|pl=stay} away", self.language, exercise=whole, states=states)

@@ -12,12 +12,14 @@ from sim.engine.run import Ruling
 from sim.report.appeals import AppealSummary
 from sim.report.course_notes import GOES
 from sim.report.events import VOTE_RESULTS
+from sim.report.names import state_in_sentence
 from sim.report.narrator import Narrator
-from sim.report.phrases import NOBODY_WENT, with_article
+from sim.report.phrases import NOBODY_WENT
 from sim.report.script import BRINGS, NAMES_ITSELF, WITHOUT_FIGHT, crises_off_land, effects_of
 from sim.report.sentences import script_text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.utils.translation import translate
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
 from sim.vocab.theatre import GOVERNMENT_FALLEN
@@ -81,7 +83,7 @@ class MatterGrouper:
     """Collects the `matters` of one run. Pass each row to `take`, in order."""
 
     def __init__(self, scenario: Scenario, names: Names, language: str = "en", seed: int = 0, world: World | None = None) -> None:
-        """Prepare the chronicle of a scenario in English ("en") or Russian ("ru").
+        """Prepare the chronicle of a scenario in a language.
 
         The run's `seed` decides invented names. `world` has the tables of its first day, if that is not the scenario's.
         """
@@ -133,7 +135,7 @@ class MatterGrouper:
             members.add(int(row.who)) if kind in IN else members.discard(int(row.who))
         if kind in (kinds.E_LEADER, kinds.E_LEADER_LEFT):
             self.gone[int(row.who)] = int(row.day)
-        sentence = self.narrator.follow(row, self.names, self.language)
+        sentence = self.narrator.follow_as_clause(row, self.names, self.language)
         if kind == kinds.E_HAPPENED:
             self.take_event(row, sentence)
         elif kind in (kinds.E_LEADER, kinds.E_LEADER_LEFT, kinds.E_COUP_FAILED):
@@ -299,8 +301,9 @@ class MatterGrouper:
         if matter is not None:
             matter.is_open = False
             answer = script_text(self.names, "options", int(row.subject), int(row.detail), self.language)
-            who = f"{self.state(row.who)} {'chooses' if self.language == 'en' else 'выбирает'}"
-            matter.text = f"{matter.text}; {who}: {answer}" if answer else matter.text
+            if answer:
+                values = {"title": matter.text, "who": self.state(row.who), "option": answer}
+                matter.text = translate("{title}; {who} chooses: {option}", self.language, **values)
         return matter is not None
 
     def take_force(self, row: np.record) -> None:
@@ -317,7 +320,7 @@ class MatterGrouper:
             if matter is not None:
                 matter.is_open = False
                 if len(matter.rows) == 1 and row.value < 1.0:
-                    matter.text = NOBODY_WENT[self.language].format(who=self.state(row.who), whose=self.called(row))
+                    matter.text = translate(NOBODY_WENT, self.language, who=self.state(row.who), whose=self.called(row))
                     return
             self.add(row)
 
@@ -333,10 +336,9 @@ class MatterGrouper:
         else:
             self.add(row)
 
-    def state(self, place: int) -> str:
+    def state(self, index: int) -> str:
         """Return the display name of a state."""
-        name = self.names.text("states", int(place), self.language)
-        return with_article(name) if self.language == "en" else name
+        return state_in_sentence(self.names, index, self.language)
 
     def called(self, row: np.record) -> str:
         """Return the name that the row's organisation had on that day."""

@@ -3,8 +3,11 @@
 from datetime import date
 
 from sim.report import clause_phrases as wording
-from sim.report.phrases import CLAUSES, MEASURES, SETTLED, listed
+from sim.report.phrases import CLAUSES, INSTRUMENTS, SETTLED, with_article
+from sim.report.templates import DEFAULT_CONTEXT
 from sim.scenario.models.name_index import Names
+from sim.utils.grammar import join_names
+from sim.utils.translation import list_names, translate, translate_message
 from sim.vocab import kinds, law
 from sim.vocab.number_format import percent
 from sim.world.facts import TROOP_MEASURES
@@ -34,19 +37,22 @@ def sentence_case(words: str) -> str:
 
 def state_or(names: Names, index: int, otherwise: str = "a state") -> str:
     """Return the name of a state, or `otherwise` for a negative index."""
-    return names.text("states", int(index)) if index >= 0 else otherwise
+    return names.text("states", int(index)) if index >= 0 else translate(otherwise, names.language, context=DEFAULT_CONTEXT)
+
+
+def state_in_sentence(names: Names, index: int, language: str) -> str:
+    """Return the name of a state with its article, or "" for a negative index."""
+    return with_article(names.text("states", int(index), language), language)
 
 
 SITES = ("base", "airfield", "garrison", "port", "station", "range", "site")
 """Words that already identify a name as that of a base."""
 
 
-def base_words(names: Names, place: int) -> str:
-    """Name a base for use in a sentence: "the base Baikonur", but "102nd base, Gyumri". An invalid index gives "a base"."""
-    if not 0 <= place < len(names.bases):
-        return "a base"
-    name = names.text("bases", place)
-    return name if any(word in name for word in SITES) else f"the base {name}"
+def base_words(names: Names, index: int) -> str:
+    """Name a base for use in a sentence: "the base Baikonur", but "102nd base, Gyumri"."""
+    name, english = names.text("bases", index), names.text("bases", index, "en")
+    return name if any(word in english for word in SITES) else translate("the base {name}", names.language, name=name)
 
 
 def organisation_or(names: Names, index: int, otherwise: str = "the organisation") -> str:
@@ -60,7 +66,12 @@ UNSET_VALUES = {"veto": -1, "arbiter": -1, "needs": 1 << len(law.NEEDS)}
 
 def measure_name(measure: int, language: str) -> str:
     """Return the name of one of `kinds.INSTRUMENTS`."""
-    return MEASURES.get(measure, "ничего") if language == "ru" else display_name(kinds.INSTRUMENTS[measure])
+    return translate_message(kinds.INSTRUMENTS[measure], language)
+
+
+def instrument_words(instrument: int, language: str) -> str:
+    """Return a noun phrase for one of `kinds.INSTRUMENTS`, for use in a sentence: "a mission"."""
+    return translate(INSTRUMENTS[instrument], language) if instrument in INSTRUMENTS else measure_name(instrument, language)
 
 
 def clause_scope(name: str, language: str) -> str:
@@ -69,12 +80,12 @@ def clause_scope(name: str, language: str) -> str:
     row = rest.partition(".")[0]
     if table == "ladder":
         return measure_name(kinds.INSTRUMENTS.index(row), language)
-    return (wording.MATTERS if table == "council" else wording.CASES)[row].of(language) if row else ""
+    return translate((wording.MATTERS if table == "council" else wording.CASES)[row], language) if row else ""
 
 
 def clause_title(name: str, language: str = "en") -> str:
     """Return the display title of a charter clause: `council.aid.rule` gives "voting rule on aid"."""
-    return wording.TITLES[name.rpartition(".")[2]].of(language).format(on=clause_scope(name, language)).strip()
+    return translate(wording.TITLES[name.rpartition(".")[2]], language, on=clause_scope(name, language)).strip()
 
 
 def describe_clause(clause: int, value: float, names: Names, language: str = "en", is_brief: bool = False) -> str:
@@ -83,10 +94,10 @@ def describe_clause(clause: int, value: float, names: Names, language: str = "en
     With `is_brief`, the measures of a case are reduced to whether they include troops.
     """
     name = clause_name(clause)
-    if name in CLAUSES[language]:
-        return CLAUSES[language][name].format(n=f"{value:g}")
-    if name in SETTLED[language]:
-        return SETTLED[language][name][int(value)]
+    if name in CLAUSES:
+        return translate(CLAUSES[name], language, n=value)
+    if name in SETTLED:
+        return translate(SETTLED[name][int(value)], language)
     field, scope, whole = name.rpartition(".")[2], clause_scope(name, language), int(value)
     if field == "contestable":  # the other cases have no graver one, so their bits mean nothing
         whole &= sum(1 << law.CASES.index(case) for case in law.GRAVER)
@@ -97,14 +108,16 @@ def describe_clause(clause: int, value: float, names: Names, language: str = "en
         phrase = wording.ALL_DECIDE
     elif field in wording.UNSET and whole == UNSET_VALUES.get(field, 0):
         phrase = wording.UNSET[field]
+    elif field in wording.EMPTY and not whole:
+        phrase = wording.EMPTY[field]
     elif field == "measures":
-        troops = wording.TROOPS[bool(whole & TROOP_MEASURES)].of(language).format(on=scope)
+        troops = translate(wording.TROOPS[bool(whole & TROOP_MEASURES)], language, on=scope)
         return (
-            troops if is_brief else wording.ALLOWED.of(language).format(troops=troops, n=held_by(clause, value, names, language))
+            troops if is_brief else translate(wording.ALLOWED, language, troops=troops, n=held_by(clause, value, names, language))
         )
     else:
         phrase, held = wording.SENTENCES[field], held_by(clause, value, names, language)
-    return phrase.of(language).format(on=scope, n=held).replace("  ", " ")
+    return translate(phrase, language, on=scope, n=held).replace("  ", " ")
 
 
 def held_by(clause: int, value: float, names: Names, language: str) -> str:
@@ -113,12 +126,12 @@ def held_by(clause: int, value: float, names: Names, language: str) -> str:
     if field.name in ("measures", "observers_may", "partners_may"):
         held = [measure_name(bit, language) for bit in range(1, len(kinds.INSTRUMENTS)) if whole >> bit & 1]
     elif field.name == "needs":
-        held = [need.of(language) for bit, need in enumerate(wording.NEEDS) if whole >> bit & 1]
+        held = [translate(need, language) for bit, need in enumerate(wording.NEEDS) if whole >> bit & 1]
     elif field.name == "contestable":
-        held = [text.of(language) for case, text in wording.CONTESTABLE.items() if whole >> law.CASES.index(case) & 1]
-        return listed(held, language)
+        held = [translate(text, language) for case, text in wording.CONTESTABLE.items() if whole >> law.CASES.index(case) & 1]
+        return list_names(held, language)
     elif field.name in ("veto", "arbiter"):
-        return names.text("states" if field.name == "veto" else "organisations", whole)
+        return names.text("states" if field.name == "veto" else "organisations", whole, language)
     else:
         return percent(value) if field.unit in ("share", "index") else f"{value:g}"
-    return ", ".join(held) or wording.NOTHING.of(language)
+    return join_names(held, ("", *[", "] * (len(held) - 1))) if held else translate(wording.NOTHING, language)

@@ -1,18 +1,17 @@
 """Word the events whose sentence depends on earlier rows: who goes and comes, and where and why a crisis breaks out."""
 
-
 import numpy as np
 
 from sim.living import coefficients
 from sim.report.history_phrases import LEADER_CHANGE, MOTIVES, MOVED, OF_LIVING_HISTORY, PLACED, PROMPTED
 from sim.report.leaders import Leaders
 from sim.report.names import date_text, sentence_case
-from sim.report.phrases import listed
 from sim.report.places import Places
 from sim.report.script import effects_of
-from sim.report.sentences import EventContext, format_event
+from sim.report.sentences import EventContext, describe_event
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.utils.translation import list_names, translate
 from sim.vocab import history, kinds
 from sim.world.layout import World
 
@@ -51,6 +50,10 @@ class Narrator:
             names: The scenario's names, with the run's renamings.
             language: By default that of `names`.
         """
+        return sentence_case(self.follow_as_clause(row, names, language))
+
+    def follow_as_clause(self, row: np.record, names: Names, language: str | None = None) -> str:
+        """Do as `follow`, but add no capital letter."""
         kind = int(row["kind"])
         if kind not in FOLLOWED:
             return ""
@@ -67,15 +70,15 @@ class Narrator:
             text = self._moved_war(context) if kind == kinds.E_HAPPENED else ""
         elif kind in (kinds.E_CRISIS_OPENED, kinds.E_COUP_FAILED):
             text = self._outbreak(context)
-        return sentence_case(text)
+        return text
 
     def _moved_war(self, context: EventContext) -> str:
         """Return the title of a recorded war with its date in history if it has moved, or "" for any other event."""
-        row, words = context.row, MOVED[context.language]
+        row = context.row
         title = context.names.title(int(row.subject), context.language, bool(row.detail))
         if not title or row.value == 0.0 or int(row.subject) not in self.wars:
             return ""
-        return words.format(title=title, date=date_text(int(row.day - row.value)))
+        return translate(MOVED, context.language, title=title, date=date_text(int(row.day - row.value)))
 
     def _outbreak(self, context: EventContext) -> str:
         """Return the sentence of a generated crisis or failed coup, with its place and its reason."""
@@ -85,49 +88,48 @@ class Narrator:
         )
         if not is_weighed and self.scripted_on == row.day:
             return ""  # it may have places of its own
-        text = self._placed(context) or format_event(context)
+        text = self._placed(context) or describe_event(context)
         if not is_weighed:
             return text
         (risk, *terms), self.weighed = self.weighed, []
         if row.whom >= 0:
             reasons = [self._motive_words(context, motive) for motive in strongest_motives(int(risk.detail), terms)]
         else:
-            reasons = [OF_LIVING_HISTORY["cause"][context.language][term.detail] for term in terms if term.detail > 0]
+            reasons = [translate(OF_LIVING_HISTORY["cause"][term.detail], context.language) for term in terms if term.detail > 0]
         if not reasons:
             return text
-        return PROMPTED[context.language][int(row.whom >= 0)].format(text=text, reasons=listed(reasons, context.language))
+        return translate(PROMPTED[int(row.whom >= 0)], context.language, text=text, reasons=list_names(reasons, context.language))
 
     def _placed(self, context: EventContext) -> str:
         """Return the sentence with the place where the crisis begins, or "" if none is known."""
         row, language = context.row, context.language
         is_failed = row.kind == kinds.E_COUP_FAILED
         kind = kinds.COUP if is_failed else int(row.detail)
-        template = PLACED[language].get("failed coup" if is_failed else kinds.CRISIS_KINDS[kind])
+        template = PLACED.get("failed coup" if is_failed else kinds.CRISIS_KINDS[kind])
         if template is None or (row.whom >= 0) != ("{whom}" in template):
             return ""
         target, enemy = context.names.states[row.who], context.names.states[row.whom] if row.whom >= 0 else None
         if kind == kinds.AGGRESSION and enemy is not None and self._is_off_territory(target, enemy):
-            return PLACED[language]["war abroad"].format(who=context.state(row.who), whom=context.state(row.whom))
+            return translate(PLACED["war abroad"], language, who=context.state(row.who), whom=context.state(row.whom))
         name = self.places.find_town(kind, target, enemy, int(row.day))
         if name is None:
             return ""
         english = name.get("en") or next(iter(name.values()))
         place = name.get(language) or context.names.known.get(english, english)
-        return template.format(who=context.state(row.who), whom=context.state(row.whom), place=place)
+        return translate(template, language, who=context.state(row.who), whom=context.state(row.whom), place=place)
 
     def _is_off_territory(self, target: str, attacker: str) -> bool:
         """Return whether two states' dispute is over land that no treaty covers, so that none of the target's towns is in it."""
         return any({*one.between} == {target, attacker} and not one.treaty_territory for one in self.scenario.disputes.values())
 
     def _motive_words(self, context: EventContext, motive: int) -> str:
-        return MOTIVES[context.language][motive].format(
-            attacker=context.state(context.row.whom), target=context.state(context.row.who)
-        )
+        attacker, target = context.state(context.row.whom), context.state(context.row.who)
+        return translate(MOTIVES[motive], context.language, attacker=attacker, target=target)
 
 
 def strongest_motives(risk: int, terms: list[np.record]) -> list[int]:
     """Return the motive that best explains an attack, and for a war the second best. `terms` are its `E_ATTACK_MOTIVE` rows."""
-    values = {int(term.detail): float(term.value) for term in terms if term.detail in MOTIVES["en"]}
+    values = {int(term.detail): float(term.value) for term in terms if term.detail in MOTIVES}
     # Prospects are never negative. They are a motive only as far as the attacker is the stronger side.
     rows = {0, risk - history.FORCE}
     even = 0.5 * sum(coefficients.ATTACK_WEIGHTS[row * coefficients.MOTIVES + history.PROSPECTS] for row in rows)
@@ -138,10 +140,9 @@ def strongest_motives(risk: int, terms: list[np.record]) -> list[int]:
 
 def with_new_course(text: str, rows: list[np.record], context: EventContext) -> str:
     """Add to the sentence on a change of leader the new regime and the turn among `rows`."""
-    words = LEADER_CHANGE[context.language]
     for row in rows:
         if row.kind == kinds.E_REGIME:
-            text += words["regime"].format(regime=OF_LIVING_HISTORY["regime"][context.language][row.detail])
+            text = translate(LEADER_CHANGE["regime"], context.language, text=text, regime=OF_LIVING_HISTORY["regime"][row.detail])
         elif row.kind == kinds.E_REALIGNED:
-            text += words["turn"].format(patron=context.state(row.whom))
+            text = translate(LEADER_CHANGE["turn"], context.language, text=text, patron=context.state(row.whom))
     return text

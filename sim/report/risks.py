@@ -101,7 +101,7 @@ def describe_risk(weighed: WeighedRisk) -> list[str]:
     if weighed.came_on is not None:
         lines.append(f"   it came later, on {weighed.came_on}")
     if weighed.cause is not None:
-        lines.append(f"   strongest cause: {OF_LIVING_HISTORY['cause']['en'][history.HOME_CAUSES.index(weighed.cause)]}")
+        lines.append(f"   strongest cause: {OF_LIVING_HISTORY['cause'][history.HOME_CAUSES.index(weighed.cause)]}")
     if weighed.motives:
         lines.append("   motives (logits): " + ", ".join(f"{name} {value:+.2f}" for name, value in weighed.motives.items()))
     if weighed.belief_in_help is not None:

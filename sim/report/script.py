@@ -52,7 +52,9 @@ def recognitions(scenario: Scenario, names: Names, language: str) -> dict[tuple[
     for body in (one for event in scenario.events.values() for one in bodies(event.do)):
         if isinstance(body, Recognition):
             texts = {str(key): text for key, text in body.of.items()}
-            found[names.organisation(body.organisation), names.state(body.by_request_of)] = texts.get(language) or texts["en"]
+            found[names.organisation(body.organisation), names.state(body.by_request_of)] = texts.get(language) or next(
+                iter(texts.values())
+            )
     return found
 
 

@@ -1,5 +1,6 @@
 """The chronicle that `article4 run` prints: routine is folded into one line a year, and a short crisis takes one line."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -11,10 +12,13 @@ from sim.report.appeals import format_delay
 from sim.report.chronicle import Chronicler, Line
 from sim.report.events import VOTE_RESULTS
 from sim.report.matters import Matter
+from sim.report.names import sentence_case
 from sim.report.script import WITHOUT_FIGHT
 from sim.report.year_summary import Routine, summarise_year
 from sim.scenario.build import Start
 from sim.scenario.models.name_index import Names
+from sim.utils.messages import Message, translatable
+from sim.utils.translation import translate
 from sim.vocab import deals, kinds, theatre
 
 MINOR_DEATHS = 25.0
@@ -28,13 +32,18 @@ OF_A_CRISIS = (kinds.E_CRISIS_OPENED, kinds.E_CEASEFIRE, *ENDS, *WORDS_ONLY)
 """Kinds whose subject is the serial of a crisis, and which are folded with it."""
 GRAVE = (kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD)
 """Kinds that, like an escalation, make a crisis more than routine, however few die."""
-BEGAN = {"en": "{text}; the fighting began in {year}", "ru": "{text}; бои шли с {year} года"}
-"""Templates for the end of a long fight, whose first line the reader has left far behind."""
+BEGAN = Message("{text}; the fighting began in {year}")
+"""The template for the end of a long fight, whose first line the reader has left far behind."""
+REPETITIONS = translatable((
+    (" between {whom} and {who}", ""), (" in {who}", ""), ("government of {who}", "government"), ("leader of {who}", "leader"),
+    ("border of {who}", "border"),
+), context="shortened when the parties have been named")  # fmt: skip
+"""Words that a clause need not repeat, each with what replaces them."""
 
 
 @dataclass(eq=False)
 class Entry:
-    """A finished matter, its line, and the serial of the untitled crisis that it is about, or 0."""
+    """A finished matter, its uncapitalised line, and the serial of the untitled crisis that it is about, or 0."""
 
     matter: Matter
     line: Line
@@ -88,7 +97,8 @@ class ShortChronicler(Chronicler):
             if first.kind == kinds.E_CRISIS_OPENED:
                 self.untitled.add(int(first.subject))
             crisis = matter.appeal.crisis if matter.appeal else int(first.subject) if first.kind in OF_A_CRISIS else 0
-            self.held += [Entry(matter, line, crisis if crisis in self.untitled else 0) for line in super().lines((matter,))]
+            if text := self.describe(matter):
+                self.held.append(Entry(matter, Line(matter.day, text), crisis if crisis in self.untitled else 0))
             while self.held and _year_of(self.held[0].line.day) + 1 < _year_of(matter.day):
                 yield from self._first_year()
 
@@ -106,7 +116,7 @@ class ShortChronicler(Chronicler):
             if self._is_routine(entry):
                 self._count(entry, routine)
             else:
-                yield Line(entry.line.day, self._tell(entry))
+                yield Line(entry.line.day, sentence_case(self._tell(entry)))
         day = min(date(year, 12, 31).toordinal(), self.last_day)
         if text := summarise_year(routine, year, self.names.on(day + 1), self.language):
             yield Line(day, text)
@@ -169,7 +179,7 @@ class ShortChronicler(Chronicler):
         elif first.kind == kinds.E_LEADER:
             routine.leaders.append(entry.matter.text)
         elif _is_remark(first):
-            routine.remarks[int(first.kind), int(first.who), int(first.organisation)] = _without_capital(entry.line.text)
+            routine.remarks[int(first.kind), int(first.who), int(first.organisation)] = entry.line.text
         elif not entry.crisis:
             for row in entry.matter.rows:
                 key = {kinds.E_EXERCISE: "exercise", kinds.E_REELECTED: "re-elected"}.get(int(row.kind), "absent")
@@ -182,7 +192,7 @@ class ShortChronicler(Chronicler):
             return text
         opened = self.crises[entry.crisis]
         if entry.first.kind in ENDS and entry.line.day - opened.day > A_YEAR:
-            text = BEGAN[self.language].format(text=text, year=_year_of(opened.day))
+            text = translate(BEGAN, self.language, text=text, year=_year_of(opened.day))
         elif entry.first.kind == kinds.E_CRISIS_OPENED:
             text += self._take_sequel(entry, kinds.E_DISPUTE_OPENED)
             if (end := self._take_end(entry)) is None:
@@ -213,21 +223,16 @@ class ShortChronicler(Chronicler):
     def _as_clause(self, entry: Entry, opened: np.record) -> str:
         """Return an entry's text for the middle of a line that has already named the parties to a crisis."""
         self.names = self.names.on(entry.line.day, entry.first.serial)
-        text, who, whom = entry.line.text, self.state(opened.who), self.state(opened.whom)
-        text = text.removeprefix(f"{whom} и {who}: ").removeprefix(f"{who}: ")
-        for known in (f" between {whom} and {who}", f" in {who}", f" of {who}"):
-            text = text.replace(known, "", 1)
-        return _without_capital(text)
+        text, parties = entry.line.text, {"who": self.state(opened.who), "whom": self.state(opened.whom)}
+        for repeated, short in REPETITIONS:
+            words = re.escape(translate(repeated, self.language, **parties))
+            text = re.sub(rf"{words}(?![\w-])", translate(short, self.language).replace("\\", r"\\"), text, count=1)
+        return text
 
 
 def _is_remark(row: np.record) -> bool:
     """Return whether a row is a poll, or the extension of a treaty that nobody had to sign."""
     return bool(row.kind == kinds.E_POLL or (row.kind == kinds.E_RENEWED and row.who < 0))
-
-
-def _without_capital(text: str) -> str:
-    """Undo the capital of an English sentence that does not begin with a name."""
-    return text[0].lower() + text[1:] if text.startswith(("The ", "A ", "Those ", "Order ")) else text
 
 
 def _year_of(day: int) -> int:

@@ -16,7 +16,8 @@ from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.theatre.losses import theatre_is_pogrom
-from sim.utils.messages import Message
+from sim.utils.messages import Message, translatable
+from sim.utils.translation import translate
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.layout import World
@@ -26,11 +27,12 @@ POGROM = "pogrom"
 PlaceNames = Mapping[int, Mapping[Any, str]]
 """Location names by location number and language."""
 
-RUSSIAN_SITES = {
-    "airport": "аэропорт", "barracks": "казармы", "bridge": "мост", "crossing": "переход", "pass": "перевал", "road": "дорога",
-    "government quarter": "правительственный квартал", "television": "телецентр", "valley": "долина", "villages": "сёла",
-    "water intake": "водозабор",
-}  # fmt: skip
+SITES = translatable({
+    "airport": "airport at {town}", "barracks": "barracks at {town}", "bridge": "bridge at {town}", "pass": "pass at {town}",
+    "crossing": "crossing at {town}", "road": "road at {town}", "government quarter": "government quarter at {town}",
+    "television": "television at {town}", "valley": "valley at {town}", "villages": "villages at {town}",
+    "water intake": "water intake at {town}",
+})  # fmt: skip
 """The kinds of location that a generated battlefield names after a town (`sim.scenario.models.battlefields.site_at`)."""
 
 
@@ -145,8 +147,8 @@ def place_name(places: PlaceNames, number: int, language: str, known: Mapping[st
         return name
     name = next(iter(texts.values()), "")
     kind, _, town = name.partition(" at ")
-    if language == "ru" and kind in RUSSIAN_SITES:
-        return f"{RUSSIAN_SITES[kind]} ({known.get(town, town)})"
+    if town and kind in SITES:
+        return translate(SITES[kind], language, town=known.get(town, town))
     return known.get(name, name)
 
 

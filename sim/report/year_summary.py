@@ -3,31 +3,21 @@
 from collections import Counter
 from dataclasses import dataclass, field
 
-from sim.report.phrases import listed, with_article
+from sim.report.names import state_in_sentence
 from sim.scenario.models.name_index import Names
+from sim.utils.messages import translatable
+from sim.utils.translation import list_names, translate
 
-WORDS = {
-    "en": {
-        "lead": "Also in {year}: {parts}", "pair": "{} and {}", "times": "{} ({} times)", "twice": "{} (twice)",
-        "border_clash": "skirmishes between {}", "border": "border skirmishes in {}", "insurgency": "small armed risings in {}",
-        "terror": "terrorist attacks in {}", "dead": "{} dead in these incidents", "disaster": "disasters in {}",
-        "trafficking": "drug trafficking through {}", "exercise": "exercises in {}", "absent": "exercises missed by {}",
-        "re-elected": "governments re-elected in {}", "appeals": "minor appeals: {}",
-        "helped": "minor appeals: {} ({} met with aid or a mission)",
-        "initiatives": "unasked statements and mediations: {}",
-        "motions": "routine motions: {}", "deals": "votes traded: {}", "leaders": "new in office: {}",
-    },
-    "ru": {
-        "lead": "Также в {year} году: {parts}", "pair": "{} и {}", "times": "{} ×{}", "twice": "{} ×2",
-        "border_clash": "стычки ({})", "border": "стычки на границе ({})", "insurgency": "небольшие мятежи ({})",
-        "terror": "теракты ({})", "dead": "погибших в этих происшествиях: {}", "disaster": "стихийные бедствия ({})",
-        "trafficking": "поток наркотиков ({})", "exercise": "учения ({})", "absent": "неучастие в учениях ({})",
-        "re-elected": "переизбрание правительства ({})", "appeals": "мелких обращений: {}",
-        "helped": "мелких обращений: {} (помощь или миссию получили: {})",
-        "initiatives": "заявлений и посредничеств без просьбы: {}",
-        "motions": "текущих вопросов в совете: {}", "deals": "сделок о голосах: {}", "leaders": "смена власти: {}",
-    },
-}  # fmt: skip
+WORDS = translatable({
+    "lead": "Also in {year}: {parts}", "pair": "{first} and {second}", "times": "{place} ({n} times)", "twice": "{place} (twice)",
+    "pairs": "skirmishes between {pairs}", "border_clash": "border skirmishes in {states}",
+    "insurgency": "small armed risings in {states}", "terror": "terrorist attacks in {states}",
+    "dead": "{n} dead in these incidents", "disaster": "disasters in {states}",
+    "trafficking": "drug trafficking through {states}", "exercise": "exercises in {states}",
+    "absent": "exercises missed by {states}", "re-elected": "governments re-elected in {states}", "appeals": "minor appeals: {n}",
+    "helped": "minor appeals: {n} ({helped} met with aid or a mission)", "initiatives": "unasked statements and mediations: {n}",
+    "motions": "routine motions: {n}", "deals": "votes traded: {n}", "leaders": "new in office: {leaders}",
+}, context="year summary")  # fmt: skip
 FIGHTS = ("border_clash", "insurgency", "terror")
 OTHERS = ("disaster", "trafficking", "exercise", "absent", "re-elected")
 
@@ -48,27 +38,29 @@ class Routine:
 
 def summarise_year(routine: Routine, year: int, names: Names, language: str) -> str:
     """Return the line of a year's routine, or "" if it had none."""
-    words, counts = WORDS[language], routine.counts
+    counts = routine.counts
+
+    def fill(key: str, **values: object) -> str:
+        return translate(WORDS[key], language, context="", **values)
 
     def name_parties(parties: tuple[int, ...], times: int) -> str:
-        states = [names.text("states", state, language) for state in parties]
-        states = [with_article(state) for state in states] if language == "en" else states
-        text = words["pair"].format(*states) if len(states) > 1 else states[0]
-        return text if times == 1 else words["twice" if times == 2 else "times"].format(text, times)
+        states = [state_in_sentence(names, state, language) for state in parties]
+        text = fill("pair", first=states[0], second=states[1]) if len(states) > 1 else states[0]
+        return text if times == 1 else fill("twice" if times == 2 else "times", place=text, n=times)
 
     def describe(key: str) -> list[str]:
         occurrences = Counter(routine.places.get(key, ())).most_common()
         pairs = [name_parties(parties, times) for parties, times in occurrences if len(parties) > 1]
         single = [name_parties(parties, times) for parties, times in occurrences if len(parties) == 1]
-        parts = [words[key].format(", ".join(pairs))] if pairs else []
-        return parts + ([words["border" if key == FIGHTS[0] else key].format(listed(single, language))] if single else [])
+        parts = [fill("pairs", pairs=", ".join(pairs))] if pairs else []
+        return parts + ([fill(key, states=list_names(single, language))] if single else [])
 
     parts = [part for key in FIGHTS for part in describe(key)]
-    parts += [words["dead"].format(counts["dead"])] if counts["dead"] else []
-    parts += [words["leaders"].format(listed(routine.leaders, language))] if routine.leaders else []
+    parts += [fill("dead", n=counts["dead"])] if counts["dead"] else []
+    parts += [fill("leaders", leaders=list_names(routine.leaders, language))] if routine.leaders else []
     parts += [part for key in OTHERS for part in describe(key)]
     if counts["appeals"]:
-        parts.append(words["helped" if counts["helped"] else "appeals"].format(counts["appeals"], counts["helped"]))
-    parts += [words[key].format(counts[key]) for key in ("initiatives", "motions", "deals") if counts[key]]
+        parts.append(fill("helped" if counts["helped"] else "appeals", n=counts["appeals"], helped=counts["helped"]))
+    parts += [fill(key, n=counts[key]) for key in ("initiatives", "motions", "deals") if counts[key]]
     parts += routine.remarks.values()
-    return words["lead"].format(year=year, parts="; ".join(parts)) if parts else ""
+    return fill("lead", year=year, parts="; ".join(parts)) if parts else ""

@@ -114,7 +114,7 @@ class Grammar:
         """Return the gender of a name, `PLURAL` for a list or a plural, or "" if it is unknown."""
         if isinstance(name, NameList):
             return PLURAL
-        if gender := self.exceptions.get(name, {}).get("gender"):
+        if gender := self.exceptions.get(name.partition(" (")[0], {}).get("gender"):
             return gender
         if isinstance(name, Person):
             inferred = (gender for gender, pattern in self.person_genders.items() if pattern.search(name))
@@ -132,6 +132,9 @@ class Grammar:
             return self._add_preposition(name, self.prepositions[form])
         if isinstance(name, NameList):
             return join_names((self.inflect(one, form) for one in name.names), name.separators)
+        stem, bracket, remark = name.partition(" (")
+        if bracket:
+            return self.inflect(stem, form) + bracket + remark
         pieces = WORD.split(name)  # the words have the odd indices
         if isinstance(name, Person):
             if paradigms := self.persons.get(self.gender(name)):
@@ -149,11 +152,11 @@ class Grammar:
         is_open = False
         for index in range(1, len(pieces), 2):
             word = pieces[index]
-            if pieces[index - 1] != ("" if index == 1 else " "):
+            if pieces[index - 1] not in (("",) if index == 1 else (" ", ", ") if is_open else (" ",)):
                 break
+            if groups and word in self.conjunctions:
+                continue
             if not is_open:
-                if groups and word in self.conjunctions:
-                    continue
                 if groups and not (pieces[index - 2] in self.conjunctions and word[0].isupper()):
                     break
                 groups.append([])

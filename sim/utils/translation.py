@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Any
 from sim.utils.alphabet import ALPHABET
 from sim.utils.asset_paths import asset_folder
 from sim.utils.catalogues import NUMBER_CLASSES, Catalogue, load_catalogue, parse_template
-from sim.utils.grammar import Grammar, GrammarError, join_names, read_grammar
+from sim.utils.grammar import Grammar, GrammarError, Person, join_names, read_grammar
 from sim.utils.input_warnings import warn_about_input
 from sim.utils.messages import Listing, Message, Number
 
@@ -30,8 +30,8 @@ if TYPE_CHECKING:
     from babel import Locale
 
 ENGLISH = "en"
-NAME_CONTEXT = "name"
-"""The context of the names of places, states and organisations, which the code does not mention."""
+NAME_CONTEXTS = PLACE_CONTEXT, PERSON_CONTEXT = "name", "person"
+"""The contexts of the names of places, states and organisations, and of given names and surnames. The code has none of them."""
 THOUSANDS = re.compile(r"\d{1,3}(,\d{3})+")
 """An integer as a lower layer formats it."""
 
@@ -103,7 +103,7 @@ class Language:
             countries = {
                 name: own[code] for code, name in english.items() if code in own and not ALPHABET.find_missing(own[code])
             }
-        return countries | {name: text for (context, name), text in self.catalogue.texts.items() if context == NAME_CONTEXT}
+        return countries | {name: text for (context, name), text in self.catalogue.texts.items() if context == PLACE_CONTEXT}
 
     @cached_property
     def number_marks(self) -> dict[int, str]:
@@ -244,6 +244,12 @@ def format_number(value: float, language: str, decimals: int = 0) -> str:
 def names_in(language: str) -> Mapping[str, str]:
     """Map English names of places, states and organisations to those of a language. Empty for English."""
     return get_language(language).names
+
+
+def translate_person(name: str, language: str) -> Person:
+    """Spell a person's English name in a language. It stays as it is unless the catalogue has each of its words."""
+    words = [get_language(language).catalogue.texts.get((PERSON_CONTEXT, word), "") for word in name.split()]
+    return Person(" ".join(words) if all(words) else name, name.gender if isinstance(name, Person) else "")
 
 
 def read_catalogue(path: Path, language: str = "") -> Catalogue:

@@ -4,15 +4,13 @@ To add a kind, append a row here and call `log_event(world, kinds.E_..., ...)` w
 and guide are derived from the row. Its index is stored in saves, so append and never reorder. A row has:
 
 * the kind's name, and its lane in the timeline;
-* sentence templates in English and Russian, with names in the nominative. `sim.report.sentences` fills in placeholders such as
-  `{who}` (see `WORDS` there). `{value:.0f}` uses Python formatting. `{whom|nobody}` gives a default for a missing value, and a
-  part in `[brackets]` is omitted if its value is missing. `<signs|sign>` gives the verb for one state and for several. Of several
-  templates, the first whose values are all known is used;
+* English sentence templates, of which the first whose values are all known is used. `WORDS` in `sim.report.sentences` lists the
+  placeholders, and `sim.report.templates` explains `{whom|nobody}` and `[brackets]`. `{value:.0f}` uses Python formatting, and
+  `{who:sg=signs|pl=sign}` gives the verb for one state and for several. `python -m sim.gui.i18n` adds them to the catalogues;
 * `detail`: the vocabulary that the event's `detail` column indexes (`DETAILS` in `sim.vocab.kinds`);
 * the hooks with which scenario events can listen for it (`on:`).
 """
 
-from collections.abc import Mapping
 from typing import NamedTuple
 
 LANES = ("crises", "council", "forces", "membership", "offices", "home", "diplomacy", "other")
@@ -34,14 +32,11 @@ class Hook(NamedTuple):
 
 
 class EventKind(NamedTuple):
-    """A kind of event. Quiet kinds are omitted from the short chronicle and shown by `run --all`.
-
-    `sentences` holds its templates by language. The first template whose values are all known is used.
-    """
+    """A kind of event. Quiet kinds are omitted from the short chronicle and shown by `run --all`."""
 
     name: str
     lane: str
-    sentences: Mapping[str, tuple[str, ...]]
+    sentences: tuple[str, ...]
     detail: str
     hooks: tuple[Hook, ...]
     is_quiet: bool
@@ -51,27 +46,18 @@ EVENTS: list[EventKind] = []
 """Every kind of event by its number."""
 
 
-Sentences = str | tuple[str, ...]
-
-
-def event(
-    name: str, lane: str, english: Sentences, russian: Sentences, *hooks: Hook, detail: str = "", is_quiet: bool = False
-) -> int:
+def event(name: str, lane: str, sentences: str | tuple[str, ...], *hooks: Hook, detail: str = "", is_quiet: bool = False) -> int:
     """Append a kind of event and return its number."""
-    sentences = {
-        language: (written,) if isinstance(written, str) else written for language, written in (("en", english), ("ru", russian))
-    }
-    EVENTS.append(EventKind(name, lane, sentences, detail, hooks, is_quiet))
+    EVENTS.append(EventKind(name, lane, (sentences,) if isinstance(sentences, str) else sentences, detail, hooks, is_quiet))
     return len(EVENTS) - 1
 
 
 TARGET, ATTACKER, ABOUT = "the state in crisis", "the aggressor", "the state concerned"
 
 # fmt: off
-E_NONE = event("none", "other", "", "")
+E_NONE = event("none", "other", "")
 E_CRISIS_OPENED = event(
     "crisis opened", "crises",
-    "{crisis}",
     "{crisis}",
     Hook("crisis_opened", "a crisis begins", TARGET, ATTACKER),
     detail="crisis",
@@ -79,41 +65,35 @@ E_CRISIS_OPENED = event(
 E_CRISIS_ENDED = event(
     "crisis ended", "crises",
     "{crisis}",
-    "{crisis}",
     Hook("crisis_ended", "a crisis ends", TARGET, ATTACKER),
     detail="crisis",
 )
 E_APPEAL = event(
     "appeal made", "council",
     "{who} asks {organisation} for {help|help}",
-    "{who} просит {help|помощи} ({organisation})",
     Hook("appeal_made", "a state asks for help", TARGET, ATTACKER),
     detail="instrument",
 )
 E_NO_APPEAL = event(
     "no appeal made", "council",
     "{who} does not ask for help",
-    "{who}: за помощью не обращается",
     Hook("no_appeal", "a state in crisis does not ask for help", TARGET, ATTACKER),
     detail="crisis",
 )
 E_INADMISSIBLE = event(
     "appeal inadmissible", "council",
     "{organisation} cannot consider {motion}, because {detail|the law forbids it}",
-    "{organisation} не вправе: {motion}, {detail|так велит закон}",
     Hook("inadmissible", "a measure, a motion or a membership change is ruled inadmissible", TARGET, ATTACKER),
     detail="reason",
 )
 E_PROPOSAL_OPENED = event(
     "proposal opened", "council",
     "{organisation} considers {motion}",
-    "{organisation} обсуждает: {motion}",
     detail="instrument",
 )
 E_VOTE = event(
     "vote cast", "council",
     "{who} votes {detail}",
-    "{who} голосует: {detail}",
     Hook("voted_no", "a member votes no", "the voter", ABOUT, only="no"),
     Hook("abstained", "a member abstains", "the voter", ABOUT, only="abstain"),
     detail="choice", is_quiet=True,
@@ -121,179 +101,150 @@ E_VOTE = event(
 E_PASSED = event(
     "proposal passed", "council",
     "{organisation} approves {motion} ({value:.0f} in favour)",
-    "{organisation} соглашается: {motion}, за {value:.0f}",
     Hook("vote_passed", "a council adopts a motion", ABOUT, "the proposer"),
     detail="instrument",
 )
 E_FAILED = event(
     "proposal failed", "council",
     "{organisation} does not approve {motion} ({value:.0f} in favour)",
-    "{organisation} отказывает: {motion}, за {value:.0f}",
     Hook("vote_failed", "a council rejects a motion", ABOUT, "the proposer"),
     detail="instrument",
 )
 E_MOBILISED = event(
     "force mobilised", "forces",
     "{organisation} mobilises a force[ of {troops} troops] for {who}",
-    "{organisation}: собираются силы ({who}[, {troops} военных])",
     Hook("deployment_sent", "a collective force is mobilised", "the host"),
     detail="instrument",
 )
 E_ARRIVED = event(
     "force arrived", "forces",
     "{troops|0} troops of {who} arrive in {whom}",
-    "{whom}: прибывают {troops|0} военных ({who})",
     Hook("deployment_arrived", "a contingent is in place", "the contributor", "the host"),
     detail="instrument",
 )
 E_LEAVING = event(
     "force began to leave", "forces",
     "{organisation} begins to withdraw its force from {who}[ ({troops} troops)]",
-    "{who}: силы начинают уходить ({organisation}[, {troops} военных])",
     Hook("deployment_leaving", "a force begins to leave", "the host"),
     detail="instrument",
 )
 E_GONE = event(
     "force gone", "forces",
     "{organisation} completes its withdrawal from {who}",
-    "{who}: силы ушли ({organisation}[, до {troops} военных])",
     Hook("deployment_gone", "a force has fully withdrawn", "the host"),
     detail="instrument",
 )
 E_CONTRIBUTION_REFUSED = event(
     "contribution refused", "forces",
     "{who} sends no troops",
-    "{who} не посылает войск",
     Hook("contribution_refused", "a member sends no troops", "the member", "the host"),
     detail="instrument",
 )
 E_MANDATE_GRANTED = event(
     "mandate granted", "council",
     "{organisation} grants a mandate for {who}",
-    "{organisation}: мандат дан ({who})",
     Hook("mandate_granted", "the arbiter grants a mandate", TARGET),
 )
 E_MANDATE_REFUSED = event(
     "mandate refused", "council",
     "{organisation} refuses a mandate for {who}",
-    "{organisation}: мандат не дан ({who})",
     Hook("mandate_refused", "the arbiter refuses a mandate", TARGET),
 )
 E_SIGNED = event(
     "signed", "membership",
-    "{who} <signs|sign> {treaty}",
-    "{who} <подписывает|подписывают> {treaty}",
+    "{who} {who:sg=signs|pl=sign} {treaty}",
     Hook("signed", "a state signs a treaty"),
 )
 E_RATIFIED = event(
     "ratified", "membership",
-    "{who} <ratifies|ratify> {treaty}",
-    "{who} <ратифицирует|ратифицируют> {treaty}",
+    "{who} {who:sg=ratifies|pl=ratify} {treaty}",
     Hook("ratified", "a state ratifies a treaty"),
 )
 E_JOINED = event(
     "joined", "membership",
-    "{who} <is a member|are members> of {organisation}",
-    "{who} <становится членом|становятся членами> ({organisation})",
+    "{who} {who:sg=is a member|pl=are members} of {organisation}",
     Hook("member_joined", "a state becomes a member"),
 )
 E_RENEWED = event(
     "renewed", "membership",
-    ("{who} <renews|renew> {treaty}", "{treaty} is extended for {value:g} more years"),
-    ("{who} <продлевает|продлевают> {treaty}", "{treaty}: продление на {value:g} лет"),
+    ("{who} {who:sg=renews|pl=renew} {treaty}", "{treaty} is extended for {value:g} more years"),
     Hook("renewed", "a treaty, or a member's part in it, is renewed", "the member"),
 )
 E_NOT_RENEWED = event(
     "did not renew", "membership",
-    "{who} <does|do> not renew {treaty}",
-    "{who} не <продлевает|продлевают> {treaty}",
+    "{who} {who:sg=does|pl=do} not renew {treaty}",
     Hook("not_renewed", "a member does not renew the treaty"),
 )
 E_NOTICE = event(
     "notice of withdrawal", "membership",
-    "{who} <gives|give> notice of withdrawal from {organisation}",
-    "{who} <заявляет|заявляют> о выходе ({organisation})",
+    "{who} {who:sg=gives|pl=give} notice of withdrawal from {organisation}",
     Hook("notice_given", "a member gives notice"),
 )
 E_LEFT = event(
     "left", "membership",
-    "{who} <leaves|leave> {organisation}",
-    "{who} <выходит|выходят> ({organisation})",
+    "{who} {who:sg=leaves|pl=leave} {organisation}",
     Hook("member_left", "a member leaves"),
 )
 E_FROZE = event(
     "froze participation", "membership",
-    "{who} <freezes its|freeze their> participation in {organisation}",
-    "{who} <замораживает|замораживают> участие ({organisation})",
+    "{who} {who:sg=freezes its|pl=freeze their} participation in {organisation}",
     Hook("froze", "a member freezes its participation"),
 )
 E_UNFROZE = event(
     "returned to participation", "membership",
-    "{who} <resumes|resume> participation in {organisation}",
-    "{who} снова <участвует|участвуют> ({organisation})",
+    "{who} {who:sg=resumes|pl=resume} participation in {organisation}",
     Hook("returned", "a member resumes participation"),
 )
 E_SUSPENDED = event(
     "suspended", "membership",
     "{organisation} suspends the membership of {who}",
-    "{organisation}: членство приостановлено ({who})",
     Hook("suspended", "a member is suspended"),
 )
 E_STOPPED_DUES = event(
     "stopped dues", "membership",
-    "{who} <stops paying its|stop paying their> dues to {organisation}",
-    "{who} <прекращает|прекращают> платить взносы ({organisation})",
+    "{who} {who:sg=stops paying its|pl=stop paying their} dues to {organisation}",
     Hook("stopped_dues", "a member stops paying"),
 )
 E_VOTE_LOST = event(
     "vote lost", "membership",
-    "{who} <loses its|lose their> vote in {organisation} for unpaid dues",
-    "{who} <теряет|теряют> голос за неуплату взносов ({organisation})",
+    "{who} {who:sg=loses its|pl=lose their} vote in {organisation} for unpaid dues",
 )
 E_VOTE_REGAINED = event(
     "vote regained", "membership",
-    "{who} <regains its|regain their> vote in {organisation}",
-    "{who} снова <имеет|имеют> голос ({organisation})",
+    "{who} {who:sg=regains its|pl=regain their} vote in {organisation}",
 )
 E_OBSERVER = event(
     "became observer", "membership",
-    "{who} <becomes an observer|become observers> of {organisation}",
-    "{who} <становится наблюдателем|становятся наблюдателями> ({organisation})",
+    "{who} {who:sg=becomes an observer|pl=become observers} of {organisation}",
     Hook("became_observer", "a state becomes an observer"),
 )
 E_PARTNER = event(
     "became partner", "membership",
-    "{who} <becomes a partner|become partners> of {organisation}",
-    "{who} <становится партнёром|становятся партнёрами> ({organisation})",
+    "{who} {who:sg=becomes a partner|pl=become partners} of {organisation}",
     Hook("became_partner", "a state becomes a partner"),
 )
 E_STATUS_LAPSED = event(
     "status lapsed", "membership",
     "the ties of {who} with {organisation} lapse",
-    "{who}: связи прекращены ({organisation})",
 )
 E_CHAIR = event(
     "chair passed", "offices",
     "{who} takes the chair of {organisation}",
-    "{who} принимает председательство ({organisation})",
     Hook("chair_passed", "the chair passes", "the new chair"),
 )
 E_SECRETARY = event(
     "secretary general took office", "offices",
     "{organisation} appoints a secretary general from {who}",
-    "{organisation}: у организации новый генеральный секретарь ({who})",
     Hook("secretary_changed", "a secretary general takes office", "the state of nationality"),
 )
 E_AMENDED = event(
     "charter amended", "council",
     ("{who} reduces its request to {organisation} to {share} of the original", "{organisation} amends its rules: {clause}"),
-    ("{who} просит меньше: {share} прежнего ({organisation})", "{organisation}: новое правило - {clause}"),
     Hook("amended", "the law of an organisation changes", ""),
 )
 E_IN_FORCE = event(
     "treaty in force", "membership",
     "{treaty} takes effect",
-    "{treaty}: вступает в силу",
     Hook("treaty_in_force", "a treaty takes effect", ""),
 )
 E_EXERCISE = event(
@@ -302,230 +253,193 @@ E_EXERCISE = event(
         "{organisation} holds the exercise {event} in {who}, with {troops|0} troops",
         "{organisation} holds an exercise in {who}, with {troops|0} troops",
     ),
-    ("{organisation}: учения «{event}» ({who}, {troops|0} военных)", "{organisation}: учения ({who}, {troops|0} военных)"),
     Hook("exercise_held", "an exercise is held", "the host"),
 )
 E_EXERCISE_BOYCOTTED = event(
     "exercise boycotted", "forces",
-    "{who} <stays|stay> away from an exercise of {organisation}",
-    "{who} не <участвует|участвуют> в учениях ({organisation})",
+    "{who} {who:sg=stays|pl=stay} away from an exercise of {organisation}",
     Hook("exercise_boycotted", "a member stays away from an exercise", "the member", "the host"),
 )
 E_EXERCISE_CANCELLED = event(
     "exercise cancelled", "forces",
     ("{who} calls off the exercise {event} of {organisation}", "{who} calls off an exercise of {organisation}"),
-    ("{who} отменяет учения «{event}» ({organisation})", "{who} отменяет учения ({organisation})"),
     Hook("exercise_cancelled", "a host cancels an exercise", "the host"),
 )
 E_BASE_OPENED = event(
     "base opened", "forces",
     ("{who} grants {whom} a base[: {base}]", "a base opens in {who}[: {base}]"),
-    "{who}: открыта база[: {base}]",
     Hook("base_opened", "a base is opened", "the host", "the holder"),
 )
 E_BASE_CLOSED = event(
     "base closed", "forces",
     ("{whom} gives up a base in {who}[: {base}]", "a base closes in {who}[: {base}]"),
-    "{who}: закрыта база[: {base}]",
     Hook("base_closed", "a base is closed", "the host", "the holder"),
 )
 E_BASE_REFUSED = event(
     "base refused", "forces",
     ("{who} refuses {whom} a base[: {base}]", "{who} refuses a base[: {base}]"),
-    "{who}: в базе отказано[: {base}]",
     Hook("base_refused", "a base is refused", "the host", "the holder"),
 )
 E_PRESSURE = event(
     "pressure applied", "diplomacy",
     "{who} on {whom|nobody}: {detail|pressure} (strength {strength})",
-    "{who}, {whom|никто}: {detail|давление} (сила {strength})",
     Hook("pressed", "one state pressures or rewards another", "the sender", "the other"),
     detail="pressure", is_quiet=True,
 )
 E_LEADER = event(
     "leader changed", "offices",
     "{who} has a new leader",
-    "{who}: новый глава",
     Hook("leader_changed", "a new leader comes to power"),
 )
 E_ESCALATED = event(
     "clash escalated", "crises",
     "{who} widens its attack on {whom|nobody}",
-    "{who} расширяет наступление ({whom|никто})",
     Hook("escalated", "fighting grows", ATTACKER, TARGET),
     detail="crisis",
 )
 E_CEASEFIRE = event(
     "ceasefire", "crises",
     "{who} and {whom|nobody} cease fire",
-    "{who} и {whom|никто} прекращают огонь",
     Hook("ceasefire", "fighting stops", ATTACKER, TARGET),
     detail="crisis",
 )
-E_MEDIATED = event("mediated", "diplomacy", "{who} mediates for {whom|nobody}", "{who} посредничает ({whom|никто})")
+E_MEDIATED = event("mediated", "diplomacy", "{who} mediates for {whom|nobody}")
 E_POLL = event(
     "poll", "home",
     "{share} of respondents in {who} support {organisation}",
-    "{who}: {share} опрошенных поддерживают союз ({organisation})",
     is_quiet=True,
 )
 E_AID = event(
     "aid given", "council",
     "{who} receives material aid from {organisation}",
-    "{who} получает материальную помощь ({organisation})",
     Hook("aid_given", "material aid is granted", TARGET),
 )
 E_SESSION = event(
     "session held", "council",
     "{organisation} holds a session, chaired by {who}",
-    "{organisation}: сессия, председательствует {who}",
     Hook("session_held", "a council holds its session", "the chair"),
     is_quiet=True,
 )
 E_SESSION_BOYCOTTED = event(
     "session boycotted", "council",
-    "{who} <stays|stay> away from the session of {organisation}",
-    "{who} не <приезжает|приезжают> на сессию ({organisation})",
+    "{who} {who:sg=stays|pl=stay} away from the session of {organisation}",
     Hook("session_boycotted", "a member stays away from a session", "the member"),
 )
-E_MESSAGE = event("message", "other", "{message|a message from the author}", "{message|сообщение автора}")
+E_MESSAGE = event("message", "other", "{message|a message from the author}")
 E_SEIZED = event(
     "drugs seized", "forces",
     "{organisation} has seized {value:.1f} tonnes of drugs this year",
-    "{organisation}: за год изъято {value:.1f} т наркотиков",
 )
 E_CREATED = event(
     "organisation created", "membership",
     "{organisation} is established",
-    "{organisation}: создана новая организация",
     Hook("organisation_created", "an organisation is established", ""),
 )
 E_CASUS_FOEDERIS = event(
     "casus foederis", "crises",
-    "{organisation} declares that {attack|the situation in} {who} concerns all members",
-    "{organisation}: дело касается всех членов ({who})",
+    "{organisation} declares that {threat} concerns all members",
     Hook("casus_foederis", "collective defence is invoked", TARGET, ATTACKER),
 )
 E_FORCE_CREATED = event(
     "force created", "forces",
     "{organisation} establishes a force: {help}",
-    "{organisation}: созданы собственные силы",
     Hook("force_created", "a collective force is established", ""),
     detail="instrument",
 )
 E_HOST_CONSENTED = event(
     "host consented", "forces",
     "{who} agrees to admit the troops of {organisation}",
-    "{who} согласие на ввод войск даёт ({organisation})",
     Hook("host_consented", "a host agrees to peacekeepers", "the host"),
 )
 E_HOST_REFUSED = event(
     "host refused", "forces",
     "{who} refuses to admit the troops of {organisation}",
-    "{who} войск не впускает ({organisation})",
     Hook("host_refused", "a host does not agree to peacekeepers", "the host"),
 )
 E_LOBBIED = event(
     "lobbied", "diplomacy",
     "{who} lobbies {whom|nobody} ({value:.0f} influence points)",
-    "{who} уговаривает ({whom|никто}, {value:.0f} очков влияния)",
     is_quiet=True,
 )
 E_BUDGET = event(
     "budget set", "home",
     "{who} spends {value:,.0f} million USD on its forces",
-    "{who} тратит на армию {value:,.0f} млн долларов",
     is_quiet=True,
 )
-E_EDIT = event("edit", "other", "an external edit", "изменение извне", is_quiet=True)
-E_PROTEST = event("protest", "home", "protests in {who}", "{who}: протесты", Hook("protest", "people take to the streets"))
+E_EDIT = event("edit", "other", "an external edit", is_quiet=True)
+E_PROTEST = event("protest", "home", "protests in {who}", Hook("protest", "people take to the streets"))
 E_APPLIED = event(
     "applied to join", "membership",
-    "{who} <applies|apply> to join {organisation}",
-    "{who} <просит|просят> о приёме ({organisation})",
+    "{who} {who:sg=applies|pl=apply} to join {organisation}",
     Hook("applied", "a state applies for membership"),
 )
 E_EXPELLED = event(
     "expelled", "membership",
     "{organisation} expels {who}",
-    "{organisation}: исключение ({who})",
     Hook("expelled", "a member is expelled"),
 )
 E_MISSION_REPORTED = event(
     "mission reported", "council",
     "the mission of {organisation} to {who} reports",
-    "{organisation}: миссия представила доклад ({who})",
 )
 E_POSTPONED = event(
     "vote postponed", "council",
     "{who} has a vote of {organisation} postponed by {value:.0f} days",
-    "{who} переносит голосование на {value:.0f} дней ({organisation})",
 )
 E_ANSWERED = event(
     "appeal answered", "council",
     "{organisation} answers the appeal of {who}: {detail|nothing}",
-    ("{organisation} отвечает на просьбу ({who}) предложением {detail}", "{organisation} не отвечает на просьбу ({who})"),
     Hook("appeal_answered", "an appeal has its final answer", TARGET, ATTACKER),
     Hook("appeal_refused", "an appeal ends without help", TARGET, ATTACKER, only="none"),
     detail="instrument",
 )
 E_NOT_SIGNED = event(
     "did not sign", "membership",
-    "{who} <does|do> not sign {treaty}",
-    "{who} не <подписывает|подписывают> {treaty}",
+    "{who} {who:sg=does|pl=do} not sign {treaty}",
     Hook("not_signed", "a state that was asked does not sign"),
 )
 E_CHOSEN = event(
     "option chosen", "other",
     '{who} on "{choice|a choice}": {option}',
-    "{who}, «{choice|выбор}»: {option}",
     Hook("option_chosen", "a government chooses an option of an event"),
 )
 E_LEADER_LEFT = event(
     "leader left office", "offices",
-    "{who}: the leader {exit|leaves office}",
-    "{who}: глава {exit|уходит}",
+    "the leader of {who} {exit|leaves office}",
     Hook("leader_died", "a leader dies in office", only="died"),
     Hook("leader_left", "a leader leaves office, for whatever reason"),
     detail="exit",
 )
 E_LAND = event(
     "land changed hands", "other",
-    "{piece|a piece of land} {claim} {who|nobody}",
-    "{piece|участок земли} {claim} ({who|никто})",
+    "{claim}",
     detail="claim",
 )
 E_UNIT_FORMED = event(
     "unit formed", "forces",
     "{who} forms {unit|a unit}[ in {whom}] ({troops|0} troops)",
-    "{who} формирует: {unit|часть}[, {whom}] ({troops|0} военных)",
 )
 E_UNIT_MOVED = event(
     "unit moved", "forces",
     "{who} stations {unit|a unit}[ in {whom}] ({troops|0} troops)",
-    "{who} размещает: {unit|часть}[, {whom}] ({troops|0} военных)",
 )
 E_UNIT_DISBANDED = event(
     "unit disbanded", "forces",
     "{who} disbands {unit|a unit}[ in {whom}] ({troops|0} troops)",
-    "{who} расформировывает: {unit|часть}[, {whom}] ({troops|0} военных)",
 )
 E_APPEARED = event(
     "state appeared", "other",
     "{who} becomes independent",
-    "{who}: провозглашена независимость",
     Hook("state_appeared", "a state comes into existence"),
 )
 E_GAME_OVER = event(
     "game over", "other",
     "the game is {detail|over} for {who|everybody}[ ({event})]",
-    "игра окончена: {detail|конец} ({who|все})[ ({event})]",
     detail="outcome",
 )
 E_OUTCOME = event(
     "crisis decided", "crises",
     "{ending|a crisis is over}[ ({troops} dead)]",
-    "{ending|кризис окончен}[ (погибших: {troops})]",
     Hook("crisis_decided", "a crisis fought on the map is decided", TARGET, ATTACKER),
     Hook("government_held", "the challenger of a government or its territory gives way", TARGET, ATTACKER, only="held"),
     Hook("crisis_settled", "a settlement ends a crisis", TARGET, ATTACKER, only="settled"),
@@ -537,292 +451,246 @@ E_OUTCOME = event(
 E_SPOKE = event(
     "office spoke", "council",
     "the secretariat of {organisation} {deed}[, because {concern}]",
-    "{organisation}: секретариат {deed}[, так как {concern}]",
     Hook("office_spoke", "an office makes a statement or mediates on its own initiative", TARGET, ATTACKER),
     detail="instrument",
 )
 E_BROUGHT_HOME = event(
     "contingent brought home", "forces",
     "{who} brings its troops home from {whom}[, {troops} of them]",
-    "{who} отзывает войска ({whom}[, {troops} военных])",
     Hook("contingent_withdrawn", "a contributor leaves a force before its mandate ends", "the contributor", "the host"),
     detail="instrument",
 )
-E_HAPPENED = event("event happened", "other", "{event|something happens}", "{event|что-то происходит}")
+E_HAPPENED = event("event happened", "other", "{event|something happens}")
 E_WITHDRAWN = event(
     "motion withdrawn", "council",
     "{motion} is not put to the vote in {organisation}: it lacks support",
-    "{organisation}: {motion} на голосование не выносится - голосов не хватит",
     Hook("motion_withdrawn", "a motion that would fail is not put to the vote", ABOUT, "the proposer"),
     detail="instrument",
 )
 E_TABLED = event(
     "matter tabled by the chair", "council",
     "{who}, as chair, asks {organisation} for {help} on {whom}[, because {concern}]",
-    "{who}, председатель, просит {help} ({organisation}; {whom})[, так как {concern}]",
     Hook("chair_tabled", "the chair brings a crisis before the council on its own initiative", "the chair", TARGET),
     detail="instrument",
 )
 E_INSISTED = event(
     "motion insisted on", "council",
     "{who} forces a vote on {motion} to put the refusal on record",
-    "{who} настаивает на голосовании ({motion}), чтобы отказ остался в протоколе",
     detail="instrument", is_quiet=True,
 )
 E_INVITATION_ACCEPTED = event(
     "invitation accepted", "membership",
-    "{who} <accepts|accept> the invitation to join {organisation}",
-    "{who} <принимает|принимают> приглашение вступить ({organisation})",
+    "{who} {who:sg=accepts|pl=accept} the invitation to join {organisation}",
     Hook("invitation_accepted", "an invited state applies to join"),
 )
 E_INVITATION_DECLINED = event(
     "invitation declined", "membership",
-    "{who} <declines|decline> the invitation to join {organisation}",
-    "{who} <отклоняет|отклоняют> приглашение вступить ({organisation})",
+    "{who} {who:sg=declines|pl=decline} the invitation to join {organisation}",
     Hook("invitation_declined", "an invited state does not apply"),
 )
 E_INVITATION_BARRED = event(
     "invitation barred", "membership",
     "{who} would accept the invitation to join {organisation}, but may not[, because {detail}]",
-    "{who} не <может|могут> принять приглашение вступить ({organisation})[, так как {detail}]",
     detail="reason",
 )
 E_RUPTURE = event(
     "rupture between members", "membership",
     "the war between {who} and {whom} splits {organisation}",
-    "война между участниками раскалывает союз ({organisation}): {who} и {whom}",
     Hook("rupture", "a member gives up its seat over a war with another member", "the state that goes", "its enemy"),
 )
 E_DISSOLVED = event(
     "state dissolved", "other",
     "{who} ceases to exist[; {whom} is its heir]",
-    "{who} прекращает существование[; правопреемник: {whom}]",
 )
 E_MERGED = event(
     "state merged", "other",
     "{who} becomes part of {whom}",
-    "{who} входит в состав другого государства ({whom})",
     Hook("state_merged", "a state becomes part of another", "the state that ends", "the state that absorbs it"),
 )
 E_SPLIT = event(
     "state split", "other",
     "{who} emerges from {whom} with {share} of its population",
-    "{who} выделяется из состава государства ({whom}); доля населения: {share}",
     Hook("state_split", "a successor emerges from a state", "the successor", "the state that splits"),
 )
 E_STATE_ENDED = event(
     "state ended", "other",
     "{who} no longer exists[; its land passes to {whom}]",
-    "{who} больше не существует[; территорию получает {whom}]",
     Hook("state_ended", "a state is dissolved, merged or split up", "the state that ends", "its heir"),
     is_quiet=True,
 )
 E_SEAT_INHERITED = event(
     "seat inherited", "membership",
     "{who} takes over its predecessor's seat in {organisation}",
-    "{who} занимает место предшественника ({organisation})",
 )
 E_RENAMED = event(
     "state renamed", "other",
     "{former} is renamed {who}",
-    "{former} получает новое название: {who}",
     Hook("state_renamed", "a state takes a new name"),
 )
 E_RISK_WEIGHED = event(
     "risk weighed", "crises",
     ("The yearly chance of {detail} by {who} against {whom} is {share}", "The yearly chance of {detail} in {who} is {share}"),
-    ("Вероятность за год ({detail}; {who}, {whom}): {share}", "Вероятность за год ({detail}; {who}): {share}"),
     detail="risk", is_quiet=True,
 )
 E_ATTACK_MOTIVE = event(
     "attack motive", "crises",
     "Motive of {who} against {whom}: {detail|habit} {value:+.2f}",
-    "Мотив ({who}, {whom}): {detail|привычка} {value:+.2f}",
     detail="motive", is_quiet=True,
 )
 E_HELP_EXPECTED = event(
     "help expected", "crises",
     "{who} expects allies to send troops to {whom} with a chance of {share}",
-    "{who} оценивает вероятность помощи союзников ({whom}) в {share}",
     is_quiet=True,
 )
 E_AVERTED = event(
     "recorded event averted", "crises",
-    "Unlike in recorded history, this does not happen: {event|a crisis}",
-    "В отличие от реальной истории, этого не происходит: {event|кризис}",
+    "averted, unlike in history: {event|a crisis}",
 )
-E_COUP_FAILED = event("coup failed", "home", "A coup attempt fails in {who}", "{who}: попытка переворота провалилась")
+E_COUP_FAILED = event("coup failed", "home", "A coup attempt fails in {who}")
 E_REGIME = event(
     "regime changed", "offices",
-    "{who} <comes|come> under {detail}",
-    "{who}: теперь {detail}",
+    "{who} {who:sg=comes|pl=come} under {detail}",
     Hook("regime_changed", "a state gets another type of regime that the scenario did not script"),
     detail="regime",
 )
 E_REALIGNED = event(
     "state realigned", "diplomacy",
     "The new government of {who} turns towards {whom}",
-    "{who}: новое правительство меняет курс ({whom})",
     Hook("state_realigned", "a new government turns towards a patron", "the state", "the patron"),
 )
 E_DISPUTE_OPENED = event(
     "dispute opened", "diplomacy",
-    "The fighting leaves a dispute between {who} and {whom}",
-    "После боёв остаётся спор: {who} и {whom}",
+    "a lasting dispute opens between {whom} and {who}",
 )
 E_DISPUTE_SETTLED = event(
     "dispute settled", "diplomacy",
     "{who} and {whom} settle their dispute",
-    "{who} и {whom} урегулируют спор",
     Hook("dispute_settled", "two states settle their dispute", "the first side", "the second side"),
 )
 E_OFFER = event(
     "deal offered", "diplomacy",
     "{who} offers {whom} {payment} for {request}",
-    "{who} предлагает сделку ({whom}): {payment}, а взамен {request}",
 )
 E_DEMAND = event(
     "price demanded", "diplomacy",
     "{who} asks {whom} for {payment} in return for {request}",
-    "{who} называет цену ({whom}): {payment}, а взамен {request}",
 )
 E_DEAL = event(
     "deal made", "diplomacy",
     "{who} gives {whom} {payment}[ in return for {request}]",
-    "Сделка ({who}, {whom}): {payment}[, а взамен {request}]",
     Hook("deal_made", "two states make a deal", "the state that pays", "the state that is paid"),
 )
 E_DEAL_REFUSED = event(
     "deal refused", "diplomacy",
     "{who} and {whom} do not agree on {payment} for {request}",
-    "{who} и {whom} не договорились: {payment}, а взамен {request}",
     is_quiet=True,
 )
 E_PROMISE_KEPT = event(
     "promise kept", "diplomacy",
     "{who} keeps its promise to {whom}: {promise}",
-    "{who} держит слово ({whom}): {promise}",
     Hook("promise_kept", "a state keeps a promise", "the state that promised", "the state that was promised"),
     detail="term", is_quiet=True,
 )
 E_PROMISE_BROKEN = event(
     "promise broken", "diplomacy",
     "{who} breaks its promise to {whom}: {promise}",
-    "{who} нарушает обещание ({whom}): {promise}",
     Hook("promise_broken", "a state breaks a promise", "the state that promised", "the state that was promised"),
     detail="term",
 )
 E_PROMISE_LAPSED = event(
     "promise lapsed", "diplomacy",
     "The promise of {who} to {whom} lapses: {promise}",
-    "Обещание теряет силу ({who}, {whom}): {promise}",
     detail="term", is_quiet=True,
 )
 E_ROUTE_CLOSED = event(
-    "route closed", "forces", "A route closes: {route|unnamed}", "Маршрут закрыт: {route|без названия}",
+    "route closed", "forces", "A route closes: {route|unnamed}",
     Hook("route_closed", "a route closes", "the state whose lift serves it"),
 )
 E_ROUTE_OPENED = event(
-    "route opened", "forces", "A route opens: {route|unnamed}", "Маршрут открыт: {route|без названия}",
+    "route opened", "forces", "A route opens: {route|unnamed}",
     Hook("route_opened", "a route opens", "the state whose lift serves it"),
 )
 E_LIFT_AWAITED = event(
     "lift awaited", "forces",
     "{who} has no transport for {troops|its} troops bound for {whom}, and they wait",
-    "{who}: нет транспорта, {troops|0} военных ждут отправки ({whom})",
 )
 E_LIFT_SHORT = event(
     "lift short", "forces",
     "{who} has transport for only {troops|a few} troops bound for {whom}",
-    "{who}: транспорта хватает лишь на {troops|0} военных ({whom})",
 )
 E_STOCK_EMPTY = event(
-    "stock empty", "home", "A stock runs out in {who}: {stock|unnamed}", "{who}: запас исчерпан ({stock|без названия})",
+    "stock empty", "home", "A stock runs out in {who}: {stock|unnamed}",
     Hook("stock_empty", "a stock runs out", "its owner"),
 )
 E_BUDGET_SHORT = event(
     "budget short", "home",
     "{who} can pay only {share} of the month's outlays[ ({budget})]",
-    "{who}: денег хватает лишь на {share} расходов месяца[ ({budget})]",
     Hook("budget_short", "a budget can no longer pay all its outlays", "the state that holds it"),
 )
 E_GARRISON_CHANGED = event(
     "garrison changed", "forces",
     "{who} takes command of {garrison|a garrison} from {whom} ({troops|0} troops)",
-    "{who} принимает командование: {garrison|гарнизон}, {troops|0} военных (прежде: {whom})",
     Hook("garrison_changed", "a garrison gets a new commander", "the new commander", "the former commander"),
 )
 E_GARRISON_MOVED = event(
     "garrison moved", "forces",
     "{who} moves {garrison|a garrison} to {whom} ({troops|0} troops)",
-    "{who} перебрасывает: {garrison|гарнизон}, {troops|0} военных ({whom})",
 )
 E_GARRISON_PAID = event(
     "garrison paid", "forces",
     "{who} takes over the pay of {garrison|a garrison}",
-    "{who} берёт на содержание: {garrison|гарнизон}",
 )
 E_UPHELD = event(
     "claim upheld", "council",
     "{organisation} rules that {finding} ({value:.0f} in favour)",
-    "{organisation} признаёт, что {finding}; за {value:.0f}",
     Hook("claim_upheld", "a council rules that a crisis is an attack or foreign meddling", TARGET, "the proposer"),
     detail="case",
 )
 E_REJECTED = event(
     "claim rejected", "council",
     "{organisation} refuses to rule that {finding} ({value:.0f} in favour)",
-    "{organisation} отказывается признать, что {finding}; за {value:.0f}",
     Hook("claim_rejected", "a council refuses such a ruling", TARGET, "the proposer"),
     detail="case",
 )
 E_STANDOFF = event(
     "standoff", "crises",
     "The fighting pauses: {who} holds its gains and waits to see what the allies of {whom|its target} will do",
-    "Бои приостанавливаются: {who} удерживает захваченное, {whom|противник} ждёт союзников",
     Hook("standoff", "an attacker stops while its target's allies decide on troops or send them", ATTACKER, TARGET),
 )
 E_ATTACKER_WITHDREW = event(
     "attacker withdrew", "crises",
     "{who} withdraws from {whom|the country} after the allies' answer",
-    "{who} отводит войска, узнав, какой ответ союзников получает {whom|противник}",
     Hook("attacker_withdrew", "an attacker withdraws after a council's answer", ATTACKER, TARGET),
 )
 E_ATTACKER_HELD = event(
     "attacker held", "crises",
     "{who} neither withdraws from {whom|the country} nor presses on after the allies' answer",
-    "{who} не меняет планов, узнав, какой ответ союзников получает {whom|противник}",
     Hook("attacker_held", "an attacker keeps to its plan after a council's answer", ATTACKER, TARGET),
 )
 E_RISK_CAUSE = event(
     "cause of a risk", "home",
     "The strongest cause of this risk in {who} is {detail|chance}",
-    "Главная причина этого риска ({who}): {detail|случай}",
     detail="cause", is_quiet=True,
 )
 E_COURSE_LEFT = event(
     "left the recorded course", "offices",
     "{who} leaves the course of recorded history[, because {detail}]",
-    "{who} сходит с пути реальной истории[: {detail}]",
     Hook("course_left", "a state's government is no longer of the kind that the record has", "the state", "its patron"),
     detail="course", is_quiet=True,
 )
 E_REELECTED = event(
     "government re-elected", "offices",
     "The government of {who} is re-elected",
-    "{who}: правительство переизбрано",
     is_quiet=True,
 )
 E_ALIENATED = event(
     "membership motive", "membership",
     "Motive of {who} against membership in {organisation}: {detail|none} {value:+.2f}",
-    "Мотив против членства ({who}, {organisation}): {detail|нет} {value:+.2f}",
     detail="alienation", is_quiet=True,
 )
 E_REFERENCE_ADJUSTED = event(
     "reference adjusted", "crises",
     "Under this run's assumptions, the yearly chance in recorded history is {share}",
-    "При допущениях этого прогона вероятность за год в реальной истории: {share}",
     is_quiet=True,
 )
 # fmt: on

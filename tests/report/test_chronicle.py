@@ -7,7 +7,8 @@ import pytest
 
 from sim.engine.run import Run
 from sim.report.rulings import flip_of, reasons, terms_of
-from sim.report.sentences import WORDS, as_values, line, parts_of, sentence
+from sim.report.sentences import WORDS, as_values, line, sentence
+from sim.report.templates import split_template
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.vocab import kinds
@@ -26,10 +27,9 @@ def lived():
 def test_every_kind_of_event_has_a_lane_and_sentences_of_known_words():
     assert {kind.lane for kind in EVENTS} == set(LANES)
     for kind in EVENTS[1:]:
-        assert all(kind.sentences.values()) and (not kind.detail or kind.detail in kinds.DETAILS)
-        patterns = [pattern for patterns in kind.sentences.values() for pattern in patterns]
-        words = {part.word for pattern in patterns for _, parts in parts_of(pattern) for part in parts}
-        assert words <= {"", "value", *WORDS}, f"{kind.name}: sim.report.sentences.WORDS lacks a word"
+        assert all(kind.sentences) and (not kind.detail or kind.detail in kinds.DETAILS)
+        words = {field for template in kind.sentences for segment in split_template(template) for field in segment.defaults}
+        assert words <= WORDS.keys(), f"{kind.name}: sim.report.sentences.WORDS lacks a word"
 
 
 def test_a_sentence_leaves_out_what_is_not_known_and_takes_the_first_that_is_whole(lived):
@@ -51,12 +51,12 @@ def test_a_sentence_leaves_out_what_is_not_known_and_takes_the_first_that_is_who
 @pytest.mark.parametrize("kind", range(1, len(kinds.EVENT_KINDS)))
 def test_a_sentence_can_be_said_of_nobody_and_of_somebody(lived, kind):
     start, _, _ = lived
-    event = np.zeros(1, record(CHRONICLE))[0]
+    event, russian = np.zeros(1, record(CHRONICLE))[0], start.names.in_language("ru", {})
     event.kind, event.day, event.who, event.whom, event.organisation = kind, 730000, -1, -1, -1
-    assert line(event, start.names).startswith("1999-")
+    assert line(event, start.names).startswith("1999-") and "{" not in line(event, russian)
     event.who, event.whom, event.organisation, event.detail, event.value = 0, 1, 0, 1, 0.5
-    said = line(event, start.names)
-    assert "{" not in said and said == said.strip()
+    for said in (line(event, start.names), line(event, russian)):
+        assert "{" not in said and said == said.strip()
 
 
 def test_a_whole_run_is_told_in_order_and_as_json(lived):

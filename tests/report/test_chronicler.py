@@ -102,7 +102,7 @@ def test_it_is_told_in_russian_line_by_line():
 
 def test_every_kind_of_crisis_begins_and_ends_in_words():
     for table in (CRISES, OVER):
-        assert all(set(kinds.CRISIS_KINDS[1:]) <= set(words) for words in table.values())
+        assert set(kinds.CRISIS_KINDS[1:]) <= set(table)
 
 
 def test_the_steps_are_still_told_one_by_one():
@@ -220,6 +220,5 @@ def test_after_a_coup_it_is_the_new_men_who_hold():
     assert not re.search("(Mali|Niger|Guinea|Dominican Republic) holds its ground", text)
 
 
-def test_every_outcome_has_its_words_in_each_language():
-    for words in ENDINGS.values():
-        assert set(words) == set(range(1, max(words) + 1))
+def test_every_outcome_has_its_words():
+    assert set(ENDINGS) == set(range(1, max(ENDINGS) + 1))

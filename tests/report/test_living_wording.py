@@ -13,6 +13,7 @@ from sim.report.invented_names import NameInventor
 from sim.report.sentences import Row
 from sim.scenario.build import build
 from sim.scenario.load import load
+from sim.utils.translation import get_language, translate_person
 from sim.vocab import kinds, theatre
 
 DAY = date(2005, 3, 1).toordinal()
@@ -42,12 +43,13 @@ def chronicle(*rows, language="en"):
         (kinds.TERM_ENDED, "en", "The leader of the United States, George H. W. Bush, leaves office; {} takes over"),
         (kinds.DIED, "en", "The leader of the United States, George H. W. Bush, dies in office; {} takes over"),
         (kinds.RESIGNED, "en", "The leader of the United States, George H. W. Bush, resigns; {} takes over"),
-        (kinds.TERM_ENDED, "ru", "Соединённые Штаты: Джордж Буш-старший покидает пост; к власти приходит {}"),
+        (kinds.TERM_ENDED, "ru", "Глава Соединённых Штатов Джордж Буш-старший покидает пост; власть переходит к {:dat}"),
     ],
 )
 def test_a_generated_succession_is_one_line_with_the_successor(how, language, expected):
     rows = row(kinds.E_LEADER_LEFT, "USA", detail=how), row(kinds.E_LEADER, "USA", detail=how)
-    assert chronicle(*rows, language=language) == [expected.format(NameInventor(0).invent("USA", DAY)[language])]
+    successor = translate_person(NameInventor(0).invent("USA", DAY)["en"], language)
+    assert chronicle(*rows, language=language) == [get_language(language).fill(expected, {0: successor})]
     assert [event_from_row(one, start().names).is_quiet for one in rows] == [False, True]
 
 

@@ -21,6 +21,7 @@ from sim.report.short_chronicle import ShortChronicler
 from sim.report.theatres import place_names
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
+from sim.utils.translation import translate_person
 from sim.vocab import history, kinds, theatre
 
 DAY = date(2005, 3, 1).toordinal()
@@ -108,9 +109,9 @@ def test_every_state_has_names_in_both_scripts_and_none_of_a_recorded_leader():
                 for word in (effect.body().name or {}).get("en", "").split()[-1:]}  # fmt: skip
     assert "Putin" in recorded and set(scenario.states) <= set(name_lists())
     for names in name_lists().values():
-        assert recorded.isdisjoint(name["en"] for name in names.surnames)
+        assert recorded.isdisjoint(names.surnames)
         for name in (*names.men, *names.women, *names.surnames):
-            assert re.fullmatch(r"[\u0400-\u045f-]+", name["ru"]) and not re.search(r"[\u0400-\u045f]", name["en"])
+            assert re.fullmatch(r"[\u0400-\u045f-]+", translate_person(name, "ru")) and not re.search(r"[\u0400-\u045f]", name)
 
 
 def test_a_change_of_leader_is_one_line_and_the_successor_is_the_next_to_go():
@@ -271,7 +272,7 @@ def test_most_free_runs_take_at_most_450_lines():
 def test_the_commands_show_names_and_causes(capsys):
     common = ["real-timeline", "--crises", "drawn", "--seed", "3"]
     assert main(["run", *common, "--until", "1994-12-31", "--all", "--language", "ru"]) == 0
-    assert "к власти приходит" in capsys.readouterr().out
+    assert "власть переходит к " in capsys.readouterr().out
     events = history_of(3)[0]
     state = free().names.states[events["who"][(events["kind"] == kinds.E_RISK_CAUSE) & (events["detail"] > 0)][0]]
     assert main(["explain", *common, state]) == 0

@@ -23,7 +23,7 @@ KIND_OF_EVENT = {
     "vocab/events.py": [
         (
             "# fmt: on",
-            'E_FEAST = event("feast held", "home", "{who} feasts", "{who}: праздник", Hook("feast_held", "a state feasts"))\n',
+            'E_FEAST = event("feast held", "home", "{who} feasts", Hook("feast_held", "a state feasts"))\n',
         ),
     ],
 }

@@ -11,8 +11,7 @@ from sim.game.article.stories import Stories
 from sim.game.article.timeline import Timeline
 from sim.game.article.words import say, table_date, year_of
 from sim.report.appeals import ADOPTED
-from sim.report.names import describe_clause, sentence_case
-from sim.report.phrases import NAMED
+from sim.report.names import describe_clause, instrument_words, sentence_case
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.organisations import Office
 from sim.utils.translation import format_number
@@ -45,7 +44,7 @@ def operations(stories: Stories) -> Section:
             Claim(timeline.state(raised["who"], day), serials([raised]), story.anchor if story is not None else ""),
             _day(timeline, raised),
             _day(timeline, force.gone) if force.gone is not None else Claim(say(language, "present")),
-            Claim(sentence_case(NAMED[language].get(int(raised["detail"]), "").removeprefix("the ")), serials([raised])),
+            Claim(sentence_case(instrument_words(int(raised["detail"]), language).removeprefix("the ")), serials([raised])),
             Claim(format_number(force.troops, language), came),
             NOTHING if timeline.entry.one_army else Claim(", ".join(senders), came),
         )
