@@ -149,6 +149,8 @@ class Battle:
         self.is_for_land = int(world.theatres["aim"][self.slot]) != words.RAID
         """False if territory is not at stake. The staff then minimises deaths and may abandon locations."""
         self.known: dict[tuple[object, ...], Outlook] = {}
+        self._drafted: tuple[tuple[Order, ...], StateBuffer] = ((), self.space)
+        """The last draft that `refusal` has seen, and the world state after it."""
 
     # -- available orders ---------------------------------------------------------------------------------------------
     def order(self, option: str, value: float = 0.0) -> Order:
@@ -165,8 +167,10 @@ class Battle:
 
     def refusal(self, order: Order, before: tuple[Order, ...] = ()) -> str:
         """Return why an order would be refused after the orders `before`, or ""."""
-        found: Refusal | None = refusal_of(self.with_orders(before) if before else self.space, self.setting, self.names, order)
-        return found.text if found is not None else ""
+        if before and before != self._drafted[0]:
+            self._drafted = (before, self.with_orders(before))
+        refusal = refusal_of(self._drafted[1] if before else self.space, self.setting, self.names, order)
+        return refusal.text if refusal is not None else ""
 
     def reserves(self) -> float:
         """Return the troops that one order calls up, or 0 if there are none."""

@@ -49,8 +49,8 @@ class BattleEvaluator:
 
     @property
     def known(self) -> int:
-        """The number of outlooks computed so far."""
-        return len(self.battle.known)
+        """The number of requested outlooks that have arrived."""
+        return sum((orders, LIVES, 0) in self.battle.known for orders in self.asked)
 
     def raise_if_failed(self) -> None:
         """Raise the error of an evaluation that has failed, whose result would otherwise be awaited for ever."""

@@ -134,14 +134,10 @@ def clear_of(
     `way` is the preferred direction from `near` as a unit vector, or (0, 0) for none. Cached, because a static battle map is
     drawn sixty times a second.
     """
-
-    def cost(box: Box) -> float:
-        (x, y), covered = box.centre, sum(shared(box, other) for other in taken)
-        far = math.dist((x, y), near)
-        along = (x - near[0]) * way[0] + (y - near[1]) * way[1]
-        aside = TURNED_AWAY * (far - along) if any(way) else 0.0
-        return 20.0 * covered + far + aside
-
-    across, down = max(0.0, free.w - size[0]), max(0.0, free.h - size[1])
-    tried = [Box(free.x + across * x / 16, free.y + down * y / 12, *size) for x in range(17) for y in range(13)]
-    return min(tried, key=cost)
+    steps = np.indices((17, 13)).reshape(2, -1).T / (16, 12)
+    corners = (free.x, free.y) + np.maximum(0.0, (free.w - size[0], free.h - size[1])) * steps
+    boxes, offsets = np.array(taken).reshape(-1, 4), corners + np.divide(size, 2) - near
+    sides = np.minimum(corners[:, None] + size, boxes[:, :2] + boxes[:, 2:]) - np.maximum(corners[:, None], boxes[:, :2])
+    covered, far = sides.clip(0.0).prod(axis=-1).sum(axis=-1), np.hypot(*offsets.T)
+    aside = TURNED_AWAY * (far - offsets @ way) if any(way) else 0.0
+    return Box(*corners[np.argmin(20.0 * covered + far + aside)].tolist(), *size)

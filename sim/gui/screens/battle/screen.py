@@ -51,6 +51,8 @@ class Operations:
         """The news at the start of each turn, until it is dismissed."""
         self.weighed: tuple[tuple[object, ...], float] = ((), 0.0)
         """The turn being evaluated, and since when."""
+        self.drawn: object = None
+        """What the last frame showed. One that repeats it has time to load the picture of the aftermath."""
 
     def look_on(self, ground: MapLayer) -> None:
         """Switch to a rebuilt map, for example after a language change."""
@@ -289,23 +291,23 @@ class Operations:
         if front is None:
             return
         front.attend()
-        state = (
-            view.stamp(), self.front_of, front.orders, front.unit, front.place, front.chosen, front.weighing.known,
-            front.weighing.best is None,
-        )  # fmt: skip
+        position = (view.stamp(), self.front_of)
+        state = (position, front.orders, front.unit, front.place, front.plain is None)
+        progress = (front.chosen, front.weighing.known, front.weighing.best is None)
         self.map.draw(ui, front, places, state)
-        parts = {
-            "places": lambda: places_panel(ui, front, places["places"]),
-            "allies": lambda: allies_panel(ui, view, front, places["allies"]),
-            "coming": lambda: coming_panel(ui, self, front, places["coming"]),
-            "orders": lambda: orders_bar(ui, self, front, places["orders"]),
+        panels = {
+            "places": ((position, front.place), lambda: places_panel(ui, front, places["places"])),
+            "allies": ((position, not front.orders), lambda: allies_panel(ui, view, front, places["allies"])),
+            "coming": ((state, front.ordered is None), lambda: coming_panel(ui, self, front, places["coming"])),
+            "orders": ((state, progress), lambda: orders_bar(ui, self, front, places["orders"])),
         }
-        for name, draw in parts.items():
+        for name, (key, draw) in panels.items():
             if name in places:
                 id = f"operations.{name}"
                 is_new = id not in ui.layers.blocks  # new panels appear one per frame, to avoid a stall
-                ui.layers.retain(id, places[name], state, draw, view.tick(), is_new)
-        if front.weighing.best is not None and not ui.layers.has_new:
+                ui.layers.retain(id, places[name], key, draw, view.tick(), is_new)
+        last, self.drawn = self.drawn, (state, progress, self.ground.map.camera)
+        if last == self.drawn and front.weighing.best is not None and not ui.layers.has_new:
             prepare(ui, front.theatre)
         turn = self.turn(front.serial, front.state)
         news = self.news.get(turn)
