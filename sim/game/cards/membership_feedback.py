@@ -13,6 +13,7 @@ from sim.game.cards.government import Government
 from sim.game.cards.subjects import feared_by
 from sim.game.core.objectives import localised_text
 from sim.game.core.position import GamePosition
+from sim.game.core.protocols import Played
 from sim.game.forecasting.rollouts import Rollouts
 from sim.utils.placeholders import fill_placeholders
 from sim.vocab import kinds
@@ -46,7 +47,7 @@ class Coming(NamedTuple):
     rising: float
 
 
-def who_comes(game: GamePosition, state: str, organisation: str, status: int) -> Coming:
+def who_comes(game: Played | GamePosition, state: str, organisation: str, status: int) -> Coming:
     """Estimate synchronously the help that a state would get with another membership status (`kinds.SEAT_STATUSES`)."""
     place, fork = game.names.state(state), game.space.fork()
     fork.world.seats["status"][game.names.organisations.index(organisation), place] = status
@@ -57,7 +58,7 @@ def who_comes(game: GamePosition, state: str, organisation: str, status: int) ->
 
 
 def soldiers_come(
-    game: GamePosition, space: StateBuffer, place: int, trouble: tuple[int, float, float, float], enemy: int
+    game: Played | GamePosition, space: StateBuffer, place: int, trouble: tuple[int, float, float, float], enemy: int
 ) -> float:
     """Return the proportion of rollouts in which a force is mobilised for the state; 0 for an attack with no attacker."""
     kind, intensity, external, clarity = trouble

@@ -9,6 +9,7 @@ from sim.game.cards.government import Government
 from sim.game.cards.roles import Roles
 from sim.game.core.objectives import localised_text
 from sim.game.core.position import GamePosition
+from sim.game.core.protocols import Played
 from sim.orders.dispatch import OpenDecision
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.battlefields import distance_degrees
@@ -55,7 +56,7 @@ def leading_power(cabinet: Government) -> str:
     return named(cabinet, place) if place not in (-1, cabinet.state_index) else ""
 
 
-def feared_by(game: GamePosition, place: int) -> int:
+def feared_by(game: Played | GamePosition, place: int) -> int:
     """Return the index of the most feared neighbour (of any state, for an island), or -1 if there is no other state."""
     world = game.space.world
     others = world.states["present"] == 1

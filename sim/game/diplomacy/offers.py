@@ -146,6 +146,11 @@ class OfferDesk:
         if reading is not None:
             quotes.poll_members(self.fork.world, self.setting, reading.slot)
 
+    def erase_draft(self, index: int) -> None:
+        """Take a drafted offer out of the fork, which is much quicker than `reset`."""
+        world, real = self.fork.world, self.space.world
+        world.deals[index], world.promises[index], world.now[0] = real.deals[index], real.promises[index], real.now[0]
+
     def order_of(self, ask: Ask) -> Order:
         """Return the order for an offer or a demand."""
         states = self.names.states
@@ -181,7 +186,8 @@ class OfferDesk:
     def appraised(self, ask: Ask, reading: MotionFork | None, base: float) -> Offer:
         """Draft an offer in the fork and measure it. Its gain depends on the payment, which limits the promise's weight."""
         give, get = deals.EXCHANGES[ask.option]
-        self.reset(None)
+        if reading is not None:
+            self.reset(None)
         place = deal_orders.drafted(self.fork, self.setting, ask)
         row, gain, kept = self.fork.world.deals[place], 0.0, None
         acceptance, motives = self.acceptance(ask, float(row.probability)), motives_of(row)
@@ -193,6 +199,7 @@ class OfferDesk:
             if ask.kind == kinds.OFFER:
                 yes, bearable, there = after.odds()[ask.whom].tolist()
                 kept = yes if get == deals.YES else there - bearable
+        self.erase_draft(place)
         refusal = deal_orders.check_turn(self.space, ask)
         return Offer(
             self.order_of(ask), self.names.states[ask.whom], deals.TERMS[give], deals.TERMS[get], ask.value, self.influence, text,
@@ -224,8 +231,8 @@ class PriceList(OfferDesk):
 
     def with_acceptance(self, offer: Offer) -> Offer:
         """Return a listed offer with its chance of acceptance."""
-        ask, world, real = self._asks[offer.order], self.fork.world, self.space.world
+        ask = self._asks[offer.order]
         index = deal_orders.drafted(self.fork, self.setting, ask)
-        probability = float(world.deals["probability"][index])
-        world.deals[index], world.promises[index] = real.deals[index], real.promises[index]
+        probability = float(self.fork.world.deals["probability"][index])
+        self.erase_draft(index)
         return offer._replace(acceptance=self.acceptance(ask, probability))

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from sim.game.session import Game
-from sim.game.turns.council_descriptions import describe_action, describe_offer, offer_numbers
+from sim.game.turns.council_descriptions import action_numbers, describe_action, describe_offer, offer_numbers
 from sim.game.turns.questions import Description, Facts, Move
 from sim.game.view.bargains import Offer
 from sim.game.view.council import Action, Council
@@ -61,7 +61,8 @@ def action_moves(game: Game, actions: Iterable[Action]) -> Iterator[Move]:
             about = (order.subject, f"{order.value:g}") if is_clause else (order.whom, order.organisation, order.subject)
             id = ":".join(str(part) for part in (order.kind, order.option, *about) if part or is_clause)
             category = {"amend": "clause", "propose": "vote", "membership": "membership"}.get(order.kind, "decision")
-            yield Move(id, category, partial(game.give, order), partial(describe_action, game, action), order)
+            describe, numbers = partial(describe_action, game, action), partial(action_numbers, game, action)
+            yield Move(id, category, partial(game.give, order), describe, order, estimate=numbers)
 
 
 def initiatives(game: Game, seat: str) -> Iterator[Move]:
@@ -72,4 +73,6 @@ def initiatives(game: Game, seat: str) -> Iterator[Move]:
         for offer in game.membership_offers(seat, whom) if whom != seat else ():
             if offer.refusal is None:
                 make, describe = partial(game.give, offer.order), partial(describe_offer, council, offer)
-                yield Move(offer_id(offer.order), "offer", make, describe, offer.order)
+                yield Move(
+                    offer_id(offer.order), "offer", make, describe, offer.order, estimate=partial(offer_numbers, council, offer)
+                )

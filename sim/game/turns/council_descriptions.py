@@ -44,17 +44,23 @@ def describe_option(order: Order, language: str) -> Description:
     return Description(translate_message(label, language), {})
 
 
+def action_numbers(game: Game, action: Action) -> Facts:
+    """Return an initiative's addressee and price, with influence in the unit that the seat's situation uses."""
+    influence = season_price(action.price.influence) if game.cabinets else action.price.influence
+    return {"whom": action.order.whom, "influence": influence, "million": action.price.money}
+
+
 def describe_action(game: Game, action: Action) -> Description:
-    """Describe an initiative, with influence in the unit that the seat's situation uses."""
-    price, order, label = action.price, action.order, action.label
-    influence, cost = season_price(price.influence) if game.cabinets else price.influence, price.text
+    """Describe an initiative."""
+    numbers, order, label = action_numbers(game, action), action.order, action.label
+    influence, cost = numbers["influence"], action.price.text
     if influence:
         sentence = Message("costs {:g} influence, and a favour owed" if order.kind == "lobby" else "costs {:g} influence")
         cost = sentence.fill(float(influence))
     if order.kind == "propose" or order.option == "table_amendment":
         label = Message("propose: {}" if order.kind == "propose" else "propose an amendment: {}", label)
     label, cost = (translate_message(one, game.names.language) for one in (label, cost))
-    return Description(f"{label} ({cost})", {"whom": order.whom, "price": cost, "influence": influence, "million": price.money})
+    return Description(f"{label} ({cost})", {"whom": order.whom, "price": cost, **numbers})
 
 
 def offer_numbers(council: Council, offer: Offer) -> Facts:

@@ -9,7 +9,7 @@ from sim.game.diplomacy.offers import Offer, OfferDesk, PriceList
 from sim.game.view.motions import Motions
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import cached_until_change
-from sim.vocab.deals import TERMS
+from sim.vocab.deals import TERMS, TROOPS
 
 
 class Bargains(Motions):
@@ -37,6 +37,12 @@ class Bargains(Motions):
         """The offers for a state to "stay" in the focus organisation, to "leave" it or to "join" it, likeliest first."""
         desk = self._prepare_desk(generosity)
         return lambda: desk().request(whom, TERMS.index(request))
+
+    @slow_query
+    def troop_offers(self, whom: str, force: int) -> Callable[[], list[Offer]]:
+        """The offers for a state's contingent to the force with this serial, likeliest first."""
+        desk = self._prepare_desk(1.0)
+        return lambda: desk().request(whom, TROOPS, force)
 
     def price_list(self, serial: int) -> PriceList:
         """Return all offers and demands on a motion without their effect on it, which is much quicker than `offers`."""

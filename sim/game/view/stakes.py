@@ -109,9 +109,9 @@ class Stakes(Motions):
         language, deaths = self.game.names.language, stakes.deaths
         if deaths is not None and abs(deaths[0] - deaths[1]) >= max(LIVES, PART * max(deaths)):
             passed, blocked = (format_number(round(dead, -1 if dead >= 100 else 0), language) for dead in deaths)
-            sentence = Message("Expected deaths: {passed} if it passes, {blocked} if it is blocked.")
+            sentence = Message("Further deaths: {passed} if it passes, {blocked} if the council turns to lesser help.")
             if motion.claim is not None:
-                sentence = Message("Expected deaths: {passed} if upheld, {blocked} if rejected.")
+                sentence = Message("Further deaths: {passed} if upheld, {blocked} if the council turns to lesser help.")
             return translate(sentence, language, passed=passed, blocked=blocked)
         if stakes.matters:
             return ""

@@ -140,4 +140,5 @@ def clear_of(
     sides = np.minimum(corners[:, None] + size, boxes[:, :2] + boxes[:, 2:]) - np.maximum(corners[:, None], boxes[:, :2])
     covered, far = sides.clip(0.0).prod(axis=-1).sum(axis=-1), np.hypot(*offsets.T)
     aside = TURNED_AWAY * (far - offsets @ way) if any(way) else 0.0
-    return Box(*corners[np.argmin(20.0 * covered + far + aside)].tolist(), *size)
+    x, y = corners[np.argmin(20.0 * covered + far + aside)].tolist()
+    return Box(x, y, *size)

@@ -1,8 +1,6 @@
 """Previews of the chance and effect of actions that are ordered outside cards."""
 
-from functools import partial
-
-from sim.game.cards.membership_feedback import feared_by, what_parts, who_comes
+from sim.game.cards.membership_feedback import feared_by, what_parts
 from sim.game.view.council import Action
 from sim.gui.i18n import translate
 from sim.gui.screens.common.icons import points
@@ -85,11 +83,9 @@ def membership(view: View, action: Action) -> str:
     if order.option not in AFTERWARDS:
         return told
     today, status = int(game.space.world.seats["status"][place, game.names.state(order.state)]), AFTERWARDS[order.option]
-    whose = str(order.organisation)
-    now, then = (
-        view.read(("seat", order.state, whose, seat), partial(who_comes, game, order.state, whose, seat))
-        for seat in (today, status)
-    )
+    now, then = (view.latest(view.seen.council.help_as(str(order.organisation), seat)) for seat in (today, status))
+    if now is None or then is None:
+        return f"{told} {translate('Your staff is estimating the outcomes …')}"
     enemy = view.state_name(game.names.states[feared_by(game, game.names.state(order.state))])
     parts, share = what_parts(now, then), f"{100 * now.attacked:.0f}"
     words = {

@@ -173,7 +173,7 @@ def contingent_row(ui: Ui, view: View, one: Contingent, box: Box) -> None:
 
 def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> None:
     """Draw what we can offer for another member's contingent: lift, payments and promises, or the deal already made."""
-    game, seat, y = view.game, str(view.seat), heading(ui, box, box.y, translate("Offers"))
+    council, seat, y = view.seen.council, str(view.seat), heading(ui, box, box.y, translate("Offers"))
     contingent_row(ui, view, one, Box(box.x, y, box.w, ROW))
     if button(ui, "decision.back", Box(box.right - 110, y - 2, 110, 26), translate("Back"), size=13):
         ui.memory[f"decision.partner.{serial}"] = None
@@ -185,14 +185,12 @@ def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> Non
             if button(ui, "decision.lift", Box(box.x, y, box.w, 34), text, "plane", reason=reason, size=14):
                 view.give(move.order)
             y += 44
-    made = [
-        deal for deal in view.read("deals", game.deals) if (deal.giver, deal.taker, deal.subject) == (seat, one.state, serial)
-    ]
+    made = [deal for deal in council.deals() if (deal.giver, deal.taker, deal.subject) == (seat, one.state, serial)]
     if made:
         stage = translate("They accepted.") if made[-1].stage == "agreed" else translate("They refused.")
         stage = translate("They have not answered yet.") if made[-1].stage == "offered" else stage
         y += ui.paragraph(Box(box.x, y, box.w, 60), f"{made[-1].text} {stage}", 13, ui.colours.gold) + 10
-    offers = view.read(("troop offers", serial, one.state), lambda: game.offers_for(seat, one.state, "troops", serial))
+    offers = view.latest(council.troop_offers(one.state, serial)) or []
     for number, offer in enumerate(offers[:OFFERS] if one.chance < 1.0 else ()):
         ui.paragraph(
             Box(box.x, y, box.w - 150, ROW),
