@@ -44,6 +44,7 @@ nav:
       - how-to/write-a-campaign.md
       - how-to/make-a-mod.md
       - how-to/translate-a-scenario.md
+      - how-to/add-a-language.md
       - how-to/debug-a-scenario.md
       - how-to/article.md
       - how-to/screenshots.md

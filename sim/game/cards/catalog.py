@@ -17,15 +17,11 @@ APPEAL, BASE_REQUEST, REACTION = "asked-appeal", "asked-consent-base", "asked-es
 """The generic cards for an appeal and for another state's request for a base."""
 TROUBLES = DATA / "troubles.yaml"
 SEATS = DATA / "membership.yaml"
+RESULTS = DATA / "results.yaml"
 WORD = "your-word"
 """The card on which a promise fell due in version 0.1.0. Its saves may hold it."""
 WHOM = "whom"
 """The placeholder recipient of a promise: the state that the card is bound to."""
-OVERTAKEN = {
-    "en": "Events have overtaken this matter. Nothing came of it.",
-    "ru": "События опередили это дело. Из него ничего не вышло.",
-}
-"""The result text of an answer whose facts no longer held."""
 NO_WEAR = "an answer has the same effect however often it is given"
 """The warning for the attributes with which version 0.1.0 weakened repeated answers."""
 IN_TROUBLE = 0.3

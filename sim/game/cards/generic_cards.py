@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from sim.game.cards.catalog import DATA, DECKS, SEATS, TROUBLES
+from sim.game.cards.catalog import DATA, DECKS, RESULTS, SEATS, TROUBLES
 from sim.scenario.models.cards import AnswerEntry, CardEntry, LeaveEntry, OrderEntry, OutcomeEntry, SpeakerEntry
 from sim.scenario.models.common import Identifier, Text
 from sim.scenario.models.effects import choice_in
@@ -29,7 +29,7 @@ class FoundCard(CardEntry):
 
 
 CARD_TEXTS = BuiltInTexts(
-    {DATA / deck: dict[str, FoundCard] for deck in DECKS} | {TROUBLES: dict[str, Text], SEATS: dict[str, Text]}, "cards"
+    {DATA / deck: dict[str, FoundCard] for deck in DECKS} | dict.fromkeys((TROUBLES, SEATS, RESULTS), dict[str, Text]), "cards"
 )
 
 
@@ -82,3 +82,9 @@ def generic_crisis_titles() -> dict[str, dict[str, str]]:
 def who_comes_words() -> dict[str, dict[str, str]]:
     """Return the texts on which allies would help with and without membership."""
     return CARD_TEXTS.read(SEATS)
+
+
+@cache
+def overtaken_text() -> dict[str, str]:
+    """Return the result text of an answer whose facts no longer held."""
+    return CARD_TEXTS.read(RESULTS)["overtaken"]

@@ -10,7 +10,7 @@ from typing import Any
 
 from sim.compiler import call
 from sim.dynamics.economy import influence_cap, monthly_budget
-from sim.game.cards.catalog import OVERTAKEN
+from sim.game.cards.generic_cards import overtaken_text
 from sim.game.cards.ledger import CardResult, Due, Fall, Funds, Ledger, Reached, Turn
 from sim.game.cards.meters import month_of
 from sim.game.cards.standings import read_recorded_goals
@@ -231,7 +231,7 @@ class LedgerBuilder:
 def _result_text(card: CardEntry, act: Act) -> Mapping[Any, str]:
     """Return the result text of a card act, by language."""
     if act.part == "dropped":
-        return OVERTAKEN
+        return overtaken_text()
     if act.part == LEFT:
         return card.leave.says
     answer = card.answers["break" if act.part == "broken" else act.answer]

@@ -5,8 +5,8 @@ import pytest
 from game.cards.written_cards import add, card_with, does, in_hand, january
 
 from sim.compiler import call
-from sim.game.cards.catalog import OVERTAKEN
 from sim.game.cards.dealing import called, next_call
+from sim.game.cards.generic_cards import overtaken_text
 from sim.game.session import Game
 from sim.game.turns.table import Table
 from sim.scenario.load import load
@@ -100,7 +100,7 @@ def test_a_delayed_result_is_dropped_if_its_facts_have_lapsed(until, part):
     assert in_hand(game.cabinet, answer).take("test", "it") is None
     game.pass_time(game.day + 12, answers=False)
     (told,) = (one for one in game.cabinet.ledger.told if one.card == "test")
-    assert (told.part, told.text == OVERTAKEN) == (part, part == "dropped")
+    assert (told.part, told.text == overtaken_text()) == (part, part == "dropped")
     assert (game.snapshot.state("boldness", "ARM") > 0.5) == (part == "works")
 
 
