@@ -38,7 +38,7 @@ from sim.scenario.reader.zip_archive import is_packed
 from sim.utils.atomic_files import rewrite_file
 from sim.utils.po_files import decode_po
 from sim.utils.text_layout import decode, encode_like, with_unix_line_ends
-from sim.utils.translation import text_folders
+from sim.utils.translation import ENGLISH, text_folders
 
 HEADER = """\
 # A comment gives the place of each text. Keep the words in braces, such as {whom}, as they are.
@@ -119,7 +119,7 @@ class _CatalogueWriter:
     """One update of one catalogue."""
 
     def __init__(self, file: Path, language: str, project: str, parents: Sequence[Catalogue]) -> None:
-        if language == "en" or language not in LANGUAGE_CODES:
+        if language == ENGLISH or language not in LANGUAGE_CODES:
             remedy = "give a two-letter code of ISO 639-1 other than en, such as ru or de"
             raise _refusal("bad-catalogue", f"there can be no catalogue for the language {quote(language)}", remedy)
         self.file, self.language = file, language

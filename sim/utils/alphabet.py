@@ -48,8 +48,8 @@ class Alphabet:
 
         The first such text of each language issues an `InputWarning`.
         """
-        for language in languages if self.can_draw and "en" in text else ():
-            if language != "en" and (letter := self.find_missing(text.get(language, ""))):
+        for language in {*languages} - {"en"} if self.can_draw and "en" in text else ():
+            if letter := self.find_missing(text.get(language, "")):
                 text = {code: words for code, words in text.items() if code != language}
                 if language not in self._reported:
                     self._reported.add(language)

@@ -117,7 +117,7 @@ class Writer:
             return
         if item.matter.appeal is not None and first.endswith((format_delay(0, self.language), format_delay(1, self.language))):
             self.is_relative = False  # one "next day" in a sentence is enough
-        yield Claim(self._dated(first, item.day, is_exact), events)
+        yield Claim(self._dated(first, item, is_exact), events)
         yield from (Claim(closed(text), events) for text in more)
         self.is_relative = self.is_relative and item.matter.appeal is None
 
@@ -238,11 +238,11 @@ class Writer:
         effects, event = self.stories.collector.effects, int(item.first["subject"])
         return effects[event] if 0 <= event < len(effects) else frozenset()
 
-    def _dated(self, text: str, day: int, is_exact: bool) -> str:
-        """Date one of the engine's sentences."""
+    def _dated(self, text: str, item: Item, is_exact: bool) -> str:
+        """Date one of the engine's sentences. A comma sets off the reason with which a chair's request begins."""
         text = text if text.startswith(self.inflected) else text[0].lower() + text[1:]
-        when = self._when(day, is_exact)
-        return closed(f"{when}, {text}" if when and text.startswith("because") else f"{when} {text}")
+        when, appeal = self._when(item.day, is_exact), item.matter.appeal
+        return closed(f"{when}, {text}" if when and appeal is not None and appeal.concern else f"{when} {text}")
 
     def _date_after(self, text: str, day: int, is_exact: bool) -> str:
         """Put the date after the first sentence of a text, unless it is the date that was just given."""

@@ -86,8 +86,8 @@ class Timeline:
         return (self.last_names if day is None else self.last_names.on(day + 1)).text("states", int(place))
 
     def the_state(self, place: int, day: int | None = None) -> str:
-        """Like `state`, with the English article where a sentence needs it."""
-        return with_article(self.state(place, day)) if self.language == "en" else self.state(place, day)
+        """Like `state`, with the article where a sentence needs it."""
+        return with_article(self.state(place, day), self.language)
 
     def inflections(self, name: str) -> set[str]:
         """Return a name in every case of the article's language."""

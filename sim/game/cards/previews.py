@@ -150,8 +150,7 @@ def placeholders(cabinet: Advisers, name: str, card: CardEntry, whom: str) -> di
     whose = str(asked.organisation) if asked is not None and asked.organisation else game.scenario.focus
     words = {"dead": f"{cabinet.past.dead}", "alliance": names.text("organisations", names.organisation(whose))}
     if whom:
-        state = names.text("states", names.state(whom))
-        words["whom"] = with_article(state) if cabinet.language == "en" else state
+        words["whom"] = with_article(names.text("states", names.state(whom)), names.language)
     if "{trouble}" in text:
         is_mine = asked_kind(name) in ("appeal", "consent")
         words["trouble"] = worst_crisis_title(cabinet, whom if whom and not is_mine else cabinet.state)

@@ -130,4 +130,5 @@ def past_card_text(names: Names, text: object, whom: str = "") -> str:
     words = localise(names, text)
     if "{" not in words:
         return words
-    return filled(words, {"whom": with_article(names.text("states", names.state(whom))) if whom else "", "what": ""})
+    state = with_article(names.text("states", names.state(whom)), names.language) if whom else ""
+    return filled(words, {"whom": state, "what": ""})

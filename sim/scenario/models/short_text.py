@@ -5,6 +5,7 @@ from typing import Annotated, NamedTuple
 from pydantic import AfterValidator
 
 from sim.scenario.models.common import Text
+from sim.utils.translation import ENGLISH
 
 LONGER = 1.25
 """Factor by which a translation may exceed the English length limit. It is drawn in a smaller font."""
@@ -31,7 +32,7 @@ def at_most_letters(most: int) -> AfterValidator:
 
     def fits(text: dict[str, str]) -> dict[str, str]:
         for language, written in text.items():
-            room = most if language == "en" else in_others
+            room = most if language == ENGLISH else in_others
             if len(written) > room:
                 raise ValueError(f"the limit is {room} characters, and this text has {len(written)}")
         return text

@@ -22,7 +22,7 @@ from sim.scenario.reader.text_files import FORBIDDEN, MAX_BYTES
 from sim.scenario.reader.yaml_tree import MAX_SCALAR
 from sim.utils import catalogues as entry_checks
 from sim.utils import po_files
-from sim.utils.translation import find_text_file, get_language, text_folders
+from sim.utils.translation import ENGLISH, find_text_file, get_language, text_folders
 
 FOLDER = "translations"
 Key = tuple[str, str]
@@ -138,7 +138,7 @@ def read_catalogue_file(file: Path, home: Path | None = None) -> Catalogue:
     """Read a catalogue. Links must not lead out of `home`, by default its folder, because scenarios are passed around."""
     language = file.stem.rpartition(".")[2]
     try:
-        if language == "en" or language not in LANGUAGE_CODES:
+        if language == ENGLISH or language not in LANGUAGE_CODES:
             refusal = f"{quote(language)} is no language to translate into", "name it by a two-letter code of ISO 639-1"
         elif not file.is_file() or not file.resolve().is_relative_to((home or file.parent).resolve()):
             refusal = "it is not a file in the scenario's folder", "copy the catalogue there, instead of linking to it"

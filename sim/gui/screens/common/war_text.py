@@ -5,7 +5,7 @@ from sim.game.core.monthly_samples import TerritorialWar
 from sim.game.review.epilogue import deadliest_war, greatest_war
 from sim.game.session import Game
 from sim.game.view.situation import goal_text
-from sim.gui.i18n import chosen, translate
+from sim.gui.i18n import translate
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import scenario_text
 from sim.report.phrases import with_article
@@ -49,8 +49,7 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
 
 def other_side(names: Names, place: int, war: TerritorialWar) -> str:
     """Return the name of the state that fought the one with the index `place`, for use in a sentence."""
-    state = names.text("states", war.on if war.by == place else war.by)
-    return with_article(state) if chosen["language"] == "en" else state
+    return with_article(names.text("states", war.on if war.by == place else war.by), names.language)
 
 
 def dead_words(dead: float) -> str:
