@@ -101,7 +101,14 @@ def call(a_rule: Callable[[*Arguments], Result], *arguments: *Arguments) -> Resu
 
         passed: Any = (uint64(value) if type(value) is int and value >= 2**63 else value for value in arguments)
         return a_rule(*passed)
+    kind_of, call_wrapper = _import_call_machinery()
+    return call_wrapper(a_rule, tuple(map(kind_of, arguments)))(*arguments)
+
+
+@functools.cache
+def _import_call_machinery() -> tuple[Callable[[object], str], Callable[[Rule, tuple[str, ...]], Callable[..., Any]]]:
+    """Import on first use only. An import statement in `call` would take longer than most calls."""
     from sim.compiler.ffi import kind_of
     from sim.compiler.program import call_wrapper
 
-    return call_wrapper(a_rule, tuple(map(kind_of, arguments)))(*arguments)
+    return kind_of, call_wrapper

@@ -9,9 +9,8 @@ description for records, followed by `[0]` for a single row.
 
 import ctypes
 import functools
-import operator
 from collections.abc import Callable
-from numbers import Real
+from numbers import Integral, Real
 from typing import Annotated, Any, NamedTuple, get_args, get_origin
 
 import numpy as np
@@ -45,6 +44,8 @@ def kind_of(value: object) -> str:
     """Return the kind of an argument value. Raise TypeError if compiled functions cannot accept it."""
     if isinstance(value, Tables):
         return type(value).__name__
+    if type(value) is int:
+        return "i8" if value < 2**63 else "u8"
     if isinstance(value, bool | np.bool_):
         return "b1"
     if isinstance(value, np.uint64) or (isinstance(value, int) and value >= 2**63):
@@ -77,20 +78,12 @@ def declared_kinds(function: Callable) -> tuple[str, ...]:
     return tuple(kind_of_annotation(stated.get(name)) for name in code.co_varnames[: code.co_argcount])
 
 
-def _of_real(value: Real) -> tuple[float, ...]:
-    if not isinstance(value, Real | np.bool_):
-        raise TypeError(f"a number is needed, not {value!r}")
-    return (float(value),)
+def _address_of(tables: Tables) -> tuple[int, ...]:
+    return (tables._address,)
 
 
-def _of_integer(value: int) -> tuple[int, ...]:
-    return (int(value) if isinstance(value, np.bool_) else operator.index(value),)
-
-
-def _of_tables(kind: str, value: Tables) -> tuple[int, ...]:
-    if type(value).__name__ != kind:
-        raise TypeError(f"tables of a {kind} are needed, not {type(value).__name__}")
-    return (value._address,)
+def _of_truth(value: np.bool_) -> tuple[int, ...]:
+    return (int(value),)
 
 
 def _of_row(value: np.void) -> tuple[int, ...]:
@@ -108,26 +101,41 @@ def _of_array(kind: str) -> Callable[[np.ndarray], tuple[int, ...]]:
             known.add((value.dtype, value.ndim))
         if not value.flags.c_contiguous:
             raise ValueError("a rule takes arrays that are stored row by row")
-        return (0, 0, value.size, value.itemsize, value.__array_interface__["data"][0], *value.shape, *value.strides)
+        return (0, 0, value.size, value.itemsize, value.ctypes.data, *value.shape, *value.strides)
 
     return words
 
 
 WORD = ctypes.c_int64
 """The C type of addresses, lengths and strides."""
+Conversion = Callable[[Any], tuple[int, ...]]
 
 
-def passing(kind: str) -> tuple[tuple[type, ...], Callable[[Any], tuple]]:
-    """Return the C types used to pass an argument of this kind, and a function that converts a value to them."""
-    if kind.endswith("[0]"):
-        return (WORD,), _of_row
-    if kind.endswith("]"):
-        return (WORD,) * (5 + 2 * int(kind[kind.rindex("[") + 1 : -1])), _of_array(kind)
-    if kind == "f8":
-        return (ctypes.c_double,), _of_real
+def c_types_of(kind: str) -> tuple[type, ...]:
+    """Return the C types in which an argument of this kind is passed."""
     if kind in SCALARS:
-        return (SCALARS[kind][0],), _of_integer
-    return (WORD,), functools.partial(_of_tables, kind)
+        return (SCALARS[kind][0],)
+    is_array = kind.endswith("]") and not kind.endswith("[0]")
+    return (WORD,) * (5 + 2 * int(kind[kind.rindex("[") + 1 : -1])) if is_array else (WORD,)
+
+
+def find_conversion(kind: str, given: type) -> Conversion | None:
+    """Return the conversion of an argument of the type `given` to this kind, or None if ctypes takes it as it is.
+
+    Raises:
+        TypeError: The type does not fit the kind.
+    """
+    if kind.endswith("]"):
+        return _of_row if kind.endswith("[0]") else _of_array(kind)
+    if kind not in SCALARS:
+        if given.__name__ != kind:
+            raise TypeError(f"tables of a {kind} are needed, not {given.__name__}")
+        return _address_of
+    if given is np.bool_:
+        return _of_truth
+    if not issubclass(given, Real if kind == "f8" else Integral):
+        raise TypeError(f"{'a number' if kind == 'f8' else 'an integer'} is needed, not {given.__name__}")
+    return None
 
 
 def can_pass(arguments: tuple[str, ...], returns: str) -> bool:
@@ -168,23 +176,31 @@ NOTHING = -2
 class CallWrapper:
     """A Python callable that wraps a compiled function. The GIL is released during the call."""
 
-    __slots__ = ("_function", "_pass", "_result", "name")
+    __slots__ = ("_conversions", "_function", "_kinds", "_result", "name")
 
     def __init__(self, name: str, address: int, arguments: tuple[str, ...], returns: str) -> None:
         """Wrap the machine code at `address`, given the kinds of its arguments and result."""
-        ways = [passing(kind) for kind in arguments]
-        types = [part for parts, _ in ways for part in parts]
-        self.name = name
+        types = [part for kind in arguments for part in c_types_of(kind)]
+        self.name, self._kinds, self._result = name, arguments, returning(returns)
         self._function = ctypes.CFUNCTYPE(ctypes.c_int32, ctypes.c_void_p, ctypes.c_void_p, *types)(address)
-        self._pass = tuple(convert for _, convert in ways)
-        self._result = returning(returns)
+        self._conversions: dict[tuple[type, ...], list[tuple[int, Conversion]]] = {}
+
+    def _prepare(self, types: tuple[type, ...]) -> list[tuple[int, Conversion]]:
+        """Check the types of a call's arguments once, and return the conversions that they need, by index."""
+        if len(types) != len(self._kinds):
+            raise TypeError(f"{self.name} takes {len(self._kinds)} arguments, not {len(types)}")
+        conversions = enumerate(map(find_conversion, self._kinds, types))
+        # Last first, because an array becomes several words and would shift the arguments after it.
+        self._conversions[types] = [(index, convert) for index, convert in conversions if convert is not None][::-1]
+        return self._conversions[types]
 
     def __call__(self, *values: object) -> Any:
         """Call the function. Raise TypeError for a wrong number or type of arguments, and `CompiledCodeError` if the function
         fails."""
-        if len(values) != len(self._pass):
-            raise TypeError(f"{self.name} takes {len(self._pass)} arguments, not {len(values)}")
-        words = [word for convert, value in zip(self._pass, values, strict=True) for word in convert(value)]
+        types, words = tuple(map(type, values)), [*values]
+        conversions = self._conversions.get(types)
+        for index, convert in self._prepare(types) if conversions is None else conversions:
+            words[index : index + 1] = convert(values[index])
         result, error = self._result.room(), ctypes.c_void_p()
         status = self._function(ctypes.addressof(result), ctypes.addressof(error), *words)
         if status not in (0, NOTHING):

@@ -96,7 +96,7 @@ class Whole:
         memory.load(code)
         return memory
 
-    def door(self, rule: Rule, arguments: tuple[str, ...]) -> CallWrapper | None:
+    def wrapper(self, rule: Rule, arguments: tuple[str, ...]) -> CallWrapper | None:
         """Return a call wrapper for the variant that needs the fewest promotions, or None if none takes the arguments."""
         usable = [variant for variant in self._variants.get(rule.key, ()) if accepts(variant[0], arguments)]
         if not usable:
@@ -121,7 +121,7 @@ class Pieces:
         self._memory = llvm.Memory()
         self._loaded: set[str] = set()
 
-    def door(self, rule: Rule, arguments: tuple[str, ...]) -> CallWrapper:
+    def wrapper(self, rule: Rule, arguments: tuple[str, ...]) -> CallWrapper:
         """Return a call wrapper for a function, first recompiling whatever has changed."""
         root = form(rule.key, arguments)
         new = [piece for piece in reached([root]) if piece.symbol not in self._loaded]
@@ -188,10 +188,10 @@ def call_wrapper(rule: Rule, arguments: tuple[str, ...]) -> CallWrapper:
     with LOCK:
         for find in (linked_program, questions):
             program = find()
-            found = program and program.door(rule, arguments)
+            found = program and program.wrapper(rule, arguments)
             if found:
                 return found
-        return _pieces().door(rule, arguments)
+        return _pieces().wrapper(rule, arguments)
 
 
 def link(wanted: Mapping[str, tuple[str, ...]], asked: Collection[str] = ()) -> Program:

@@ -78,8 +78,8 @@ class Tables:
         places = self.__dict__.get("_places", {})
         if name not in places:
             raise AttributeError(f"{type(self).__name__} has no table {name!r}")
-        begin, end, dtype, shape = places[name]
-        table = self._buffer[begin:end].view(dtype).reshape(shape)
+        begin, _, dtype, shape = places[name]
+        table = np.ndarray(shape, dtype, self._buffer, begin)  # much faster than a slice and a view
         setattr(self, name, table)
         return table
 

@@ -177,3 +177,10 @@ def trust_meter(world: WorldRows, setting: SettingRows, state: int) -> float:
     chance = help_chance(world, setting, assumed_attacker(world, setting, state, organisation), state)
     return_rows(world)
     return FULL * chance
+
+
+@rarely_called
+@entry
+def all_meters(world: WorldRows, setting: SettingRows, state: int) -> tuple[float, float, float]:
+    """Return a state's Threat, Home and Trust."""
+    return threat_meter(world, setting, state), home_meter(world, setting, state), trust_meter(world, setting, state)

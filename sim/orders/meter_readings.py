@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from sim.living.meters import FULL, MIDDLE_RISK, STEEPNESS, home_meter, threat_meter, trust_meter
+from sim.living.meters import FULL, MIDDLE_RISK, STEEPNESS, all_meters
 from sim.world.layout import Setting, World
 
 
@@ -28,4 +28,4 @@ def risk_of(points: float) -> float:
 
 def read_meters(world: World, setting: Setting, state: int) -> Meters:
     """Return the meters of the state with this index. The world must be writable, but is left unchanged."""
-    return Meters(*(float(meter(world, setting, state)) for meter in (threat_meter, home_meter, trust_meter)))
+    return Meters(*map(float, all_meters(world, setting, state)))

@@ -18,21 +18,24 @@ from sim.world.layout import Setting, World
 
 def today(space: StateBuffer) -> int:
     """Return the ordinal of the next day to be simulated."""
-    return int(space.world.now["day"][0])
+    return space.world.now["day"].item(0)
 
 
 def open_motion_index(space: StateBuffer, serial: int) -> int:
     """Return the index of the open motion with this serial, or -1."""
-    rows = space.world.proposals
-    found = np.flatnonzero((rows["serial"] == serial) & (rows["stage"] == kinds.PROPOSAL_OPEN))
-    return int(found[0]) if len(found) and serial > 0 else -1
+    return _find_open_row(space.world.proposals, serial, kinds.PROPOSAL_OPEN)
 
 
 def open_crisis_index(space: StateBuffer, serial: int) -> int:
     """Return the index of the open crisis with this serial, or -1."""
-    rows = space.world.crises
-    found = np.flatnonzero((rows["serial"] == serial) & (rows["stage"] == kinds.CRISIS_OPEN))
-    return int(found[0]) if len(found) and serial > 0 else -1
+    return _find_open_row(space.world.crises, serial, kinds.CRISIS_OPEN)
+
+
+def _find_open_row(rows: np.ndarray, serial: int, open_stage: int) -> int:
+    for index in (rows["serial"] == serial).nonzero()[0].tolist():
+        if serial > 0 and rows["stage"].item(index) == open_stage:
+            return index
+    return -1
 
 
 def rows_of(space: StateBuffer, kind: int) -> np.ndarray:
@@ -57,10 +60,11 @@ def free_influence(space: StateBuffer, setting: Setting, state: int) -> float:
 
 def free_money(space: StateBuffer, setting: Setting, state: int) -> float:
     """Return the money a state has left after today's orders, in million USD."""
-    bound = float(pending(space, state, kinds.BUDGET).sum())
     rows = space.world.decisions
-    for row in rows[rows_of(space, kinds.PAY) & (rows["state"] == state) & (rows["option"] > 0)]:
-        bound += price_of_reward(space, setting, int(row.whom), float(row.value))
+    given = (rows["state"] == state) & (rows["serial"] > 0) & (rows["option"] > 0)
+    bound = float(rows["value"][given & (rows["kind"] == kinds.BUDGET)].sum())
+    for index in (given & (rows["kind"] == kinds.PAY)).nonzero()[0]:
+        bound += price_of_reward(space, setting, int(rows["whom"][index]), float(rows["value"][index]))
     return float(space.world.states["treasury"][state]) - bound
 
 

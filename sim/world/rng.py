@@ -12,6 +12,7 @@ import math
 import numpy as np
 
 from sim.compiler import entry, rule
+from sim.compiler.ffi import Reals, Wholes
 from sim.vocab.arithmetic import log
 from sim.world.rng_keys import GOLDEN_STEP
 from sim.world.rng_keys import hash_id as hash_id
@@ -137,6 +138,13 @@ def random_uniform(seed, kind, occasion, who, whom):
 def uniform_for_card(seed: np.uint64, occasion: int) -> float:
     """Return the uniform number for a draw that concerns a card. Cards count as scripted events with no id of their own."""
     return random_uniform(seed, L_SCRIPT, occasion, 0, 1)
+
+
+@entry
+def uniforms_for_cards(seed: np.uint64, occasions: Wholes, draws: Reals) -> None:
+    """Write the `uniform_for_card` of each occasion into `draws`."""
+    for index in range(occasions.shape[0]):
+        draws[index] = uniform_for_card(seed, occasions[index])
 
 
 @rule

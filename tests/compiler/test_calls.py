@@ -97,9 +97,9 @@ def test_every_entry_point_is_found_in_a_process_that_has_imported_none():
 @only_compiled
 def test_an_argument_of_a_narrower_kind_needs_no_variant_of_its_own():
     program = Whole(link({ratio.key: ("f8", "f8"), year_of.key: ("i8",)}))
-    assert program.door(ratio, ("i8", "b1"))(3, np.True_) == 3.0
-    assert program.door(year_of, ("b1",))(np.True_) == 1
-    assert program.door(year_of, ("f8",)) is None and program.door(ratio, ("f8",)) is None
+    assert program.wrapper(ratio, ("i8", "b1"))(3, np.True_) == 3.0
+    assert program.wrapper(year_of, ("b1",))(np.True_) == 1
+    assert program.wrapper(year_of, ("f8",)) is None and program.wrapper(ratio, ("f8",)) is None
 
 
 @only_compiled

@@ -101,7 +101,7 @@ class Cabinet(Advisers):
         influence, treasury = float(entry.costs.influence), float(entry.costs.treasury)
         act = Act(
             self.state, name, answer, "taken", whom, influence=influence, treasury=treasury,
-            million=treasury * self.month_money, chance=chance,
+            million=treasury * self.month_money if treasury else 0.0, chance=chance,
         )  # fmt: skip
         refused = self.game.note_act(act)
         if refused is None and entry.days == 0:

@@ -47,6 +47,7 @@ class CardScript:
         self.game, self.cards, self.deck = game, cards, deck_for(game, state)
         self.setting: Setting = game.setting
         self._copied = 0
+        self._events: dict[tuple[str, str, str, str], int] = {}
 
     def suits(self, name: str, whom: str) -> bool:
         """Return whether a card can be compiled. A generic one may name a base or a clause that the scenario lacks."""
@@ -123,9 +124,12 @@ class CardScript:
 
     def event_of(self, act: Act) -> int:
         """Return the index of the hidden event with those effects of an act that need one, or -1."""
-        way, names = "works" if act.part == LEFT else act.part, self.game.names
-        ids = (hidden_event_id(act.card, act.answer, way, self.deck.state, whom) for whom in (act.whom, ""))
-        return next((names.event(id) for id in ids if names.knows("events", id)), -1)
+        key = act.card, act.answer, "works" if act.part == LEFT else act.part, act.whom
+        if key not in self._events:
+            names = self.game.names
+            ids = (hidden_event_id(*key[:3], self.deck.state, whom) for whom in (act.whom, ""))
+            self._events[key] = next((names.event(id) for id in ids if names.knows("events", id)), -1)
+        return self._events[key]
 
 
 class SeatScripts:

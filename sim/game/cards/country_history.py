@@ -10,6 +10,7 @@ from sim.game.core.position import GamePosition
 from sim.scenario.models.cards import PastEntry
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.world.layout import World
 from sim.world.rng import hash_id
 
 OUT = (kinds.E_LEFT, kinds.E_NOT_RENEWED, kinds.E_EXPELLED)
@@ -79,13 +80,27 @@ class History:
 
     def read_past(self) -> Past:
         """Return the state's history up to today."""
+        return past_of(self.game, self.state_index, self._read_events())
+
+    def has_guests_or_sent_troops(self) -> bool:
+        """Return whether `Past.guests` or `Past.sent` is set."""
+        arrivals = (row for row in self._read_events() if row["kind"] == kinds.E_ARRIVED)
+        return any(row["whom"] != self.state_index for row in arrivals) or has_guests(self.game.space.world, self.state_index)
+
+    def _read_events(self) -> list[np.record]:
         game = self.game
         if game.branch is not self.branch or game.seen_events < self.read:
             self.branch, self.read, self.rows = game.branch, 0, []
         fresh = game.branch.events[self.read : game.seen_events]
         self.rows += [row for row in fresh if row["kind"] in RELEVANT and self.state_index in (row["who"], row["whom"])]
         self.read = game.seen_events
-        return past_of(game, self.state_index, self.rows)
+        return self.rows
+
+
+def has_guests(world: World, state_index: int) -> bool:
+    """Return whether allied troops are in place in a state."""
+    forces = world.deployments
+    return bool(((forces["serial"] > 0) & (forces["host"] == state_index) & (forces["stage"] == kinds.IN_PLACE)).any())
 
 
 def past_of(game: GamePosition, state_index: int, events: Iterable[np.record] | None = None) -> Past:
@@ -114,8 +129,7 @@ def past_of(game: GamePosition, state_index: int, events: Iterable[np.record] | 
     dead += float(np.sum(world.theatres["dead"][fights] + world.theatres["civilians"][fights]))
     if fights.any() and hottest(world, state_index) >= IN_TROUBLE:
         fight = "on"
-    forces = world.deployments
-    guests = bool(((forces["serial"] > 0) & (forces["host"] == state_index) & (forces["stage"] == kinds.IN_PLACE)).any())
-    grounds = world.theatre_places[world.theatres["crisis"] > 0]
-    fallen = frozenset(grounds["number"][(grounds["worth"] > 0.0) & (grounds["status"] == words.LOST)].tolist())
+    places, is_running = world.theatre_places, (world.theatres["crisis"] > 0)[:, np.newaxis]
+    fallen = frozenset(places["number"][is_running & (places["worth"] > 0.0) & (places["status"] == words.LOST)].tolist())
+    guests = has_guests(world, state_index)
     return Past(called, frozenset(came), round(dead), member, left, fight, lost, frozenset(sent), guests, fallen)

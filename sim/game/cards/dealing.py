@@ -11,7 +11,7 @@ from datetime import date
 from sim.game.cards.catalog import hottest
 from sim.game.cards.evaluation import Advisers
 from sim.game.cards.generic_cards import CHOICE
-from sim.game.cards.meters import unit
+from sim.game.cards.meters import draw_for_cards
 from sim.game.cards.roles import Roles
 from sim.game.core.position import next_month
 from sim.scenario.models.cards import CardEntry
@@ -36,14 +36,12 @@ RESTS, BACK, AGAIN, ANEW = 6, 9, 15, 36
 
 def chosen(cabinet: Advisers) -> list[tuple[str, str]]:
     """Return this month's cards, the most pressing first, each with the state that it is about."""
-    game, log = cabinet.game, cabinet.card_log
-    today, seed, drawn = game.today, game.setup.seed, []
-    for name, card in cabinet.dealable.items():
-        if in_time(card, today) and not rests(cabinet, name):
-            chance = monthly_chance(cabinet, name, today)
-            draw = unit(seed, "deal", cabinet.state, log.month, name)
-            if draw < chance:
-                drawn.append((not opens(cabinet, card), name not in cabinet.own, draw / chance if not card.opens else 0.0, name))
+    game, today, names, drawn = cabinet.game, cabinet.game.today, available_cards(cabinet), []
+    draws = draw_for_cards(game.setup.seed, f"deal {cabinet.state} {cabinet.card_log.month}", names)
+    for name, draw in zip(names, draws, strict=True):
+        card, chance = cabinet.cards[name], monthly_chance(cabinet, name, today)
+        if draw < chance:
+            drawn.append((not opens(cabinet, card), name not in cabinet.own, draw / chance if not card.opens else 0.0, name))
     hand: list[tuple[str, str]] = []
     roles = Roles(game.space.world, game.setting, cabinet.state_index)
     for *_, name in sorted(drawn, key=lambda one: one[:3]):
@@ -59,10 +57,16 @@ def chosen(cabinet: Advisers) -> list[tuple[str, str]]:
     return hand
 
 
+def available_cards(cabinet: Advisers) -> list[str]:
+    """Return the dealable cards that are within their period and have not been dealt too recently."""
+    today, dealt = cabinet.game.today, cabinet.card_log.dealt
+    names = (name for name, card in cabinet.dealable.items() if in_time(card, today))
+    return [name for name in names if name not in dealt or not rests(cabinet, name)]
+
+
 def candidates(cabinet: Advisers) -> list[tuple[str, str]]:
     """Return every card that could be dealt today, each with the state that it is about."""
-    roles, today = Roles(cabinet.game.space.world, cabinet.game.setting, cabinet.state_index), cabinet.game.today
-    names = [name for name, card in cabinet.dealable.items() if in_time(card, today) and not rests(cabinet, name)]
+    roles, names = Roles(cabinet.game.space.world, cabinet.game.setting, cabinet.state_index), available_cards(cabinet)
     return [(name, whom) for name in names if (whom := cabinet.find_subject(name, roles)) is not None]
 
 
@@ -133,9 +137,9 @@ def called(cabinet: Advisers) -> str:
 
 def after_fight(cabinet: Advisers) -> list[str]:
     """Return the cards that are due because allied troops have outstayed a fight, or one's own have come home."""
-    past, log, world = cabinet.past, cabinet.card_log, cabinet.game.space.world
-    if not (past.guests or past.sent):
+    if not cabinet.history.has_guests_or_sent_troops():  # this is asked before every turn, and reading all of `past` is costly
         return []
+    past, log, world = cabinet.past, cabinet.card_log, cabinet.game.space.world
     cards = {name: cabinet.cards[name] for name in cabinet.aftermaths}
     returns = {name: card.past.sent for name, card in cards.items() if card.past is not None and card.past.sent}
     guests = [name for name in cards if name not in returns]
@@ -153,18 +157,15 @@ def next_call(cabinet: Advisers) -> int:
 
 
 def rests(cabinet: Advisers, name: str) -> bool:
-    """Return whether a card was dealt too recently to return."""
+    """Return whether a card that has been dealt may not return yet."""
     log = cabinet.card_log
-    last = log.dealt.get(name)
-    if last is None:
-        return False
     if log.times[name] % (1 + len(cabinet.cards[name].again)):
         rest = RESTS
     elif _is_rationed(cabinet, name):
         rest = ANEW * log.times[name]  # or the few that fit a seat would fill the whole share
     else:
         rest = AGAIN if name not in cabinet.own else BACK if log.answers.get(name) == LEFT else ANEW
-    return cabinet.cards[name].once or log.month - last < rest
+    return cabinet.cards[name].once or log.month - log.dealt[name] < rest
 
 
 def wording(cabinet: Advisers, name: str, whom: str) -> str:

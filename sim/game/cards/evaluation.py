@@ -147,18 +147,18 @@ class Advisers(Government):
 
     def refusal(self, name: str, answer: str, whom: str | None = None) -> str:
         """Return why an answer is unavailable today, or "" if it is available. `whom` defaults to `whom_of`."""
+        about = self.whom_of(name) if whom is None else whom
+        return self.game.cached(("refusal", self.state, name, answer, about), lambda: self._find_refusal(name, answer, about))
+
+    def _find_refusal(self, name: str, answer: str, whom: str) -> str:
         if name in self.card_log.settled:
             return Message("this card is settled")
-        whom = self.whom_of(name) if whom is None else whom
         if not self.is_offered(name, answer, whom):
             return Message("events took another course in this game")
         return self.obstacle(name, answer, whom)
 
     def obstacle(self, name: str, answer: str, whom: str) -> str:
         """Return why the law or its price rules out an answer that a card offers, or ""."""
-        return self.game.cached(("obstacle", self.state, name, answer, whom), lambda: self._find_obstacle(name, answer, whom))
-
-    def _find_obstacle(self, name: str, answer: str, whom: str) -> str:
         entry = self.cards[name].answers[answer]
         if name.startswith(ASKED) and entry.order is not None and decision_for(self, entry.order) is None:
             return Message("this has already been decided")

@@ -33,7 +33,7 @@ class Government:
         self.aftermaths = [name for name in own_first if self.cards[name].after_fight]
         self.sequels = [(name, card.follows) for name, card in self.cards.items() if card.follows is not None]
         self.edges: dict[str, Spot] = {}
-        self._history = History(game, self.state_index)
+        self.history = History(game, self.state_index)
 
     @property
     def language(self) -> str:
@@ -67,7 +67,7 @@ class Government:
     @property
     def past(self) -> Past:
         """The state's history so far, as card conditions see it."""
-        return self.game.cached(("past", self.state), self._history.read_past)
+        return self.game.cached(("past", self.state), self.history.read_past)
 
     @property
     def is_open(self) -> bool:

@@ -15,6 +15,7 @@ from sim.orders.meter_readings import Meters
 from sim.scenario.models.bookmarks import AimEntry
 from sim.utils.deprecation import Retired
 
+ROUNDING = 1e-9
 UNREAD = Meters(0.0, 0.0, 0.0)
 NO_TALLY = "meters, influence and falls are read from the world"
 
@@ -86,6 +87,11 @@ class Funds(NamedTuple):
 
     money: float
     influence: float
+
+    @property
+    def whole_points(self) -> int:
+        """The influence in whole card points."""
+        return int(self.influence + ROUNDING)
 
 
 @dataclass

@@ -11,7 +11,7 @@ from typing import Any
 from sim.compiler import call
 from sim.dynamics.economy import influence_cap, monthly_budget
 from sim.game.cards.generic_cards import overtaken_text
-from sim.game.cards.ledger import CardResult, Due, Fall, Funds, Ledger, Reached, Turn
+from sim.game.cards.ledger import ROUNDING, CardResult, Due, Fall, Funds, Ledger, Reached, Turn
 from sim.game.cards.meters import month_of
 from sim.game.cards.standings import read_recorded_goals
 from sim.game.core.branch import GameBranch, Position
@@ -29,7 +29,6 @@ from sim.world.buffer import StateBuffer
 
 LEAST_BUDGET = 0.001
 """Million USD. It keeps the unit of money positive for a state without a GDP."""
-ROUNDING = 1e-9
 
 
 class LedgerBuilder:
@@ -100,7 +99,8 @@ class LedgerBuilder:
         return stored, (stored.is_recorded or frame.origin != "live") and frame.position == position
 
     def _stored_today(self) -> tuple[Ledger, bool]:
-        return self._stored(self.game.branch, (self.game.day, self.game.given_today))
+        game = self.game
+        return self._stored(game.branch, (game.day, game.given_today))
 
     def _complete(self, ledger: Ledger, space: StateBuffer, is_saved: bool) -> None:
         """Read the world into a ledger. One from a save keeps its values, and is marked if the installed rules read others."""
@@ -145,8 +145,8 @@ class LedgerBuilder:
         game, world, index = self.game, space.world, self.state_index
         ledger.levels = game.measure_meters(self.state) if space is game.space else read_meters(world, game.setting, index)
         ledger.is_recorded = False
-        ledger.money, ledger.influence = self._funds_in(space)
-        ledger.left = int(ledger.influence + ROUNDING)
+        funds = self._funds_in(space)
+        ledger.money, ledger.influence, ledger.left = funds.money, funds.influence, funds.whole_points
         ledger.capacity = int(float(call(influence_cap, world, game.setting, index)) / card_actions.POINT + ROUNDING)
         ledger.kept, ledger.broken = int(world.dealings["kept"][index]), int(world.dealings["broken"][index])
         fall = self._last_fall(space)

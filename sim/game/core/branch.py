@@ -163,6 +163,9 @@ class GameBranch:
 
     def before(self, day: int, given: int = 0) -> Keyframe:
         """Return the last checkpoint that is not after a position."""
+        last = self.keyframes[-1]
+        if (last.day, last.given) <= (day, given):  # the usual case, at the tip
+            return last
         return self.keyframes[max(0, bisect_right(self.keyframes, (day, given), key=_position) - 1)]
 
     def after(self, day: int, given: int) -> Keyframe | None:

@@ -1,6 +1,6 @@
 """Monthly time series for charts: states, organisations and the world on the first of each month."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 import numpy as np
@@ -24,56 +24,28 @@ SEAT_COLUMNS = ("opinion", "grievance", "status", "arrears")
 ORGANISATION_COLUMNS = ("credibility", "cohesion", "interoperability", "budget_paid")
 
 
-def tension(world: World) -> float:
-    """Return the highest tension of any declared dispute, from 0 to 1."""
-    return float(world.disputes["tension"].max())
-
-
-def crises_open(world: World) -> float:
-    """Return the number of open crises."""
-    return float((world.crises["stage"] == kinds.CRISIS_OPEN).sum())
-
-
 def are_in(statuses: np.ndarray) -> np.ndarray:
     """Return which statuses count as membership. For arrays this small, `np.isin` is ten times slower."""
     return np.asarray(np.equal.outer(kinds.IN, statuses).any(axis=0))
 
 
-def who_is_in(world: World) -> np.ndarray:
-    """Return a mask of the members of the organisation in focus."""
-    return are_in(world.seats["status"][int(world.now["focus"][0])])
+def read_world_columns(world: World) -> dict[str, float]:
+    """Return the world-level quantities. The means are over the members of the organisation in focus, and 0 if it has none."""
+    focus = int(world.now["focus"][0])
+    members = are_in(world.seats["status"][focus])
+    count = int(members.sum())
 
+    def mean(column: np.ndarray) -> float:
+        return float(column[members].sum()) / count if count else 0.0
 
-def members(world: World) -> float:
-    """Return the number of members of the organisation in focus."""
-    return float(who_is_in(world).sum())
-
-
-def member_mean(column: str) -> Callable[[World], float]:
-    """Return a function that averages a state field over the members of the organisation in focus, or gives 0 if none."""
-
-    def mean(world: World) -> float:
-        who = who_is_in(world)
-        return float(world.states[column][who].mean()) if who.any() else 0.0
-
-    return mean
-
-
-def support(world: World) -> float:
-    """Return the members' mean domestic support for the organisation in focus, or 0 if it has none."""
-    who = who_is_in(world)
-    return float(world.seats["opinion"][int(world.now["focus"][0])][who].mean()) if who.any() else 0.0
-
-
-WORLD_COLUMNS: dict[str, Callable[[World], float]] = {
-    "tension": tension,
-    "crises": crises_open,
-    "members": members,
-    "member_stability": member_mean("stability"),
-    "member_readiness": member_mean("readiness"),
-    "member_opinion": support,
-}
-"""World-level quantities, with the function that reads each."""
+    return {
+        "tension": float(world.disputes["tension"].max()),
+        "crises": float((world.crises["stage"] == kinds.CRISIS_OPEN).sum()),
+        "members": float(count),
+        "member_stability": mean(world.states["stability"]),
+        "member_readiness": mean(world.states["readiness"]),
+        "member_opinion": mean(world.seats["opinion"][focus]),
+    }
 
 
 class TerritorialWar(NamedTuple):
@@ -112,7 +84,7 @@ class Sample:
         self.states |= dict(zip(LEVELS, readings.T, strict=True))
         self.seats = {name: world.seats[name][focus].copy() for name in SEAT_COLUMNS}
         self.organisations = {name: world.organisations[name].copy() for name in ORGANISATION_COLUMNS}
-        self.world = {name: read(world) for name, read in WORLD_COLUMNS.items()}
+        self.world = read_world_columns(world)
         self.waged = waged(world)
 
 
@@ -142,5 +114,5 @@ class History:
         return np.array([sample.organisations[column][place] for sample in self.samples], np.float64)
 
     def world(self, column: str) -> np.ndarray:
-        """Return the series of a world-level quantity (`WORLD_COLUMNS`)."""
+        """Return the series of a world-level quantity (`read_world_columns`)."""
         return np.array([sample.world[column] for sample in self.samples], np.float64)

@@ -130,7 +130,8 @@ class Table:
             SimulationError: The simulation has failed. The game can still be saved and rewound.
         """
         question = self.advance()
-        self._raise_if_failed()
+        if question is None:
+            self._raise_if_failed()
         return question
 
     def advance(self) -> Question | None:

@@ -67,11 +67,11 @@ class Cards(Subject):
 
     def card(self, card: str) -> DealtCard:
         """Return one card of `hand`."""
-        return self._cabinet.dealt(card, self._cabinet.ledger.whom[card])
+        return self._cabinet.dealt(card, self._cabinet.card_log.whom[card])
 
     def terms(self, card: str, answer: str) -> Terms:
         """Return the numbers of an answer, without wording the card."""
-        cabinet, whom = self._cabinet, self._cabinet.ledger.whom[card]
+        cabinet, whom = self._cabinet, self._cabinet.card_log.whom[card]
         works, fails = (
             previews.changes(cabinet, previews.outcome_act(cabinet, card, answer, way, whom)) for way in ("works", "fails")
         )
@@ -81,7 +81,7 @@ class Cards(Subject):
     def changes_if_left(self, card: str) -> previews.Moves:
         """Return the changes of the meters if ministers settle a card."""
         cabinet = self._cabinet
-        return previews.changes(cabinet, cabinet.ministers_act(card, cabinet.ledger.whom[card]))
+        return previews.changes(cabinet, cabinet.ministers_act(card, cabinet.card_log.whom[card]))
 
     def outlook(self, card: str, answer: str) -> Outlook:
         """Return an answer's chance. For an appeal that takes a forecast; see `appeal_outlook`."""
@@ -108,7 +108,7 @@ class Cards(Subject):
 
     def _own_chance(self, card: str, answer: str) -> float:
         cabinet = self._cabinet
-        return cabinet.chance(cabinet.cards[card], cabinet.cards[card].answers[answer], cabinet.ledger.whom[card])
+        return cabinet.chance(cabinet.cards[card], cabinet.cards[card].answers[answer], cabinet.card_log.whom[card])
 
 
 def describe_outcomes(offer: Offer, language: str) -> tuple[str, str]:

@@ -53,7 +53,7 @@ class Fights(Subject):
         battle, orders = field.battle, field.battle.choices()
         if battle.has_dropped:  # the battle has obeyed today's orders, but the game has not
             orders = filter(set(battle.valid_orders(self.game.space)).__contains__, orders)
-        influence = np.inf if cabinet is None else max(0, cabinet.ledger.left)
+        influence = np.inf if cabinet is None else max(0, cabinet.funds.whole_points)
         return {order: price for order in orders if order not in field.given and (price := battle.price((order,))) <= influence}
 
     @slow_query
