@@ -7,10 +7,8 @@ one week of foreign troops in the streets, and less than the favour owed for one
 import numpy as np
 
 from sim.compiler import call
-from sim.orders.meter_readings import Meters, read_meters
 from sim.vocab import kinds
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting, World
+from sim.world.layout import World
 from sim.world.memberships import register_for_decay
 from sim.world.queries import appeal_organisation
 
@@ -35,16 +33,6 @@ def apply_points(world: World, state: int, whom: int, points: tuple[float, float
             column = world.pairs["debt" if trust > 0.0 else "grievance"][other]
             column[state] = min(1.0, column[state] + FAVOUR * abs(trust) / len(others))
             call(register_for_decay, world, other, state)
-
-
-def preview_points(space: StateBuffer, setting: Setting, state: int, whom: int, points: tuple[float, float, float]) -> Meters:
-    """Return how far `apply_points` would move a state's meters today. The world is not changed."""
-    if not any(points):
-        return Meters(0.0, 0.0, 0.0)
-    world = space.fork().world
-    before = read_meters(world, setting, state)
-    apply_points(world, state, whom, points)
-    return read_meters(world, setting, state).since(before)
 
 
 def _shift(column: np.ndarray, row: int, by: float) -> None:

@@ -4,23 +4,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from sim.batch.render import comparison_blocks
 from sim.presentation.numbers import humanise, number
 from sim.presentation.tables import Block
 from sim.study.divergence import DivergenceDates, DivergenceExample
 from sim.study.factorial import FactorialEffect
 from sim.study.serialisation import as_data
-
-
-def clear_differences(comparison: dict[str, Any]) -> tuple[list[Block], int]:
-    """Return one table per scenario with the rows whose interval excludes 0, and the number of rows omitted."""
-    shown, left_out = [], 0
-    for other in comparison["others"]:
-        kinds = [kind for kind in ("statistics", "measures", "members", "endings") if kind in other]
-        clear = {kind: [entry for entry in other[kind] if is_clear(entry)] for kind in kinds}
-        left_out += sum(len(other[kind]) - len(found) for kind, found in clear.items())
-        shown.append({**other, **clear})
-    return [block for block in comparison_blocks({**comparison, "others": shown}) if block.rows], left_out
 
 
 def is_clear(entry: dict[str, Any]) -> bool:

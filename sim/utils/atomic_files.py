@@ -9,7 +9,7 @@ import os
 import shutil
 import stat
 import sys
-from collections.abc import Generator, Iterable
+from collections.abc import Generator
 from contextlib import contextmanager, suppress
 from io import FileIO
 from pathlib import Path
@@ -141,14 +141,3 @@ def sync_folder(folder: Path) -> None:
             os.fsync(handle)
         finally:
             os.close(handle)
-
-
-def stamps(paths: Iterable[str]) -> dict[str, int | None]:
-    """Return each file's modification time in nanoseconds, or None if it is missing."""
-    found: dict[str, int | None] = {}
-    for path in paths:
-        try:
-            found[path] = Path(path).stat().st_mtime_ns
-        except OSError:
-            found[path] = None
-    return found

@@ -12,7 +12,7 @@ from sim.game.session import Game
 from sim.living import meters
 from sim.living.governments import chance_at_home
 from sim.living.successions import election_defeat_chance
-from sim.orders.meter_effects import preview_points
+from sim.orders.meter_effects import apply_points
 from sim.orders.meter_readings import read_meters, risk_of
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -111,12 +111,14 @@ def test_without_shocks_legitimacy_stays_at_its_usual_level(start):
 
 @pytest.mark.parametrize("state", ["ARM", "BLR"])
 def test_a_cards_points_move_their_meter_a_little(start, space, state):
-    digest = space.digest()
+    index = start.names.state(state)
+    before = read_meters(space.world, start.setting, index)
     for place in range(3):
         for sign in (1.0, -1.0):
             points = tuple(10.0 * sign * (one == place) for one in range(3))
-            assert 0.0 < sign * preview_points(space, start.setting, start.names.state(state), -1, points)[place] < 6.0
-    assert space.digest() == digest
+            world = space.fork().world
+            apply_points(world, index, -1, points)
+            assert 0.0 < sign * read_meters(world, start.setting, index).since(before)[place] < 6.0
 
 
 def test_a_played_government_falls_like_any_other():

@@ -88,11 +88,6 @@ def _inflated(content: bytes) -> bytes:
     return zlib.decompress(content)
 
 
-def bytes_of(frame: Keyframe) -> bytes:
-    """Return the world state of a checkpoint."""
-    return frame.unpacked()
-
-
 def _position(frame: Keyframe) -> Position:
     return frame.position
 

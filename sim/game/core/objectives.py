@@ -1,23 +1,14 @@
-"""A state's objectives and scores: those of the scenario, or else the general ones.
-
-Scores run from 0 to 1. A score alone says little, since a calm period is no achievement, so the verdict compares it with the same
-game on autopilot with the same seed (`sim.game.review.scoring`).
-"""
+"""What computer players pursue: a state's objectives in the scenario, or else the general ones. Scores run from 0 to 1."""
 
 from collections.abc import Callable
-from math import fsum
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.engine.branches import RESERVE
-from sim.game.core.monthly_samples import History
-from sim.scenario.build import Start
-from sim.scenario.evaluate import read_out
 from sim.scenario.models.schema import Scenario
 from sim.utils.alphabet import ALPHABET
 from sim.utils.messages import Message
-from sim.world.layout import World
 
 
 class Objective(NamedTuple):
@@ -28,13 +19,6 @@ class Objective(NamedTuple):
     text: str
     weight: float
     is_general: bool
-
-
-class Scored(NamedTuple):
-    """An objective with its score, from 0 to 1."""
-
-    objective: Objective
-    value: float
 
 
 GENERAL: tuple[Objective, ...] = (
@@ -110,27 +94,6 @@ def general(read: Callable[[str], np.ndarray], credibility: np.ndarray) -> dict[
     }
 
 
-def scored(start: Start, world: World, history: History, state: str) -> tuple[Scored, ...]:
-    """Return a state's objective scores as if the game ended now."""
-    place = start.names.state(state)
-    credibility = history.organisation("credibility", int(world.now["focus"][0]))
-    return scores_of(start, world, state, general(lambda name: history.state(name, place), credibility))
-
-
-def scores_of(start: Start, world: World, state: str, common: dict[str, np.ndarray]) -> tuple[Scored, ...]:
-    """Return a state's objective scores. `common` holds the general ones by name."""
-    wanted = objectives_of(start.scenario, state)
-    own = {} if wanted[0].is_general else read_out(start, world).objectives.get(state, {})
-    reached = [float(common[one.name] if one.is_general else own[one.name]) for one in wanted]
-    return tuple(Scored(one, min(1.0, max(0.0, value))) for one, value in zip(wanted, reached, strict=True))
-
-
 def mean_of_general(common: dict[str, np.ndarray]) -> np.ndarray:
     """Return the mean of the general objectives."""
     return np.mean([common[one.name] for one in GENERAL], axis=0)
-
-
-def total(scores: tuple[Scored, ...]) -> float:
-    """Return the weighted mean of scores. `fsum` keeps it identical across Python versions; `sum` changed in 3.12."""
-    weight = fsum(one.objective.weight for one in scores)
-    return fsum(one.value * one.objective.weight for one in scores) / weight if weight > 0.0 else 0.0

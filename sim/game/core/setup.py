@@ -15,7 +15,6 @@ from sim.scenario.load import load, load_text
 from sim.scenario.merging.resolve import accepting_later_effects
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.scenario.reader.discovery import shipped
 from sim.scenario.reader.text_files import decoded
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
@@ -108,11 +107,6 @@ class GameStart:
         """The scenario as validated. In a game with cards, its bookmark has a seat for every player."""
         written, bookmark = self.start.scenario, self.setup.bookmark
         return with_seats(written, bookmark, self.seats.people) if bookmark else written
-
-    @cached_property
-    def own_world(self) -> bytes:
-        """The text of a user's own scenario, or empty for a shipped one, which every installation has."""
-        return self.scenario_text if self.setup.world or self.setup.scenario not in shipped() else b""
 
     @cached_property
     def scenario_text(self) -> bytes:

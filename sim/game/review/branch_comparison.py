@@ -5,7 +5,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
 
-from sim.game.core.monthly_samples import History
 from sim.game.review.scoring import Change, changes
 from sim.report.events import ChronicleEvent, event_from_row
 from sim.scenario.models.name_index import Names
@@ -157,16 +156,6 @@ Gap = tuple[str, str | None, float, float]
 def pairs(column: str, names: tuple[str, ...], first: np.ndarray, second: np.ndarray) -> list[Gap]:
     """Return a column's values in both branches, with the name of each row."""
     return [(column, name, float(a), float(b)) for name, a, b in zip(names, first, second, strict=True)]
-
-
-def history_of(game: "Game", number: int) -> History:
-    """Return a branch's monthly series up to its tip."""
-    return History(simulated_branch(game, number).samples)
-
-
-def events_of(game: "Game", number: int) -> list[ChronicleEvent]:
-    """Return a branch's events up to its tip."""
-    return branch_events(simulated_branch(game, number), game.names)
 
 
 def branch_events(course: "GameBranch", names: Names, since: int = 0, until: int = NEVER) -> list[ChronicleEvent]:

@@ -1,22 +1,17 @@
-"""The epilogue of a card game: each goal's result, the turning points, and a comparison with leaving all to ministers."""
+"""The epilogue of a card game: each goal's result, and the state's deadliest war."""
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from sim.game.cards.ledger import CardResult, Reached, Turn
+from sim.game.cards.ledger import Reached, Turn
 from sim.game.core.monthly_samples import TerritorialWar, waged
-from sim.game.core.position import next_month
 from sim.scenario.models.bookmarks import AimEntry
-from sim.vocab.cards import LEFT
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet
-    from sim.game.cards.ledger import Ledger
     from sim.game.core.position import GamePosition
-    from sim.game.session import Game
 
 BARELY = 4.0
 """The margin, in meter points, below which a goal was narrowly reached or missed."""
-TURNS = 3
 FAILED = ("fails", "broken")
 """The act parts that report a failed answer."""
 GREAT = 1000.0
@@ -65,7 +60,7 @@ def goal_results(cabinet: "Cabinet") -> list[GoalResult]:
 
 def greatest_war(cabinet: "Cabinet") -> TerritorialWar | None:
     """Return `deadliest_war` for a government's state."""
-    return deadliest_war(cabinet.game, cabinet.place)
+    return deadliest_war(cabinet.game, cabinet.state_index)
 
 
 def deadliest_war(game: "GamePosition", place: int) -> TerritorialWar | None:
@@ -77,40 +72,3 @@ def deadliest_war(game: "GamePosition", place: int) -> TerritorialWar | None:
     since = [war._replace(dead=war.dead - (first[serial].dead if serial in first else 0.0)) for serial, war in last.items()]
     worst = max(since, key=lambda war: war.dead, default=None)
     return worst if worst is not None and worst.dead >= GREAT else None
-
-
-def hardest(aims: list[GoalResult]) -> GoalResult | None:
-    """Return the goal that names the ending: the most narrowly reached or, if none was, the most narrowly missed."""
-    won = [one for one in aims if one.is_won]
-    if won:
-        return min(won, key=lambda one: one.reached.room)
-    return max(aims, key=lambda one: one.reached.room, default=None)
-
-
-def came_of(ledger: "Ledger", turn: Turn) -> CardResult | None:
-    """Return the result of an answer, or None if it is still pending."""
-    return next((one for one in ledger.told if one.card == turn.card and one.day >= turn.day and one.part != LEFT), None)
-
-
-def turning_points(ledger: "Ledger") -> list[Turn]:
-    """Return the answers that changed the goal probabilities most, by date. Promising answers that failed are excluded."""
-    found = []
-    for turn in ledger.turns:
-        told = came_of(ledger, turn)
-        has_failed = told is not None and told.part in FAILED
-        if not (has_failed and turn.after > turn.before):
-            found.append(turn)
-    return sorted(sorted(found, key=lambda turn: -abs(turn.after - turn.before))[:TURNS], key=lambda turn: turn.day)
-
-
-def ministers(game: "Game") -> "Game":
-    """Return the same game, with the same seed, played with every card left to ministers."""
-    from sim.game.session import Game
-
-    other = Game(game.beginning)
-    other.govern_by_computer()
-    other.at_table = game.at_table
-    cabinet = other.cabinet
-    while cabinet is not None and other.day < game.day and not other.is_over:
-        other.pass_time(min(next_month(other.day), game.day), answers=False)
-    return other

@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 from sim.game.core.setup import GameStart, Setup
-from sim.game.review.scoring import OUTCOME_WORDS, verdict
 from sim.game.session import THE_END, Game
 from sim.orders.order import Order
 from sim.scenario.build import build
@@ -32,9 +31,6 @@ def test_the_game_ends_on_the_day_with_the_verdict_in_the_scenarios_words(outcom
     assert game.is_over and game.today == date(2001, 3, 15)
     assert (game.ending.day, game.ending.outcome_for("CEL"), game.ending.words) == (DAY, word, WORDS)
     assert game.events[-1].day <= DAY.toordinal() and game.events[-1].kind == kinds.EVENT_KINDS[kinds.E_GAME_OVER]
-    found = verdict(game, "CEL")
-    assert found.ending == game.ending and found.word == OUTCOME_WORDS[word]
-    assert found.won == pytest.approx(0.0, abs=0.01)
 
 
 def test_when_the_game_is_over_nothing_can_be_done_and_no_time_passes():

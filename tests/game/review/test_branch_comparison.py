@@ -53,7 +53,8 @@ def test_branches_of_a_loaded_game_are_compared_alike_and_the_game_stays_where_i
     before = (loaded.digest(), loaded.course.number)
     assert branch_comparison.compare(loaded, 1, 0)[2:] == branch_comparison.compare(game, 1, 0)[2:]
     assert (loaded.digest(), loaded.course.number) == before
-    assert branch_comparison.history_of(loaded, 0).days.tolist() == branch_comparison.history_of(game, 0).days.tolist()
+    days = [[sample.day for sample in branch_comparison.simulated_branch(one, 0).samples] for one in (loaded, game)]
+    assert days[0] == days[1] != []
 
 
 def test_a_branch_is_renamed_and_an_unknown_one_refused(game):

@@ -1,4 +1,4 @@
-"""The verdict: nothing done is nothing changed; what orders changed is told event by event; objectives of the scenario count."""
+"""A player who gives no orders changes no major event, an order does, and the scenario's objectives count."""
 
 import re
 from datetime import date
@@ -9,12 +9,13 @@ import pytest
 from sim.compiler import call
 from sim.engine import branches
 from sim.engine.branches import RESERVE, RESERVE_MONEY
-from sim.game.core.objectives import GENERAL, objectives_of, scored, total
+from sim.game.core.objectives import GENERAL, general, mean_of_general, objectives_of
 from sim.game.core.setup import GameStart, Setup
-from sim.game.review.scoring import WORDS, verdict
+from sim.game.review.scoring import changes
 from sim.game.session import Game
 from sim.orders.order import Order
 from sim.scenario.build import build
+from sim.scenario.evaluate import read_out
 from sim.scenario.load import load, load_text
 
 SIX = Path(__file__).resolve().parents[2] / "worlds" / "six.yaml"
@@ -31,25 +32,36 @@ def game(**orders: str) -> Game:
     return one
 
 
-def test_who_gives_no_orders_gets_what_the_autopilot_gets():
-    found = verdict(game(), "BOR")
-    assert found.won == pytest.approx(0.0, abs=0.01)
-    assert len(found.objectives) == len(GENERAL)
+def score_objectives(one: Game) -> dict[str, float]:
+    """Borland's general objectives so far."""
+    history, index = one.history, one.names.state("BOR")
+    return general(lambda column: history.state(column, index), history.organisation("credibility", one.snapshot.focus))
 
 
-def test_leaving_is_told_as_yours_and_costs_what_it_costs():
-    found = verdict(game(kind="membership", option="give_notice", organisation="PACT"), "BOR")
-    assert any(change.is_yours and change.event.kind == "notice of withdrawal" for change in found.changes)
-    assert found.won != 0.0
-    assert found.won == pytest.approx(found.score - found.autopilot)
-    assert found.changes == tuple(sorted(found.changes, key=lambda change: (change.event.day, not change.is_yours)))
+@pytest.fixture(scope="module")
+def autopilot():
+    one = Game.start(str(SIX), seed=2)
+    one.pass_time(END, answers=False)
+    return one
 
 
-def test_scores_lie_between_0_and_1():
-    one = game()
-    scores = scored(one.beginning.start, one.space.world, one.history, "BOR")
-    assert all(0.0 <= score.value <= 1.0 for score in scores)
-    assert 0.0 < total(scores) < 1.0
+def test_who_gives_no_orders_gets_what_the_autopilot_gets(autopilot):
+    assert mean_of_general(score_objectives(game())) == pytest.approx(mean_of_general(score_objectives(autopilot)), abs=0.01)
+    assert objectives_of(autopilot.scenario, "BOR") == GENERAL
+
+
+def test_leaving_is_told_as_yours_and_costs_what_it_costs(autopilot):
+    one = game(kind="membership", option="give_notice", organisation="PACT")
+    differences = changes(one.events, autopilot.events)
+    assert any(change.is_yours and change.event.kind == "notice of withdrawal" for change in differences)
+    assert mean_of_general(score_objectives(one)) != mean_of_general(score_objectives(autopilot))
+    assert differences == sorted(differences, key=lambda change: (change.event.day, not change.is_yours))
+
+
+def test_scores_lie_between_0_and_1(autopilot):
+    scores = score_objectives(autopilot)
+    assert all(0.0 <= score <= 1.0 for score in scores.values())
+    assert 0.0 < mean_of_general(scores) < 1.0
 
 
 def test_a_reserve_counts_and_a_hoard_does_not():
@@ -76,11 +88,6 @@ def test_what_nobody_decides_is_no_objective(world):
     assert not [score for score in scores if re.fullmatch(r"(stability|gdp|democracy|population)\(\w+\)", score)]
 
 
-def test_every_gain_has_its_word():
-    assert [least for least, _ in WORDS] == sorted((least for least, _ in WORDS), reverse=True)
-    assert WORDS[-1][0] == -1.0
-
-
 OBJECTIVES = """    playable: true
     objectives:
       calm: {title: {en: "Stay calm"}, score: "stability(CEL)", weight: 2}
@@ -95,11 +102,9 @@ def test_the_objectives_of_the_scenario_count_with_their_weights():
     one.pass_time(END, answers=False)
     names = [objective.name for objective in objectives_of(one.scenario, "CEL")]
     assert names == ["calm", "inside", "free_hand"] and not objectives_of(one.scenario, "CEL")[0].is_general
-    calm, inside, free = scored(start, one.space.world, one.history, "CEL")
-    assert calm.value == pytest.approx(one.snapshot.state("stability", "CEL"))
-    at_hand = one.history.state("at_hand", one.names.state("CEL"))
-    assert free.value > 0.0 and free.value == pytest.approx(at_hand.mean()) and free.objective.is_general
-    assert (inside.value, total((calm, inside))) == (1.0, pytest.approx((2.0 * calm.value + 1.0) / 3.0))
+    assert [objective.weight for objective in objectives_of(one.scenario, "CEL")] == [2.0, 1.0, 2.0]
+    scores = read_out(start, one.space.world).objectives["CEL"]
+    assert scores == {"calm": pytest.approx(one.snapshot.state("stability", "CEL")), "inside": 1.0}
     assert one.reading_place("CEL", "inside") == one.reading_place("CEL", "calm") + 1
     with pytest.raises(ValueError, match="no objective 'glory'"):
         one.reading_place("CEL", "glory")

@@ -2,13 +2,10 @@
 
 from functools import partial
 
-import numpy as np
-
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import spark
 from sim.gui.kit.core import Ui
-from sim.gui.kit.lists import Column
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, button, chip, explain, tabs
 from sim.gui.screens.common.card_text import money_words
@@ -196,19 +193,3 @@ def doings(ui: Ui, view: View, code: str, flow: Flow) -> None:
         ui, "state.amend", flow.take(36, 4), translate("Propose a charter amendment"), "file-pen-line", size=14
     ):
         view.dialog = ("amend", view.focus)
-
-
-def state_columns(view: View) -> list[Column]:
-    """The columns of a table of states, for panels that list them."""
-    world, names = view.snapshot.world, view.game.names
-    shares = np.asarray(world.states["stability"])
-    return [
-        Column(
-            "",
-            120,
-            lambda p: names.text("states", p),
-            lambda p: names.text("states", p),
-            flag=lambda p: view.flag(names.states[p]),
-        ),
-        Column(translate("stability"), 70, lambda p: f"{100 * shares[p]:.0f}", lambda p: float(shares[p]), "right"),
-    ]
