@@ -12,6 +12,7 @@ from typing import Any
 from sim.game.session import Game
 from sim.scenario.models.schema import Scenario
 from sim.seats.proper_names import CAPITALISED, RUN, WORD, ProperNames, is_inside_sentence, proper_names
+from sim.utils.translation import ENGLISH
 
 FIRST_YEAR = 100
 """The number of the year in which a masked game begins. Earlier years stay positive."""
@@ -44,6 +45,12 @@ def _names_of(scenario: Scenario) -> tuple[ProperNames, re.Pattern[str]]:
     pattern = re.compile(rf"(?P<id>{_IDENTIFIER})|{_MASKED}|(?P<year>{_YEAR})|(?P<whole>\b(?:{whole})\b)|(?P<run>{run})")
     _names[:] = [(scenario, names, pattern), *_names[: _KEPT_SCENARIOS - 1]]
     return names, pattern
+
+
+def require_maskable(language: str) -> None:
+    """Raise ValueError unless the language is English. Elsewhere names inflect, and some of their forms would be missed."""
+    if language != ENGLISH:
+        raise ValueError(f"names can be masked only in English, not in {language!r}: choose English or real names")
 
 
 class Mask:

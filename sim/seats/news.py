@@ -11,10 +11,12 @@ from sim.game.session import Game
 from sim.game.view.bargains import Deal
 from sim.game.view.cards import past_card_text
 from sim.game.view.meters import describe_changes
-from sim.game.view.situation import Situation, describe_result
+from sim.game.view.situation import Deal, Situation, describe_result
 from sim.orders.prices import open_motion_index
 from sim.report.events import COUNTED, ChronicleEvent
-from sim.report.motions import describe_motion
+from sim.report.names import describe_clause
+from sim.utils.messages import Message
+from sim.utils.translation import translate, translate_message, translate_plural
 from sim.vocab import kinds
 from sim.vocab.cards import ASKED, LEFT
 
@@ -22,9 +24,12 @@ Item = dict[str, Any]
 """A piece of news: its `day`, its `kind` (event, result, deal or goal), its `text`, and for a council's event the `motion`."""
 ON_MOTIONS = ("proposal opened", *COUNTED)
 ON_OFFERS = ("deal offered", "deal made", "deal refused")
-MINISTERS_DID = {"yes": "voted yes", "no": "voted no", "abstain": "abstained", "absent": "stayed away"}
-ANSWERED = {"agreed": "Agreed", "closed": "Agreed", "refused": "Refused"}
-"""How an offer was answered, by the stage of its deal."""
+MINISTERS_DID = {
+    "yes": Message("Your ministers voted yes."), "no": Message("Your ministers voted no."),
+    "abstain": Message("Your ministers abstained."), "absent": Message("Your ministers stayed away."),
+}  # fmt: skip
+ANSWERED = ("agreed", "closed", "refused")
+"""The stages of a deal whose offer has been answered."""
 MOST_EVENTS = 40
 """The most public events in one view. Only a table that leaves out kinds of question has longer gaps."""
 
@@ -60,11 +65,12 @@ def results_of(game: Game, seat: str) -> list[CardResult]:
 def news(game: Game, seat: str, since: Cursor, numbers: bool) -> list[Item]:
     """Return a seat's news after a cursor, oldest first. Without `numbers`, results do not state their effects."""
     found = [result_item(game, one, numbers) for one in results_of(game, seat)[since.results :] if is_reported(one)]
-    found += [deal_item(deal) for deal in game.deals(seat) if deal.stage in ANSWERED and deal.number not in since.deals]
+    found += [deal_item(game, deal) for deal in game.deals(seat) if deal.stage in ANSWERED and deal.number not in since.deals]
     events = list(public_events(game, seat, game.events[since.events :]))
     if len(events) > MOST_EVENTS:
-        left_out = {"kind": "event", "text": f"({len(events) - MOST_EVENTS} earlier events are left out.)"}
-        events = [{"day": events[0]["day"], **left_out}, *events[-MOST_EVENTS:]]
+        count, language = len(events) - MOST_EVENTS, game.names.language
+        text = translate_plural("({n} earlier event is left out.)", "({n} earlier events are left out.)", count, language)
+        events = [{"day": events[0]["day"], "kind": "event", "text": text}, *events[-MOST_EVENTS:]]
     found += events
     for goal in Situation(game, seat).goals():
         if goal.decided is not None and goal.name not in since.goals:
@@ -81,15 +87,17 @@ def is_reported(result: CardResult) -> bool:
 def result_item(game: Game, result: CardResult, numbers: bool) -> Item:
     """Describe the result of an answer."""
     title, text = (past_card_text(game.names, one, result.whom) for one in (result.title, result.text))
-    moved = describe_changes(result.moves, result.season) if numbers else ""
-    text = f'Result of "{title}": {text}' + (f" ({moved})" if moved else "")
+    text = translate('Result of "{title}": {text}', game.names.language, title=title, text=text)
+    if numbers and (changes := describe_changes(result.moves, result.season)):
+        text += f" ({translate_message(changes, game.names.language)})"
     return {"day": date.fromordinal(result.day).isoformat(), "kind": "result", "text": text}
 
 
-def deal_item(deal: Deal) -> Item:
+def deal_item(game: Game, deal: Deal) -> Item:
     """Describe the answer to one of the seat's offers, or to an offer to it. The chronicle only has it on the next day."""
-    text = f"{ANSWERED[deal.stage]}: {deal.text.rstrip('.')}."
-    return {"day": deal.opened.isoformat(), "kind": "deal", "text": text, "is_agreed": deal.stage != "refused"}
+    is_agreed = deal.stage != "refused"
+    text = translate("Agreed: {deal}." if is_agreed else "Refused: {deal}.", game.names.language, deal=deal.text.rstrip("."))
+    return {"day": deal.opened.isoformat(), "kind": "deal", "text": text, "is_agreed": is_agreed}
 
 
 def public_events(game: Game, seat: str, events: list[ChronicleEvent]) -> Iterator[Item]:
@@ -104,16 +112,17 @@ def public_events(game: Game, seat: str, events: list[ChronicleEvent]) -> Iterat
             item["motion"] = event.subject
             if event.kind == ON_MOTIONS[0] and (words := amendment_of(game, event.subject)):
                 item["text"] = f"{event.text.rstrip('.')}: {words}."
-            item["text"] = f"Motion {event.subject}: {item['text']}{ministers_vote(game, seat, event)}"
+            text = translate("Motion {number}: {text}", game.names.language, number=event.subject, text=item["text"])
+            item["text"] = text + ministers_vote(game, seat, event)
         yield item
 
 
 def amendment_of(game: Game, serial: int) -> str:
     """Return what a pending motion would change in a charter, which the chronicle does not say; "" for any other motion."""
-    place = open_motion_index(game.space, serial)
-    row = game.space.world.proposals[place] if place >= 0 else None
-    is_amendment = row is not None and row.matter == kinds.AMENDMENT
-    return describe_motion(row, game.names).removeprefix("amendment: ") if row is not None and is_amendment else ""
+    index = open_motion_index(game.space, serial)
+    if index < 0 or (row := game.space.world.proposals[index]).matter != kinds.AMENDMENT or row.subject < 0:
+        return ""
+    return describe_clause(int(row.subject), float(row.value), game.names, game.names.language)
 
 
 def ministers_vote(game: Game, seat: str, event: ChronicleEvent) -> str:
@@ -121,5 +130,5 @@ def ministers_vote(game: Game, seat: str, event: ChronicleEvent) -> str:
     rulings = game.rulings if event.kind != ON_MOTIONS[0] else []
     for vote in (vote for one in rulings if (one.serial, one.day) == (event.subject, event.day) for vote in one.votes):
         if vote.state == seat and vote.chosen_by != kinds.DECIDERS[kinds.BY_PERSON] and vote.choice in MINISTERS_DID:
-            return f" Your ministers {MINISTERS_DID[vote.choice]}."
+            return f" {translate(MINISTERS_DID[vote.choice], game.names.language)}"
     return ""

@@ -20,6 +20,7 @@ from sim.scenario.errors import quote
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.seats.save_folder import GameFiles
 from sim.seats.session import Names, SeatError, SeatSession, View
+from sim.utils.translation import ENGLISH, translate
 
 VERSION = 1
 """The version of the protocol. Adding a request or a field does not change it."""
@@ -102,6 +103,7 @@ class Options:
         world: A scenario, or a save to resume.
         saves: The only folder in which files are written.
         ask: The kinds of question to put; by default all, or those of the save.
+        language: The language of the game's texts. Descriptions of requests, and errors in their form, stay in English.
     """
 
     world: str
@@ -113,6 +115,7 @@ class Options:
     ask: tuple[str, ...] | None = None
     numbers: bool = True
     names: Names = "real"
+    language: str = ENGLISH
 
     @property
     def is_save(self) -> bool:
@@ -126,7 +129,7 @@ class Options:
         else:
             seed = 1 if self.seed is None else self.seed
             table = Table.start(self.world, self.seats, self.bookmark or FIRST_DAY, seed, self.ask or KINDS, length=self.length)
-        return SeatSession(table, self.numbers, self.names)
+        return SeatSession(table, self.numbers, self.names, self.language)
 
 
 class Reply(NamedTuple):
@@ -161,7 +164,7 @@ class SeatServer:
         with self._lock:
             try:
                 if self._is_closed:
-                    raise SeatError("the server is shutting down")
+                    raise SeatError(translate("the server is shutting down", self.options.language))
                 return self._start(request) if isinstance(request, Start) else self._answer(request)
             except SeatError as error:
                 return Reply(str(error), {}, "refused")
@@ -184,7 +187,12 @@ class SeatServer:
 
     def _start(self, request: Start) -> Reply:
         if self.session is not None and not self.session.is_over and not request.restart:
-            raise SeatError("a game is in progress: `look` shows its question, and `start` with `restart` gives it up")
+            raise SeatError(
+                translate(
+                    "a game is in progress: `look` shows its question, and `start` with `restart` gives it up",
+                    self.options.language,
+                )
+            )
         options = self._chosen(request)
         try:
             session = options.session()
@@ -206,16 +214,18 @@ class SeatServer:
             is_hidden = options.names == "masked" and name != "seed"  # accepting a right guess would reveal it
             is_fixed = getattr(options, name) not in (None, (), value)
             if value is not None and (options.is_save or is_hidden or is_fixed):
-                raise SeatError(f"the user has fixed `{name}` for this game: leave it out")
+                raise SeatError(translate("the user has fixed `{name}` for this game: leave it out", options.language, name=name))
         options = replace(options, **{name: value for name, value in given.items() if value is not None})
         if not options.seats and not options.is_save:
-            raise SeatError(f"`start` needs `seats`, and may name a `bookmark`.\n{starts_of(options)}")
+            raise SeatError(
+                f"{translate('`start` needs `seats`, and may name a `bookmark`.', options.language)}\n{starts_of(options)}"
+            )
         return options
 
     def _answer(self, request: Request) -> Reply:
         session, files = self.session, self.files
         if session is None or files is None:
-            raise SeatError("no game is open: call `start` first")
+            raise SeatError(translate("no game is open: call `start` first", self.options.language))
         match request:
             case Play():
                 return self._play(session, request)
@@ -232,7 +242,7 @@ class SeatServer:
                 return self._reply(session, said)
         assert isinstance(request, Save)
         path = files.save_copy(session, request.title)
-        return Reply(f"Saved as {path.name}.", {"path": str(path)})
+        return Reply(translate("Saved as {file}.", session.language, file=path.name), {"path": str(path)})
 
     def _play(self, session: SeatSession, request: Play) -> Reply:
         """Play a move. With a `seat`, the reply is that seat's view, so that no player is shown the next one's question."""
@@ -280,5 +290,7 @@ def starts_of(options: Options) -> str:
     """List a scenario's bookmarks with their dates and suggested seats. Raises ScenarioError if it is invalid."""
     scenario = start_of(options.world, (), "scripted", False).scenario
     marks = {id: mark for id, mark in bookmarks_of(scenario).items() if options.bookmark in (None, id)}
-    lines = [f"- {id} ({mark.day}): {', '.join(mark.seats) or 'any state'}" for id, mark in marks.items()]
-    return "\n".join(["Bookmarks, with the seats that have a story there:", *lines, f"States: {', '.join(scenario.states)}."])
+    language = options.language
+    lines = [translate("Bookmarks, with the seats that have a story there:", language)]
+    lines += [f"- {id} ({mark.day}): {', '.join(mark.seats) or translate('any state', language)}" for id, mark in marks.items()]
+    return "\n".join([*lines, f"{translate('States:', language)} {', '.join(scenario.states)}."])

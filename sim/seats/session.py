@@ -14,9 +14,10 @@ from sim.game.view.law import Law
 from sim.scenario.errors import quote
 from sim.seats import briefing, explanation
 from sim.seats.law import describe_law
-from sim.seats.masking import Mask
+from sim.seats.masking import Mask, require_maskable
 from sim.seats.news import cursor_now, news
 from sim.seats.records import LONGEST_MESSAGE, MOST_MESSAGES, NOTE, Counts, Message, SeatRecord, SessionRecord
+from sim.utils.translation import translate, translate_message
 
 Names = Literal["real", "masked"]
 STRIKES = 2
@@ -68,15 +69,16 @@ class SeatSession:
         mask: The replacements of names, or None.
     """
 
-    def __init__(self, table: Table, numbers: bool = True, names: Names = "real") -> None:
+    def __init__(self, table: Table, numbers: bool = True, names: Names = "real", language: str | None = None) -> None:
         """Attach to a table. A loaded game continues its messages, counts and news.
 
         Args:
             numbers: Whether to show printed effects and chances. Meters and prices are always shown.
-            names: "masked" replaces the names of states, places and people, and the years.
+            names: "masked" replaces the names of states, places and people, and the years. It needs English.
+            language: Switch the table to this language, such as "ru". A new table's is English.
 
         Raises:
-            ValueError: `names` is unknown, or the game has no player.
+            ValueError: `names` or `language` is unknown, they do not go together, or the game has no player.
             SaveError: The record of an earlier session is damaged.
         """
         if names not in ("real", "masked"):
@@ -84,11 +86,19 @@ class SeatSession:
         self.table, self.game, self.numbers = table, table.game, numbers
         if not self.game.seats.people:
             raise ValueError("this game has only spectators, so there is no seat to play")
+        if names == "masked":
+            require_maskable(language or self.language)
+        table.set_language(language or self.language)
         self.mask = Mask(self.game) if names == "masked" else None
         self.record = read_note(self.game, NOTE, SessionRecord, "the save") or SessionRecord()
         for seat in self.game.seats.people:
             if seat not in self.record.seats or self.record.seats[seat].read.events > self.game.seen_events:
                 self.record.seats[seat] = SeatRecord(read=cursor_now(self.game, seat, len(self.record.messages)))
+
+    @property
+    def language(self) -> str:
+        """The language of all texts. Keys, ids and numbers are the same in every language."""
+        return self.game.names.language
 
     @property
     def seats(self) -> tuple[str, ...]:
@@ -137,13 +147,14 @@ class SeatSession:
         who, game, question = self._seat(seat), self.game, self.table.advance()
         record = self.record.seats[who]
         items = news(game, who, record.read, self.numbers)
-        lines = ["News:", *(f"- {item['day']} {item['text']}" for item in items)] if items else []
+        lines = [translate("News:", self.language), *(f"- {item['day']} {item['text']}" for item in items)] if items else []
         facts: dict[str, Any] = {"day": game.today.isoformat(), "news": items}
         moves: tuple[Move, ...] = ()
         if question is None or game.is_out(who):
             parts = [briefing.outcome(game, who)]
         elif question.seat != who:
-            parts = [descriptions.situation(game, who), Description(f"It is the turn of {question.seat}.", {})]
+            waiting = translate("It is the turn of {seat}.", self.language, seat=question.seat)
+            parts = [descriptions.situation(game, who), Description(waiting, {})]
         else:
             listed, others = (question.moves, question.initiatives) if initiatives else (short_list(self.table, question), ())
             moves = (*listed, *others)
@@ -166,10 +177,13 @@ class SeatSession:
         """
         who, question = self._seat(seat), self.table.advance()
         if question is None:
-            failure = self.failure
-            raise SeatError("the game is over, so no move can be played" if failure is None else self._text(failure.text))
+            if (failure := self.failure) is not None:
+                raise SeatError(self._text(translate_message(failure.text, self.language)))
+            raise SeatError(translate("the game is over, so no move can be played", self.language))
         if question.seat != who:
-            raise SeatError(f"it is the turn of {self.turn}, not of {self._id(who)}")
+            raise SeatError(
+                translate("it is the turn of {turn}, not of {seat}", self.language, turn=self.turn, seat=self._id(who))
+            )
         record, id = self.record.seats[who], move.strip() if self.mask is None else self.mask.unmask(move.strip())
         if id is None or question.move(id) is None:
             return self._reject(question, move)
@@ -191,7 +205,8 @@ class SeatSession:
         known = {self._id(id): id for id in law.organisations()}
         wanted = organisation or self._id(self.game.names.organisations[self.game.snapshot.focus])
         if wanted not in known:
-            raise SeatError(f"there is no organisation {quote(wanted)} today; there are: {', '.join(known) or 'none'}")
+            values = {"id": quote(wanted), "known": ", ".join(known) or translate("none", self.language)}
+            raise SeatError(translate("there is no organisation {id} today; there are: {known}", self.language, **values))
         return self._deliver(who, describe_law(law, known[wanted]))
 
     def explain(self, motion: int | None = None, seat: str | None = None) -> View:
@@ -202,12 +217,13 @@ class SeatSession:
         """
         who, question, known = self._seat(seat), self.table.advance(), explanation.known_motions(self.game)
         if not known:
-            raise SeatError("there has been no motion in this game yet")
+            raise SeatError(translate("there has been no motion in this game yet", self.language))
         if motion is None:
             is_voting = question is not None and (question.seat, question.kind) == (who, VOTE)
             motion = int(question.turn.subject) if question is not None and is_voting else known[-1]
         if motion not in known:
-            raise SeatError(f"there is no motion {motion}; the latest are {', '.join(map(str, known[-10:]))}")
+            latest = ", ".join(map(str, known[-10:]))
+            raise SeatError(translate("there is no motion {n}; the latest are {latest}", self.language, n=motion, latest=latest))
         return self._deliver(who, explanation.explain(self.game, who, motion, self.numbers))
 
     def say(self, text: str, to: str | None = None, seat: str | None = None) -> View:
@@ -216,20 +232,26 @@ class SeatSession:
         Raises:
             SeatError: The text is empty or too long, `to` is not another player, or the game has too many messages.
         """
-        who = self._seat(seat)
+        who, language, length = self._seat(seat), self.language, len(text.strip())
         others = {self._id(one): one for one in self.game.seats.people if one != who}
         if to is not None and to not in others:
-            players = f"the other players are {', '.join(others)}" if others else "there is no other player"
-            raise SeatError(f"{quote(to)} cannot read messages: {players}. Computer states respond only to moves, such as offers")
-        if not 0 < len(text.strip()) <= LONGEST_MESSAGE:
-            raise SeatError(f"a message has 1 to {LONGEST_MESSAGE:,} characters, not {len(text.strip()):,}")
+            players = translate(
+                "the other players are {seats}" if others else "there is no other player", language, seats=", ".join(others)
+            )
+            refusal = translate("{to} cannot read messages: {players}.", language, to=quote(to), players=players)
+            raise SeatError(f"{refusal} {translate('Computer states respond only to moves, such as offers', language)}")
+        if not 0 < length <= LONGEST_MESSAGE:
+            raise SeatError(
+                translate("a message has 1 to {most:,} characters, not {n:,}", language, most=LONGEST_MESSAGE, n=length)
+            )
         if len(self.record.messages) >= MOST_MESSAGES:
-            raise SeatError(f"this game has {MOST_MESSAGES:,} messages, which is the limit")
+            raise SeatError(translate("this game has {n:,} messages, which is the limit", language, n=MOST_MESSAGES))
         text = text.strip().encode(errors="replace").decode()  # JSON can carry half a surrogate pair, which no file can hold
         self.record.messages.append(Message(day=self.game.today, sender=who, to=others.get(to or ""), text=text))
         readers = [others[to]] if to is not None else [*others.values()]
-        said = f"Sent to {', '.join(readers)}." if readers else "Recorded in the save. There is no other player to read it."
-        return self._deliver(who, Description(said, {"to": readers}))
+        receipt = translate("Sent to {seats}.", language, seats=", ".join(readers))
+        unread = translate("Recorded in the save. There is no other player to read it.", language)
+        return self._deliver(who, Description(receipt if readers else unread, {"to": readers}))
 
     def save(self, path: str | Path, title: str = "", number: int | None = None) -> Path:
         """Write an ordinary save that also holds the messages and counts. The arguments and errors are those of `Table.save`."""
@@ -242,7 +264,8 @@ class SeatSession:
         if seat is None:
             return people[0] if question is None else question.seat
         if seat not in self.seats:
-            raise SeatError(f"there is no seat {quote(seat)}; the seats are {', '.join(self.seats)}")
+            seats = ", ".join(self.seats)
+            raise SeatError(translate("there is no seat {id}; the seats are {seats}", self.language, id=quote(seat), seats=seats))
         return people[self.seats.index(seat)]
 
     def _id(self, id: str) -> str:
@@ -257,27 +280,34 @@ class SeatSession:
 
     def _listing(self, question: Question, listed: Sequence[Move], initiatives: Sequence[Move]) -> Description:
         """Describe some of a question's moves and initiatives."""
-        lines, found = [], []
-        for title, moves in (("Moves:", listed), ("Initiatives:", initiatives)):
+        lines, entries, language = [], [], self.language
+        for title, moves in ((translate("Moves:", language), listed), (translate("Initiatives:", language), initiatives)):
             lines += [title] if moves else []
             for move in moves:
                 text, facts, _ = self._switched(move.description)
                 lines.append(f"- {move.id}: {text}")
                 hidden = ("acceptance",) if facts.get("to_player") else ()  # it would be the answer of that player's ministers
                 shown = {key: value for key, value in facts.items() if key not in hidden}
-                found.append({"id": move.id, "category": move.category, "text": text, **shown})
+                entries.append({"id": move.id, "category": move.category, "text": text, **shown})
         if unlisted := len(question.moves) - len(listed):
             lines.append(
-                f"{unlisted} more moves lobby or make offers to members that are likelier to vote yes. They are legal too."
+                translate(
+                    "{n} more moves lobby or make offers to members that are likelier to vote yes. They are legal too.",
+                    language,
+                    n=unlisted,
+                )
             )
-        return Description("\n".join(lines), {"kind": question.kind, "moves": found, "unlisted": unlisted})
+        return Description("\n".join(lines), {"kind": question.kind, "moves": entries, "unlisted": unlisted})
 
     def _deliver(self, seat: str, shown: Description, moves: Iterable[Move] = (), messages: Iterable[Message] = ()) -> View:
         """Mask a description, put the messages in front of it, and count its characters."""
+        if self.mask is not None:
+            require_maskable(self.language)  # the table's may have been changed since
         facts = dict(shown.facts if self.mask is None else self.mask.data(shown.facts))
         said = [{"day": self._text(f"{one.day}"), "from": self._id(one.sender), "text": one.text} for one in messages]
         # Quoting keeps a message on one line, so that another player cannot imitate the game's own text.
-        lines = [f"Message from {one['from']} ({one['day']}): {json.dumps(one['text'], ensure_ascii=False)}" for one in said]
+        heads = (translate("Message from {seat} ({day}):", self.language, seat=one["from"], day=one["day"]) for one in said)
+        lines = [f"{head} {json.dumps(one['text'], ensure_ascii=False)}" for head, one in zip(heads, said, strict=True)]
         text = "\n".join([*lines, self._text(shown.text)])
         self.record.seats[seat].counts.characters += len(text)
         return View(self._id(seat), text, facts | ({"messages": said} if said else {}), tuple(self._id(one.id) for one in moves))
@@ -293,16 +323,19 @@ class SeatSession:
         record.counts.illegal += 1
         record.illegal_in_a_row += 1
         if record.illegal_in_a_row < STRIKES:
-            reason = "it is not a legal move. Nothing has changed, but another illegal move will count as a pass"
+            reason = translate(
+                "it is not a legal move. Nothing has changed, but another illegal move will count as a pass", self.language
+            )
             return self._not_played(question.seat, move, reason, [one.id for one in short_list(self.table, question)])
         self._make(record, PASS)
         record.counts.forced_passes += 1
-        reason = "it is not a legal move. That was the second in a row, so you have passed"
+        reason = translate("it is not a legal move. That was the second in a row, so you have passed", self.language)
         return self._not_played(question.seat, move, reason, ())._replace(has_passed=True)
 
     def _not_played(self, seat: str, move: str, reason: str, legal: Iterable[str]) -> Played:
         ids = tuple(map(self._id, legal))
-        text = f"{quote(move)} was not played: {reason}." + (f" Legal moves: {', '.join(ids)}" if ids else "")
+        text = translate("{move} was not played: {reason}.", self.language, move=quote(move), reason=reason)
+        text += f" {translate('Legal moves: {moves}', self.language, moves=', '.join(ids))}" if ids else ""
         self.record.seats[seat].counts.characters += len(text)
         return Played(False, text, ids)
 

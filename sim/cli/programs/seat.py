@@ -42,6 +42,7 @@ def command(
     no_fights: Annotated[bool, typer.Option("--no-fights", help="Leave all fights to the commanders.")] = False,
     no_numbers: Annotated[bool, typer.Option("--no-numbers", help="Hide the printed effects and chances of moves.")] = False,
     masked: Annotated[bool, typer.Option("--masked", help="Replace the names of states, places and people, and years.")] = False,
+    language: Annotated[str, typer.Option("--language", help="Language of the game's texts, such as ru.")] = "en",
     saves: Annotated[
         Path | None,
         typer.Option("--saves", metavar="FOLDER", help=f"Where games are saved. Default: {FOLDER} beside the settings."),
@@ -61,11 +62,14 @@ def command(
     with redirect_stdout(sys.stderr):  # standard output belongs to the protocol
         from sim.game.core.bookmarks import HOUR, LENGTHS
         from sim.game.turns.questions import FIGHT, KINDS
+        from sim.seats.masking import require_maskable
         from sim.seats.protocol import Options, SeatServer
+        from sim.utils.translation import require_language
 
         options = Options(
             world, saves or default_folder(), tuple(seats or ()), bookmark, seed, length or HOUR,
             tuple(kind for kind in KINDS if kind != FIGHT) if no_fights else None, not no_numbers, "masked" if masked else "real",
+            language,
         )  # fmt: skip
         if options.is_save and (seats or bookmark or seed is not None or length):
             print_notice("error: a save has its own seats, bookmark, seed and length: leave those options out")
@@ -75,6 +79,13 @@ def command(
             return USAGE
         if options.length not in LENGTHS:
             print_notice(f"error: --length is one of {', '.join(LENGTHS)}, not {length!r}")
+            return USAGE
+        try:
+            require_language(language)
+            if masked:
+                require_maskable(language)
+        except ValueError as error:
+            print_notice(f"error: --language: {error}")
             return USAGE
         compile_first(quiet=False)
         if problem := problem_with(options):

@@ -45,8 +45,8 @@ class Failure(NamedTuple):
 
     @property
     def text(self) -> str:
-        """The day, cause and remedy in English."""
-        return f"The simulation failed on {self.day}, so the game has no result. {self.cause} {self.remedy}"
+        """The day, cause and remedy as a message."""
+        return Message("The simulation failed on {}, so the game has no result. {} {}", self.day, self.cause, self.remedy)
 
     @property
     def facts(self) -> dict[str, str]:
