@@ -10,6 +10,7 @@ from sim.game.cards.declining import implied_refusals, keep_refusals
 from sim.game.cards.evaluation import Advisers
 from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard
+from sim.game.cards.membership_feedback import WHO_COMES, seat_words
 from sim.game.cards.resolution import resolve_due_answers
 from sim.game.cards.subjects import asked_about
 from sim.game.core.position import next_month
@@ -31,9 +32,15 @@ class Cabinet(Advisers):
         log = self.card_log
         return tuple(self.dealt(name, log.whom[name]) for name in log.hand)
 
-    def dealt(self, name: str, whom: str) -> DealtCard:
-        """Return a card of this month with its evaluated answers."""
-        return self.game.cached(("dealt card", self.state, name, whom), lambda: previews.presented(self, name, whom))
+    def dealt(self, name: str, whom: str, forecast: bool = True) -> DealtCard:
+        """Return a card of this month with its evaluated answers. Without `forecast`, its text may have a gap (`WHO_COMES`)."""
+        card = self.game.cached(("dealt card", self.state, name, whom), lambda: previews.presented(self, name, whom))
+        if not forecast or WHO_COMES not in card.words:
+            return card
+        alliance = previews.find_alliance(self, name)
+        return card._replace(
+            words=self.game.cached(("help", self.state, name), lambda: {**card.words, **seat_words(self, alliance)})
+        )
 
     def world_after(self, name: str, answer: str | None) -> StateBuffer:
         """Return a copy of the world in which an answer was given and has succeeded; for None, ministers have settled it."""

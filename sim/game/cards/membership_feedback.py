@@ -3,6 +3,7 @@
 It is estimated from rollouts of a crisis at home.
 """
 
+from collections.abc import Callable
 from typing import NamedTuple
 
 import numpy as np
@@ -13,7 +14,6 @@ from sim.game.cards.government import Government
 from sim.game.cards.subjects import feared_by
 from sim.game.core.objectives import localised_text
 from sim.game.core.position import GamePosition
-from sim.game.core.protocols import Played
 from sim.game.forecasting.rollouts import Rollouts
 from sim.utils.placeholders import fill_placeholders
 from sim.vocab import kinds
@@ -21,6 +21,8 @@ from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, WEEK
 from sim.world.buffer import StateBuffer
 from sim.world.pools import open_crisis
 
+WHO_COMES = "who_comes"
+"""The placeholder of the likelihood of help."""
 MOST = 5
 """The maximum number of members listed by name."""
 
@@ -47,48 +49,57 @@ class Coming(NamedTuple):
     rising: float
 
 
-def who_comes(game: Played | GamePosition, state: str, organisation: str, status: int) -> Coming:
-    """Estimate synchronously the help that a state would get with another membership status (`kinds.SEAT_STATUSES`)."""
-    place, fork = game.names.state(state), game.space.fork()
-    fork.world.seats["status"][game.names.organisations.index(organisation), place] = status
-    enemy = feared_by(game, place)
-    return Coming(*(
-        soldiers_come(game, fork, place, trouble, other) for trouble, other in ((AN_ATTACK, enemy), (A_RISING, -1))
-    ))  # fmt: skip
+def prepare_who_comes(game: GamePosition, state: str, organisation: str, status: int) -> Callable[[], Coming]:
+    """Return a function that estimates the help that a state would get with a membership status. It reads only copies."""
+    index, fork = game.names.state(state), game.space.fork()
+    fork.world.seats["status"][game.names.organisations.index(organisation), index] = status
+    enemy = feared_by(game, index)
+    attack = open_test_crisis(game, fork, index, AN_ATTACK, enemy) if enemy >= 0 else None
+    rising = open_test_crisis(game, fork, index, A_RISING, -1)
+
+    def count_forces(rollouts: Rollouts) -> float:
+        return rollouts.run(WEEK * WEEKS / DAYS_IN_YEAR, LIVES).result().chance("force mobilised", state).value
+
+    return lambda: Coming(0.0 if attack is None else count_forces(attack), count_forces(rising))
 
 
-def soldiers_come(
-    game: Played | GamePosition, space: StateBuffer, place: int, trouble: tuple[int, float, float, float], enemy: int
-) -> float:
-    """Return the proportion of rollouts in which a force is mobilised for the state; 0 for an attack with no attacker."""
-    kind, intensity, external, clarity = trouble
-    if kind == kinds.AGGRESSION and enemy < 0:
-        return 0.0
+def open_test_crisis(
+    game: GamePosition, space: StateBuffer, index: int, crisis: tuple[int, float, float, float], enemy: int
+) -> Rollouts:
+    """Return the start of rollouts in which the state with this index has a crisis."""
+    kind, intensity, external, clarity = crisis
     fork, occasion = space.fork(), 1
-    call(open_crisis, fork.world, kind, place, enemy, intensity, external, clarity, 1, 1, NEVER, FADES, -1, -1, occasion)
-    forecast = Rollouts.of(game, "seat", fork, branch=0).run(WEEK * WEEKS / DAYS_IN_YEAR, LIVES).result()
-    return forecast.chance("force mobilised", game.names.states[place]).value
+    call(open_crisis, fork.world, kind, index, enemy, intensity, external, clarity, 1, 1, NEVER, FADES, -1, -1, occasion)
+    return Rollouts.of(game, "seat", fork, branch=0)
 
 
-def seat_words(cabinet: Government, organisation: str | None) -> dict[str, str]:
-    """Return the placeholders of a membership card: the alliance, its members and the likelihood of help."""
-    game = cabinet.game
-    place = game.names.organisations.index(organisation) if organisation else int(game.space.world.now["focus"][0])
-    name = game.names.organisations[place]
-    others = np.isin(game.space.world.seats["status"][place], kinds.IN)
+def seat_words(cabinet: Government, organisation: str, forecast: bool = True) -> dict[str, str]:
+    """Return the placeholders of a membership card: the alliance, its members and, with `forecast`, the likelihood of help."""
+    names, index = cabinet.game.names, cabinet.game.names.organisation(organisation)
+    others = np.isin(cabinet.game.space.world.seats["status"][index], kinds.IN)
     others[cabinet.state_index] = False
-    members = [game.names.text("states", int(state)) for state in np.flatnonzero(others)]
-    inside, outside = (who_comes(game, cabinet.state, name, status) for status in (kinds.MEMBER, kinds.LEFT))
-    found = {"war_in": inside.attacked, "war_out": outside.attacked, "home_in": inside.rising, "home_out": outside.rising}
-    words = {"feared": game.names.text("states", feared_by(game, cabinet.state_index))}
-    words |= {word: f"{100 * share:.0f}" for word, share in found.items()}
-    templates = (localised_text(who_comes_words()[part], "", cabinet.language) for part in what_parts(inside, outside))
-    said = [fill_placeholders(template, words) for template in templates]
+    members = [names.text("states", int(state)) for state in np.flatnonzero(others)]
     return {
-        "alliance": game.names.text("organisations", place),
+        "alliance": names.text("organisations", index),
         "members": ", ".join(members[:MOST]) + (" …" if len(members) > MOST else ""),
-        "who_comes": " ".join(said),
+        WHO_COMES: prepare_help_text(cabinet, organisation)() if forecast else "…",
     }
+
+
+def prepare_help_text(cabinet: Government, organisation: str) -> Callable[[], str]:
+    """Return a function that compares a member's chances of help with an outsider's in words. It reads only copies."""
+    game, language = cabinet.game, cabinet.language
+    estimates = [prepare_who_comes(game, cabinet.state, organisation, status) for status in (kinds.MEMBER, kinds.LEFT)]
+    feared = game.names.text("states", feared_by(game, cabinet.state_index))
+
+    def describe() -> str:
+        inside, outside = (estimate() for estimate in estimates)
+        shares = {"war_in": inside.attacked, "war_out": outside.attacked, "home_in": inside.rising, "home_out": outside.rising}
+        words = {"feared": feared} | {word: f"{100 * share:.0f}" for word, share in shares.items()}
+        templates = (localised_text(who_comes_words()[part], "", language) for part in what_parts(inside, outside))
+        return " ".join(fill_placeholders(template, words) for template in templates)
+
+    return describe
 
 
 def what_parts(inside: Coming, outside: Coming) -> tuple[str, ...]:

@@ -18,6 +18,7 @@ from sim.game.core.forks import give_order
 from sim.game.core.objectives import localised_text
 from sim.game.diplomacy.deal_view import deal_at
 from sim.orders.card_actions import Act, carry
+from sim.orders.dispatch import OpenDecision
 from sim.orders.meter_readings import read_meters
 from sim.orders.order_log import Desk, Orders
 from sim.report.choices import option_index, scripted_choice
@@ -142,12 +143,23 @@ def what_it_does(cabinet: Advisers, name: str, answer: str, whom: str) -> Iterat
     yield from effects_of(cabinet, outcome_act(cabinet, name, answer, "works", whom))
 
 
+def find_decision(cabinet: Advisers, name: str) -> OpenDecision | None:
+    """Return the most urgent decision of the kind that a card presents, or None."""
+    return min((one for one in cabinet.waiting() if one.kind == asked_kind(name)), key=urgency, default=None)
+
+
+def find_alliance(cabinet: Advisers, name: str) -> str:
+    """Return the id of the organisation that a card is about: that of its decision, else the one in focus."""
+    asked = find_decision(cabinet, name)
+    return str(asked.organisation) if asked is not None and asked.organisation else cabinet.game.scenario.focus
+
+
 def placeholders(cabinet: Advisers, name: str, card: CardEntry, whom: str) -> dict[str, str]:
-    """Return the values of the placeholders in a card's texts."""
+    """Return the values of the placeholders in a card's texts. `WHO_COMES` takes a forecast, and is left open."""
     game, names = cabinet.game, cabinet.game.names
     text = localised_text(card.text, "", cabinet.language)
-    asked = min((one for one in cabinet.waiting() if one.kind == asked_kind(name)), key=urgency, default=None)
-    whose = str(asked.organisation) if asked is not None and asked.organisation else game.scenario.focus
+    asked = find_decision(cabinet, name)
+    whose = find_alliance(cabinet, name)
     words = {"dead": f"{cabinet.past.dead}", "alliance": names.text("organisations", names.organisation(whose))}
     if whom:
         words["whom"] = with_article(names.text("states", names.state(whom)), names.language)
@@ -168,5 +180,5 @@ def placeholders(cabinet: Advisers, name: str, card: CardEntry, whom: str) -> di
         relief = read_relief(game.space.world, asked.subject) if asked is not None else None
         words["relief"] = f"{sentence_case(cabinet.say(relief.text))}." if relief is not None else ""
     if "{who_comes}" in text or "{members}" in text:
-        words |= seat_words(cabinet, whose)
+        words |= seat_words(cabinet, whose, forecast=False)
     return words

@@ -7,6 +7,7 @@ from sim.game.ai.appeal_preview import Prospect
 from sim.game.cards import previews
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard, Offer, filled
+from sim.game.cards.membership_feedback import prepare_help_text
 from sim.game.view.council import Council
 from sim.game.view.meters import describe_changes
 from sim.game.view.situation import format_points, localise
@@ -61,9 +62,19 @@ class Cards(Subject):
     def _cabinet(self) -> Cabinet:
         return self.game.cabinets[str(self.seat)]
 
-    def hand(self) -> tuple[DealtCard, ...]:
-        """Return the cards in hand, with their texts and the effects of their answers in words."""
-        return self._cabinet.hand
+    def hand(self, forecast: bool = True) -> tuple[DealtCard, ...]:
+        """Return the cards in hand, with their texts and the effects of their answers in words.
+
+        Args:
+            forecast: Wait for any forecast that a text quotes. Otherwise the text has a gap, which `help_text` fills.
+        """
+        cabinet = self._cabinet
+        return tuple(cabinet.dealt(card, cabinet.ledger.whom[card], forecast) for card in cabinet.ledger.hand)
+
+    @slow_query
+    def help_text(self, card: str) -> Callable[[], str]:
+        """The value of a card's placeholder `WHO_COMES`: how likely help is as a member, and as an outsider."""
+        return prepare_help_text(self._cabinet, previews.find_alliance(self._cabinet, card))
 
     def card(self, card: str) -> DealtCard:
         """Return one card of `hand`."""

@@ -5,7 +5,7 @@ from functools import partial
 
 from sim.batch.intervals import Estimate
 from sim.game.ai.appeal_preview import Prospect, prospect, prospect_of_amendment
-from sim.game.cards.membership_feedback import Coming, who_comes
+from sim.game.cards.membership_feedback import Coming, prepare_who_comes
 from sim.game.diplomacy.actions import AmendableClause, actions
 from sim.game.diplomacy.available_orders import POSTPONED_BY as POSTPONED_BY
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, diplomatic_orders, on_motion
@@ -70,7 +70,7 @@ class Council(Bargains, Stakes):
     @slow_query
     def help_as(self, organisation: str, status: int) -> Callable[[], Coming]:
         """The chances that allies would send troops if the seat had a status (`kinds.SEAT_STATUSES`) in an organisation."""
-        return partial(who_comes, self.position(), str(self.seat), organisation, status)
+        return prepare_who_comes(self.game, str(self.seat), organisation, status)
 
     @cached_until_change
     def diplomatic_actions(self) -> list[Action]:

@@ -1,6 +1,6 @@
 """A government that thinks of leaving its alliance is told what membership is worth."""
 
-from sim.game.cards.membership_feedback import Coming, what_parts, who_comes
+from sim.game.cards.membership_feedback import Coming, prepare_who_comes, what_parts
 from sim.game.session import Game
 from sim.vocab import kinds
 
@@ -14,5 +14,5 @@ def test_numbers_are_told_only_where_a_seat_changes_them():
 
 def test_troops_come_to_a_member_more_often_than_to_a_state_that_has_left():
     game = Game.start("real-timeline", 1, {"KGZ": "person"}, bookmark="bloody-january")
-    inside, outside = (who_comes(game, "KGZ", "CSTO", status) for status in (kinds.MEMBER, kinds.LEFT))
+    inside, outside = (prepare_who_comes(game, "KGZ", "CSTO", status)() for status in (kinds.MEMBER, kinds.LEFT))
     assert max(inside) > max(outside)

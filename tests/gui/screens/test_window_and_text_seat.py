@@ -1,11 +1,14 @@
 """The window and a text seat show the same meters, money and goals, and the same chances, prices and changes on cards."""
 
 import re
+import threading
+from pathlib import Path
 
 import pytest
 from gui.games import THREE_CARDS
 from gui.stage import Stage
 
+from sim.game.forecasting.forecast import Ticket
 from sim.game.turns.table import Table
 from sim.gui.i18n import choose, translate
 from sim.gui.screens.flow.game_screen import GameScreen
@@ -70,7 +73,9 @@ def test_both_show_the_same_numbers(both):
             assert (f"{chance[1]} %" if chance and chance[1] != "100" else translate("certain")) in row, (move.text, row)
             label = move.description.plain.removeprefix(card.say(offer.entry.title)).partition(")")[0]
             prices = re.findall(NUMBER, re.sub(r"\d{4}-\d\d-\d\d", "", label)) if label.startswith(" (") else []
-            assert prices == [text.lstrip("+") for text in row[row.index(str(index + 1)) + 1 :] if re.fullmatch(rf"\+?{NUMBER}", text)], (move.text, row)
+            assert prices == [
+                text.lstrip("+") for text in row[row.index(str(index + 1)) + 1 :] if re.fullmatch(rf"\+?{NUMBER}", text)
+            ], (move.text, row)
             assert changes_in(move.text) == changes_in(" ".join(row)), (move.text, row)
             compared += bool(chance) + len(prices) + len(changes_in(move.text))
     assert compared >= 6
@@ -79,3 +84,21 @@ def test_both_show_the_same_numbers(both):
     stage.hover(
         f"table.need.{goal.name}", translate("Unlike other chances, those of goals allow for the scenario's coming events.")[:20]
     )
+
+
+def test_the_forecast_that_a_card_quotes_stays_off_the_drawing_thread(tmp_path, monkeypatch):
+    path = tmp_path / "forecasts.yaml"
+    text = Path(THREE_CARDS).read_text(encoding="utf-8").replace("text: The post is weak.", "text: '{who_comes}'")
+    path.write_text(text, encoding="utf-8")
+    threads, start = [], Ticket.live
+    monkeypatch.setattr(Ticket, "live", lambda *arguments: threads.append(threading.current_thread()) or start(*arguments))
+    table = Table.start(str(path), "VAL", "spring", 1)
+    expected = next(card["text"] for card in table.question.facts["cards"] if card["id"] == "border")
+    assert threading.current_thread() in threads and "of 100 cases" in expected
+    threads.clear()
+    stage = Stage(size=(1280, 720))
+    stage.app.waits_for_queries = False
+    stage.app.push(GameScreen(stage.app, table.clone().game))
+    stage.until(lambda: any(card.say(card.entry.text) == expected for card in stage.app.top.table.hand()), seconds=60)
+    stage.app.close()
+    assert threads and threading.current_thread() not in threads

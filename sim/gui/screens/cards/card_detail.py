@@ -42,8 +42,8 @@ ROOMY = 78.0
 """Height from which an unselected answer also shows its later effects."""
 FEW, ROOM, WIDER = 3, 930.0, 92.0
 """With at most `FEW` answers on a card at least `ROOM` high, the picture grows by `WIDER`."""
-TINY = 600.0
-"""Height below which a card has a small picture and unselected answers show only title and cost."""
+LOW, TINY = 820.0, 600.0
+"""Heights below which a card has a smaller picture, and below which unselected answers show only title and cost."""
 NONE = -1
 """No answer is chosen yet."""
 
@@ -100,6 +100,8 @@ class EventCard:
         self.outlooks = {offer.name: self.find_outlook(card, offer) for offer in card.offers}
         wide = min(960.0, area.w * 0.56)
         box = Box(area.right - 34 - wide, area.y + 16, wide, area.h - 46)
+        # Two blocks, because new ones appear one per frame, and loading the picture takes half of one.
+        ui.layers.retain("event.picture", box, card.name, lambda: self.draw_ground(ui, card, box))
         stay(ui, "event", box, lambda: self.panel(ui, card, box))
         told, story = led_to(self.view, self.cabinet, card), story_of(self.view, self.cabinet, card)
         before = Box(area.x + 26, area.y + 16, min(360.0, area.w * 0.26), 64 + 52 * TOLD)
@@ -109,16 +111,17 @@ class EventCard:
             stay(ui, "event.before", before, lambda: draw_story(ui, story, before))
 
     # -- the card -----------------------------------------------------------------------------------------------------
-    def panel(self, ui: Ui, card: DealtCard, box: Box) -> None:
-        """Draw the card."""
-        c, view = ui.colours, self.view
-        hue = matter_of(ui, self.cabinet, card)[1]
-        ui.panel(box, 10, 255, c.edge)
+    def draw_ground(self, ui: Ui, card: DealtCard, box: Box) -> None:
+        """Draw the blank card with its picture."""
+        ui.panel(box, 10, 255, ui.colours.edge)
         ui.block("event", box)
-        low, tiny = box.h < 820, box.h < TINY
-        large = 214 + (WIDER if len(card.offers) <= FEW and box.h >= ROOM else 0)
-        scene = Box(box.x + 1, box.y + 1, box.w - 2, large if not low else 150 if box.h > 680 else 84 if tiny else 110)
-        draw_scene(ui, self.scene_of(card), scene, 10, 0.75)
+        draw_scene(ui, self.scene_of(card), picture_box(card, box), 10, 0.75)
+
+    def panel(self, ui: Ui, card: DealtCard, box: Box) -> None:
+        """Draw what is written on the card."""
+        c, view, scene = ui.colours, self.view, picture_box(card, box)
+        hue = matter_of(ui, self.cabinet, card)[1]
+        low, tiny = box.h < LOW, box.h < TINY
         today = view.game.today
         where = translate("{place} · {day}", place=card.spot.name, day=format_day(today))
         chip = ui.text_width(where, 14, "medium") + 44
@@ -329,6 +332,12 @@ class EventCard:
             return
         self.card = ""
         self.view.changed_at = self.view.app.now  # `screens.hearing` plays the sound for the answer
+
+
+def picture_box(card: DealtCard, box: Box) -> Box:
+    """Return the area of the picture on a card of this size."""
+    large = 214 + (WIDER if len(card.offers) <= FEW and box.h >= ROOM else 0)
+    return Box(box.x + 1, box.y + 1, box.w - 2, large if box.h >= LOW else 150 if box.h > 680 else 84 if box.h < TINY else 110)
 
 
 def aside_of(card: DealtCard, offer: Offer) -> str:

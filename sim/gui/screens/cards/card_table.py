@@ -9,6 +9,7 @@ from functools import partial
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard, Offer
+from sim.game.cards.membership_feedback import WHO_COMES
 from sim.game.cards.meters import unit
 from sim.game.core.goals import Goal
 from sim.game.view.seat import SeatView
@@ -69,6 +70,8 @@ class CardTable:
         self.was_running: bool | None = None
         """Whether the clock was running when this month's cards appeared; None if none are waiting."""
         self.dealt_at = -RISES
+        self.is_dealing = False
+        """Whether the cards were dealt in this frame. Showing them and the month's changes too would make it too long."""
         self.asked_at = -SURE
         """When the player was last asked to confirm starting a month with nothing answered."""
         start_background_thread(lambda: view.game.place_names, "places")  # there are many, and the first battle needs them
@@ -95,11 +98,17 @@ class CardTable:
     def hand(self) -> tuple[DealtCard, ...]:
         """The cards on the table."""
         view = self.view
-        return view.read(("hand", text_languages()), lambda: cards_for_display(view, self.cabinet))
+        hand = view.read(("hand", text_languages()), lambda: cards_for_display(view, self.cabinet))
+        return tuple(map(self.fill_in_forecast, hand))
+
+    def fill_in_forecast(self, card: DealtCard) -> DealtCard:
+        """Return a card with the latest forecast that its text quotes, if one has arrived."""
+        text = WHO_COMES in card.words and card.settled is None and self.view.latest(self.seen.cards.help_text(card.name))
+        return card._replace(words={**card.words, WHO_COMES: text}) if text else card
 
     def tend(self, ui: Ui) -> None:
         """On the first of a month, deal the cards. A month without cards starts automatically."""
-        view, cabinet = self.view, self.cabinet
+        view, cabinet, self.is_dealing = self.view, self.cabinet, False
         self.is_away = self.is_away or view.panel in FAR
         if view.panel == "operations":
             self.results.tell()
@@ -123,13 +132,14 @@ class CardTable:
         view.paused = True
         if not cabinet.ledger.is_dealt:
             cabinet.deal_cards()
-            self.raised, self.dealt_at = 0, ui.instant
+            self.raised, self.dealt_at, self.is_dealing = 0, ui.instant, True
             view.leave()
-            if self.hand():
+            if cabinet.ledger.hand:
                 ui.sounds.append("decision")
         if len(cabinet.ledger.settled) != self.settled:  # move on to a card that still needs an answer
             self.settled = len(cabinet.ledger.settled)
-            self.raised = next((place for place, card in enumerate(self.hand()) if card.settled is None), self.raised)
+            unsettled = (index for index, card in enumerate(cabinet.ledger.hand) if card not in cabinet.ledger.settled)
+            self.raised = next(unsettled, self.raised)
         if not cabinet.ledger.hand:
             running = self.was_running
             self.start_month()
@@ -211,7 +221,7 @@ class CardTable:
             self.is_away, self.map.shown_for = False, None
         event, view = self.event, self.view
         known = tuple(self.watch.chances().values()), [*self.event.outlooks.values()]
-        state = (view.stamp(), self.raised, event.card, event.chosen, known, self.covers, self.asked_at)
+        state = (view.stamp(), self.raised, event.card, event.chosen, known, self.covers, self.asked_at, self.is_dealing)
 
         def stay(ui: Ui, id: str, box: Box, draw: Callable[[], None]) -> None:
             is_new = id not in ui.layers.blocks  # new boxes and cards appear one per frame
@@ -232,7 +242,8 @@ class CardTable:
                 self.event.draw(ui, stay, card, area)
                 return
             self.event.card = ""
-        hand = self.hand() if self.covers and self.is_open else ()  # read before this frame's input can change it
+        shows_hand = self.covers and self.is_open and not self.is_dealing
+        hand = self.hand() if shows_hand else ()  # read before this frame's input can change it
         deals = bool(hand)
         boxes = self.places(ui, area) if deals else []
         aims = right._replace(h=self.watch.height(above))
@@ -305,5 +316,5 @@ def cards_for_display(view: View, cabinet: Cabinet) -> tuple[DealtCard, ...]:
         card._replace(
             spot=card.spot._replace(name=towns.get(card.spot.name) or translate_place(card.spot.name)), offers=mixed_up(card)
         )
-        for card in SeatView(view.game, cabinet.state).cards.hand()
+        for card in SeatView(view.game, cabinet.state).cards.hand(forecast=False)
     )

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sim.game.cards.ledger import CardResult
 from sim.game.review.alternatives import play_on_from_deal
-from sim.game.view.meters import METER_NAMES
+from sim.game.view.meters import METER_NAMES, MeterChange
 from sim.game.view.situation import (
     describe_result,
 )
@@ -66,6 +66,11 @@ def warnings(cabinet: "Cabinet") -> list[str]:
     return [translate(WARNING_WORDS[level], risk=risk_words(points)) for level, points in grave.items()]
 
 
+def shown_changes(table: TableControls) -> list[MeterChange]:
+    """Return last month's changes of the meters while the cards are on the table."""
+    return table.seen.situation.meter_changes() if table.covers and not table.is_dealing else []
+
+
 def month_height(table: TableControls, ui: Ui, width: float) -> float:
     """Return the height that the month box needs."""
     cabinet, room = table.cabinet, width - 60.0
@@ -74,9 +79,7 @@ def month_height(table: TableControls, ui: Ui, width: float) -> float:
     lines += len(LEVEL_MEANINGS) if is_first(cabinet) else max(1, told)
     lines += sum(len(lines_in(ui, one, room, "medium")) for one in warnings(cabinet))
     lines += sum(len(lines_in(ui, one, room)) for one in fronts(table.view))
-    if not table.covers:
-        return 62.0 + 22 * lines
-    return 188.0 + 22 * (lines + sum(map(count_cause_rows, table.seen.situation.meter_changes())))
+    return (188.0 if table.covers else 62.0) + 22 * (lines + sum(map(count_cause_rows, shown_changes(table))))
 
 
 def month_box(table: TableControls, ui: Ui, box: Box) -> None:
@@ -126,7 +129,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
             ui.text(inner.x + 24, y, line, ui.fitting(line, 14, inner.w - 24, least=12), c.text, most=inner.w - 24)
             y, room = y + 22, room - 1
     told = recent(cabinet)
-    changes = situation.meter_changes()[: max(0, room)] if table.covers else []
+    changes = shown_changes(table)[: max(0, room)]
     needs = {id(one): len(lines_in(ui, result_words(table.view, one), inner.w - 24)) for one in told}
     spare = room - len(changes) - sum(needs.values()) - len(told)  # results of answers take priority over causes
     is_titled = spare >= 0  # omit the answers' titles if space is short

@@ -17,6 +17,7 @@ class TableControls(Protocol):
     seen: SeatView
     event: EventCard
     raised: int
+    is_dealing: bool
 
     @property
     def covers(self) -> bool: ...
