@@ -11,7 +11,7 @@ from sim.game.session import Game
 from sim.game.view.bargains import Deal
 from sim.game.view.cards import past_card_text
 from sim.game.view.meters import describe_changes
-from sim.game.view.situation import Deal, Situation, describe_result
+from sim.game.view.situation import Situation, describe_result
 from sim.orders.prices import open_motion_index
 from sim.report.events import COUNTED, ChronicleEvent
 from sim.report.names import describe_clause

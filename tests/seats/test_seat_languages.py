@@ -12,9 +12,9 @@ from sim.seats.protocol import Options, SeatServer
 
 NO_FIGHTS = ("hand", "card", "decision", "vote")
 APPEAL = "the-airport-is-gone:call"
-WORDS = {"text", "title", "condition", "label", "effects", "price", "powers", "clauses"}
-"""The keys of facts that hold words."""
-IDS = re.compile(r"^- [\w:.+-]+:(?= )|\[[\w-]+\]|`\w+`|\b[A-Z]{2,5}\b", re.MULTILINE)
+WORDS = {"text", "title", "condition", "label", "effects", "price", "name", "owner", "place"}
+"""The keys of facts that hold words or names."""
+IDS = re.compile(r"^- [\w:.+-]+:(?= )|\[[\w-]+\]|\w+(:\d+)+|reinforce|`\w+`|\b[A-Z]{2,5}\b", re.MULTILINE)
 
 
 def january(**options) -> Table:
@@ -23,7 +23,7 @@ def january(**options) -> Table:
 
 def without_words(data):
     if isinstance(data, dict):
-        return {key: None if key in WORDS else without_words(value) for key, value in data.items()}
+        return {key: None if key in WORDS and not isinstance(value, int) else without_words(value) for key, value in data.items()}
     return [without_words(value) for value in data] if isinstance(data, list) else data
 
 
@@ -54,6 +54,10 @@ def test_russian_changes_every_word_and_no_id_or_number():
 @pytest.mark.parametrize(("bookmark", "seat"), [("bloody-january", "KAZ"), ("forty-four-days", "ARM")])
 def test_a_whole_game_is_russian(bookmark, seat):
     compare_languages(Table.start("real-timeline", seat, bookmark, 1), "pass", 1000)
+
+
+def test_numbers_in_effects_have_the_languages_separators():
+    assert re.search(r"больше на 1\s500", january(language="ru").question.text)
 
 
 def test_names_are_inflected_and_errors_translated():

@@ -182,7 +182,7 @@ class OrderCatalogue:
         seat, name = self.space.world.seats[organisation, self.index], self.names.organisations[organisation]
         debt = float(seat.arrears) * float(seat.dues_share) * float(self.parameters.organisation_budget)
         money = debt if move == kinds.PAY_DUES else 0.0
-        price = Price(0.0, money, Message("{:,.1f} million USD", money) if money else "may affect relations")
+        price = Price(0.0, money, Message("{:,.1f} million USD", money) if money else Message("may affect relations"))
         order = Order(self.state, "membership", kinds.MEMBERSHIP_MOVES[move], 0, value, None, name)
         span = (0.0, 1.0) if move == kinds.BOYCOTT else None
         return self.action(order, "membership", MOVES[move].fill(display_name(name)), price, span)

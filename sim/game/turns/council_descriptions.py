@@ -16,7 +16,12 @@ from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate, translate_message
 from sim.vocab import deals
 
-BALLOTS = {"yes": Message("vote yes"), "no": Message("vote no"), "absent": Message("stay away from the vote")}
+BALLOTS = {
+    "yes": Message("vote yes"),
+    "no": Message("vote no"),
+    "abstain": Message("abstain", context="move"),
+    "absent": Message("stay away from the vote"),
+}
 
 
 def describe_decision(game: Game, decision: OpenDecision) -> Description:

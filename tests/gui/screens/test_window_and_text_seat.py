@@ -78,7 +78,7 @@ def test_both_show_the_same_numbers(both):
             ], (move.text, row)
             assert changes_in(move.text) == changes_in(" ".join(row)), (move.text, row)
             compared += bool(chance) + len(prices) + len(changes_in(move.text))
-    assert compared >= 6
+    assert compared >= len(table.hand())
     table.event.card = ""
     stage.step(count=5)
     stage.hover(

@@ -198,7 +198,7 @@ class Enlist(EffectBody):
     def describe(reader: Reader, row: Instruction, more: Instruction) -> str:
         """Describe fighters joining one side of a conflict."""
         text = reader.say("{what}: {men} more troops attack") if row.b else reader.say("{what}: {men} more troops hold it")
-        return text.format(what=reader.title(row.a), men=f"{row.x:,.0f}")
+        return text.format(what=reader.title(row.a), men=reader.say(f"{row.x:,.0f}"))
 
 
 class Mandate(EffectBody):

@@ -45,7 +45,7 @@ class Garrison(EffectBody):
         """Describe each change to a garrison."""
         parts = []
         if row.x >= 0.0:
-            parts.append(reader.say("{} troops").format(f"{row.x:,.0f}") if row.x else reader.say("is disbanded"))
+            parts.append(reader.say("{} troops").format(reader.say(f"{row.x:,.0f}")) if row.x else reader.say("is disbanded"))
         if more.a >= 0:
             parts.append(reader.say("moves to {}").format(reader.state(more.a, "your country")))
         if row.b >= 0:

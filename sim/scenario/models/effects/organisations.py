@@ -314,7 +314,7 @@ class Exercise(EffectBody):
     def describe(reader: Reader, row: Instruction, more: Instruction) -> str:
         """Describe an exercise."""
         return reader.say("an exercise of {} in {}, {} troops").format(
-            reader.organisation(row.a), reader.state(row.b, "your country"), f"{row.x:,.0f}"
+            reader.organisation(row.a), reader.state(row.b, "your country"), reader.say(f"{row.x:,.0f}")
         )
 
 
