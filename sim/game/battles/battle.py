@@ -100,14 +100,11 @@ def is_left(game: GamePosition, serial: int, state: str) -> bool:
     return given(game, serial, state)[-1:] == [HANDED_OVER]
 
 
-def has_ordered(game: "Game", serial: int, state: str) -> bool:
-    """Return whether the General Staff has given its order today, so that a reloaded game does not give a second."""
-    this_morning = game.course.orders_on(game.day)[: game.given_today]
-    commands = [entry for entry in this_morning if entry["kind"] == "command"]  # card acts have other fields
-    return any(
-        (entry["state"], entry["subject"], entry["by"]) == (state, serial, "policy") and entry["option"] in STAFF_MAY
-        for entry in commands
-    )
+def commands_today(game: GamePosition, serial: int, state: str, by: str) -> list[Order]:
+    """Return the commands that a state's player ("person") or staff ("policy") has given in a fight so far today."""
+    today = (entry for entry in game.course.orders_on(game.day)[: game.given_today] if entry["kind"] == "command")
+    own = (entry for entry in today if (entry["state"], entry["subject"], entry["by"]) == (state, serial, by))
+    return [Order(state, "command", entry["option"], serial, entry["value"]) for entry in own]
 
 
 def next_turn(game: GamePosition, serial: int) -> int:

@@ -22,11 +22,6 @@ COMMANDS = {
     "assault": Message("unit {unit} attacks {place}"),
     "evacuate": Message("unit {unit} evacuates people from {place}"),
 }
-ENDS = {
-    "held": Message("the defender holds"), "settled": Message("a settlement"), "frozen_line": Message("a frozen front line"),
-    "territory_lost": Message("the defender loses territory"), "government_fallen": Message("the defender's government falls"),
-    "running": Message("no end in sight"),
-}  # fmt: skip
 STATUSES = (Message("the enemy's"), Message("contested", context="location"), Message("yours", context="location"))
 """Who controls a location, by its status for the seat. The English texts are also values of the data."""
 ARRANGEMENTS = {
@@ -43,7 +38,7 @@ def describe_fight(field: Battlefield) -> Description:
         return Description(text, {"fight": facts})
     outlook, order = field.battle.outlook(), advised_order(field.battle.best())
     ends, advice = {end: outlook.ends[end].value for end in likely_ends(outlook)}, order and command_id(order)
-    chances = join_messages(", ", (join_messages(" ", (ENDS[end], f"{chance:.0%}")) for end, chance in ends.items()))
+    chances = "; ".join(f"{field.end_title(outlook, end)} ({chance:.0%})" for end, chance in ends.items())
     report = [Message("Forecast: {}. Further deaths expected: {:,.0f}.", chances, outlook.dead)]
     report += [field.assumption] if field.assumption else []
     report.append(Message("The staff advises {}.", advice) if advice else Message("The staff advises no change."))
@@ -71,9 +66,7 @@ def describe_positions(field: Battlefield) -> Description:
         owner, place = names.text("states", names.state(unit.state)) if unit.state else "", field.location_name(unit.place)
         units.append({"unit": unit.row, "owner": owner, "men": round(unit.men), "place": place, "task": unit.task})
         name = owner or field.unit_name(unit.row)
-        lines.append(
-            Message("Unit {} ({}): {:,.0f} troops; its commanders' plan: {}, {}.", unit.row, name, unit.men, unit.task, place)
-        )
+        lines.append(Message("Unit {} ({}): {:,.0f} troops; its plan: {}, {}.", unit.row, name, unit.men, unit.task, place))
     lines += [Message("Your orders in this turn, which replace those plans: {}.", ", ".join(given))] if given else []
     lines.append(Message("Free orders left in this turn: {}. Orders take effect when you pass.", field.free_orders))
     facts = {

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 
-from sim.game.battles.battle import MATTERS, Battle, fights_of, has_ordered, is_left, next_turn, steady
+from sim.game.battles.battle import MATTERS, STAFF_MAY, Battle, commands_today, fights_of, is_left, next_turn, steady
 from sim.game.session import Game
 from sim.game.turns.questions import FIGHT, Turn
 from sim.orders.order import Order
@@ -77,7 +77,8 @@ class Fights:
             if is_paused:
                 return False
             order = best()[0] if best is not None else battle.staff_order()
-            if order is not None and not has_ordered(game, serial, turn.seat):
+            has_ordered = any(one.option in STAFF_MAY for one in commands_today(game, serial, turn.seat, "policy"))
+            if order is not None and not has_ordered:  # a reloaded game must not give a second
                 game.give(order._replace(by="policy"))
             return False
         key = (game.course.number, game.day, turn)

@@ -6,14 +6,16 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.game.battles.battle import MATTERS, battle_of
+from sim.game.battles.battle import MATTERS, battle_of, commands_today
 from sim.game.battles.outlook import Outlook
 from sim.game.session import Game
+from sim.game.view.stakes import TITLES
 from sim.orders.order import Order
 from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_bound
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
 from sim.utils.messages import Message
+from sim.utils.translation import translate
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -26,6 +28,16 @@ UNIT_NAMES = {
     words.LAND: (Message("Garrison"), Message("First brigade"), Message("Second brigade")),
 }
 """The names of a side's three formations by the challenger's aim. Other aims use those of a war over land."""
+TAKER_TITLES = {
+    "held": Message("{place} holds out"), "territory_lost": Message("{place} is ours"),
+    "government_fallen": Message("The government falls"),
+}  # fmt: skip
+"""The titles of outcomes that differ for the challenger."""
+NAMED = {
+    "held": (("held",), Message("The attackers have left")),
+    "territory_lost": (("lost", "given_up"), Message("Territory is ceded")),
+}
+"""The fates (`battle_summary.FATES`) of the location that an outcome is named after, and its title if there is none."""
 
 
 class Location(NamedTuple):
@@ -83,9 +95,7 @@ class Battlefield:
         self.is_challenger, self.target = battle.side == words.CHALLENGER, battle.threatened
         self.dead = float(self._theatre["dead"] + self._theatre["civilians"])
         self.free_orders = max(0, free_orders(game.space, battle.slot, battle.place))
-        today = (entry for entry in game.course.orders_on(game.day)[: game.given_today] if entry["kind"] == "command")
-        own = (entry for entry in today if (entry["state"], entry["subject"], entry["by"]) == (seat, serial, "person"))
-        self.given = [battle.order(entry["option"], entry["value"]) for entry in own]
+        self.given = commands_today(game, serial, seat, "person")
 
     @cached_property
     def locations(self) -> dict[int, Location]:
@@ -188,9 +198,24 @@ class Battlefield:
         is_awaited = is_tabled or self._theatre["reacts_on"] == NEVER
         return Message("The council has yet to answer; this forecast assumes no help from it.") if is_awaited else ""
 
+    def end_title(self, outlook: Outlook, end: str) -> str:
+        """Return the title of an outcome as an outlook expects it to come about."""
+        return end_title(self.theatre, end, self.is_challenger, outlook.fates_under(end), self.battle.names.language)
+
     def chances_at(self, outlook: Outlook, place: int) -> Sequence[float]:
         """Return the chances that a location is lost, contested and held for the seat after this turn."""
         return outlook.places[self.battle.places.index(place)][:: -1 if self.is_challenger else 1]
+
+
+def end_title(theatre: TheatreView, end: str, is_challenger: bool, fates: tuple[str, ...], language: str) -> str:
+    """Return an outcome's title for one side. It names the most valuable location with a fitting fate, or of all for ()."""
+    title, places = TITLES.get(f"{theatre.aim} {end}", TITLES[end]), theatre.places
+    title = TAKER_TITLES.get(end, title) if is_challenger else title
+    if fates and end in NAMED and title in (TITLES[end], TAKER_TITLES[end]):
+        places = [place for place, fate in zip(places, fates, strict=True) if fate in NAMED[end][0]]
+    if not places:
+        return translate(NAMED[end][1], language)
+    return sentence_case(translate(title, language, place=max(places, key=lambda place: place.worth).name))
 
 
 def likely_ends(*outlooks: Outlook) -> list[str]:

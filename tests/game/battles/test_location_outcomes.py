@@ -5,7 +5,9 @@ import pytest
 from sim.game.battles.battle import fights_of
 from sim.game.battles.battle_summary import FATES, aftermath, ended_fights, fates_of
 from sim.game.session import Game
-from sim.gui.screens.common.battle_result_text import END_TITLES, TAKER_TITLES, end_title, fate_look
+from sim.game.view.battlefield import TAKER_TITLES, end_title
+from sim.game.view.stakes import TITLES as END_TITLES
+from sim.gui.screens.common.battle_result_text import fate_look
 from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
 from sim.report.names import sentence_case
@@ -43,7 +45,7 @@ def test_the_title_says_nothing_that_the_list_denies(world, bookmark, state, day
     assert told
     for after in told:
         is_taker = after.side == words.CHALLENGER
-        title = end_title(after.seen, after.end, is_taker, after.fates)
+        title = end_title(after.seen, after.end, is_taker, after.fates, "en")
         became = {place.name: fate for place, fate in zip(after.seen.places, after.fates, strict=True)}
         assert set(became.values()) <= set(FATES)
         for name, fate in became.items():
@@ -68,7 +70,7 @@ def test_a_title_names_the_worthiest_place_that_is_gone():
         if "Shusha" in kept and "Hadrut" not in kept:
             break
     assert after.end == "territory_lost" and "Shusha" in kept and "Hadrut" not in kept
-    assert end_title(after.seen, after.end, False, after.fates) == "Hadrut is lost"
+    assert end_title(after.seen, after.end, False, after.fates, "en") == "Hadrut is lost"
 
 
 def test_who_gives_land_up_gives_up_where_he_still_stands_if_the_map_goes_with_it():

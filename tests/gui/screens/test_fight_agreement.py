@@ -50,6 +50,7 @@ def test_both_show_the_same_strengths_and_outlook(open_window):
     texts, front = stage.ui.texts(), stage.app.top.operations.front
     ends = {note.id.rpartition(".")[2]: note.text for note in stage.ui.notes if note.id.startswith("operations.end.")}
     assert {end: int(re.search(r": (\d+) %", text)[1]) / 100 for end, text in ends.items()} == fight["ends"]
+    assert all(re.sub(r": (\d+) %.*", r" (\1%)", text) in matter.text for text in ends.values())
     deaths = int(re.search(r"Further deaths expected: (\d+)", matter.text)[1])
     assert texts[texts.index("Further deaths expected") - 1] == format_troops(deaths)
     enemies = [f"about {format_troops(place['enemy'])} enemy" for place in fight["places"] if place["enemy"]]

@@ -46,8 +46,6 @@ FLIES = 0.5
 """Duration of the arrow animation in seconds."""
 SECOND = 26.0
 """Height of the label for the enemy's alternative move."""
-UNLIKELY = 0.05
-"""The chance below which an alternative move is not shown."""
 ONE_COLUMN = 3
 """Maximum units in one column at a location; more use two columns."""
 PANELS = ("places", "allies", "coming", "orders")
@@ -110,7 +108,7 @@ class TheatreMap:
         self.kept = fight, tuple(one.way for one in words)
         target = front.goal if front.goal >= 0 else max(battle.places, key=front.enemies_at)
         wide, high = LITTLE_SIGN if small else SIGN
-        other = 0.0 if small or second_target(front)[0] in (-1, front.feared) else SECOND
+        other = 0.0 if small or front.other_target[0] in (-1, front.feared) else SECOND
         taken = [*signs, *(one.box for one in words)]
         near = self.approach(ui, front, signs[battle.places.index(target)].centre, area)
         enemy = clear_of(tuple(taken), (wide, high + other), near, board.inset(20))._replace(h=high)
@@ -285,7 +283,7 @@ class TheatreMap:
 
     def second(self, ui: Ui, front: BattleView, box: Box, small: bool) -> None:
         """Draw the label for the enemy's alternative target."""
-        place, chance = second_target(front)
+        place, chance = front.other_target
         if place < 0 or small or place == front.feared:
             return
         words = translate("or {place}, {chance}", place=front.location_name(place), chance=percent(chance))
@@ -300,7 +298,7 @@ class TheatreMap:
         size = 40.0 if small else 68.0
         at = (box.x + box.w / 2, box.bottom - size / 2)
         chances = dict(outlook.targets) if outlook is not None else {}
-        other, _ = second_target(front)
+        other, _ = front.other_target
         if other >= 0:
             arrow(ui, at, centres[other], mix_colours((30, 30, 36), c.danger, 0.65), 2.0, sizes.ring + 6, -0.2)
         if front.goal >= 0:
@@ -325,14 +323,6 @@ class TheatreMap:
                 translate("about {n}, {chance} likely", n=men, chance=chance) if target >= 0 else translate("about {n}", n=men)
             )
             ui.text(label.x + 10, label.y + 29, words, 13, c.second, most=label.w - 20)
-
-
-def second_target(front: BattleView) -> tuple[int, float]:
-    """Return the enemy's alternative target and its chance, or -1 as the target if there is none."""
-    chances = front.plain.targets if front.plain is not None else {}
-    others = [place for place in chances if place >= 0 and place != front.goal and chances[place] >= UNLIKELY]
-    best = max(others, key=lambda place: chances[place], default=-1)
-    return best, chances.get(best, 0.0)
 
 
 def distance(one: Point, other: Point) -> float:

@@ -5,6 +5,7 @@ from datetime import date
 from sim.game.battles.battle import HANDED_OVER
 from sim.game.battles.battle_summary import Aftermath, Ally, aftermath, ended_fights
 from sim.game.review.alternatives import play_on_from_commands
+from sim.game.view.battlefield import end_title
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -15,7 +16,7 @@ from sim.gui.kit.theme import Colour, mix_colours
 from sim.gui.kit.widgets import button
 from sim.gui.notifications import BY_PERSON
 from sim.gui.number_format import format_number
-from sim.gui.screens.common.battle_result_text import ally_deed, ally_line, end_title, fate_look, story_words, what_stays
+from sim.gui.screens.common.battle_result_text import ally_deed, ally_line, fate_look, story_words, what_stays
 from sim.gui.screens.common.battle_text import PLACE_ICONS, PLACE_MEANINGS
 from sim.gui.screens.voting.council_members import face_of
 from sim.gui.view_state import View
@@ -67,7 +68,8 @@ class BattleEndWatcher:
                 people = sorted(game.seats.people, key=lambda state: state != view.seat)
                 found = next(filter(None, (aftermath(game, row, state) for state in people)), None)
                 if found is not None and needs_only_notification(view, found):
-                    view.tell(f"{end_title(found.seen, found.end, False, found.fates)}. {story_words(found)}")
+                    headline = end_title(found.seen, found.end, False, found.fates, game.names.language)
+                    view.tell(f"{headline}. {story_words(found)}")
                 elif found is not None:
                     self.waiting.append(found._replace(before=self.before.get((found.crisis, found.state))))
             self.heard = game.seen_events
@@ -165,7 +167,7 @@ def title(ui: Ui, view: View, after: Aftermath, box: Box) -> None:
     when = translate("{first} to {last}", first=format_day(after.began, is_long), last=format_day(after.ended))
     lasted = translate_plural("{n} day", "{n} days", after.days)
     ui.text(box.right, 30, f"{when} · {lasted}", 15, c.text, align="right", most=box.w * 0.3)
-    headline = end_title(seen, after.end, after.side == words.CHALLENGER, after.fates)
+    headline = end_title(seen, after.end, after.side == words.CHALLENGER, after.fates, view.game.names.language)
     size = 60.0 if not small else 44.0
     while size > 28 and ui.text_width(headline, size, "bold") > box.w:
         size -= 4

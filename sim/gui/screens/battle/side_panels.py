@@ -15,7 +15,6 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain, toggle
 from sim.gui.screens.battle.protocols import BattleControls
 from sim.gui.screens.battle.state import BattleView
-from sim.gui.screens.common.battle_result_text import end_title
 from sim.gui.screens.common.battle_text import (
     PLACE_MEANINGS,
     STATUS_LOOKS,
@@ -347,7 +346,7 @@ def end_row(ui: Ui, front: BattleView, end: str, box: Box, plain: Outlook, order
     hue: Colour = getattr(c, colour)
     meaning = TAKER_MEANINGS.get(f"{aim} {end}", meaning) if front.is_challenger else meaning
     chance, gain = ordered.ends[end], round(100 * moved(plain, ordered, end))
-    title, id = end_title(front.theatre, end, front.is_challenger, plain.fates_under(end)), f"operations.end.{end}"
+    title, id = front.end_title(plain, end), f"operations.end.{end}"
     ui.hit(id, box, focusable=False, text=f"{title}: {percent(chance.value)} ({100 * chance.low:.0f}–{100 * chance.high:.0f})")
     ui.box(box, c.bar, 5, c.line)
     ui.fill((box.x, box.y + 2, 3, box.h - 4), hue)

@@ -14,8 +14,8 @@ from sim.orders.order import Order
 from sim.report.theatres import POGROM
 from sim.vocab import theatre as words
 
-FEARED = 0.1
-"""The chance from which an unreported attack is shown as possible."""
+FEARED, UNLIKELY = 0.1, 0.05
+"""The chance from which an unreported attack is shown as possible, and that below which an alternative one is not drawn."""
 TAUGHT = ("guard", "assault")
 """The orders that the tutorial teaches."""
 MOST_ENDS = 4
@@ -96,11 +96,17 @@ class BattleView(Battlefield):
             self.place = self.goal
 
     @property
+    def other_target(self) -> tuple[int, float]:
+        """The enemy's likeliest target other than `goal`, with its chance; (-1, 0) if all are `UNLIKELY`."""
+        chances, goal = self.plain.targets if self.plain is not None else {}, self.goal
+        others = [(place, chance) for place, chance in chances.items() if place not in (-1, goal) and chance >= UNLIKELY]
+        return max(others, key=lambda other: other[1], default=(-1, 0.0))
+
+    @property
     def feared(self) -> int:
         """The enemy's most likely target when none is reported, or -1 if none is likely enough."""
-        targets = {place: chance for place, chance in (self.plain.targets if self.plain else {}).items() if place >= 0}
-        likeliest = max(targets, key=lambda place: targets[place], default=-1)
-        return likeliest if self.goal < 0 and targets.get(likeliest, 0.0) >= FEARED else -1
+        place, chance = self.other_target
+        return place if self.goal < 0 and chance >= FEARED else -1
 
     def waits(self) -> str:
         """Describe what the enemy is doing when no attack is reported."""
@@ -112,11 +118,9 @@ class BattleView(Battlefield):
             return translate("They walk into {place}", place=self.location_name(self.undefended))
         if self.feared >= 0:
             return translate("They may attack {place}", place=self.location_name(self.feared))
-        return (
-            translate("They stay in {place}", place=self.location_name(self.camp))
-            if self.camp >= 0
-            else translate("No attack is expected")
-        )
+        if self.camp >= 0:
+            return translate("They stay in {place}", place=self.location_name(self.camp))
+        return translate("No attack is expected")
 
     def drafted_units(self) -> list[Unit]:
         """Return the units with today's given and drafted tasks in place of their plans."""

@@ -1,41 +1,12 @@
 """Text for the start and end of a battle: the stakes, the outcome, allies' comments and lasting effects."""
 
 from sim.game.battles.battle_summary import Aftermath, Ally
-from sim.game.view.stakes import TITLES as END_TITLES
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.number_format import format_number
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView
 from sim.vocab import theatre as words
-
-TAKER_TITLES = {
-    "held": "{place} holds out", "territory_lost": "{place} is ours", "government_fallen": "The government falls",
-}  # fmt: skip
-"""Outcome titles from the challenger's point of view."""
-
-
-NO_PLACE_TITLES = {"held": "The attackers have left", "territory_lost": "Territory is ceded"}
-"""Outcome titles for when no contested location matches the outcome."""
-NAMED = {"held": ("held",), "territory_lost": ("lost", "given_up")}
-"""The location fates (`sim.game.battles.battle_summary.FATES`) that each outcome can be named after."""
-
-
-def end_title(seen: TheatreView, end: str, is_challenger: bool, fates: tuple[str, ...] = ()) -> str:
-    """Return an outcome's title for one side, naming the most valuable location that it applies to.
-
-    `fates` gives each location's actual or projected fate; without it, the most valuable location is used.
-    """
-    title = END_TITLES.get(f"{seen.aim} {end}", END_TITLES[end])
-    if is_challenger:
-        title = TAKER_TITLES.get(end, title)
-    named = seen.places
-    if end in NAMED and title in (END_TITLES[end], TAKER_TITLES[end]):
-        named = tuple(place for place, fate in zip(seen.places, fates, strict=True) if fate in NAMED[end]) if fates else named
-    if not named:
-        return translate(NO_PLACE_TITLES[end])
-    return sentence_case(translate(title, place=max(named, key=lambda one: one.worth).name))
-
 
 FATE_WORDS = {
     "held": "held", "returned": "abandoned by them", "lost": "lost", "given_up": "given up", "contested": "contested",

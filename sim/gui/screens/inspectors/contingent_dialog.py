@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from sim.game.view.battlefield import end_title
 from sim.game.view.fights import CAVEAT_TITLES, Contingent, FightForecast
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate, translate_term
@@ -9,7 +10,6 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.widgets import button, choice_chip, drop_down, slider
-from sim.gui.screens.common.battle_result_text import end_title
 from sim.gui.screens.common.decision_text import story_of, subject_of, title_of
 from sim.gui.screens.common.icons import men
 from sim.gui.view_state import View
@@ -136,7 +136,10 @@ def draw_forecasts(ui: Ui, view: View, answers: tuple[Order, Order], box: Box) -
         return
     y = heading(ui, box._replace(w=box.w - 220), box.y, translate("Possible outcomes"))
     ends = list(columns[0][2].likeliest())[:ENDS]
-    labels = [*(end_title(theatre, end, False) for end in ends), translate("Further deaths expected")]
+    labels = [
+        *(end_title(theatre, end, False, (), view.game.names.language) for end in ends),
+        translate("Further deaths expected"),
+    ]
     for line, label in enumerate(labels):
         ui.text(box.x, y + 26 * line, label, 14, c.text, most=box.w - 190)
     for x, title, forecast in columns:
