@@ -11,13 +11,14 @@ from typing import NamedTuple
 
 from sim.utils.grammar import PLURAL, Grammar
 from sim.utils.input_warnings import warn_about_input
-from sim.utils.placeholders import PLACEHOLDER
 from sim.utils.po_files import PoEntry, decode_po, split_entries
 
 PLURAL_FORMS = re.compile(r"^Plural-Forms:\s*nplurals\s*=\s*(\d+)\s*;\s*plural\s*=([^;\n]+)", re.MULTILINE | re.IGNORECASE)
 NUMBER_CLASSES = ("zero", "one", "two", "few", "many", "other")
 """The plural categories of the Unicode CLDR, by which a placeholder can choose its words."""
 CHOICE = re.compile(r"[a-z]{1,9}=[^|{}]*(\|[a-z]{1,9}=[^|{}]*)+")
+PLACEHOLDER = re.compile(r"\{(\w+)(?::[A-Za-z]+|:[a-z]{1,9}=[^|{}]*(?:\|[a-z]{1,9}=[^|{}]*)+)?\}")
+"""A placeholder in a scenario's text, which may ask for a grammatical form or choose among words."""
 
 
 class Segment(NamedTuple):

@@ -10,6 +10,7 @@ from sim.authoring.catalogue_update import update_scenario_catalogue
 from sim.authoring.new_scenario import create_scenario
 from sim.authoring.pack import pack_world
 from sim.cli import main
+from sim.game.core.objectives import localised_text
 from sim.lint.check import report
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
@@ -18,6 +19,7 @@ from sim.scenario.merging.resolve import resolve
 from sim.scenario.models.translations import find_texts, remove_translations
 from sim.scenario.reader.languages import is_by_language
 from sim.scenario.watched_files import WatchedFiles
+from sim.utils.placeholders import fill_placeholders, measure_text
 
 WORLD = """\
 format: 3
@@ -269,3 +271,18 @@ def count_texts(node):
 def test_every_text_that_the_schema_knows_is_found(name):
     data = json.loads(load(name).scenario.model_dump_json(by_alias=True))
     assert len(find_texts(data)) == count_texts(data) > 100
+
+
+def test_a_translation_inflects_the_name_that_a_template_fills_in(tmp_path):
+    write(tmp_path, catalogue={"{it} feasts": "Fest {it:gen}"})
+    (tmp_path / "translations" / "ru.po").write_text(po({"Nordia": "Нордия", "{it} feasts": "Пир {it:in}"}), encoding="utf-8")
+    assert load(tmp_path).scenario.events["north"].title == {"en": "Nordia feasts", "ru": "Пир в Нордии"}
+    assert ["`gen`" in fault.message for fault in about_catalogues(tmp_path)] == [True]
+
+
+def test_a_cards_text_inflects_in_its_own_language():
+    text = {"en": "{whom:gen} {x:gen} {whom:>9}", "ru": "{whom} {whom:sg=ждёт|pl=ждут} помощи для {whom:gen}"}
+    assert fill_placeholders(localised_text(text, "", "de:ru"), {"whom": "Грузия"}) == "Грузия ждёт помощи для Грузии"
+    assert "ждут помощи для Нидерландов" in fill_placeholders(localised_text(text, "", "ru"), {"whom": "Нидерланды"})
+    assert fill_placeholders(localised_text(text, "", "de"), {"whom": "Georgia"}) == "Georgia {x:gen} {whom:>9}"
+    assert measure_text(text["ru"]) == len("{whom} ждёт помощи для {whom}")

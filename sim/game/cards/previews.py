@@ -163,22 +163,22 @@ def placeholders(cabinet: Advisers, name: str, card: CardEntry, whom: str) -> di
     words = {"dead": f"{cabinet.past.dead}", "alliance": names.text("organisations", names.organisation(whose))}
     if whom:
         words["whom"] = with_article(names.text("states", names.state(whom)), names.language)
-    if "{trouble}" in text:
+    if "{trouble" in text:
         is_mine = asked_kind(name) in ("appeal", "consent")
         words["trouble"] = worst_crisis_title(cabinet, whom if whom and not is_mine else cabinet.state)
     if name == WORD:
         promised = (one.what for one in sorted(cabinet.ledger.promises, key=lambda one: one.day) if one.to == whom)
         words["what"] = localised_text(next(promised, {}), "", cabinet.language)
-    if "{base}" in text:
+    if "{base" in text:
         is_requested = asked is not None and asked.kind == "consent"
         place = asked.subject if asked is not None and is_requested else cabinet.script.number(BASE, BASE, whom)
         words["base"] = names.text("bases", place) if place >= 0 else ""
-    if "{deal}" in text:
+    if "{deal" in text:
         numbered = np.flatnonzero(game.space.world.deals["number"] == asked.subject) if asked is not None else ()
         words["deal"] = "".join(f"{deal_at(game.space, names, int(place)).text.rstrip('.')}." for place in numbered)
-    if "{relief}" in text:
+    if "{relief" in text:
         relief = read_relief(game.space.world, asked.subject) if asked is not None else None
         words["relief"] = f"{sentence_case(cabinet.say(relief.text))}." if relief is not None else ""
-    if "{who_comes}" in text or "{members}" in text:
+    if "{who_comes" in text or "{members" in text:
         words |= seat_words(cabinet, whose, forecast=False)
     return words

@@ -9,6 +9,7 @@ from sim.engine.branches import RESERVE
 from sim.scenario.models.schema import Scenario
 from sim.utils.alphabet import ALPHABET
 from sim.utils.messages import Message
+from sim.utils.translation import get_language
 
 
 class Objective(NamedTuple):
@@ -79,7 +80,10 @@ def localised_text(text: object, otherwise: str, language: str = "en") -> str:
     if isinstance(text, str):
         return text
     texts = ALPHABET.filter_text(dict(text or {}), language.split(":"))  # type: ignore[call-overload]
-    return next(filter(None, map(texts.get, language.split(":"))), None) or next(iter(texts.values()), otherwise)
+    code = next(filter(texts.get, language.split(":")), None) or next(iter(texts), None)
+    if code is None:
+        return otherwise
+    return get_language(code).as_template(texts[code]) if "{" in texts[code] else texts[code]
 
 
 def general(read: Callable[[str], np.ndarray], credibility: np.ndarray) -> dict[str, np.ndarray]:

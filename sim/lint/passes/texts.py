@@ -1,12 +1,15 @@
 """Check display texts for empty strings, unknown placeholders and duplicate option titles."""
 
+import re
+
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.short_text import PLACEHOLDERS, STORY_PLACEHOLDERS
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
-from sim.utils.placeholders import PLACEHOLDER
+from sim.utils.catalogues import PLACEHOLDER, find_placeholder_problem
+from sim.utils.translation import ENGLISH, get_language
 
 READ = ("title", "plain_title", "text", "name", "leader", "summary", "briefing", "credit", "definition", "over", "of")
 """Keys that hold display text."""
@@ -25,7 +28,7 @@ def unknown_placeholders(view: LintContext) -> None:
     """Report a `{name}` that nothing fills in, with one finding for each text."""
     for path, text in view.gathered.with_braces:
         known = placeholders_at(path)
-        unknown = [match for match in PLACEHOLDER.finditer(text) if match[1] not in known]
+        unknown = [match for match in PLACEHOLDER.finditer(text) if match[1] not in known or not _is_grammatical(match, path)]
         if unknown and path[-1] not in NOT_SHOWN:
             message = f"nothing fills in {', '.join(dict.fromkeys(match[0] for match in unknown))}, so the player sees the braces"
             hint = "write the words out"
@@ -34,6 +37,14 @@ def unknown_placeholders(view: LintContext) -> None:
             elif path[0] == "events":
                 hint += "; {it} needs `for:`"
             view.tell("unknown-placeholder", path, message, hint, inside=(text, unknown[0].start()))
+
+
+def _is_grammatical(placeholder: re.Match[str], path: KeyPath) -> bool:
+    """Return whether the language of the text at a path has the form or the genders that a placeholder asks for."""
+    if ":" not in placeholder[0]:
+        return True
+    grammar = get_language(str(path[-1]) if path[-1] in LANGUAGE_CODES else ENGLISH).grammar
+    return not find_placeholder_problem(placeholder[0], (f"{{{placeholder[1]}}}", ""), grammar)
 
 
 def placeholders_at(path: KeyPath) -> tuple[str, ...]:

@@ -14,6 +14,8 @@ from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_y
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES, is_by_language
 from sim.scenario.reader.merged_source import MergedSource
+from sim.utils.placeholders import fill_placeholders
+from sim.utils.translation import get_language
 
 PROSE = ("title", "plain_title", "text", "note", "source", "briefing", "summary", "credit")
 """Keys that hold display text, in which only `{it}` is substituted (by a name) and a bare "it" is left alone."""
@@ -336,6 +338,9 @@ class LayerMerger:
         if not isinstance(text, str) or not self.words:
             return text
         if prose:
+            if ":" in text and "{" in text:  # a translation may ask for a grammatical form
+                names = {word: self.called(word, language) for word in self.words}
+                text = fill_placeholders(get_language(language).as_template(text), names)
             return self.in_prose.sub(lambda hit: self.called(hit[1], language), text)
         return self.words[text] if text in self.words else self.in_words.sub(lambda hit: str(self.words[hit[1]]), text)
 

@@ -5,6 +5,7 @@ from typing import Annotated, NamedTuple
 from pydantic import AfterValidator
 
 from sim.scenario.models.common import Text
+from sim.utils.placeholders import measure_text
 from sim.utils.translation import ENGLISH
 
 LONGER = 1.25
@@ -33,8 +34,8 @@ def at_most_letters(most: int) -> AfterValidator:
     def fits(text: dict[str, str]) -> dict[str, str]:
         for language, written in text.items():
             room = most if language == ENGLISH else in_others
-            if len(written) > room:
-                raise ValueError(f"the limit is {room} characters, and this text has {len(written)}")
+            if len(written) > room and measure_text(written) > room:
+                raise ValueError(f"the limit is {room} characters, and this text has {measure_text(written)}")
         return text
 
     return AfterValidator(fits)

@@ -7,6 +7,7 @@ from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.catalogues import Catalogue, Translations, context_of
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import is_by_language
+from sim.utils.placeholders import measure_text
 from sim.utils.translation import names_in
 
 TextLayout = tuple[bool, int | None, dict[Any, Any]]
@@ -63,10 +64,10 @@ def add_translations(places: Sequence[TextPlace], catalogues: Sequence[Catalogue
             text = place.by_language
             if language in text or (translation := translations.look_up(place.path, text.get("en", ""))) is None:
                 continue
-            if place.limit is None or len(translation) <= place.limit:
+            if place.limit is None or (length := measure_text(translation)) <= place.limit:
                 place.holder[place.path[-1]] = {**text, language: translation}
                 continue
             catalogue, line = translations.sources_of(translations.key_for(place.path, place.english))[-1]
-            cause = f"it has {len(translation)} characters, and {context_of(place.path)} has room for {place.limit}"
+            cause = f"it has {length} characters, and {context_of(place.path)} has room for {place.limit}"
             faults.append(catalogue.warning("bad-translation", line, place.english, cause, "shorten the translation"))
     return faults

@@ -324,7 +324,7 @@ cool-ally:
       works:
         says: "The visit went well. Your ties with {whom} are closer for good."
         do: [shift: {affinity: [me, whom], by: 0.15, lasting: true}, shift: {grievance: [whom, me], by: -0.05}]
-      fails: {says: {en: "{whom} gave you a state dinner, and nothing else.", ru: "Государственный ужин, и больше ничего."}}
+      fails: {says: "{whom} gave you a state dinner, and nothing else."}
     trade:
       title: &discount "Sell to it at a discount"
       act: money
