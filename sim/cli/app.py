@@ -56,7 +56,7 @@ COMMANDS: tuple[CommandEntry, ...] = (
     CommandEntry("pack-world", "pack_world", "Pack a scenario into one file that play, run, check and batch can open."),
     CommandEntry("resolve", "resolve", "Print a fully resolved scenario, or trace where a value came from."),
     CommandEntry("upgrade", "upgrade", "Upgrade scenario files to the current format, preserving comments."),
-    CommandEntry("translate", "translate", "Write or update the catalogue that translates a scenario into a language."),
+    CommandEntry("translate", "authoring.translate", "Write or update the catalogue that translates a scenario."),
     CommandEntry("rules", "rules", "Print the rule book: the articles, their sources, and what is not modelled."),
     CommandEntry("describe", "describe", "Describe a scenario for a paper: ODD protocol and data dictionary."),
     CommandEntry("power", "power", "Compute each member's voting power under its council's rules."),

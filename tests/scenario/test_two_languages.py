@@ -8,6 +8,7 @@ from sim.game.cards.generic_cards import CARD_TEXTS
 from sim.scenario.load import load
 from sim.scenario.models.goals import GOAL_TEXTS
 from sim.scenario.reader.discovery import shipped
+from sim.utils.placeholders import measure_text
 from sim.utils.translation import names_in
 
 ENDS = tuple(".!?…»”")
@@ -35,7 +36,7 @@ def shifted(card: object) -> list[str]:
     for where, english, russian in pairs(card):
         if english.endswith(ENDS) != russian.endswith(ENDS):
             found.append(f"{where}: one is a sentence, the other is none")
-        if len(english) >= SHORT and not SHORTEST <= len(russian) / len(english) <= LONGEST:
+        if len(english) >= SHORT and not SHORTEST <= measure_text(russian) / len(english) <= LONGEST:
             found.append(f"{where}: {len(english)} letters and {len(russian)}")
         if said.setdefault(russian, english).casefold() != english.casefold() and len(russian) >= SHORT:
             found.append(f"{where}: {russian!r} stands for {said[russian]!r} too")

@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, Annotated, Literal
 from pydantic import Field, model_validator
 
 from sim.scenario.models.bookmarks import BookmarkEntry
-from sim.scenario.models.common import Day, Identifier, Strict, Text
+from sim.scenario.models.common import Day, Identifier, Strict
 from sim.scenario.models.effects.registry import PlainEffect
-from sim.scenario.models.short_text import Line, MaxLength, Said, Story, Title, at_most_letters
+from sim.scenario.models.short_text import AnswerTitle, Line, Said, Story, Title
 from sim.vocab import cards as words
 
 if TYPE_CHECKING:
@@ -154,7 +154,7 @@ class OrderEntry(Strict):
 class AnswerEntry(Strict):
     """An answer on a card. Its cost, delay and effects are shown in advance."""
 
-    title: Annotated[Text, at_most_letters(44), MaxLength(44)]
+    title: AnswerTitle
     button: Title | None = Field(None, description="the label of the confirmation button, such as `Make the offer`")
     act: Act = Field("talk", description="the type of action, which selects the icon")
     when: str | None = Field(None, description="condition for the answer to be offered")

@@ -42,6 +42,7 @@ def at_most_letters(most: int) -> AfterValidator:
 
 
 Title = Annotated[Text, at_most_letters(32), MaxLength(32)]
+AnswerTitle = Annotated[Text, at_most_letters(44), MaxLength(44)]
 Line = Annotated[Text, at_most_letters(60), MaxLength(60)]
 Said = Annotated[Text, at_most_letters(110), MaxLength(110)]
 Story = Annotated[Text, at_most_letters(260), MaxLength(260)]

@@ -172,8 +172,9 @@ def _parse(source: bytes, language: str) -> CatalogueContent:
     except (UnicodeError, LookupError) as error:
         cause, remedy = f"its encoding is not the declared one ({error})", "save it as UTF-8, with `charset=UTF-8` in its header"
         return content._replace(problems=[("bad-catalogue", 1, "", cause, remedy)])
-    if entries and not any("msgid" in entry.texts for entry in entries):
-        return content._replace(problems=[("bad-catalogue", 1, "", "it is not a PO file", "`article4 translate` writes one")])
+    if not any("msgid" in entry.texts for entry in entries):
+        cause, remedy = "it is empty, or not a PO file", "restore it, or delete it and run `article4 translate`"
+        return content._replace(problems=[("bad-catalogue", 1, "", cause, remedy)])
     for entry in entries:
         key, translation = (entry.texts.get("msgctxt", ""), entry.texts.get("msgid", "")), entry.texts.get("msgstr", "")
         if problem := next(_find_problems(entry, language, content.translations.get(key)), None):

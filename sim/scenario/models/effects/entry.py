@@ -62,7 +62,7 @@ class EffectEntry(Strict):
 
     def key(self) -> str:
         """Return the effect's key."""
-        (key,) = type(self).model_fields
+        (key,) = self.__dict__
         return key
 
 

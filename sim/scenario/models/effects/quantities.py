@@ -66,8 +66,7 @@ class _Change(EffectBody):
 
     def quantities(self) -> list[str]:
         """Return the names of the quantities that are given."""
-        values = vars(self)
-        return [name for name in QUANTITIES if values.get(name) is not None]
+        return [name for name, value in vars(self).items() if value is not None and name in QUANTITIES]
 
     def place(self, encoder: Encoder) -> tuple[int, int, int]:
         """Return the indices (quantity, first subject, second subject)."""

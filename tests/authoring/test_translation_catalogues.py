@@ -11,6 +11,8 @@ from sim.authoring.new_scenario import create_scenario
 from sim.authoring.pack import pack_world
 from sim.cli import main
 from sim.game.core.objectives import localised_text
+from sim.game.session import Game
+from sim.game.storage import saves
 from sim.lint.check import report
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
@@ -176,7 +178,7 @@ def test_a_translation_that_does_not_fit_its_card_is_left_out(tmp_path):
     assert "room for 40" in loaded.warnings[0].message
 
 
-@pytest.mark.parametrize("content", [b"\x89PNG\r\n", b"The Pact;Der Pakt\n", po({"The Pact": "Bündnis"}).encode("cp1252")])
+@pytest.mark.parametrize("content", [b"", b"\x89PNG\r\n", b"The Pact;Der Pakt\n", po({"The Pact": "Bündnis"}).encode("cp1252")])
 def test_an_unreadable_catalogue_is_reported_and_never_overwritten(tmp_path, content):
     assert [fault.key for fault in about_catalogues(write(tmp_path, catalogue=content))] == ["bad-catalogue"]
     with pytest.raises(ScenarioError, match=r"de\.po"):
@@ -286,3 +288,10 @@ def test_a_cards_text_inflects_in_its_own_language():
     assert "ждут помощи для Нидерландов" in fill_placeholders(localised_text(text, "", "ru"), {"whom": "Нидерланды"})
     assert fill_placeholders(localised_text(text, "", "de"), {"whom": "Georgia"}) == "Georgia {x:gen} {whom:>9}"
     assert measure_text(text["ru"]) == len("{whom} ждёт помощи для {whom}")
+
+
+def test_a_save_opens_in_every_language_without_the_catalogue(tmp_path):
+    write(tmp_path / "pact")
+    saved = saves.save(Game.start(str(tmp_path / "pact"), 1), tmp_path / "game.article4")
+    (tmp_path / "pact" / "translations" / "de.po").unlink()
+    assert saves.load(saved).scenario.events["north"].title["de"] == "Nordien feiert"

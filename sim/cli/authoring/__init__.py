@@ -1,0 +1,1 @@
+"""Commands for the authors and translators of scenarios."""
