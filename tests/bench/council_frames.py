@@ -56,20 +56,23 @@ class Window:
 
     def __init__(self, start: str) -> None:
         from sim.gui.app import App
-        from sim.gui.memory_tuning import freeze_gc
         from sim.gui.screens.flow.game_screen import GameScreen
+        from sim.gui.screens.flow.loading import Loading
         from sim.gui.settings import Settings
 
         self.app = App((1920, 1080), headless=True, settings=Settings(scale=1.0, pause_on=()))
         self.app.waits_for_queries = False  # as with a display
-        self.app.push(GameScreen(self.app, start_game(start)))
+        self.app.push(Loading(self.app, lambda: start_game(start), lambda game: GameScreen(self.app, game)))
+        while not hasattr(self.app.top, "view"):
+            assert not self.app.top.fault, self.app.top.fault
+            self.app.settle(1)
+            time.sleep(0.1)
         self.view = self.app.top.view
         self.app.settle(5)
         self.view.dialog = None
         self.app.top.ground.wait()
         self.app.top.ground.waiting = False
         self.time_frames()
-        freeze_gc()
 
     def time_frames(self, *events) -> tuple[float, float]:
         """Draw a frame for each event and more until all is shown. Return the worst (CPU, clock) milliseconds."""

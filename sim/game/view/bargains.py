@@ -55,8 +55,13 @@ class Bargains(Motions):
 
     @cached_until_change
     def deals(self) -> list[Deal]:
-        """Return the seat's own offers and deals, and the deals that others have concluded, oldest first."""
-        return [one for one in self.game.deals() if self.seat in (one.giver, one.taker) or one.stage in ("agreed", "closed")]
+        """Return the seat's own offers and deals, oldest first."""
+        return self.game.deals(self.seat) if self.seat else []
+
+    @cached_until_change
+    def binding_deals(self, serial: int, state: str) -> list[Deal]:
+        """Return the deals that bind a state's vote on a motion. Concluded deals are public."""
+        return [self.game.deal(number) for number in sorted({promise.deal for promise in self.promises(serial, state)})]
 
     @cached_until_change
     def promises(self, serial: int, state: str) -> list[Promise]:

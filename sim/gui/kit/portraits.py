@@ -5,7 +5,7 @@ person.
 """
 
 from collections.abc import Sequence
-from functools import cache
+from functools import cache, partial
 from typing import NamedTuple
 
 import pygame
@@ -14,8 +14,8 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour, mix_colours
 
 Points = Sequence[tuple[float, float]]
-FINER = 4
-"""Supersampling factor."""
+FINER, SMALL = 4, 72.0
+"""The supersampling factor, and the size up to which faces share one drawing, since the council's rows change their height."""
 
 HEAD = ((32, 38), (33, 52), (38, 63), (46, 70), (52, 71), (60, 65), (66, 54), (68, 40), (64, 25), (50, 18), (36, 25))
 SHADE = ((56, 10), (54, 34), (58, 44), (53, 52), (56, 58), (53, 66), (56, 80), (90, 80), (90, 10))
@@ -322,13 +322,13 @@ LONG_HAIR = (bob, tied)
 
 
 def portrait(office: str, hue: Colour, size: int) -> pygame.Surface:
-    """Render the round portrait of an office holder or other character.
+    """Render the round portrait of an office holder or other character, without antialiasing.
 
     Raises:
         KeyError: If `office` is in neither `OFFICES` nor `PEOPLE`.
     """
     clothes, top = OFFICES[office] if office in OFFICES else PEOPLE[office]
-    s, t = PortraitCanvas(size * FINER), tones(hue)
+    s, t = PortraitCanvas(size), tones(hue)
     s.surface.fill(t.ground)
     for ring in range(20, 0, -1):
         s.disc(mix_colours(t.ground, t.shine, 1 - ring / 20), 38, 34, ring * 3.2)
@@ -344,13 +344,19 @@ def portrait(office: str, hue: Colour, size: int) -> pygame.Surface:
     disc = pygame.Surface((s.side, s.side), pygame.SRCALPHA)
     pygame.draw.circle(disc, (255, 255, 255, 255), (s.side / 2, s.side / 2), s.side / 2)
     s.surface.blit(disc, (0, 0), special_flags=pygame.BLEND_RGBA_MULT)
-    return pygame.transform.smoothscale(s.surface.premul_alpha(), (size, size))
+    return s.surface.premul_alpha()
 
 
 def draw_face(ui: Ui, office: str, hue: Colour, x: float, y: float, size: float, flag: str = "") -> None:
     """Draw a portrait with a coloured ring and, optionally, a flag at the shoulder. (`x`, `y`) is the top left corner."""
     side = ui.px(size)
-    image = ui.cache.get(("face", office, hue, side), lambda: portrait(office, hue, side))
+
+    def reduce() -> pygame.Surface:
+        draw = partial(portrait, office, hue, FINER * ui.px(max(size, SMALL)))
+        drawing = ui.cache.get(("fine face", office, hue, ui.px(SMALL)), draw) if size <= SMALL else draw()
+        return pygame.transform.smoothscale(drawing, (side, side))
+
+    image = ui.cache.get(("face", office, hue, side), reduce)
     ui.put(image, x, y)
     ui.circle(x + size / 2, y + size / 2, size / 2, mix_colours(ui.colours.panel, hue, 0.75), 1.6)
     if flag:

@@ -270,8 +270,11 @@ class GameScreen:
         A change to `shown` redraws it without delay. With `at_once`, it appears in the frame in which it was opened.
         """
         view = self.view
-        patient = not at_once if id not in ui.layers.blocks else view.settles  # new blocks appear one per frame
+        block = ui.layers.blocks.get(id)
+        follows = view.panel == "council" and not at_once  # the council is as much as one frame can draw
+        patient = not at_once if block is None else view.settles or follows  # new blocks appear one per frame
         ui.layers.retain(id, box, (view.past(), shown), draw, view.tick(), patient)
+        ui.layers.is_coming |= block is not None and block.is_late and follows and not view.settles
 
     def shortcuts(self, ui: Ui, places: dict[str, Box]) -> None:
         """Draw the panel shortcuts at the right edge, when no panel is open."""

@@ -1,5 +1,6 @@
 """The council panel: the motion, the voting rule, each member's intended vote and reasons, the offers and the stakes."""
 
+import math
 from functools import partial
 
 from sim.game.view.council import POSTPONED_BY, interval
@@ -32,6 +33,8 @@ FOOT = 108.0
 CHIPS = 28.0
 """Height of the tab chips shown when the panel has no stakes panel next to it."""
 TILE = 50.0
+MEMBER_PIECES = 6
+"""The frames over which the members first appear, because each portrait takes milliseconds to draw."""
 RULE_WORDS = {
     "consensus": "one nay blocks", "unanimity": "all must vote aye",
     "simple_majority": "more than half", "qualified_majority": "a large majority",
@@ -71,8 +74,8 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
     y = head(ui, view, box, "gavel", council_name(view, motion.organisation), count)
     draw_links(ui, view, pending, index, Box(box.right - 190, box.y + 6, 0, 24))
     y = draw_motion_summary(ui, view, motion, Box(box.x + 16, y, box.w - 32, 200))
-    foot, pieces = box.bottom - FOOT, ui.unfold(f"council.{serial}", 5)
-    if pieces < 4:
+    foot, pieces = box.bottom - FOOT, ui.unfold(f"council.{serial}", MEMBER_PIECES + 2)
+    if pieces < 2:
         return
     y = draw_bids(ui, view, motion, Box(box.x + 16, y, box.w - 32, 0))
     part = "members"
@@ -83,11 +86,13 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
     with body(ui, f"council.{serial}" if part == "members" else f"council.{serial}.{part}", box, y, foot - 4) as flow:
         if part == "members":
             lines, high = lines_of(motion), row_height(ui, view, motion, foot - 4 - y, flow.w)
-            for voter in motion.voters:
+            count = math.ceil(len(motion.voters) * (pieces - 1) / MEMBER_PIECES)
+            for voter in motion.voters[:count]:
                 draw_member(ui, view, motion, voter, flow, high, lines.get(voter.state, ""))
+            flow.y += high * len(motion.voters[count:])
         else:
             stakes_part(ui, view, motion, flow, part, max(foot - 4, flow.y + 240))
-    if pieces < 5:
+    if pieces < MEMBER_PIECES + 2:
         return
     ui.line(box.x + 16, foot, box.right - 16, foot)
     draw_chance(ui, view, motion, Box(box.x + 16, foot + 6, box.w - 32, 48))

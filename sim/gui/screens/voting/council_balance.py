@@ -1,6 +1,5 @@
 """Who must be won: each member's veto or swing, wants and deals, and the tally of the votes that a motion needs."""
 
-from sim.game.view.bargains import Deal
 from sim.game.view.council import Voter
 from sim.game.view.motions import MotionReading, VoterPower
 from sim.gui.i18n import translate, translate_plural
@@ -28,12 +27,6 @@ def powers(view: View, motion: MotionReading) -> dict[str, VoterPower]:
     return {power.state: power for power in view.latest(view.seen.council.balance(motion.serial)) or ()}
 
 
-def deals_on(view: View, motion: MotionReading, state: str) -> list[Deal]:
-    """Return the deals in force that bind a state's vote on a motion."""
-    numbers = {promise.deal for promise in view.seen.council.promises(motion.serial, state)}
-    return [deal for deal in view.seen.council.deals() if deal.number in numbers]
-
-
 def draw_tags(ui: Ui, view: View, motion: MotionReading, voter: Voter, box: Box) -> None:
     """Draw a member's tags (you, veto, pivotal, deal) from the left of a box, and its wants from the right."""
     c, x, power = ui.colours, box.x, powers(view, motion).get(voter.state)
@@ -47,7 +40,7 @@ def draw_tags(ui: Ui, view: View, motion: MotionReading, voter: Voter, box: Box)
         tags.append((translate("veto"), c.bad if is_threat else c.third))
     elif power.is_pivotal:
         tags.append((translate("pivotal"), c.gold))
-    if deals_on(view, motion, voter.state):
+    if view.seen.council.binding_deals(motion.serial, voter.state):
         tags.append((translate("deal"), c.violet))
     for words, colour in tags:
         wide = ui.text_width(words, 13, "medium") + 12
@@ -76,7 +69,7 @@ def describe_power(view: View, motion: MotionReading, state: str) -> list[str]:
         lines.append(translate("The chance that its vote decides is {chance}.", chance=percent(power.swing)))
     if power is not None and state != view.seat:
         lines.append(translate("It wants: {wants}.", wants="; ".join(want.text for want in power.wants)))
-    return lines + [sentence_case(deal.text) + "." for deal in deals_on(view, motion, state)]
+    return lines + [sentence_case(deal.text) + "." for deal in view.seen.council.binding_deals(motion.serial, state)]
 
 
 def draw_tally(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:

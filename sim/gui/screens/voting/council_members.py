@@ -19,7 +19,7 @@ from sim.gui.screens.common.icons import CHOICE_WORDS, TERM_ICONS, motive_label,
 from sim.gui.screens.common.objective_text import aims_of
 from sim.gui.screens.common.panel import Flow
 from sim.gui.screens.voting.council_balance import describe_power, draw_tags
-from sim.gui.screens.voting.council_offers import draw_talks, talks_height
+from sim.gui.screens.voting.council_offers import draw_talks, talks_height, usual_talks_height
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.report.rulings import AIMS
@@ -27,6 +27,8 @@ from sim.vocab.number_format import percent
 
 LOWEST, HIGHEST, TALL, ROOMY = 28.0, 80.0, 47.0, 64.0
 """Row heights: the minimum, the maximum, the height from which the quote goes below the name, and that for larger text."""
+REASONS, LINE = 26.0, 18.0
+"""Heights in an expanded row: the heading of the motives with its margins, and a line of them."""
 SURE = 0.03
 """A member is not in doubt if its chance of a blocking vote is below this."""
 
@@ -87,9 +89,11 @@ def expanded_member(ui: Ui, view: View, motion: MotionReading) -> str | None:
 
 
 def row_height(ui: Ui, view: View, motion: MotionReading, room: float, w: float) -> float:
-    """Return the row height that shows all members at once, if possible."""
+    """Return the row height that shows all members at once, if possible. It stays the same while the player bargains."""
     chosen = expanded_member(ui, view, motion)
     extra = sum(expanded_height(ui, view, motion, voter, w) for voter in motion.voters if voter.state == chosen)
+    if chosen is not None and view.seat is not None:
+        extra = max(extra, REASONS + 2 * LINE + usual_talks_height(ui))
     return max(LOWEST, min(HIGHEST, (room - extra - 12) / max(1, len(motion.voters))))
 
 
@@ -260,7 +264,7 @@ def shown_terms(voter: Voter, w: float) -> tuple[list[tuple[str, float]], int]:
 def expanded_height(ui: Ui, view: View, motion: MotionReading, voter: Voter, w: float) -> float:
     """Return the height of a member's expanded section."""
     terms, count = shown_terms(voter, w)
-    return 26.0 + 18 * -(-len(terms) // count) + talks_height(ui, view, motion, voter)
+    return REASONS + LINE * -(-len(terms) // count) + talks_height(ui, view, motion, voter)
 
 
 def draw_expanded(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow) -> None:
@@ -284,7 +288,7 @@ def draw_expanded(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow:
     terms, count = shown_terms(voter, line.w)
     flow.w -= 6
     for place in range(0, len(terms), count):
-        row = flow.take(18)
+        row = flow.take(LINE)
         for part, (name, value) in zip(row.columns(count, 22), terms[place : place + count], strict=False):
             colour = c.good if value > 0 else c.bad
             ui.icon(TERM_ICONS.get(name, "circle"), part.x, part.y + 3, 13, colour)

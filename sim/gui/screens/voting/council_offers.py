@@ -12,7 +12,6 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button, choice_chip
 from sim.gui.screens.common.panel import Flow
-from sim.gui.screens.voting.council_balance import deals_on
 from sim.gui.screens.voting.council_levers import lever_row, levers_on
 from sim.gui.screens.voting.offer_rows import (
     HEADER,
@@ -69,7 +68,7 @@ def talks_with(ui: Ui, view: View, motion: MotionReading, state: str) -> Talks:
 
 def list_talks(view: View, motion: MotionReading, state: str, side: str, offers: list[Offer], levers: list[Lever]) -> Talks:
     """Join the offers for a member's vote with its deals in force and the levers on it."""
-    notes = [sentence_case(deal.text) for deal in deals_on(view, motion, state)]
+    notes = [sentence_case(deal.text) for deal in view.seen.council.binding_deals(motion.serial, state)]
     possible = [offer for offer in offers if offer.give != "none"]
     if not possible and not notes:
         notes = [sentence_case(translate_term(offer.refusal.text)) for offer in offers[:1] if offer.refusal is not None]
@@ -114,13 +113,18 @@ def shown_rows(ui: Ui, talks: Talks) -> list[OfferRow]:
     return talks.rows if ui.memory.get("council.all") else talks.rows[: most_rows(ui)]
 
 
+def usual_talks_height(ui: Ui) -> float:
+    """Return the height of a full list without notes."""
+    return HEADING + HEADER + ROW * most_rows(ui)
+
+
 def talks_height(ui: Ui, view: View, motion: MotionReading, voter: Voter) -> float:
     """Return the height that `draw_talks` uses."""
     if not can_bargain(view, motion, voter):
         return 0.0
     talks = talks_with(ui, view, motion, voter.state)
     if not talks.notes and not talks.rows:  # leave the usual room, so that little moves when the offers arrive
-        return HEADING + HEADER + ROW * most_rows(ui)
+        return usual_talks_height(ui)
     return HEADING + NOTE * len(talks.notes) + (HEADER + ROW * len(shown_rows(ui, talks)) if talks.rows else 0.0)
 
 
@@ -174,9 +178,8 @@ def word_question(view: View, voter: Voter, side: str) -> str:
 def draw_bids(ui: Ui, view: View, motion: MotionReading, box: Box) -> float:
     """Draw the offers and demands on a motion that await the player's answer. Return the y coordinate below them."""
     c, y = ui.colours, box.y
-    asked = {one.subject for one in view.waiting() if one.kind == "deal"}
-    for deal in view.seen.council.deals():
-        if deal.number not in asked or deal.get not in SIDES or deal.subject != motion.serial:
+    for deal in map(view.game.deal, sorted(one.subject for one in view.waiting() if one.kind == "deal")):
+        if deal.get not in SIDES or deal.subject != motion.serial:
             continue
         words = sentence_case(deal.text)
         row = Box(box.x, y, box.w, max(36.0, ui.paragraph_height(box.w - 260, words, 13) + 8))

@@ -166,7 +166,7 @@ def debtors(deal: Deal) -> list[str]:
 
 def deals_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
     """Draw the player's open offers, what it owes, what it is owed, and its latest finished deals."""
-    left = [deal for deal in view.seen.council.deals() if seat in (deal.giver, deal.taker)]
+    left = view.seen.council.deals()
     if not left:
         flow.words(translate("You have made no deals. Select a member in the council to bargain for its vote."))
     sections: tuple[tuple[str, Callable[[Deal], bool]], ...] = (

@@ -20,7 +20,7 @@ from sim.gui.view_state import View
 from sim.gui.vote_stakes import LOOKS
 from sim.vocab.number_format import percent
 
-PIECES = 4
+PIECES = 9
 """The frame in which the panel is filled (`Ui.unfold`)."""
 HEAD, FOOT = 44.0, 34.0
 ROW, LOW = 74.0, 40.0
@@ -40,7 +40,6 @@ def stakes_panel(ui: Ui, view: View, box: Box) -> None:
     ui.panel(box)
     ui.fill(box.inset(3), c.panel)  # opaque, so that map labels do not show through
     ui.block("stakes", box)
-    view.stakes(serial)  # start the forecasts now
     if ui.unfold(f"stakes.{serial}", PIECES) < PIECES:
         return  # let the council panel appear first
     ui.icon("scale", box.x + 16, box.y + 14, 17, c.gold)
