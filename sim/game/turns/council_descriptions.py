@@ -177,5 +177,6 @@ def describe_stakes(council: Council, serial: int) -> str:
     sentences = filter(None, (council.summarise_stakes(motion, stakes), council.own_stake(motion)))
     lines = [" ".join((translate("At stake:", language), *sentences))]
     for title, _, chances in council.label_stakes(motion, stakes):
-        lines.append(f"* {title}: {chances.passed.value:.0%} {passed}, {chances.blocked.value:.0%} {blocked}.")
+        line = Message("* {}: {:.0%} {}, {:.0%} {}.", title, chances.passed.value, passed, chances.blocked.value, blocked)
+        lines.append(translate_message(line, language))
     return "\n".join(lines)

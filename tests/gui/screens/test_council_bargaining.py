@@ -66,6 +66,23 @@ def test_a_deal_is_made_by_clicks_and_binds_the_vote(alone):
     assert stage.note(f"diplomacy.deal.{deal.number}").state.startswith("due by ")
 
 
+def test_the_next_player_sees_nothing_of_the_last_ones_ballot_or_side(together):
+    stage, view, serial = together
+    select(stage, "BLR")
+    stage.click("council.side.no")
+    assert view.give(Order("KAZ", "vote", "no", serial, organisation="CSTO"))
+    view.first_chances.clear()  # as on the next morning
+    stage.step(count=3)
+    assert stage.note("council.forecast").text.startswith("passes 0 %")
+    view.take_seat("RUS")
+    view.open("council", serial)
+    stage.step(count=3)
+    select(stage, "BLR")
+    assert not stage.has("to vote nay?") and stage.note("council.member.KAZ").state != "no"
+    footer = stage.ui.place_of("council.forecast")
+    assert "0 %" not in [note.text for note in stage.ui.notes if footer.contains(note.box.centre)]
+
+
 def test_a_deal_is_made_by_keys_and_a_second_enter_does_not_call_the_vote(alone):
     stage, view, serial = alone
     select(stage, "KAZ")

@@ -80,7 +80,7 @@ def pivotal_member(motion: MotionReading, seat: str | None) -> str | None:
 
 def expanded_member(ui: Ui, view: View, motion: MotionReading) -> str | None:
     """Return the expanded member: the one selected, or by default the pivotal one."""
-    key = f"council.open.{motion.serial}"
+    key = f"council.open.{motion.serial}.{view.seat}"
     if key not in ui.memory and view.seat is not None and not view.awaited(motion.serial):
         ui.memory[key] = pivotal_member(motion, view.seat)
         ui.memory[f"council.reveal.{motion.serial}"] = True
@@ -138,7 +138,7 @@ def draw_member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: F
         explain(ui, f"council.member.{voter.state}", row, lambda: member_tip(view, motion, voter, awaited, line))
     ui.focus_ring(f"council.member.{voter.state}", row, 5)
     if hit.clicked:
-        ui.memory[f"council.open.{motion.serial}"] = None if chosen else voter.state
+        ui.memory[f"council.open.{motion.serial}.{view.seat}"] = None if chosen else voter.state
         ui.memory[f"council.reveal.{motion.serial}"] = not chosen
     if chosen:
         draw_expanded(ui, view, motion, voter, flow)

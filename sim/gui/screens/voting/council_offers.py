@@ -44,7 +44,7 @@ class Talks(NamedTuple):
 
 def side_of(ui: Ui, view: View, motion: MotionReading) -> str:
     """Return the vote that the player is bidding for: as chosen, or else "no" only if the player has voted no."""
-    known = ui.memory.get(f"council.side.{motion.serial}")
+    known = ui.memory.get(f"council.side.{motion.serial}.{view.seat}")
     if isinstance(known, str):
         return known
     return "no" if any(voter.state == view.seat and voter.chosen == "no" for voter in motion.voters) else "yes"
@@ -77,7 +77,7 @@ def list_talks(view: View, motion: MotionReading, state: str, side: str, offers:
         return Talks(notes + nobody, [demand_row(view, offer) for offer in possible])
     rows = [offer_row(view, offer, f"council.offer.{state}") for offer in possible]
     rows += [lever_row(view, motion, state, lever) for lever in levers]
-    return Talks(notes, in_order(rows, view.lever_places.setdefault((motion.serial, f"{state} {side}"), {}), side))
+    return Talks(notes, in_order(rows, view.lever_places.setdefault((motion.serial, f"{view.seat} {state} {side}"), {}), side))
 
 
 def demand_row(view: View, offer: Offer) -> OfferRow:
@@ -145,7 +145,7 @@ def draw_talks(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Fl
         if pressed and name == "all":
             ui.memory["council.all"], ui.memory[f"council.reveal.{motion.serial}"] = not is_on, True
         elif pressed:
-            ui.memory[f"council.side.{motion.serial}"] = name
+            ui.memory[f"council.side.{motion.serial}.{view.seat}"] = name
     last = last_offer(view, voter.state, tuple(SIDES) if is_own else (side,), motion.serial)
     said = word_question(view, voter, side) if last is None else answer_words(view, last)
     colour = c.gold if last is None or last.stage == "offered" else c.bad if last.stage == "refused" else c.good
