@@ -53,7 +53,7 @@ class GameQueries:
         self.seat: str | None = game.seats.people[0] if game.seats.people else None
         self.background = BackgroundQueries()
         self.lever_places: dict[tuple[int, str], dict[str, int]] = {}
-        """The list position of each lever, by motion, and by seat, member and side. It stays fixed when the lever's gain drops."""
+        """The list position of each lever, by motion, seat, member and side. It stays fixed when the lever's gain drops."""
         self.first_chances: dict[tuple[str | None, int, int, int], float] = {}
         """Each motion's chance at the start of the day, by seat, branch, day and serial: the baseline for today's orders."""
         self.told: dict[str, tuple[Callable[[], Any], Any, Any]] = {}
