@@ -4,7 +4,8 @@
 # `{state:m=подписал|f=подписала|n=подписало|pl=подписали}`.
 
 forms: [gen, dat, acc, ins, pre]
-genders: [m, f, n, pl]
+# `you` is for the reader, who takes verbs of the second person.
+genders: [m, f, n, pl, you]
 # The form that replaces another for a noun marked `animate` and for its modifiers.
 animate: {acc: gen}
 # A capitalised name after one of these inflects too: Боснии и Герцеговины.
@@ -88,7 +89,7 @@ things:
   - {gender: pl, animate: true, cut: 1, add: "- ам - ами ах", words: партизаны солдаты}
   - {gender: pl, animate: true, cut: 1, add: ей ям ей ями ях, endings: тели}
   - {gender: pl, animate: true, cut: 1, add: их им их ими их, words: трое двое}
-  - {gender: pl, cut: 1, add: ас ам ас ами ас, words: вы}
+  - {gender: you, cut: 1, add: ас ам ас ами ас, words: вы}
   # words that do not inflect, where their gender is not the first
   - {gender: f, words: ОДКБ ООН ШОС ОАГ ОБСЕ НАТО ДР ЦАР ЮАР КНР КНДР ЮАК КАМС Буркина-Фасо Сьерра-Леоне Никарагуа Манагуа Папуа Боко Чили}
   - {gender: n, words: СНГ ЭКОВАС САНЗ Косово Марокко Монако Самоа Конго Того Мали Перу Гаити Кабо-Верде}
