@@ -5,12 +5,12 @@ from typing import Any
 
 from sim.report.history_phrases import LEADER_EXITS
 from sim.report.names import display_name, sentence_case
-from sim.report.phrases import listed
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.effects.states import Split
 from sim.scenario.models.schema import Scenario
+from sim.utils.translation import list_names
 
 
 def label_untitled_event(scenario: Scenario, name: str) -> str:
@@ -40,7 +40,9 @@ def _label_effect(scenario: Scenario, effect: object) -> str:
     if isinstance(effect, LeaderExit):
         return f"{_state(scenario, effect.state)}: the leader {LEADER_EXITS[effect.how]}"
     if isinstance(effect, Split):
-        return f"{_state(scenario, effect.state)} splits into {listed([_state(scenario, one) for one in _parts(effect)], 'en')}"
+        return (
+            f"{_state(scenario, effect.state)} splits into {list_names([_state(scenario, one) for one in _parts(effect)], 'en')}"
+        )
     return ""
 
 

@@ -55,11 +55,6 @@ def base_words(names: Names, index: int) -> str:
     return name if any(word in english for word in SITES) else translate("the base {name}", names.language, name=name)
 
 
-def organisation_or(names: Names, index: int, otherwise: str = "the organisation") -> str:
-    """Return the short name (id) of an organisation, or `otherwise` for a negative index."""
-    return display_name(names.organisations[int(index)]) if index >= 0 else otherwise
-
-
 UNSET_VALUES = {"veto": -1, "arbiter": -1, "needs": 1 << len(law.NEEDS)}
 """The value that stands for none or for the default, where it is not 0."""
 

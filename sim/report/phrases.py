@@ -1,7 +1,7 @@
 """Phrases and sentence templates of the chronicle. Those in tuples are filled in by `sim.report.templates`."""
 
 from sim.utils.messages import Message, translatable
-from sim.utils.translation import list_names, translate
+from sim.utils.translation import translate
 from sim.vocab import kinds, theatre
 
 INSTRUMENTS = translatable({
@@ -179,8 +179,3 @@ def with_article(name: str, language: str = "en") -> str:
     if name.startswith(("The ", "United ")) or name.endswith((" Republic", " Union", " Federation", " States", " Emirates")):
         return translate("the {state}", language, state=name.removeprefix("The "))
     return name
-
-
-def listed(names: list[str], language: str = "en") -> str:
-    """Join names into a list: "Armenia, Belarus and Russia"."""
-    return list_names(names, language)

@@ -73,14 +73,16 @@ class Language:
         try:
             return read_grammar(path) if path else Grammar({})
         except GrammarError as error:
-            warn_about_input(f"{path}: {error}. Entries that need this grammar are shown in English until it is corrected.")
+            warn_about_input(f"{path}: {error}. English is shown until it is corrected.")
+            self.is_translated = False
             return Grammar({})
 
     @cached_property
     def catalogue(self) -> Catalogue:
         """The translations of the program's messages."""
+        grammar = self.grammar  # an unusable one withdraws the language
         path = find_text_file(f"{self.code}.po") if self.is_translated else None
-        return ALPHABET.filter_catalogue(load_catalogue(path, self.grammar), path) if path else Catalogue()
+        return ALPHABET.filter_catalogue(load_catalogue(path, grammar), path) if path else Catalogue()
 
     @cached_property
     def locale(self) -> "Locale | None":

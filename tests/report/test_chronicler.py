@@ -5,6 +5,7 @@ from functools import cache
 
 import pytest
 
+from sim.cli import main
 from sim.engine.run import Run
 from sim.report.chronicle import Chronicler, Line
 from sim.report.phrases import CRISES, ENDINGS, OVER
@@ -222,3 +223,11 @@ def test_after_a_coup_it_is_the_new_men_who_hold():
 
 def test_every_outcome_has_its_words():
     assert set(ENDINGS) == set(range(1, max(ENDINGS) + 1))
+
+
+def test_run_takes_any_language_that_has_a_catalogue(tmp_path, monkeypatch, capsys):
+    arguments = ["run", "tests/worlds/six.yaml", "--all", "--language", "fr"]
+    assert main(arguments) == 2 and "has no catalogue" in capsys.readouterr().err
+    (tmp_path / "fr.po").write_text('msgctxt "chronicle"\nmsgid "{who} votes yes"\nmsgstr "{who} vote pour"\n')
+    monkeypatch.setenv("ARTICLE4_TEXTS", str(tmp_path))
+    assert main(arguments) == 0 and " vote pour\n" in capsys.readouterr().out

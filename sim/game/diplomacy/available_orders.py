@@ -19,7 +19,7 @@ from sim.orders.order import Order
 from sim.orders.prices import affordable_reward, free_money, price_of_reward
 from sim.report.names import display_name
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message
+from sim.utils.messages import Message, list_messages
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
@@ -175,7 +175,7 @@ class OrderCatalogue:
     def sides(self, crisis: int) -> str:
         """Return the names of a crisis's aggressor and target."""
         row = self.space.world.crises[crisis]
-        return Message("{} and {}", self.names.text("states", int(row.aggressor)), self.names.text("states", int(row.target)))
+        return list_messages(self.names.text("states", int(state)) for state in (row.aggressor, row.target))
 
     def membership(self, organisation: int, move: int, value: float = 0.0) -> Action:
         """Return a membership action (a key of `MOVES`). `value` is the strength of a boycott."""

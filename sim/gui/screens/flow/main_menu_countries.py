@@ -24,11 +24,11 @@ from sim.gui.screens.flow.difficulty import HIGH, difficulty_selector
 from sim.gui.screens.flow.protocols import MenuState
 from sim.gui.screens.flow.scenario_loader import ScenarioSummary
 from sim.gui.settings import save_settings, won_on
-from sim.report.phrases import listed
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.start_dates import day_of_beginning
+from sim.utils.translation import list_names
 from sim.vocab.kinds import CRISES_MODES
 
 CRISES_WORDS = {"scripted": "as it happened", "drawn": "random crises", "both": "both"}
@@ -91,7 +91,7 @@ def details(ui: Ui, opening: MenuState, written: Scenario, world: ScenarioSummar
         opening.rivals, opening.app.settings.rivals = level, [*DIFFICULTIES][level]
         if not opening.app.headless:
             save_settings(opening.app.settings)
-    name = listed(
+    name = list_names(
         [localised_name(scenario.states[code].name) for code in (opening.seat, *sorted(opening.beside))], chosen["language"]
     )
     start = Box(box.x + 16, box.bottom - 82, box.w - 86, 66)

@@ -11,6 +11,7 @@ from sim.gui.kit.theme import mix_colours, with_alpha
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.view_state import View
+from sim.utils.translation import list_names
 
 HIGH = 11.0
 SHORTEST = 6.0
@@ -77,8 +78,8 @@ def draw_missions(ui: Ui, view: View, row: Box, across: Span, taken: list[int]) 
         limit = min([following, *(x for x in signs if x > group[0].right)])
         for bar in group:
             draw_mission(ui, view, bar, row)
-        hosts = [view.state_name(bar.one.host) for bar in group]
-        title = group[0].one.title if len(group) == 1 else translate("Forces in {states}", states=", ".join(dict.fromkeys(hosts)))
+        hosts = list_names(dict.fromkeys(view.state_name(bar.one.host) for bar in group), view.game.names.language)
+        title = group[0].one.title if len(group) == 1 else translate("Forces in {states}", states=hosts)
         wide, y = ui.text_width(title, 13, "medium"), row.y + (row.h - ui.line_height(13)) / 2
         if len(group) == 1 and wide + 8 <= min(group[0].right, limit) - group[0].left:
             ui.text(group[0].left + 5, y, title, 13, (8, 20, 36), "medium")
