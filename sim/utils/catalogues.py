@@ -9,6 +9,7 @@ from pathlib import Path
 from string import Formatter
 from typing import NamedTuple
 
+from sim.utils.gc_control import gc_paused
 from sim.utils.grammar import PLURAL, Grammar
 from sim.utils.input_warnings import warn_about_input
 from sim.utils.po_files import PoEntry, decode_po, split_entries
@@ -16,6 +17,7 @@ from sim.utils.po_files import PoEntry, decode_po, split_entries
 PLURAL_FORMS = re.compile(r"^Plural-Forms:\s*nplurals\s*=\s*(\d+)\s*;\s*plural\s*=([^;\n]+)", re.MULTILINE | re.IGNORECASE)
 NUMBER_CLASSES = ("zero", "one", "two", "few", "many", "other")
 """The plural categories of the Unicode CLDR, by which a placeholder can choose its words."""
+BRACES = re.compile(r"\{[^{}]*\}|[{}]")
 CHOICE = re.compile(r"[a-z]{1,9}=[^|{}]*(\|[a-z]{1,9}=[^|{}]*)+")
 PLACEHOLDER = re.compile(r"\{(\w+)(?::[A-Za-z]+|:[a-z]{1,9}=[^|{}]*(?:\|[a-z]{1,9}=[^|{}]*)+)?\}")
 """A placeholder in a scenario's text, which may ask for a grammatical form or choose among words."""
@@ -108,8 +110,8 @@ def find_entry_problem(entry: PoEntry, plural_count: int, grammar: Grammar) -> s
         return f"it has {sum(map(bool, translations))} plural forms instead of {expected}"
     for index, translation in enumerate(translations):
         english = (singular,) if plural is None else (plural,) if index else (singular, plural)
-        has_braces = "{" in translation or "}" in translation or "{" in english[-1]
-        if has_braces and (problem := find_placeholder_problem(translation, english, grammar)):
+        is_changed = BRACES.findall(translation) != BRACES.findall(english[-1])  # the full check takes far longer
+        if is_changed and (problem := find_placeholder_problem(translation, english, grammar)):
             return problem
     return ""
 
@@ -126,6 +128,7 @@ def read_plural_rule(header: str, catalogue: Catalogue) -> None:
             raise ValueError("the rule in Plural-Forms needs more forms than nplurals")
 
 
+@gc_paused()
 def load_catalogue(path: Path, grammar: Grammar) -> Catalogue:
     """Read a PO file. Each unusable entry, or an unusable file, is left out with one `InputWarning`."""
     catalogue = Catalogue()
@@ -145,9 +148,8 @@ def load_catalogue(path: Path, grammar: Grammar) -> Catalogue:
         if problem := find_entry_problem(entry, catalogue.plural_count, grammar):
             name = key[1] if len(key[1]) <= 80 else f"{key[1][:77]}..."
             warn_about_input(f"{path}:{entry.line}: entry {name!r}: {problem}. English is shown until it is corrected.")
-        elif "msgid_plural" in entry.texts and any(entry.translations):
-            catalogue.plurals[key] = entry.translations
-            catalogue.texts.setdefault(key, entry.translations[0])  # gettext has one entry for a text that is also a singular
-        elif any(entry.translations):
-            catalogue.texts[key] = entry.translations[0]
+        elif first := entry.translations[0]:
+            catalogue.texts[key] = first  # gettext has one entry for a text that is also the singular of a plural
+            if "msgid_plural" in entry.texts:
+                catalogue.plurals[key] = entry.translations
     return catalogue

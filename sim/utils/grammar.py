@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -62,6 +63,7 @@ class Paradigms:
     def __init__(self, rules: Iterable[Mapping[str, Any]], forms: tuple[str, ...]) -> None:
         self.by_word: dict[str, Paradigm] = {}
         self.by_ending: dict[str, Paradigm] = {}
+        self.find = lru_cache(maxsize=4096)(self._find)
         for rule in rules:
             added = [ending.strip("-") for ending in rule.get("add", "").split()]
             if added and len(added) != len(forms):
@@ -73,7 +75,7 @@ class Paradigms:
             self.by_word.update(dict.fromkeys(rule.get("words", "").lower().split(), paradigm))
             self.by_ending.update(dict.fromkeys(rule.get("endings", "").split(), paradigm))
 
-    def find(self, word: str) -> Paradigm:
+    def _find(self, word: str) -> Paradigm:
         """Return the class of a word. An abbreviation in capitals has no ending."""
         endings = (self.by_ending.get(word[start:]) for start in range(1, len(word)))
         return self.by_word.get(word.lower()) or next(filter(None, endings), Paradigm())

@@ -14,7 +14,7 @@ CHARSET = re.compile(rb"charset=(?!CHARSET)([\w-]+)")
 ESCAPES = {"n": "\n", "t": "\t", "r": "\r"}
 
 
-@dataclass
+@dataclass(slots=True)
 class PoEntry:
     """One entry of a PO file, as it is written."""
 
@@ -28,6 +28,8 @@ class PoEntry:
     @property
     def translations(self) -> tuple[str, ...]:
         """The translation, or its plural forms in order."""
+        if "msgstr" in self.texts:
+            return (self.texts["msgstr"],)
         return tuple(text for keyword, text in sorted(self.texts.items()) if keyword.startswith("msgstr"))
 
 
@@ -47,15 +49,15 @@ def decode_po(content: bytes) -> str:
 def split_entries(text: str) -> Iterator[PoEntry]:
     """Yield the entries of a PO file, without the obsolete ones."""
     entry, keyword = PoEntry(0), ""
-    for number, line in enumerate(map(str.strip, re.split(r"\r\n?|\n", text)), 1):
-        is_new = line.startswith(("#", "msgctxt", "msgid ")) and (keyword.startswith("msgstr") or entry.bad_line)
-        if is_new or line.startswith("#~") or (line.startswith("msgid ") and "msgid" in entry.texts):
+    for number, line in enumerate(map(str.strip, text.replace("\r\n", "\n").replace("\r", "\n").split("\n")), 1):
+        if not line:
+            continue
+        if line.startswith(("#", "msgctxt", "msgid ")) and (entry.bad_line or "msgid" in entry.texts or line[1:2] == "~"):
             if entry.line:
                 yield entry
             entry, keyword = PoEntry(0), ""
-        if line.startswith("#,") and "fuzzy" in line:
-            entry.is_fuzzy = True
-        if not line or line[0] == "#":
+        if line[0] == "#":
+            entry.is_fuzzy |= line.startswith("#,") and "fuzzy" in line
             continue
         entry.line = entry.line or number
         match = LINE.fullmatch(line)

@@ -228,6 +228,6 @@ def test_every_outcome_has_its_words():
 def test_run_takes_any_language_that_has_a_catalogue(tmp_path, monkeypatch, capsys):
     arguments = ["run", "tests/worlds/six.yaml", "--all", "--language", "fr"]
     assert main(arguments) == 2 and "has no catalogue" in capsys.readouterr().err
-    (tmp_path / "fr.po").write_text('msgctxt "chronicle"\nmsgid "{who} votes yes"\nmsgstr "{who} vote pour"\n')
+    (tmp_path / "fr.po").write_text('msgctxt "chronicle"\nmsgid "{who} votes no"\nmsgstr "{who} vote contre"\n')
     monkeypatch.setenv("ARTICLE4_TEXTS", str(tmp_path))
-    assert main(arguments) == 0 and " vote pour\n" in capsys.readouterr().out
+    assert main(arguments) == 0 and " vote contre\n" in capsys.readouterr().out
