@@ -196,7 +196,7 @@ class Game(GameReadings):
                 why = AN_EVENT
             if has_changed():
                 break
-        self._keep_tip()
+        self._update_tip()
         is_end = self.day > self.last_day or self.is_settled
         return THE_END if why == AT_THE_DAY and is_end else why
 
@@ -229,9 +229,9 @@ class Game(GameReadings):
         if daily or self.computer is not None:
             target = min(target, day + 1)
         why = self._simulate_days(target, answers, halting, interrupts)
-        self._take_rings()
+        self._drain_events()
         self._moved()
-        self._keep_month(end)
+        self._store_month(end)
         if following is not None and following.position == (self.day, self.given_today):
             self._return_to(following)
         if why == AT_AN_ERROR:
@@ -270,7 +270,7 @@ class Game(GameReadings):
             if (day := self.day) != first:
                 self.given_today = 0
             if why == TO_BE_DRAINED:
-                self._take_rings()
+                self._drain_events()
             elif why in (AT_AN_ERROR, TO_BE_ANSWERED) or day >= target:
                 return why
             elif written.item(0) != events:
@@ -337,7 +337,7 @@ class Game(GameReadings):
             if following is None or self.can_replay(self.branch, following):
                 raise
         self._moved()
-        self._keep_tip()
+        self._update_tip()
 
     def _return_to(self, frame: Keyframe) -> None:
         """Go to a checkpoint, where nobody has been asked yet."""
@@ -354,7 +354,7 @@ class Game(GameReadings):
         """Give a blank game its branches, and go to a checkpoint that need not be stored in branch `number`."""
         self.branches, self.branch = branches, branches[number]
         self._return_to(frame)
-        self._keep_tip()
+        self._update_tip()
 
 
 __all__ = ["AN_ANSWER", "AN_EVENT", "AT_THE_DAY", "A_FAULT", "THE_END", "AdvanceResult", "Game", "next_month"]

@@ -144,7 +144,7 @@ def game_of(wanted: ScreenshotRequest) -> Game:
     game = load_save(wanted.save, wanted.scenario)
     if wanted.day is not None:
         day = date_in(game, wanted.day).toordinal()
-        game.rewind(day) if day <= game.course.tip.day else go_to_day(game, wanted.day)
+        game.rewind(day) if day <= game.branch.tip.day else go_to_day(game, wanted.day)
     return game
 
 

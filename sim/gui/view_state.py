@@ -168,14 +168,14 @@ class View(NotificationState):
     # -- acting -------------------------------------------------------------------------------------------------------
     def give(self, order: Order) -> bool:
         """Give an order and return whether it was accepted. A refusal is shown with its charter article."""
-        branch = self.game.course.number
+        branch = self.game.branch.number
         refusal = self.game.give(order)
         if refusal is not None:
             self.tell(translate_term(refusal.text), "refusal")
             return False
         self.changed_at = self.app.now
-        if self.game.course.number != branch:
-            self.tell(translate("You changed the past: this is now {name}.", name=self.game.course.name), "info")
+        if self.game.branch.number != branch:
+            self.tell(translate("You changed the past: this is now {name}.", name=self.game.branch.name), "info")
         return True
 
     # -- time ---------------------------------------------------------------------------------------------------------
@@ -316,7 +316,7 @@ class View(NotificationState):
         """Go to the latest day of another branch."""
         self.paused = True
         self.game.switch(branch)
-        self.tell(translate("This is {name}.", name=self.game.course.name))
+        self.tell(translate("This is {name}.", name=self.game.branch.name))
 
     def take_seat(self, state: str) -> None:
         """Switch to another hot-seat player."""

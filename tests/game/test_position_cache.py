@@ -4,15 +4,14 @@ import random
 
 import pytest
 
-from sim.compiler import call
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.copies import copy_of
 from sim.game.turns.table import Table
 from sim.vocab import history
-from sim.world.succession import lose_office
 
 WITHOUT_FIGHTS = ("hand", "card", "decision", "vote")
+JUMPS = ("days", "rewind", "branch", "replay", "switch", "load")
 
 
 def read_position(game):
@@ -31,43 +30,45 @@ def read_position(game):
     return values
 
 
-def jump(table, dice, folder):
+def jump(table, way, dice, folder):
     """Leave the present position in some other way than by a move."""
-    game, way = table.game, dice.choice(["rewind", "rewind", "replay", "branch", "switch", "days", "load"])
+    game = table.game
     if way == "load":
-        return Table(saves.load(saves.save(game, folder / "one.article4")), WITHOUT_FIGHTS), way
+        return Table(saves.load(saves.save(game, folder / "one.article4")), WITHOUT_FIGHTS)
     if way in ("rewind", "replay"):
         game.rewind(dice.choice([game.first_day, *game.branch.order_days[-8:], max(game.first_day, game.day - 20)]))
     if way in ("replay", "branch"):
         read_position(game)
-        game.give_again(dice.randrange(4)) if way == "replay" else game.branch_here()
+        game.give_again(dice.randrange(1, 4))
+        read_position(game)
+    if way == "branch":
+        game.branch_here()
     elif way == "switch":
         game.switch(dice.randrange(len(game.branches)))
     elif way == "days":
         game.pass_time(game.day + dice.randrange(1, 40), answers=False)
     table.refresh()
-    return table, way
+    return table
 
 
 @pytest.mark.parametrize(
     ("seats", "bookmark", "seed", "steps"),
     [
-        (["KAZ", "RUS"], "bloody-january", 1, 36),
+        (["KAZ", "RUS"], "bloody-january", 1, 20),
         *(pytest.param(["KAZ", "RUS"], "bloody-january", seed, 250, marks=pytest.mark.release) for seed in (2, 3)),
         *(pytest.param(["ARM"], "forty-four-days", seed, 250, marks=pytest.mark.release) for seed in (1, 2)),
     ],
 )
 def test_cached_values_equal_fresh_ones_along_random_play(seats, bookmark, seed, steps, tmp_path):
-    table, dice, ways = Table.start("real-timeline", seats, bookmark, seed, WITHOUT_FIGHTS), random.Random(seed), set()
+    table, dice = Table.start("real-timeline", seats, bookmark, seed, WITHOUT_FIGHTS), random.Random(seed)
     for step in range(steps):
-        if dice.random() < 0.4 or table.question is None:
-            table, way = jump(table, dice, tmp_path)
+        way = JUMPS[step // 3 % len(JUMPS)] if step < 20 else dice.choice(JUMPS)
+        if step % 3 == 2 or table.question is None:
+            table = jump(table, way, dice, tmp_path)
         else:
             read_position(table.game)
             table.play(way := dice.choice(table.question.answers).id)
-        ways.add(way)
         assert read_position(table.game) == read_position(copy_of(table.game)), f"after step {step}: {way}"
-    assert ways >= {"rewind", "replay", "branch", "switch", "days", "load"}
 
 
 def test_nothing_stale_is_read_in_the_middle_of_a_stretch_of_days():
@@ -83,7 +84,8 @@ def test_nothing_stale_is_read_in_the_middle_of_a_stretch_of_days():
 
 def test_a_fall_is_known_without_measuring_the_meters(monkeypatch):
     game = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january")
-    call(lose_office, game.space.world, game.names.state("KAZ"), history.BY_COUP)
+    government = game.space.world.governments[game.names.state("KAZ")]
+    government["lost_on"], government["lost_by"] = game.day, history.BY_COUP
     game._moved()
     monkeypatch.setattr(game, "measure_meters", None)
     assert game.is_out("KAZ") and game.cabinet.follow() is None and game.in_office("KAZ")

@@ -12,7 +12,6 @@ from collections.abc import Mapping
 
 from sim.game.ai.planner import preferred
 from sim.game.ai.plans import plans_on
-from sim.game.core.branch import GameBranch
 from sim.game.core.forks import give_order
 from sim.game.core.protocols import Played
 from sim.game.diplomacy.motion_view import Aims, nobodys_aims
@@ -35,13 +34,8 @@ class Rehearsal:
         """Fork the game's world state, or `space` with `setting` if given."""
         self.space, self.setting = (space or game.space).fork(), setting or game.setting
         self.beginning, self.names, self.scenario, self.setup = game.beginning, game.names, game.scenario, game.setup
-        self.branch, self.readings = game.course, game.reading_place
-        self.desk = Desk(self.space, self.setting, self.names, Orders())
-
-    @property
-    def course(self) -> GameBranch:
-        """The branch of the game."""
-        return self.branch
+        self.branch, self.readings = game.branch, game.reading_place
+        self.order_log = Desk(self.space, self.setting, self.names, Orders())
 
     @property
     def day(self) -> int:
@@ -54,7 +48,7 @@ class Rehearsal:
 
     def give(self, order: Order) -> Refusal | None:
         """Give an order in the fork only."""
-        return give_order(self.desk, order)
+        return give_order(self.order_log, order)
 
     def reading_place(self, state: str, objective: str) -> int:
         """See `Game.reading_place`."""

@@ -130,7 +130,7 @@ def timeline_of_game(game: Game) -> Timeline:
     """
     if game.failure is not None:
         raise TimelineError(game.failure.text)
-    rows, rulings = game.course.events[: game.seen_events], game.course.rulings[: game.seen_rulings]
+    rows, rulings = game.branch.events[: game.seen_events], game.branch.rulings[: game.seen_rulings]
     last = game.day - 1 if game.day > game.last_day else game.day
     played = Timeline(
         game.scenario, game.beginning.names, rows, rulings, game.space.fork(), game.first_day, last, game.setup.seed,

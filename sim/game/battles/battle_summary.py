@@ -131,7 +131,7 @@ class Aftermath(NamedTuple):
 
 def ended_fights(game: Game, since: int) -> list[np.record]:
     """Return the chronicle rows of fight outcomes from event number `since` onwards."""
-    return [row for row in game.course.events[since : game.seen_events] if int(row["kind"]) == kinds.E_OUTCOME]
+    return [row for row in game.branch.events[since : game.seen_events] if int(row["kind"]) == kinds.E_OUTCOME]
 
 
 def aftermath(game: Game, row: np.record, state: str) -> Aftermath | None:
@@ -215,7 +215,7 @@ def last_attacks(game: Game, slot: int, crisis: int, state: str, ended: int) -> 
     worths = game.space.world.theatre_places["worth"][slot]
     places = [place for place in range(words.PLACES) if float(worths[place]) > 0.0]
     found = [
-        places.index(int(entry["value"]) % words.PACKED) for entry in game.course.orders_on(ended)
+        places.index(int(entry["value"]) % words.PACKED) for entry in game.branch.orders_on(ended)
         if entry["kind"] == "command" and entry["option"] == "assault"
         and (entry["state"], entry["subject"], entry["by"]) == (state, crisis, "person")
     ]  # fmt: skip

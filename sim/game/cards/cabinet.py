@@ -1,7 +1,10 @@
 """A government's card play: the monthly deal, the player's answers and the ministers' handling of the rest.
 
 Up to three cards are dealt on the first of a month. Ministers settle those that the player leaves. Every step is logged as an act
-(`sim.orders.card_actions`), so a replay reproduces the game. Answers are evaluated in `sim.game.cards.evaluation`.
+(`sim.orders.card_actions`), so a replay reproduces the game.
+
+The way of an answer is `take`: `evaluation` checks it, the game's `record` logs its order and the act of paying for it, and on
+the day when it is due `resolution` logs its outcome. `sim.orders.card_actions.carry` applies each act to the world.
 """
 
 from sim.game.cards import dealing, previews, released_calls
@@ -141,7 +144,7 @@ class Cabinet(Advisers):
 
     def follow(self) -> Refusal | None:
         """Continue as the successor government."""
-        fall = self.book.find_fall()
+        fall = self.ledger_builder.find_fall()
         if fall is None:
             return Refusal(None, "you have not lost office")
         return self.game.note_act(Act(self.state, "", fall.cause, "followed", after=float(fall.day)))

@@ -109,7 +109,7 @@ def past_of(game: GamePosition, state_index: int, events: Iterable[np.record] | 
     focus = int(world.now["focus"][0])
     member = int(world.seats["status"][focus, state_index]) in (*kinds.IN, kinds.SIGNATORY)
     left, called, came, sent, dead, fight, lost = False, False, set(), set(), 0.0, "", False
-    for row in game.course.events[: game.seen_events] if events is None else events:
+    for row in game.branch.events[: game.seen_events] if events is None else events:
         kind = int(row["kind"])
         if kind in OUT and int(row["who"]) == state_index and int(row["organisation"]) == focus:
             left = not member

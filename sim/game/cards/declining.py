@@ -52,7 +52,7 @@ def keep_refusals(cabinet: Government, is_asked: bool) -> bool:
         return False
     last = {
         entry["subject"]: entry
-        for entry in game.course.entries
+        for entry in game.branch.entries
         if entry["kind"] == "appeal" and entry["state"] == cabinet.state and entry["by"] == "person"
     }
     days = [log.answered_on[name][0] for name, answer in log.answers.items() if declines_appeal(cabinet.cards[name], answer)]

@@ -24,9 +24,9 @@ class Government:
         if state not in game.decks:
             raise ValueError(f"{state} is not played with cards")
         self.game, self.state, self.bookmark = game, state, game.setup.bookmark
-        self.place = self.state_index = game.names.state(state)
+        self.state_index = game.names.state(state)
         self.start = game.scenario.bookmarks[self.bookmark].seats[state]
-        self.script, self.book = game.scripts[state], game.books[state]
+        self.script, self.ledger_builder = game.scripts[state], game.ledger_builders[state]
         self.cards, self.own, self.dealable, self.generic_cards = game.decks[state]
         self.calls = sorted((card.comes.toordinal(), name) for name, card in self.cards.items() if card.comes is not None)
         own_first = dict.fromkeys([*(name for name in game.scenario.cards if name in self.own), *self.cards])
@@ -47,22 +47,22 @@ class Government:
     @property
     def ledger(self) -> Ledger:
         """The government's cards, meters, funds, office and goals."""
-        return self.book.ledger()
+        return self.ledger_builder.ledger()
 
     @property
     def card_log(self) -> CardLog:
         """The part of `ledger` that follows from the orders, for which nothing has to be measured."""
-        return self.game.cached(("card log", self.state), self.book.update)
+        return self.game.cached(("card log", self.state), self.ledger_builder.update)
 
     @property
     def funds(self) -> Funds:
         """The money and influence of `ledger`, without measuring the meters."""
-        return self.game.cached(("funds", self.state), self.book.read_funds)
+        return self.game.cached(("funds", self.state), self.ledger_builder.read_funds)
 
     @property
     def month_money(self) -> float:
         """One month of the state's budget for foreign policy, in million USD."""
-        return self.game.cached(("month money", self.state), lambda: self.book.month_money(self.game.space))
+        return self.game.cached(("month money", self.state), lambda: self.ledger_builder.month_money(self.game.space))
 
     @property
     def past(self) -> Past:

@@ -40,11 +40,11 @@ def of_level(found: list[Cause], level: str) -> list[Cause]:
 def at_start_of(cabinet: Government, month: int) -> tuple[Explanation, ...]:
     """Return the explanations of the meters at the start of month `month` of the game."""
     game = cabinet.game
-    sample = game.course.samples[month]
+    sample = game.branch.samples[month]
     known = _explained.setdefault(sample, {})
     if cabinet.state not in known:
         space = game.space.fork()
-        space.take(game.course.before(sample.day).unpacked())
+        space.take(game.branch.before(sample.day).unpacked())
         known[cabinet.state] = explain_meters(space, game.setting, game.names, cabinet.state)
     return known[cabinet.state]
 

@@ -32,8 +32,8 @@ class GameRecord(GamePosition):
     """A position that takes orders, logs them and knows each player's standing.
 
     Attributes:
-        decks, scripts, books: The cards, their compiled effects and the ledger of each player, by state id. They are empty
-            unless the game began at a bookmark.
+        decks, scripts, ledger_builders: The cards, their compiled effects and the ledger of each player, by state id. They are
+            empty unless the game began at a bookmark.
     """
 
     def __init__(self, beginning: GameStart, is_blank: bool = False) -> None:
@@ -42,15 +42,15 @@ class GameRecord(GamePosition):
         begun = beginning.begun
         self.decks = {state: select_cards(self.scenario, begun, state) for state in self.seats.people} if begun else {}
         self.scripts = {state: CardScript(self, state, deck.cards) for state, deck in self.decks.items()}
-        self.books = {state: LedgerBuilder(self, state, deck.cards) for state, deck in self.decks.items()}
+        self.ledger_builders = {state: LedgerBuilder(self, state, deck.cards) for state, deck in self.decks.items()}
         effects = SeatScripts(self.scripts) if self.scripts else None
         self.order_log = Desk(self.space, self.setting, self.names, Orders(beginning.digest), effects)
         self._replayable: dict[tuple[GameBranch, Position], bool] = {}
         self.start_clock(0.0)
         if not is_blank:
-            self._take_rings()
-            self._keep_month(self.first_day)
-            self._keep_tip()
+            self._drain_events()
+            self._store_month(self.first_day)
+            self._update_tip()
 
     @final
     def give(self, order: Order) -> Refusal | None:
@@ -62,7 +62,7 @@ class GameRecord(GamePosition):
         Raises:
             ValueError: The order contains an unknown name.
         """
-        if order.state in self.books and self.is_out(order.state) and not self.is_over:
+        if order.state in self.ledger_builders and self.is_out(order.state) and not self.is_over:
             return Refusal(None, "you have lost office")
         return self._log(lambda order_log: give_order(order_log, order))
 
@@ -112,7 +112,7 @@ class GameRecord(GamePosition):
         self.branches.append(new)
         self.branch = new
         self._moved()
-        self._keep_tip()
+        self._update_tip()
         return new
 
     def start_clock(self, seconds: float) -> None:
@@ -127,7 +127,7 @@ class GameRecord(GamePosition):
     @property
     def is_settled(self) -> bool:
         """Whether the game ended early, by a scenario ending or because no player is left in office."""
-        return self.ending is not None or (bool(self.books) and all(map(self.is_out, self.books)))
+        return self.ending is not None or (bool(self.ledger_builders) and all(map(self.is_out, self.ledger_builders)))
 
     @property
     def is_over(self) -> bool:
@@ -140,7 +140,7 @@ class GameRecord(GamePosition):
 
     def is_out(self, state: str) -> bool:
         """Return whether a player's seat is lost: the state has ended or, with cards, the government has fallen."""
-        if state in self.books and self.cached(("fall", state), self.books[state].find_fall) is not None:
+        if state in self.ledger_builders and self.cached(("fall", state), self.ledger_builders[state].find_fall) is not None:
             return True
         return self.can_end and bool(self.space.world.states["ended"].item(self.names.state(state)))
 
@@ -153,11 +153,11 @@ class GameRecord(GamePosition):
 
     def _read_goals(self, state: str) -> tuple[Goal, ...]:
         goals = self.beginning.goal_book.read(self.space.world, state)
-        book, saved = self.books.get(state), self._saved_standing(state)
-        if book is not None:
-            goals = (*book.recorded_goals(), *goals)
+        builder, saved = self.ledger_builders.get(state), self._saved_standing(state)
+        if builder is not None:
+            goals = (*builder.recorded_goals(), *goals)
         if self.is_out(state):
-            last_day = None if book is None else find_last_day_in_office(book.ledger(), self.branch, state)
+            last_day = None if builder is None else find_last_day_in_office(builder.ledger(), self.branch, state)
             goals = forfeit_goals(goals, last_day, self.today)
         return goals if saved is None else tuple(map(saved.restore_goal, goals))
 
@@ -166,7 +166,7 @@ class GameRecord(GamePosition):
         saved = self._saved_standing(state)
         return score_of(self.goals(state)) if saved is None else saved.score
 
-    def _keep_month(self, end: int) -> None:
+    def _store_month(self, end: int) -> None:
         """Store a chart sample and a checkpoint on the first day of the game and of each month.
 
         Checkpoints that would be thinned out before `end` are skipped, because packing them dominates a long advance.
@@ -191,7 +191,10 @@ class GameRecord(GamePosition):
     def complete_checkpoint(self, branch: GameBranch, frame: Keyframe) -> Keyframe:
         """Return a checkpoint of a branch with the players' ledgers and standings."""
         space = self._world_at(branch, frame)
-        ledgers = {state: book.ledger_at(branch, frame.position, frame.samples, space) for state, book in self.books.items()}
+        ledgers = {
+            state: builder.ledger_at(branch, frame.position, frame.samples, space)
+            for state, builder in self.ledger_builders.items()
+        }
         return frame._replace(ledgers=tuple(ledgers.values()), standings=read_standings(self, branch, space.world, ledgers))
 
     def ledgers_at(self, branch: GameBranch, frame: Keyframe) -> tuple[Ledger, ...]:
@@ -215,16 +218,16 @@ class GameRecord(GamePosition):
     def _reproduces(self, branch: GameBranch, start: Keyframe, end: Keyframe) -> bool:
         """Compare the world state, and also the ledgers and standings, which depend on code outside the compiled rules."""
         orders, space = branch.entries[: branch.orders_before(end.day) + end.given], self._world_at(branch, end)
-        for book, before, expected in zip(self.books.values(), start.ledgers, end.ledgers, strict=True):
+        for builder, before, expected in zip(self.ledger_builders.values(), start.ledgers, end.ledgers, strict=True):
             ledger = before.copy()
             try:
-                book.read_on(ledger, branch.samples[: end.samples], orders)
+                builder.read_on(ledger, branch.samples[: end.samples], orders)
             except KeyError:  # an order names a goal that no longer exists
                 return False
-            book.observe(ledger, space)
+            builder.observe(ledger, space)
             if ledger != expected:
                 return False
-        ledgers = dict(zip(self.books, end.ledgers, strict=True))
+        ledgers = dict(zip(self.ledger_builders, end.ledgers, strict=True))
         if end.standings is not None and not end.standings.is_reproduced_by(read_standings(self, branch, space.world, ledgers)):
             return False
         return replays(branch, start, end, self.space, self.setting, self.beginning.names, self.order_log.cards)

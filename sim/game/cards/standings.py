@@ -18,11 +18,11 @@ def read_recorded_goals(ledger: Ledger, state: str) -> tuple[Goal, ...]:
     return tuple(recorded(one.aim, ledger.aims[one.aim], state, one.day, one.room >= 0.0) for one in ledger.reached)
 
 
-def find_last_day_in_office(ledger: Ledger, course: GameBranch, state: str) -> date | None:
+def find_last_day_in_office(ledger: Ledger, branch: GameBranch, state: str) -> date | None:
     """Return the day on which a player's government fell, or None. Later falls of its successors do not count."""
     if ledger.fallen is None:
         return None
-    acts = zip(course.entries, course.order_days, strict=True)
+    acts = zip(branch.entries, branch.order_days, strict=True)
     retired = (day - 1 for act, day in acts if act.get("part") == "retired" and act["state"] == state)
     return date.fromordinal(min([ledger.fallen.day, *(day for day in retired if day > ledger.followed_on)]))
 
@@ -34,11 +34,11 @@ def forfeit_goals(goals: tuple[Goal, ...], last_day: date | None, today: date) -
     return tuple(goal.forfeited(today) for goal in goals)
 
 
-def read_goals(game: GamePosition, course: GameBranch, world: World, state: str, ledger: Ledger | None) -> tuple[Goal, ...]:
+def read_goals(game: GamePosition, branch: GameBranch, world: World, state: str, ledger: Ledger | None) -> tuple[Goal, ...]:
     """Return a player's goals at a checkpoint with this world state and, in a game with cards, this ledger."""
     goals, last_day = game.beginning.goal_book.read(world, state), None
     if ledger is not None:
-        goals, last_day = (*read_recorded_goals(ledger, state), *goals), find_last_day_in_office(ledger, course, state)
+        goals, last_day = (*read_recorded_goals(ledger, state), *goals), find_last_day_in_office(ledger, branch, state)
     is_out = last_day is not None or world.states["ended"][game.names.state(state)]
     return forfeit_goals(goals, last_day, date.fromordinal(int(world.now["day"][0]))) if is_out else goals
 
@@ -48,12 +48,12 @@ def read_ending(game: GamePosition, world: World) -> str | None:
     return read_out(game.beginning.start, world).ending if game.scenario.endings else None
 
 
-def read_standings(game: GamePosition, course: GameBranch, world: World, ledgers: Mapping[str, Ledger]) -> Standings:
+def read_standings(game: GamePosition, branch: GameBranch, world: World, ledgers: Mapping[str, Ledger]) -> Standings:
     """Return the standings at a checkpoint under the installed rules. `ledgers` are those of the players with cards."""
     players = {}
     for state in game.beginning.seats.people:
         ledger = ledgers.get(state)
-        goals = read_goals(game, course, world, state, ledger)
+        goals = read_goals(game, branch, world, state, ledger)
         meters = ledger.levels if ledger is not None else read_meters(world, game.setting, game.names.state(state))
         players[state] = Standing.of(goals, score_of(goals), meters)
     return Standings(players, read_ending(game, world))

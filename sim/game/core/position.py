@@ -137,12 +137,12 @@ class GamePosition:
         following = self.branch.after(self.day, self.given_today)
         return following if following is not None and following.origin != "live" else None
 
-    def _keep_tip(self) -> None:
+    def _update_tip(self) -> None:
         """Update the tip of the branch, unless the position is in its past."""
         if not self.is_past:
             self.branch.follow(self.day, self.bare_checkpoint)
 
-    def _take_rings(self) -> None:
+    def _drain_events(self) -> None:
         """Drain the ring buffers into the branch. Entries that it already has are only counted."""
         now, branch = self.space.world.now, self.branch
         if now["chronicle_written"][0] == now["chronicle_drained"][0] and now["rulings_written"][0] == now["rulings_drained"][0]:

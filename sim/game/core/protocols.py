@@ -22,11 +22,7 @@ class Played(Protocol):
     names: Names
     scenario: Scenario
     setup: Setup
-
-    @property
-    def course(self) -> GameBranch:
-        """The branch that is being played."""
-        ...
+    branch: GameBranch
 
     @property
     def day(self) -> int:

@@ -20,12 +20,12 @@ DERIVED_TABLES = ("retention", "due_checks", "bands", "computed", "scratch")
 
 
 def replays(
-    course: GameBranch, start: Keyframe, end: Keyframe, space: StateBuffer, setting: Setting, names: Names, cards: Cards | None
+    branch: GameBranch, start: Keyframe, end: Keyframe, space: StateBuffer, setting: Setting, names: Names, cards: Cards | None
 ) -> bool:
     """Return whether a branch's orders lead from one checkpoint to the next.
 
     Args:
-        course: The branch that holds the orders.
+        branch: The branch that holds the orders.
         start: The earlier checkpoint.
         end: The later checkpoint.
         space: Any world state of the game. It is copied, not changed.
@@ -36,12 +36,12 @@ def replays(
     copy, expected = space.fork(), space.fork()
     copy.take(start.unpacked())
     expected.take(end.unpacked())
-    desk = Desk(copy, setting, names, Orders(), cards)
-    first, last = (course.orders_before(frame.day) + frame.given for frame in (start, end))
-    for entry, day in zip(course.entries[first:last], course.order_days[first:last], strict=True):
+    order_log = Desk(copy, setting, names, Orders(), cards)
+    first, last = (branch.orders_before(frame.day) + frame.given for frame in (start, end))
+    for entry, day in zip(branch.entries[first:last], branch.order_days[first:last], strict=True):
         _simulate_until(copy, setting, day)
         try:
-            if desk.give(entry) is not None:
+            if order_log.give(entry) is not None:
                 return False
         except (KeyError, ValueError):  # the order names something that these rules do not have
             return False

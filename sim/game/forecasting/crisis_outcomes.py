@@ -89,7 +89,7 @@ class Fight(NamedTuple):
         if slot < 0:
             return None
         side = words.HOLDER if state is None else side_seen_by(game.space, slot, game.names.state(state))
-        first = fork_rng_key(game.setup.seed, game.course.number, game.day, f"operations {serial}") >> 2
+        first = fork_rng_key(game.setup.seed, game.branch.number, game.day, f"operations {serial}") >> 2
         space = game.space.fork()
         if state is not None:
             rows = space.world.decisions

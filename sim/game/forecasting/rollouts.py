@@ -34,7 +34,7 @@ class Rollouts(NamedTuple):
             space: A modified world state to start from instead of the game's.
             branch: The branch number to use in the key, for results that must be the same on every branch.
         """
-        key = fork_rng_key(game.setup.seed, game.course.number if branch is None else branch, game.day, purpose)
+        key = fork_rng_key(game.setup.seed, game.branch.number if branch is None else branch, game.day, purpose)
         return cls(fork_without_script(space or game.space, game.setting), game.names, key)
 
     def with_orders(self, orders: Iterable[Order], into: StateBuffer | None = None) -> "Rollouts":

@@ -83,7 +83,7 @@ class Foresight:
         """Return the monthly forecast as `state` knows it. A new month, branch, crisis, membership or viewer restarts it."""
         today, world = self.game.today, self.game.space.world
         newest, seats = int(world.crises["serial"].max(initial=0)), world.seats["status"].tobytes()
-        asked_of = (self.game.course.number, today.year * 12 + today.month, newest, seats, state)
+        asked_of = (self.game.branch.number, today.year * 12 + today.month, newest, seats, state)
         if self._watched is None or self._watched[0] != asked_of:
             if self._watched is not None:
                 self._watched[1].cancel()

@@ -61,7 +61,7 @@ class Difference(NamedTuple):
 
 def outcome_of(game: Game) -> Outcome:
     """Return the results of a game up to its present day."""
-    found = facts(game.space.world, game.course.events[: game.seen_events], game.names, game.beginning.start.space.world)
+    found = facts(game.space.world, game.branch.events[: game.seen_events], game.names, game.beginning.start.space.world)
     for state in game.seats.people:
         found |= {(GOAL, state, goal.name): Fact(goal.result) for goal in game.goals(state)}
     return Outcome(game.snapshot, found, {state: game.score(state) for state in game.seats.people})
@@ -69,7 +69,7 @@ def outcome_of(game: Game) -> Outcome:
 
 def decision_points(game: Game) -> list[DecisionPoint]:
     """Return the players' decisions so far, oldest first. A card answer and the order that it gives are one decision."""
-    course, found = game.course, []
+    course, found = game.branch, []
     entries = course.entries[: course.orders_before(game.day) + game.given_today]
     for index, entry in enumerate(entries):
         is_card, day = entry["kind"] == card_actions.KIND, course.order_days[index]
@@ -125,7 +125,7 @@ class Alternatives:
         self.yours = outcome_of(self._game)
         self.decisions = decision_points(game)
         self._outcomes = {len(self.decisions): self.yours}
-        self.is_traceable = all(frame.origin != "other rules" for frame in game.course.keyframes)
+        self.is_traceable = all(frame.origin != "other rules" for frame in game.branch.keyframes)
         """False if part of the game was played under an earlier version's rules, which would explain differences too."""
 
     @property

@@ -48,13 +48,13 @@ def tree(game: "Game") -> list[Node]:
     found: list[Node] = []
 
     def add(parent: int | None, depth: int) -> None:
-        for course in game.courses:
+        for course in game.branches:
             if course.parent == parent:
                 later = len(course.entries) - course.orders_before(course.forked_on)
                 found.append(
                     Node(
                         course.number, course.name, parent, depth, date.fromordinal(course.forked_on),
-                        date.fromordinal(course.tip.day), later, course.number == game.course.number,
+                        date.fromordinal(course.tip.day), later, course.number == game.branch.number,
                     )
                 )  # fmt: skip
                 add(course.number, depth + 1)
@@ -72,16 +72,16 @@ def rename(game: "Game", number: int, name: str) -> None:
 
 def course_of(game: "Game", number: int) -> "GameBranch":
     """Return a branch by number. Raises ValueError if it does not exist."""
-    if not 0 <= number < len(game.courses):
-        raise ValueError(f"there is no branch {number}; there are {len(game.courses)}")
-    return game.courses[number]
+    if not 0 <= number < len(game.branches):
+        raise ValueError(f"there is no branch {number}; there are {len(game.branches)}")
+    return game.branches[number]
 
 
 def simulated_branch(game: "Game", number: int) -> "GameBranch":
     """Return a branch, first simulating it to its tip if it was only loaded. The game's position is preserved."""
     course = course_of(game, number)
     if not course.tip.content:
-        here, day, given = game.course.number, game.day, game.given_today
+        here, day, given = game.branch.number, game.day, game.given_today
         game.switch(number)
         game.switch(here)
         if game.day != day or game.given_today != given:

@@ -35,7 +35,7 @@ class Contradiction(NamedTuple):
 
 def contradictions(game: Game) -> list[Contradiction]:
     """Return the contradictions on a game's current branch, oldest first. The game is left at the branch's tip."""
-    course, found = game.course, []
+    course, found = game.branch, []
     days = sorted({date.fromisoformat(entry["day"]) for entry in course.entries if entry["kind"] == KIND})
     game.rewind(game.first_day)
     for day in days:
@@ -79,7 +79,7 @@ def _of_card(cabinet: Cabinet, act: Act) -> Iterator[str]:
         yield "it speaks of {whom}, but is about no state"
     if act.whom and (card.whom in ALLY_ROLES or any("your ally {whom}" in text.lower() for text in texts)):
         seats = world.seats["status"][int(world.now["focus"][0])]
-        if not all(seats[place] in kinds.IN for place in (cabinet.place, cabinet.game.names.state(act.whom))):
+        if not all(seats[place] in kinds.IN for place in (cabinet.state_index, cabinet.game.names.state(act.whom))):
             yield f"it calls {act.whom} an ally, but the two are not both members"
     if (card.calm or card.minor) and cabinet.past.fight == "on" and not act.card.startswith(ASKED):
         yield "it is a peacetime card, and there is a war at home"
@@ -90,12 +90,16 @@ def _of_refusal(cabinet: Cabinet, act: Act) -> Iterator[str]:
     if not declines_appeal(cabinet.cards[act.card], act.answer):
         return
     rows = game.space.world.crises
-    crises = rows["serial"][(rows["stage"] == kinds.CRISIS_OPEN) & (rows["target"] == cabinet.place)].tolist()
-    orders = [entry for entry in game.course.entries if entry["kind"] == "appeal" and entry["state"] == act.state]
+    crises = rows["serial"][(rows["stage"] == kinds.CRISIS_OPEN) & (rows["target"] == cabinet.state_index)].tolist()
+    orders = [entry for entry in game.branch.entries if entry["kind"] == "appeal" and entry["state"] == act.state]
     declined = {entry["subject"] for entry in orders if entry["option"] == "none"}
     wanted = {entry["subject"] for entry in orders if entry["option"] != "none"}
-    for row in game.course.events[game.seen_events :]:
-        if row["kind"] == kinds.E_APPEAL and row["who"] == cabinet.place and row["subject"] in (declined - wanted) & {*crises}:
+    for row in game.branch.events[game.seen_events :]:
+        if (
+            row["kind"] == kinds.E_APPEAL
+            and row["who"] == cabinet.state_index
+            and row["subject"] in (declined - wanted) & {*crises}
+        ):
             yield f"the player declined to appeal, but an appeal was made on {date.fromordinal(int(row['day']))}"
 
 
@@ -112,6 +116,6 @@ def _of_result(cabinet: Cabinet, act: Act) -> Iterator[str]:
     yield from claims
     text = (card.leave if act.part == LEFT else outcome).says.get("en", "")
     if not claims and ARRIVAL.search(text) and not any(effect.key() in BRING_TROOPS for effect in outcome.do):
-        arrivals = [int(row["day"]) for row in game.course.events if row["kind"] == kinds.E_ARRIVED]
-        if game.day + MARCH <= game.course.tip.day and not any(abs(day - game.day) <= MARCH for day in arrivals):
+        arrivals = [int(row["day"]) for row in game.branch.events if row["kind"] == kinds.E_ARRIVED]
+        if game.day + MARCH <= game.branch.tip.day and not any(abs(day - game.day) <= MARCH for day in arrivals):
             yield f'it says "{text}", but no troops arrive'

@@ -65,7 +65,7 @@ def greatest_war(cabinet: "Cabinet") -> TerritorialWar | None:
 
 def deadliest_war(game: "GamePosition", place: int) -> TerritorialWar | None:
     """Return a state's deadliest interstate war, counting deaths during the game only; None if below `GREAT`."""
-    samples = game.course.samples
+    samples = game.branch.samples
     first, last = samples[0].waged, dict[int, TerritorialWar]()
     for known in (*(sample.waged for sample in samples if sample.day <= game.day), waged(game.space.world)):
         last |= {serial: war for serial, war in known.items() if place in (war.by, war.on)}

@@ -54,12 +54,12 @@ def header_of(game: Game, title: str, number: int) -> dict[str, Any]:
         "bookmark": setup.bookmark,
         "length": setup.length,
         "known": list(setup.known),
-        "branch": game.course.number,
+        "branch": game.branch.number,
         "day": game.day,
         "given_today": game.given_today,
         "digest": game.digest(),
         "seconds": round(game.seconds_played, 1),
-        "branches": [branch_of(course) for course in game.courses],
+        "branches": [branch_of(course) for course in game.branches],
         **({"notes": deepcopy(game.notes)} if game.notes else {}),
     }
 
@@ -132,14 +132,14 @@ class Capture:
 def capture(game: Game) -> Capture:
     """Return the game as it is now, ready to be encoded. The header has no title or number yet."""
     courses = []
-    for course in game.courses:
+    for course in game.branches:
         own = copy(course)
         own.entries, own.events, own.rulings = [*course.entries], [*course.events], [*course.rulings]
         own.samples, own.keyframes = [*course.samples], [*course.keyframes]
         if course.tip.position > own.keyframes[-1].position:
             own.keyframes.append(game.complete_checkpoint(course, course.tip))
         following = own.after(game.day, game.given_today)
-        if course is game.course and following is not None:
+        if course is game.branch and following is not None:
             if own.before(game.day, game.given_today).position != (game.day, game.given_today):
                 own.keyframes.append(game.checkpoint()._replace(origin=following.origin))
                 own.keyframes.sort(key=lambda frame: frame.position)

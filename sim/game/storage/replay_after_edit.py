@@ -32,7 +32,7 @@ def replay_in_current_scenario(old: "Game") -> Relived:
     start_of.cache_clear()  # the cache holds the old files
     game = type(old)(GameStart(old.setup))
     game.govern_by_computer()
-    orders = old.course.entries[: old.course.orders_before(old.day) + old.given_today]
+    orders = old.branch.entries[: old.branch.orders_before(old.day) + old.given_today]
     lost = sum(not _given_again(game, entry) for entry in orders)
     game.pass_time(old.day, answers=False)
     return Relived(game, old.today, lost)

@@ -180,7 +180,7 @@ class _Reader:
         if "goals" not in self.migration.stored:
             add_goals(self.game.beginning, space.world, dict(zip(self.game.cabinets, ledgers, strict=True)))
         for cabinet, ledger in zip(self.game.cabinets.values(), ledgers, strict=True):
-            self.migration.ledger(ledger, space, cabinet.place)
+            self.migration.ledger(ledger, space, cabinet.state_index)
         return Keyframe(
             stored.day, space.content(), stored.events, stored.rulings, stored.samples, given=stored.given, ledgers=ledgers,
             origin=self._origin(stored), standings=self._standings(stored.standings),

@@ -144,9 +144,9 @@ class Replayed(NamedTuple):
     @property
     def differing_days(self) -> int:
         """Days of the branch that were played under other rules and that the installed rules do not reproduce."""
-        frames = self.game.course.keyframes
+        frames = self.game.branch.keyframes
         stretches = pairwise(frames)
-        return sum(end.day - start.day for start, end in stretches if not self.game.can_replay(self.game.course, end))
+        return sum(end.day - start.day for start, end in stretches if not self.game.can_replay(self.game.branch, end))
 
 
 def replay(path: str | Path) -> Replayed:
@@ -159,14 +159,14 @@ def replay(path: str | Path) -> Replayed:
         SaveError: If it cannot be loaded, or if a month played under the installed rules comes out differently.
     """
     game = load(path)
-    for course in game.courses:
+    for course in game.branches:
         for frame in course.keyframes[1:]:
             if frame.origin == "saved" and not game.can_replay(course, frame):
                 raise SaveError(
                     f"the orders in {Path(path).name} do not lead to the state saved for {date.fromordinal(frame.day)} in branch "
                     f"{course.number}: the file or this installation was modified; `article4 play` still opens it as saved"
                 )
-    return Replayed(game, game.digest(), len(game.course.entries))
+    return Replayed(game, game.digest(), len(game.branch.entries))
 
 
 def __getattr__(name: str) -> Any:

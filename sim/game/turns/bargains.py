@@ -18,7 +18,7 @@ def offer_id(order: Order) -> str:
 
 def made_today(game: Game, seat: str, serial: int) -> set[tuple[str, str, str]]:
     """Return the kind, the other state and the option of each offer and demand that a seat has made on a motion today."""
-    today = (entry for entry in game.course.orders_on(game.day) if entry["kind"] in ("offer", "demand"))
+    today = (entry for entry in game.branch.orders_on(game.day) if entry["kind"] in ("offer", "demand"))
     return {(one["kind"], one["whom"], one["option"]) for one in today if (one["state"], one["subject"]) == (seat, serial)}
 
 

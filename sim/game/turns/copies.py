@@ -35,7 +35,7 @@ def parts_of(game: Game) -> GameParts:
     """Return the parts of a game at its present position. Later play does not change them."""
     frame = game.bare_checkpoint()
     attributes = {name: deepcopy(getattr(game, name)) for name in ("at_table", "halted_on", "thought_on", "notes")}
-    return GameParts(game.beginning, [_branch_copy(branch) for branch in game.courses], game.course.number, frame, attributes)
+    return GameParts(game.beginning, [_branch_copy(branch) for branch in game.branches], game.branch.number, frame, attributes)
 
 
 def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
@@ -49,7 +49,7 @@ def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
     parts = parts_of(game)
     if blind:
         space, setting = fork_without_script(game.space, game.setting)
-        seed = fork_rng_key(game.setup.seed, game.course.number, game.day, f"blind copy {sample}")
+        seed = fork_rng_key(game.setup.seed, game.branch.number, game.day, f"blind copy {sample}")
         space.world.now["seed"] = np.uint64(seed)
         beginning = copy(game.beginning)
         beginning.start, beginning.setup = replace(beginning.start, setting=setting), replace(game.setup, seed=seed)

@@ -168,14 +168,14 @@ class Table:
         language = self.game.names.language
         if question is None:
             raise IllegalMove(id, Message("the game is over"), (), language)
-        found = question.move(id)
-        if found is None:
+        chosen = question.move(id)
+        if chosen is None:
             reason = Message("{} has no such move now", question.seat)
             raise IllegalMove(id, reason, tuple(one.id for one in question.moves), language)
-        refusal = found.make()
+        refusal = chosen.make()
         if refusal is not None:
-            raise IllegalMove(id, refusal.text, tuple(one.id for one in question.moves if one is not found), language)
-        if found.ends_turn:
+            raise IllegalMove(id, refusal.text, tuple(one.id for one in question.moves if one is not chosen), language)
+        if chosen.ends_turn:
             self.schedule.close(question.turn)
         self._question = None
 
@@ -225,9 +225,9 @@ class Table:
         """Return a turn's question. If it leaves nothing to choose, close the turn and return None."""
         self.game.at_table = turn.seat if self.game.cabinets else ""
         card = self.schedule.card_of(turn)
-        found, describe = self._listing(turn, card)
+        listed, describe = self._listing(turn, card)
         leave = partial(self._leave, turn, card)
-        legal = tuple(found)
+        legal = tuple(listed)
         if not legal:
             leave()
             self.schedule.close(turn)
@@ -245,8 +245,8 @@ class Table:
         """Return a turn's moves, and the function that describes its matter."""
         game, cards = self.game, Cards(self.game, turn.seat)
         if card and turn.kind == DECISION and (decision := self.schedule.decision_of(turn)) is not None:
-            found = moves.lawful(game, decision, moves.card_moves(cards, card))
-            return found, partial(descriptions.decision_on_card, game, decision, card)
+            listed = moves.lawful(game, decision, moves.card_moves(cards, card))
+            return listed, partial(descriptions.decision_on_card, game, decision, card)
         if card or turn.kind == HAND:
             cabinet = game.cabinets[turn.seat]
             if turn.kind == HAND and not cabinet.card_log.is_dealt:
@@ -257,8 +257,8 @@ class Table:
             self.schedule.fights.prepare(turn)
             fights = Fights(game, turn.seat)
             field = fights.battlefield(serial)
-            found = moves.fight_moves(fights, serial) if self.schedule.fights.needs_player(turn, field.battle) else ()
-            return found, partial(fight_descriptions.describe_fight, field)
+            listed = moves.fight_moves(fights, serial) if self.schedule.fights.needs_player(turn, field.battle) else ()
+            return listed, partial(fight_descriptions.describe_fight, field)
         decision = self.schedule.decision_of(turn)
         assert decision is not None  # the schedule has just found it open
         if turn.kind == VOTE:

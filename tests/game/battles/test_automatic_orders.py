@@ -30,7 +30,7 @@ def test_no_plan_is_worse_than_to_stay(world, bookmark, state, days, seed, least
     game.cabinet.close()
     dropped, worse = 0, []
     for _ in range(days):
-        for serial in fights_of(game.space, game.cabinet.place):
+        for serial in fights_of(game.space, game.cabinet.state_index):
             if next_turn(game, serial) != game.day or not Battle(game, serial, state).is_party:
                 continue
             steady(game, serial, state)
@@ -49,9 +49,9 @@ def test_no_place_that_the_enemy_goes_for_is_left_without_a_shot_unless_more_is_
     threatened, left, worse = 0, 0, []
     for seed in seeds:
         game = Game.start("real-timeline", seed, {"ARM": "person"}, bookmark="forty-four-days")
-        serial = fights_of(game.space, game.cabinet.place)[0]
+        serial = fights_of(game.space, game.cabinet.state_index)[0]
         assert game.give(Order("ARM", "command", led_by, serial)) is None
-        while fights_of(game.space, game.cabinet.place) and game.today < date(2020, 12, 1):
+        while fights_of(game.space, game.cabinet.state_index) and game.today < date(2020, 12, 1):
             if next_turn(game, serial) == game.day:
                 steady(game, serial, "ARM")
                 order = Battle(game, serial, "ARM").staff_order() if led_by == "staff" else None
@@ -74,7 +74,7 @@ def test_a_dropped_plan_binds_nobody_to_lead_the_fight():
     game = Game.start("real-timeline", 2, {"ARM": "person"}, bookmark="forty-four-days")
     game.cabinet.deal()
     game.cabinet.close()
-    serial = fights_of(game.space, game.cabinet.place)[0]
+    serial = fights_of(game.space, game.cabinet.state_index)[0]
     slot = int(np.flatnonzero(game.space.world.theatres["crisis"] == serial)[0])
     until = int(game.space.world.theatres["until"][slot])
     assert game.give(Order("ARM", "command", "stand", serial, by="policy")) is None
@@ -89,7 +89,7 @@ def test_a_war_with_dropped_plans_and_a_signature_is_the_same_when_it_is_loaded(
     game = Game.start("real-timeline", 2, {"ARM": "person"}, bookmark="forty-four-days")
     cabinet = game.cabinet
     while game.today < date(2020, 10, 25):
-        for serial in fights_of(game.space, cabinet.place):
+        for serial in fights_of(game.space, cabinet.state_index):
             if next_turn(game, serial) == game.day:
                 steady(game, serial, "ARM")
         name = called(cabinet)
@@ -109,7 +109,7 @@ def test_where_neighbours_hunt_neighbours_the_staff_counts_lives():
     game = Game.start("real-timeline", 3, {"KGZ": "person"}, bookmark="four-nights-in-june")
     for day in (12, 13):
         game.advance(date(2010, 6, day), answers=False)
-        battle = Battle(game, fights_of(game.space, game.cabinet.place)[0], "KGZ")
+        battle = Battle(game, fights_of(game.space, game.cabinet.state_index)[0], "KGZ")
         advice = battle.staff_order()
         assert advice is not None and battle.outlook((advice,)).dead < 0.95 * battle.outlook().dead
         assert not battle.is_for_land

@@ -123,7 +123,7 @@ def test_the_result_of_an_appeal_is_what_the_council_decided():
     cabinet = in_hand(game.cabinet, CALL)
     assert cabinet.take("test", "it") is None
     game.pass_time(game.day + 15, answers=False)
-    answered = next(row for row in game.course.events if row["kind"] == kinds.E_ANSWERED and row["who"] == cabinet.place)
+    answered = next(row for row in game.course.events if row["kind"] == kinds.E_ANSWERED and row["who"] == cabinet.state_index)
     told = next(one for one in cabinet.ledger.told if one.card == "test")
     assert told.part == ("works" if answered["detail"] == kinds.PEACEKEEPERS else "fails") and told.day > answered["day"]
 
@@ -135,7 +135,7 @@ def test_ministers_do_not_appeal_after_the_player_has_declined(seed):
     assert in_hand(game.cabinet, CALL).take("test", "wait") is None
     assert not [one for one in game.waiting("KAZ") if one.kind == "appeal"]
     crises = game.space.world.crises
-    mine = (crises["stage"] == kinds.CRISIS_OPEN) & (crises["target"] == game.cabinet.place)
+    mine = (crises["stage"] == kinds.CRISIS_OPEN) & (crises["target"] == game.cabinet.state_index)
     game.pass_time(game.day + 1, answers=False)
     call(ask_for_appeal, game.space.world, int(np.flatnonzero(mine)[-1]))  # as the engine does when a crisis lasts
     game.pass_time(game.day + 10, answers=False)
@@ -146,7 +146,7 @@ def test_the_player_is_asked_again_about_a_crisis_that_lasts():
     game = january()
     assert in_hand(game.cabinet, CALL).take("test", "wait") is None
     crises = game.space.world.crises
-    mine = (crises["stage"] == kinds.CRISIS_OPEN) & (crises["target"] == game.cabinet.place)
+    mine = (crises["stage"] == kinds.CRISIS_OPEN) & (crises["target"] == game.cabinet.state_index)
     game.pass_time(game.day + 1, answers=False)
     call(ask_for_appeal, game.space.world, int(np.flatnonzero(mine)[-1]))
     table = Table(game, ask=("decision",))

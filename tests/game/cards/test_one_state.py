@@ -37,7 +37,7 @@ def test_cards_and_orders_are_paid_from_the_same_stocks():
     money, influence = cabinet.ledger.money, cabinet.ledger.influence
     assert cabinet.game.note_act(Act("ARM", "", "", "spent", influence=2.0, million=cabinet.month_money)) is None
     assert (cabinet.ledger.money, cabinet.ledger.influence) == pytest.approx((money - 1.0, influence - 2.0))
-    assert states["influence"][cabinet.place] == pytest.approx(POINT * (influence - 2.0))
+    assert states["influence"][cabinet.state_index] == pytest.approx(POINT * (influence - 2.0))
     assert game.give(Order("ARM", "budget", "do", value=cabinet.month_money)) is None
     assert cabinet.ledger.money == pytest.approx(money - 2.0)
 
@@ -96,7 +96,7 @@ def test_a_fall_ends_only_its_own_seat_and_survives_saving(tmp_path):
 
 def test_two_changes_of_government_in_one_upheaval_are_one_loss_of_office():
     game = started("ARM")
-    world, place = game.space.fork().world, game.cabinet.place
+    world, place = game.space.fork().world, game.cabinet.state_index
     call(lose_office, world, place, history.BY_OVERTHROW)
     world.now["day"] += 20
     call(lose_office, world, place, history.BY_COUP)

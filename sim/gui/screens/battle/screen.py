@@ -72,7 +72,7 @@ class Operations:
 
     def turn(self, serial: int, state: str) -> tuple[object, ...]:
         """Return the key that identifies a player's turn."""
-        return self.view.game.course.number, self.view.game.day, serial, state
+        return self.view.game.branch.number, self.view.game.day, serial, state
 
     @property
     def is_put_aside(self) -> bool:

@@ -73,7 +73,7 @@ class CardMap:
 
     def look_at(self, ui: Ui, area: Box, hand: tuple[DealtCard, ...] | list[DealtCard], seen: Box) -> None:
         """Move the camera to the cards' locations, once per hand and per opened card."""
-        wanted = (self.view.game.course.number, tuple(card.name for card in hand), round(seen.w))
+        wanted = (self.view.game.branch.number, tuple(card.name for card in hand), round(seen.w))
         if wanted == self.shown_for or self.ground.map.camera is None:
             return
         self.shown_for = wanted
@@ -99,7 +99,7 @@ class CardMap:
 
     def look_home(self, ui: Ui, area: Box) -> None:
         """Move the camera to the player's region once per month. A country without close neighbours is shown with its allies."""
-        wanted = (self.view.game.course.number, "home", len(self.cabinet.ledger.past))
+        wanted = (self.view.game.branch.number, "home", len(self.cabinet.ledger.past))
         if wanted == self.shown_for or self.ground.map.camera is None:
             return
         self.shown_for = wanted

@@ -214,7 +214,7 @@ def contingent_words(view: GameQueries, entry: dict[str, Any]) -> str:
 
 def voted_on(view: GameQueries, serial: int) -> str:
     """Return the title of a decided motion on this branch, or an empty string if it is undecided."""
-    found = next((row for row in reversed(view.game.course.rulings) if int(row.ruling.serial) == serial), None)
+    found = next((row for row in reversed(view.game.branch.rulings) if int(row.ruling.serial) == serial), None)
     return sentence_case(describe_motion(found.ruling, view.game.names)) if found is not None else ""
 
 

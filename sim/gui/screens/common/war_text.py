@@ -62,7 +62,7 @@ def meanwhile_words(cabinet: Cabinet) -> str:
     war = greatest_war(cabinet)
     if war is None:
         return ""
-    state = other_side(cabinet.game.names, cabinet.place, war)
-    if war.by == cabinet.place:
+    state = other_side(cabinet.game.names, cabinet.state_index, war)
+    if war.by == cabinet.state_index:
         return translate("Your war in {state} has killed {n} so far.", state=state, n=format_number(war.dead))
     return translate("The war with {state} has killed {n} so far.", state=state, n=format_number(war.dead))

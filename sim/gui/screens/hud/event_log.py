@@ -31,7 +31,7 @@ class Log:
     def chosen(self, view: View) -> list[int]:
         """Return the indices of the displayed events, newest first."""
         events = view.events()
-        key = (self.filter, self.words, self.everything, len(events), view.game.course.number, view.game.day)
+        key = (self.filter, self.words, self.everything, len(events), view.game.branch.number, view.game.day)
         if key != self.key:
             lanes, words = FILTERS[self.filter], self.words.casefold()
             self.key = key

@@ -69,7 +69,7 @@ class SoundTriggers:
 
     def cards(self, ui: Ui, table: CardTable) -> None:
         """Queue a sound when a card is opened, closed or answered."""
-        card, orders = table.event.card, len(self.view.game.course.entries)
+        card, orders = table.event.card, len(self.view.game.branch.entries)
         if card != self.card:
             ui.sounds.append("taken" if card or orders == self.orders else "sealed")
         self.card, self.orders = card, orders

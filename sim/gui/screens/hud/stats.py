@@ -160,7 +160,7 @@ def month_stats(ui: Ui, view: View, cabinet: Cabinet) -> list[Stat]:
 def influence_tip(cabinet: Cabinet) -> Tip:
     """Explain influence in card points: its income, its cap and the usual prices."""
     game = cabinet.game
-    p, income = game.setting.parameters[0], float(call(influence_income, game.space.world, game.setting, cabinet.place))
+    p, income = game.setting.parameters[0], float(call(influence_income, game.space.world, game.setting, cabinet.state_index))
     rows = [
         TipRow(translate("monthly recovery"), signed(season_price(income), 1)),
         TipRow(translate("cap, set by the size of the economy"), str(cabinet.ledger.capacity)),

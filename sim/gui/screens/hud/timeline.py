@@ -193,7 +193,7 @@ class Timeline:
     def _transport(self, ui: Ui, view: View, box: Box) -> None:
         """Draw the navigation buttons: first day, a month back, a month forward and latest day."""
         game = view.game
-        tip = game.course.tip.day
+        tip = game.branch.tip.day
         first = translate("this is the first day") if game.day <= game.first_day else ""
         newest = translate("this is the latest day") if game.day >= tip else ""
         steps = (

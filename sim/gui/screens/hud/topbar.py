@@ -184,7 +184,7 @@ def clock(ui: Ui, view: View, wide: float) -> float:
         if left > 0
         else translate("the end")
     )
-    past = translate("in the past of {name}", name=view.game.course.name) if view.game.is_past else to_come
+    past = translate("in the past of {name}", name=view.game.branch.name) if view.game.is_past else to_come
     ui.text(x, 29, past, 13, c.gold if view.game.is_past else c.third, most=room - 8)
     return x - 12
 

@@ -22,12 +22,12 @@ ORDERS = 24
 
 def tree_panel(ui: Ui, view: View, box: Box) -> None:
     """Draw the branches panel."""
-    y = head(ui, view, box, "git-branch", translate("Timeline branches"), str(len(view.game.courses)))
+    y = head(ui, view, box, "git-branch", translate("Timeline branches"), str(len(view.game.branches)))
     with body(ui, "tree", box, y, box.bottom - 10) as flow:
         rewind(ui, view, flow)
         flow.rule()
         flow.title(translate("Branches"))
-        for course in view.game.courses:
+        for course in view.game.branches:
             branch(ui, view, course, flow)
         compared(ui, view, flow)
         decisions(ui, view, flow)
@@ -37,7 +37,7 @@ def rewind(ui: Ui, view: View, flow: Flow) -> None:
     """Draw the controls for going to any day of this branch."""
     game = view.game
     flow.title(translate("Go to a day of this branch"))
-    first, tip = game.first_day, game.course.tip.day
+    first, tip = game.first_day, game.branch.tip.day
     known = ui.memory.get("tree.day", game.day)
     chosen = int(known) if isinstance(known, (int, float)) else game.day
     row = flow.take(36)
@@ -74,9 +74,9 @@ def branch(ui: Ui, view: View, course: GameBranch, flow: Flow) -> None:
     c, row = ui.colours, flow.take(ROW)
     depth, parent = 0, course.parent
     while parent is not None and depth < 8:
-        depth, parent = depth + 1, view.game.courses[parent].parent
+        depth, parent = depth + 1, view.game.branches[parent].parent
     x = row.x + 18 * depth
-    here = course is view.game.course
+    here = course is view.game.branch
     id = f"tree.branch.{course.number}"
     hit = ui.hit(id, row, text=translate_term(course.name), state="here" if here else "", group="tree.branches")
     if hit.hovered or here:
@@ -98,7 +98,7 @@ def branch(ui: Ui, view: View, course: GameBranch, flow: Flow) -> None:
 
 def decisions(ui: Ui, view: View, flow: Flow) -> None:
     """Draw this branch's orders, newest first. A click rewinds to the order's day."""
-    c, course = ui.colours, view.game.course
+    c, course = ui.colours, view.game.branch
     if not course.entries:
         return
     flow.rule()
@@ -122,11 +122,11 @@ def decisions(ui: Ui, view: View, flow: Flow) -> None:
 def compared(ui: Ui, view: View, flow: Flow) -> None:
     """Draw the events that differ between this branch and its parent."""
     c, game = ui.colours, view.game
-    others = [course for course in game.courses if course is not game.course]
+    others = [course for course in game.branches if course is not game.branch]
     if not others:
         return
     flow.rule()
-    other = game.courses[game.course.parent] if game.course.parent is not None else others[-1]
+    other = game.branches[game.branch.parent] if game.branch.parent is not None else others[-1]
     flow.title(translate("Compared with {name}", name=other.name))
     until = min(game.day, other.tip.day)
     found = view.read(
