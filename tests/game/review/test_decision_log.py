@@ -17,7 +17,7 @@ from sim.game.storage import saves
 def clock(monkeypatch):
     """A clock that is turned by hand: a busy machine changes nothing."""
     now = [1000.0]
-    monkeypatch.setattr("sim.game.session.monotonic", lambda: now[0])
+    monkeypatch.setattr("sim.game.cards.record.monotonic", lambda: now[0])
     return now
 
 
