@@ -23,7 +23,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 STARTS = ("cards", "no cards")
 """Kazakhstan's appeal of January 2022: from its bookmark, and in a game without cards, which also shows the key factors."""
-ROUNDS, FRAME, QUIET = 5, 1 / 60, 20
+ROUNDS, FRAME, QUIET = 3, 1 / 60, 20
 """Rounds for each start, seconds per frame, and the frames without background work that end an action."""
 
 

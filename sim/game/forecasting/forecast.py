@@ -180,13 +180,8 @@ class Forecaster:
         self.tickets = [old for old in self.tickets if not old.is_done] + [ticket]
         return ticket
 
-    def cancel_all(self) -> None:
-        """Cancel all pending forecasts."""
-        for ticket in self.tickets:
-            ticket.cancel()
-        self.tickets = []
-
     def close(self) -> None:
         """Cancel all forecasts and join the threads."""
-        self.cancel_all()
+        while self.tickets:
+            self.tickets.pop().cancel()
         self.pool.shutdown(wait=True, cancel_futures=True)

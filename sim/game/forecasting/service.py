@@ -1,4 +1,4 @@
-"""A game's forecasts: the baseline, the chances of goals, and the end of a fight.
+"""A game's forecasts: the watched one, the chances of goals, and the end of a fight.
 
 All start from today's state with common random numbers (`sim.game.forecasting.rollouts`), so they can be compared rollout by
 rollout. Pending forecasts are cancelled when the game moves on, except the watched one, which is renewed monthly.
@@ -45,15 +45,6 @@ class Foresight:
         self._started: list[Ticket] = []
         self._watched: tuple[Hashable, Ticket] | None = None
 
-    def _start(self, ticket: Ticket) -> Ticket:
-        """Start a forecast that is cancelled when the game moves on."""
-        self._started.append(ticket)
-        return self.forecaster.start(ticket)
-
-    def ask(self, years: float = YEARS, branches: int = BRANCHES) -> Ticket:
-        """Start a baseline forecast."""
-        return self._start(Rollouts.of(self.game).ticket(years, branches))
-
     def goal_odds(self, state: str, space: StateBuffer | None = None) -> GoalOdds:
         """Start a forecast of a state's goals, from today's world as it knows it or from `space`, a changed copy of that.
 
@@ -63,7 +54,7 @@ class Foresight:
         game = self.game
         world = MaskedWorld((space or game.seen_by(state)).fork(), game.setting)
         odds = GoalOdds(Rollouts(world, game.names, fork_rng_key(game.setup.seed, 0, game.day, "goals")), game.goals(state))
-        self._start(odds.ticket)
+        self._started.append(self.forecaster.start(odds.ticket))
         return odds
 
     def fight(self, crisis: int, state: str | None = None) -> FightForecast | None:

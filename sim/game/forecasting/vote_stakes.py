@@ -1,6 +1,7 @@
 """The stakes of a vote: the crisis outcomes and events whose probability depends on whether the motion passes.
 
-Both cases are simulated with common random numbers, and with votes that are sampled conditional on the result.
+Both cases are simulated with common random numbers, and with votes that are sampled conditional on the result. The seeds
+depend only on the day, so a blind copy of the game has exactly the same stakes.
 """
 
 import math
@@ -14,6 +15,7 @@ from sim.game.core.protocols import Played
 from sim.game.diplomacy.motion_view import Aims, MotionFork, draw_until
 from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
 from sim.game.forecasting.forecast import Prepare
+from sim.game.forecasting.hidden_information import fork_rng_key
 from sim.game.forecasting.rollouts import Rollouts
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -93,7 +95,7 @@ def forecast_stakes(position: Played, serial: int, state: str | None, aims: Aims
 
 def compare_events(position: Played, serial: int, aims: Aims) -> tuple[list[Consequence], date]:
     """Return the `EVENTS` whose probability a vote changes materially, most affected first, and the end of the forecast."""
-    rollouts, motions = Rollouts.of(position), position.space.world.proposals
+    rollouts, motions = Rollouts.of(position)._replace(key=key_of_day(position)), position.space.world.proposals
     votes = (draw_votes(*rollouts.masked, serial, passes, aims) for passes in (True, False))
     tickets = [rollouts.ticket(YEARS, ROLLOUTS, prepare, every=12) for prepare in votes]
     target, until = int(motions["target"][motions["serial"] == serial][0]), date.fromordinal(int(tickets[0].days[-1]))
@@ -125,8 +127,14 @@ def forecast_fight(
     fight = Fight.of(game, int(motions["crisis"][motions["serial"] == serial].max(initial=0)), state)
     if fight is None:
         return None
+    fight = fight._replace(first=key_of_day(game) >> 2)
     blocked, passed = (fight.forecast(draw_votes(known, game.setting, serial, passes, aims)) for passes in (False, True))
     return blocked, passed
+
+
+def key_of_day(game: Played) -> int:
+    """Return the RNG key of today's stakes."""
+    return fork_rng_key(0, 0, game.day, "stakes")
 
 
 def draw_votes(space: StateBuffer, setting: Setting, serial: int, passes: bool, aims: Aims) -> Prepare:

@@ -122,10 +122,10 @@ def test_every_number_has_its_interval():
 def test_a_stale_question_is_cancelled_and_a_watched_one_asked_anew_each_month():
     one = game_of()
     try:
-        asked = one.foresight.ask(branches=20_000)
+        asked = one.foresight.goal_odds("ARD").ticket
         watched = one.foresight.watch(branches=50)
         one.advance(one.day + 3)
-        assert asked.is_done and asked.progress < 1.0
+        assert asked.cancelled.is_set() and not watched.cancelled.is_set()
         assert one.foresight.watch(branches=50) is watched
         one.advance(date(2003, 2, 2))
         assert one.foresight.watch(branches=50) is not watched

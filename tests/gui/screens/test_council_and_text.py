@@ -55,7 +55,7 @@ def test_the_window_and_the_text_show_the_same_chances_prices_and_stakes(stage):
 
     stakes = [note.text for note in stage.ui.notes if note.id.startswith("council.follows.")]
     summary, *lines = question.stakes.split("\n")
-    assert stakes and stage.has(summary.removeprefix("At stake: ").partition(". ")[0])
+    assert stakes and all(map(stage.has, summary.removeprefix("At stake:").strip().split(". ")))
     for shown, line in zip(stakes, lines, strict=True):
         title, passed, blocked = re.fullmatch(r"(.*): (\d+) % \(.*\) or (\d+) % \(.*\)", shown).groups()
         assert line == f"* {title}: {passed}% if it passes, {blocked}% if blocked."
