@@ -234,7 +234,7 @@ def test_nothing_refers_to_a_state_after_it_has_ended(variant, seed):
     ("language", "wanted"),
     [
         ("en", ["Borland becomes part of Ardia", "Ardia is renamed Ardoria", "Norland emerges from Fenland with 75"]),
-        ("ru", ["Borland входит в состав другого государства (Ардия)", "Ардия получает новое название: Ардория", "Норландия"]),
+        ("ru", ["Borland входит в состав Ардии", "Ардия получает новое название — Ардория", "Норландия"]),
     ],
 )
 def test_the_chronicle_uses_the_names_of_the_day(variant, language, wanted):

@@ -14,7 +14,7 @@ from sim.gui.screens.common.battle_result_text import beginning_words
 from sim.gui.screens.flow.epilogue_maps import AllianceMaps
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screenshot import ScreenshotRequest, advance_to, render_screen
-from sim.report.theatres import RUSSIAN_SITES, place_name
+from sim.report.theatres import SITES, place_name
 from sim.scenario.models.battlefields import LAYOUTS, OF_TOWNS
 from sim.vocab import kinds
 from sim.world.law import procedure_clause
@@ -123,9 +123,9 @@ def test_an_ally_is_not_told_that_its_own_government_is_attacked():
 
 def test_generated_battlefields_have_russian_names():
     named = {feature.kind.replace("_", " ") for layout in LAYOUTS for feature in layout if feature.kind not in OF_TOWNS}
-    assert named == set(RUSSIAN_SITES)
+    assert named == set(SITES)
     places = {1: {"en": "pass at Malakal"}, 2: {"en": "Malakal"}}
-    assert [place_name(places, one, "ru", {"Malakal": "Малакаль"}) for one in places] == ["перевал (Малакаль)", "Малакаль"]
+    assert [place_name(places, one, "ru", {"Malakal": "Малакаль"}) for one in places] == ["перевал у Малакаля", "Малакаль"]
 
 
 def test_a_screenshot_of_a_save_shows_the_council_and_its_warning_about_a_goal(tmp_path):

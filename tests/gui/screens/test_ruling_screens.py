@@ -52,4 +52,4 @@ def test_an_attacker_without_cards_gets_the_reaction_as_a_dialog():
 
 def test_a_number_of_troops_is_written_the_russian_way(monkeypatch):
     monkeypatch.setitem(i18n.chosen, "language", "ru")
-    assert "(30\N{NO-BREAK SPACE}000 чел.)" in i18n.translate_term(Relief(30_000.0, 3).text)
+    assert " 30\N{NO-BREAK SPACE}000 военных" in i18n.translate_term(Relief(30_000.0, 3).text)
