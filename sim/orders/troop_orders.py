@@ -82,7 +82,7 @@ def check_command(space: StateBuffer, setting: Setting, state: int, serial: int,
         return check_party(space, theatre, state)
     if option == words.STAND:
         return check_party(space, theatre, state) or check_rally(space, theatre, state, value)
-    if costs_influence(space, theatre, state, option) and float(space.world.states["influence"][state]) < 1.0:
+    if float(space.world.states["influence"][state]) < 1.0 and costs_influence(space, theatre, state, option):
         return Refusal(None, "this costs influence, and none is left")
     if words.FIRST_TASK <= option <= words.LAST_TASK:
         aimed = Aimed(theatre, option, *divmod(int(value), words.PACKED))
@@ -128,26 +128,26 @@ def check_task(space: StateBuffer, setting: Setting, aimed: Aimed) -> Refusal | 
     """Refuse a task that the mandate forbids, that the troops are too tired for, or that does not fit the location."""
     formation = space.world.formations[aimed.theatre, aimed.formation]
     task, status = aimed.option - words.FIRST_TASK, int(space.world.theatre_places["status"][aimed.theatre, aimed.place])
-    if int(formation.guest):
-        instrument = instrument_of(space, int(formation.deployment))
+    if formation["guest"]:
+        instrument = instrument_of(space, int(formation["deployment"]))
         if task not in BY_MANDATE.get(instrument, ()):
             name = kinds.INSTRUMENTS[instrument].replace("_", " ")
             return Refusal(None, Message("the mandate of {} does not allow this", name))
-        if task in BARRED[int(formation.caveat)]:
+        if task in BARRED[formation["caveat"]]:
             return Refusal(None, "their government's caveat does not allow this")
     elif task in (words.SEPARATE, words.TRAIN):
         return Refusal(None, "a party to the fight cannot do that")
-    elif is_bound(space, aimed.theatre, aimed.formation) and (task == words.ASSAULT or aimed.place != int(formation.place)):
+    elif is_bound(space, aimed.theatre, aimed.formation) and (task == words.ASSAULT or aimed.place != formation["place"]):
         return Refusal(None, "the garrison cannot leave until allied troops arrive there")
-    ours = words.LOST if int(formation.side) == words.CHALLENGER else words.HELD
+    ours = words.LOST if formation["side"] == words.CHALLENGER else words.HELD
     if task == words.ASSAULT:
         if status == ours:
             return Refusal(None, "we already hold this location")
-        if int(formation.side) != words.CHALLENGER and call(is_in_rear, space.world, aimed.theatre, aimed.place):
+        if formation["side"] != words.CHALLENGER and call(is_in_rear, space.world, aimed.theatre, aimed.place):
             return Refusal(None, "this location is behind enemy lines: take the locations in front of it first")
-        if float(formation.ready) < float(setting.parameters["assault_ready"][0]):
+        if formation["ready"] < float(setting.parameters["assault_ready"][0]):
             return Refusal(None, "these troops are too tired to attack")
-    elif status == words.HELD - ours and int(formation.side) != words.BETWEEN:
+    elif status == words.HELD - ours and formation["side"] != words.BETWEEN:
         return Refusal(None, "this location is lost: it can only be attacked")
     return None
 
@@ -155,9 +155,10 @@ def check_task(space: StateBuffer, setting: Setting, aimed: Aimed) -> Refusal | 
 def is_bound(space: StateBuffer, theatre: int, formation: int) -> bool:
     """Return whether a formation is an unrelieved garrison. `sim.theatre.losses.is_free` is the equivalent for staff plans."""
     row = space.world.formations[theatre, formation]
-    helped = words.CHALLENGER if int(space.world.theatres["against"][theatre]) else words.HOLDER
-    relieved = float(space.world.theatre_places["guests"][theatre, int(row.place)]) > 0.0 and int(row.side) == helped
-    return bool(int(row.garrison)) and not int(row.guest) and not relieved
+    if not row["garrison"] or row["guest"]:
+        return False
+    helped = words.CHALLENGER if space.world.theatres["against"][theatre] else words.HOLDER
+    return not (space.world.theatre_places["guests"][theatre, row["place"]] > 0.0 and row["side"] == helped)
 
 
 def instrument_of(space: StateBuffer, serial: int) -> int:
@@ -169,8 +170,8 @@ def instrument_of(space: StateBuffer, serial: int) -> int:
 
 def side_of(space: StateBuffer, theatre: int, state: int) -> int:
     """Return the side that a state leads: 0 for the holder, 1 for the challenger, -1 for neither."""
-    led = np.flatnonzero(space.world.theatre_sides["state"][theatre] == state)
-    return int(led[0]) if len(led) else -1
+    leaders = space.world.theatre_sides["state"][theatre].tolist()
+    return leaders.index(state) if state in leaders else -1
 
 
 def check_reserves(space: StateBuffer, theatre: int, state: int, men: float) -> Refusal | None:

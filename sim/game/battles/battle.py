@@ -56,9 +56,9 @@ def fights_of(space: StateBuffer, state: int) -> list[int]:
     """Return the serials of the crises in whose fights a state (by index) has a part (`has_part`)."""
     found = []
     for row in space.world.theatres[space.world.theatres["crisis"] > 0]:
-        serial = int(row.crisis)
+        serial = int(row["crisis"])
         slot = theatre_of(space, serial)
-        if row.kind == kinds.COUP and row.event < 0 and side_of(space, slot, state) >= 0:
+        if row["kind"] == kinds.COUP and row["event"] < 0 and side_of(space, slot, state) >= 0:
             continue  # the side that this state holds is the junta, against its own government
         if has_part(space, serial, state):
             found.append(serial)
@@ -177,7 +177,11 @@ class Battle:
 
     def choices(self, before: tuple[Order, ...] = ()) -> list[Order]:
         """Return every valid order after the orders `before`: the whole side's, and each unit's tasks at each location."""
-        return self.valid_orders(self.with_orders(before) if before else self.space)
+        return self.valid_orders(self.with_orders(before)) if before else self._first_choices
+
+    @cached_property
+    def _first_choices(self) -> list[Order]:
+        return self.valid_orders(self.space)
 
     def valid_orders(self, space: StateBuffer) -> list[Order]:
         """Return the orders of `choices` that a world state with this fight would accept."""
@@ -208,7 +212,7 @@ class Battle:
         """Return the outlook of some orders. Equal `fresh` gives equal seeds. Raises ValueError for a refusal."""
         key = (orders, lives, fresh)
         if key not in self.known:
-            fight = self.fight._replace(space=self.with_orders(orders)) if orders else self.fight
+            fight = self.fight._replace(space=self.with_orders(orders), is_spare=True) if orders else self.fight
             self.known[key] = Outlook(fight.rollouts(lives, fresh), self.side, self.places)
         return self.known[key]
 

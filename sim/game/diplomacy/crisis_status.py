@@ -15,9 +15,9 @@ from sim.world.buffer import StateBuffer
 
 def are_fighting(space: StateBuffer, one: int, other: int) -> bool:
     """Return whether two states (by index) oppose each other in an open crisis, in which case neither may pay the other."""
-    rows = space.world.crises[space.world.crises["stage"] == kinds.CRISIS_OPEN]
-    sides = np.stack((rows["target"], rows["aggressor"]), 1)
-    return bool((np.sort(sides, 1) == sorted((one, other))).all(1).any())
+    rows = space.world.crises
+    open_rows = (rows["stage"] == kinds.CRISIS_OPEN).nonzero()[0]
+    return any({rows["target"].item(row), rows["aggressor"].item(row)} == {one, other} for row in open_rows)
 
 
 def commands(space: StateBuffer, names: Names, state: str) -> Iterator[tuple[Order, str]]:

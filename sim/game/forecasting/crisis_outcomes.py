@@ -78,6 +78,8 @@ class Fight(NamedTuple):
     """0 for the holder, 1 for the challenger."""
     first: int
     """The first of the consecutive seeds."""
+    is_spare: bool = False
+    """Whether `space` serves for one forecast only, which may then overwrite it."""
 
     @classmethod
     def of(cls, game: Played, serial: int, state: str | None = None) -> "Fight | None":
@@ -116,7 +118,8 @@ class Fight(NamedTuple):
         forces = self.space.world.deployments
         is_raised = (forces["serial"] > 0) & (forces["crisis"] == self.serial) & (forces["stage"] == kinds.MOBILISING)
         is_open = votes is not None or bool(is_raised.any())
-        first, seen, fork = self.first + fresh * SEEDS_APART, np.zeros((lives, len(SEEN))), self.space.fork()
+        first, seen = self.first + fresh * SEEDS_APART, np.zeros((lives, len(SEEN)))
+        fork = self.space if self.is_spare and not is_open else self.space.fork()
         world, draws = fork.world, min(DRAWS, lives) if is_open else 1
         theatre, reactions = world.theatres[slot], np.zeros(2)
         for draw, seed in enumerate(seeds_of(first, draws)):

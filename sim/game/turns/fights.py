@@ -1,6 +1,7 @@
 """Which turns of a fight are put to a player, and what commanders and the General Staff do in the others."""
 
 from collections.abc import Callable, Iterator
+from functools import partial
 
 from sim.game.battles.battle import MATTERS, STAFF_MAY, Battle, commands_today, fights_of, is_left, next_turn, steady
 from sim.game.session import Game
@@ -40,7 +41,7 @@ class Fights:
         if not game.space.world.theatres["crisis"].any():
             return
         for seat in seats:
-            for serial in fights_of(game.space, game.names.state(seat)):
+            for serial in game.cached((fights_of, seat), partial(fights_of, game.space, game.names.state(seat))):
                 if not self.only_event or self.event_of(serial) == self.only_event:
                     yield Turn(seat, FIGHT, serial)
 

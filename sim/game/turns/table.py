@@ -142,8 +142,8 @@ class Table:
             if turn is None:
                 if game.is_past:
                     game.give_again()
-                if not game.is_past and schedule.next() is not None:
-                    continue
+                    if not game.is_past and schedule.next() is not None:
+                        continue
                 schedule.pass_time(game.last_day + 1)
             else:
                 self._question = self._put(turn)
