@@ -84,6 +84,7 @@ def update_scenario_catalogue(scenario: str, language: str, move: bool = False, 
         ScenarioError: The language is unknown, or the scenario or its catalogue cannot be read or changed.
         OSError: A file cannot be written.
     """
+    _check_language(language)
     main = find(scenario)
     if Path(scenario).is_file() and is_packed(Path(scenario)):
         raise _refusal("not-a-world", f"{scenario} is a packed scenario, which cannot be changed in place", "unzip it first")
@@ -102,6 +103,7 @@ def update_scenario_catalogue(scenario: str, language: str, move: bool = False, 
 
 def update_built_in_catalogue(source: BuiltInTexts, language: str, move: bool = False) -> CatalogueUpdate:
     """Like `update_scenario_catalogue`, for the generic cards or goals."""
+    _check_language(language)
     texts = [
         SourceText(place, file, place.path)
         for file, annotation in source.files.items()
@@ -109,6 +111,13 @@ def update_built_in_catalogue(source: BuiltInTexts, language: str, move: bool = 
     ]
     writer = _CatalogueWriter(text_folders()[0] / f"{source.name}.{language}.po", language, f"Article 4 {source.name}", ())
     return writer.write(texts, move, False)
+
+
+def _check_language(language: str) -> None:
+    """Raise ScenarioError unless a catalogue can have this language."""
+    if language == ENGLISH or language not in LANGUAGE_CODES:
+        remedy = "give a two-letter code of ISO 639-1 other than en, such as ru or de"
+        raise _refusal("bad-catalogue", f"there can be no catalogue for the language {quote(language)}", remedy)
 
 
 def _refusal(key: str, message: str, remedy: str) -> ScenarioError:
@@ -119,9 +128,6 @@ class _CatalogueWriter:
     """One update of one catalogue."""
 
     def __init__(self, file: Path, language: str, project: str, parents: Sequence[Catalogue]) -> None:
-        if language == ENGLISH or language not in LANGUAGE_CODES:
-            remedy = "give a two-letter code of ISO 639-1 other than en, such as ru or de"
-            raise _refusal("bad-catalogue", f"there can be no catalogue for the language {quote(language)}", remedy)
         self.file, self.language = file, language
         self.inherited = Translations(parents, language).entries
         self.catalog = Catalog(language, header_comment=HEADER, project=project, version="", fuzzy=False, charset="utf-8")

@@ -19,7 +19,7 @@ def command(
     from sim.authoring.catalogue_update import update_built_in_catalogue, update_scenario_catalogue
 
     if not scenarios and not built_in:
-        raise typer.BadParameter("give a language and a scenario, as in `article4 translate de my-scenario`")
+        raise typer.BadParameter("give a language and a scenario, as in `article4 translate de my-world`")
     for scenario in scenarios or ():
         show(update_scenario_catalogue(scenario, language, move, inherited).describe())
     if built_in:
