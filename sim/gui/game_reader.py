@@ -129,11 +129,11 @@ class GameQueries:
     # -- cached queries --
     def stamp(self) -> tuple[Any, ...]:
         """Return a key for the displayed state that `Game.revision` does not cover."""
-        return (self.version, self.game.course.name, self.game.is_past)
+        return (self.version, self.game.branch.name, self.game.is_past)
 
     def past(self) -> tuple[Any, ...]:
         """Return a key for the player and branch. Changes to it must be shown without a frame's delay."""
-        return (self.seat, self.game.course.name, self.game.is_past)
+        return (self.seat, self.game.branch.name, self.game.is_past)
 
     def tick(self) -> tuple[Any, ...]:
         """Return a key for the position and forecast progress. Changes to it may be shown a few frames late."""

@@ -89,3 +89,14 @@ def test_a_fall_is_known_without_measuring_the_meters(monkeypatch):
     game._moved()
     monkeypatch.setattr(game, "measure_meters", None)
     assert game.is_out("KAZ") and game.cabinet.follow() is None and game.in_office("KAZ")
+
+
+def test_a_day_goes_on_from_its_replayed_orders_and_not_from_what_was_read_before_them():
+    game = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january")
+    game.cabinet.deal_cards()
+    expected = copy_of(game)
+    game.rewind(game.day)
+    read_position(game)
+    for one in (game, expected):
+        one.pass_time(answers=False)
+    assert game.branch.entries == expected.branch.entries

@@ -87,7 +87,7 @@ def pending_commands(space: StateBuffer, serial: int, option: int) -> np.ndarray
 
 def given(game: GamePosition, serial: int, state: str) -> list[str]:
     """Return the player's own commands in a fight so far on this branch, oldest first."""
-    course = game.course
+    course = game.branch
     past = course.entries[: course.orders_before(game.day) + game.given_today]
     return [
         entry["option"] for entry in past
@@ -102,7 +102,7 @@ def is_left(game: GamePosition, serial: int, state: str) -> bool:
 
 def commands_today(game: GamePosition, serial: int, state: str, by: str) -> list[Order]:
     """Return the commands that a state's player ("person") or staff ("policy") has given in a fight so far today."""
-    today = (entry for entry in game.course.orders_on(game.day)[: game.given_today] if entry["kind"] == "command")
+    today = (entry for entry in game.branch.orders_on(game.day)[: game.given_today] if entry["kind"] == "command")
     own = (entry for entry in today if (entry["state"], entry["subject"], entry["by"]) == (state, serial, by))
     return [Order(state, "command", entry["option"], serial, entry["value"]) for entry in own]
 

@@ -57,12 +57,12 @@ class Fights:
 
     def is_prepared(self, turn: Turn) -> bool:
         """Return whether `prepare` has been called for a turn today."""
-        return (self.game.course.number, self.game.day, turn) in self.steadied
+        return (self.game.branch.number, self.game.day, turn) in self.steadied
 
     def prepare(self, turn: Turn) -> None:
         """Have the commanders drop a plan that is worse than holding position, once a turn."""
         if not self.is_prepared(turn):
-            self.steadied.add((self.game.course.number, self.game.day, turn))
+            self.steadied.add((self.game.branch.number, self.game.day, turn))
             steady(self.game, int(turn.subject), turn.seat)
 
     def needs_player(self, turn: Turn, battle: Battle, best: Best | None = None) -> bool:
@@ -82,7 +82,7 @@ class Fights:
             if order is not None and not has_ordered:  # a reloaded game must not give a second
                 game.give(order._replace(by="policy"))
             return False
-        key = (game.course.number, game.day, turn)
+        key = (game.branch.number, game.day, turn)
         if key in self.asked:
             return True
         is_news, plain = self._has_bad_news(turn, battle), battle.outlook()
@@ -102,13 +102,13 @@ class Fights:
     def _has_seen_standoff(self, turn: Turn) -> bool:
         """Return whether a turn of a fight has been put to its player since its present standoff began."""
         game = self.game
-        events = reversed(game.course.events[: game.seen_events])
+        events = reversed(game.branch.events[: game.seen_events])
         since = next((row["day"] for row in events if (row["kind"], row["subject"]) == (kinds.E_STANDOFF, turn.subject)), 0)
-        return any(branch == game.course.number and since < day < game.day and one == turn for branch, day, one in self.asked)
+        return any(branch == game.branch.number and since < day < game.day and one == turn for branch, day, one in self.asked)
 
     def _has_bad_news(self, turn: Turn, battle: Battle) -> bool:
         """Record the locations that the seat's side has lost. Return whether there are new ones, or the fight itself is new."""
-        branch, today = self.game.course.number, self.game.day
+        branch, today = self.game.branch.number, self.game.day
         status = battle.space.world.theatre_places["status"][battle.slot]
         gone = words.LOST if battle.side == words.HOLDER else words.HELD
         lost = self.lost[branch, today, turn] = frozenset(place for place in battle.places if status[place] == gone)

@@ -54,14 +54,14 @@ class BattleEndWatcher:
     def __init__(self, view: View, before: dict[tuple[int, str], TheatreView]) -> None:
         """Start watching. `before` maps (crisis, state) to the battle as it was at the player's last orders."""
         self.view, self.before = view, before
-        self.branch, self.heard = view.game.course.number, view.game.seen_events
+        self.branch, self.heard = view.game.branch.number, view.game.seen_events
         self.waiting: list[Aftermath] = []
 
     def tend(self) -> None:
         """Queue the battles that ended since the last frame, and show the next when nothing else is open."""
         view, game = self.view, self.view.game
-        if self.branch != game.course.number or game.seen_events < self.heard or game.is_past:
-            self.branch, self.heard = game.course.number, game.seen_events
+        if self.branch != game.branch.number or game.seen_events < self.heard or game.is_past:
+            self.branch, self.heard = game.branch.number, game.seen_events
             self.waiting.clear()
         if game.seen_events > self.heard:
             for row in ended_fights(game, self.heard):
@@ -87,7 +87,7 @@ def needs_only_notification(view: View, after: Aftermath) -> bool:
     """Return whether a notification is enough: a good outcome, few deaths, no player command and no allies involved."""
     led = any(
         one["kind"] == "command" and one["subject"] == after.crisis and one["by"] == BY_PERSON and one["option"] != HANDED_OVER
-        for one in view.game.course.entries
+        for one in view.game.branch.entries
     )
     return after.end in GOOD and after.dead < FEW and not (led or after.asked or after.staying)
 

@@ -181,8 +181,8 @@ class GameScreen:
         game = self.view.game
         for state, cabinet in game.cabinets.items() if len(game.cabinets) > 1 and not (game.is_over or game.is_past) else ():
             fall = cabinet.ledger.fallen
-            if fall is not None and (game.course.number, state, fall.day) not in self.falls_shown:
-                self.falls_shown.add((game.course.number, state, fall.day))
+            if fall is not None and (game.branch.number, state, fall.day) not in self.falls_shown:
+                self.falls_shown.add((game.branch.number, state, fall.day))
                 self.view.paused = True
                 self.app.push(Downfall(self.app, game, cabinet))
                 return True

@@ -260,7 +260,7 @@ def draw_chance(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     if view.awaited(motion.serial):
         ui.text(box.x, box.y + 20, translate("The members are being sounded out …"), 14, c.third, most=box.w)
         return
-    first = view.first_chances.setdefault((view.seat, view.game.course.number, view.game.day, motion.serial), motion.chance)
+    first = view.first_chances.setdefault((view.seat, view.game.branch.number, view.game.day, motion.serial), motion.chance)
     x, y = box.x, box.y + 15
     if percent(first) != percent(motion.chance):
         x += ui.text(x, y + 3, percent(first), 21, c.second, "bold") + 8
