@@ -11,11 +11,12 @@ import numpy as np
 
 from sim.compiler import call
 from sim.report.standoffs import Standoff, read_standoff
-from sim.scenario.models.battlefields import sites_anywhere, sites_of
+from sim.scenario.models.battlefields import name_feature, sites_anywhere, sites_of
 from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.theatre.losses import theatre_is_pogrom
+from sim.utils.alphabet import ALPHABET
 from sim.utils.messages import Message, translatable
 from sim.utils.translation import translate
 from sim.vocab import theatre as words
@@ -110,8 +111,9 @@ def dated_place_names(places: PlaceNames, entry: MapEntry, day: date) -> PlaceNa
     for number, name in places.items() if entry.place_names else ():
         feature, at, town = name.get("en", "").rpartition(" at ")
         if town in entry.place_names:
-            dated = entry.name_on({"en": town} if at else dict(name), day)
-            found[number] = {"en": f"{feature} at {dated.get('en', town)}"} if at else dated
+            usual = {language: text.removeprefix(f"{feature} at ") for language, text in name.items()}
+            dated = entry.name_on(usual, day)
+            found[number] = name_feature(feature, dated) if at else dated
     return found
 
 
@@ -143,9 +145,7 @@ def seen_theatre(
 def place_name(places: PlaceNames, number: int, language: str, known: Mapping[str, str] | None = None) -> str:
     """Return the name of a location, or "" if it has none. `known` translates towns that have only an English name."""
     texts, known = places.get(number, {}), known or {}
-    if name := texts.get(language):
-        return name
-    name = next(iter(texts.values()), "")
+    name = ALPHABET.filter_text(texts, (language,)).get(language) or next(iter(texts.values()), "")
     kind, _, town = name.partition(" at ")
     if town and kind in SITES:
         return translate(SITES[kind], language, town=known.get(town, town))

@@ -292,11 +292,16 @@ def towns_of(state: StateView) -> list[tuple[str, dict[Any, str], At]]:
     return [(name, dict(town.name), town.at) for name, town in state.towns.items()]
 
 
+def name_feature(kind: str, town: Mapping[Any, str]) -> dict[Any, str]:
+    """Return "airport at Astana" with the town's name in each of its languages. The rest is translated when it is shown."""
+    return {language: f"{kind} at {name}" for language, name in town.items()}
+
+
 def site_at(feature: Feature, town: str, name: Mapping[Any, str], at: At) -> Site:
     """Build one location of a layout at a town."""
     spoken: Mapping[Any, str] = name
     if feature.kind not in OF_TOWNS:
-        spoken = {"en": f"{feature.kind.replace('_', ' ')} at {name.get('en', town)}"}
+        spoken = name_feature(feature.kind.replace("_", " "), {"en": town, **name})
     gate = feature.kind in GATES
     site = Site(f"{town}-{feature.kind}", spoken, feature.kind, at, feature.worth, feature.cover, feature.people, gate)
     return site._replace(inhabitants=INHABITANTS.get(feature.kind, 0.0))
