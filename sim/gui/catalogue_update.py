@@ -10,11 +10,13 @@ from babel.messages.pofile import read_po, write_po
 
 from sim.charter.articles import ARTICLES
 from sim.game.article import words
+from sim.game.core.players import GOVERNORS
 from sim.gui.handbook_texts import read_glossary, read_paragraphs
 from sim.report.names import display_name
 from sim.report.sentences import list_event_messages
 from sim.report.templates import CONTEXT, list_template_messages
 from sim.scenario.models.effects import deals, diplomacy, organisations, world
+from sim.scenario.models.name_index import ITS_OWN_RULES
 from sim.utils.asset_paths import asset
 from sim.utils.atomic_files import open_atomically
 from sim.utils.messages import message_id
@@ -39,14 +41,15 @@ RECORD_FIELDS = ("title", "group", "explains")
 COLUMNS = (
     "active military", "democracy", "engaged", "legitimacy", "outside patron", "population", "protest", "readiness", "reputation",
     "treasury", "troops abroad", "stability", "influence", "air defence", "arms discount", "budget paid", "channel",
-    "interoperability", "credibility", "cohesion", "gdp", "opinion", "alliance", "union", "arbiter", "main", "standard",
-    "red-green", "blue-yellow", "high contrast",
+    "interoperability", "credibility", "cohesion", "gdp", "opinion", "main", "standard",
+    "red-green", "blue-yellow", "high contrast", "deployment", "low", "medium", "high", ITS_OWN_RULES,
 )  # fmt: skip
 """World state columns and other terms that the screens display directly."""
 VOCABULARIES = (
     COLUMNS, kinds.CRISIS_KINDS, kinds.INSTRUMENTS, kinds.MATTERS, kinds.DECISION_RULES, kinds.REASONS, kinds.TASKS,
     kinds.SEAT_STATUSES, kinds.DEPLOYMENT_STAGES, kinds.MEMBERSHIP_MOVES, kinds.PRESSURES, kinds.VERDICTS, kinds.VOTE_TERMS,
     kinds.CHOICES, kinds.DECISION_KINDS, theatre.COMMANDS[theatre.FIRST_TASK : theatre.LAST_TASK + 1],
+    kinds.ORGANISATION_KINDS, GOVERNORS,
 )  # fmt: skip
 """The vocabularies whose terms are displayed."""
 

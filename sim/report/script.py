@@ -20,6 +20,7 @@ from sim.scenario.models.effects import EFFECTS, bodies
 from sim.scenario.models.effects.diplomacy import Recognition
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.utils.alphabet import ALPHABET
 from sim.vocab import kinds
 from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, SETTLED, TERRITORY_LOST
 
@@ -52,9 +53,8 @@ def recognitions(scenario: Scenario, names: Names, language: str) -> dict[tuple[
     for body in (one for event in scenario.events.values() for one in bodies(event.do)):
         if isinstance(body, Recognition):
             texts = {str(key): text for key, text in body.of.items()}
-            found[names.organisation(body.organisation), names.state(body.by_request_of)] = texts.get(language) or next(
-                iter(texts.values())
-            )
+            text = ALPHABET.filter_text(texts, (language,)).get(language) or next(iter(texts.values()))
+            found[names.organisation(body.organisation), names.state(body.by_request_of)] = names.known.get(text, text)
     return found
 
 

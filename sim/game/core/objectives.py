@@ -9,7 +9,7 @@ from sim.engine.branches import RESERVE
 from sim.scenario.models.schema import Scenario
 from sim.utils.alphabet import ALPHABET
 from sim.utils.messages import Message
-from sim.utils.translation import get_language
+from sim.utils.translation import get_language, names_in
 
 
 class Objective(NamedTuple):
@@ -80,8 +80,10 @@ def localised_text(text: object, otherwise: str, language: str = "en") -> str:
     if isinstance(text, str):
         return text
     texts = ALPHABET.filter_text(dict(text or {}), language.split(":"))  # type: ignore[call-overload]
-    code = next(filter(texts.get, language.split(":")), None) or next(iter(texts), None)
-    if code is None:
+    code = next(filter(texts.get, language.split(":")), None)
+    if code is None and (name := names_in(language.rpartition(":")[2]).get(texts.get("en", ""))):
+        return name  # a scenario's catalogue omits the names that the interface knows
+    if (code := code or next(iter(texts), None)) is None:
         return otherwise
     return get_language(code).as_template(texts[code]) if "{" in texts[code] else texts[code]
 

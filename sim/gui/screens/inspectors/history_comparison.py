@@ -4,6 +4,7 @@ from datetime import date
 from functools import cache, partial
 from typing import Any, NamedTuple
 
+from sim.game.core.objectives import localised_text
 from sim.gui.date_format import format_with_pattern, short_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
@@ -61,8 +62,15 @@ def outcome_here(rulings: list[RulingView]) -> str:
 
 
 def known_here(view: View) -> list[DocumentedCrisis]:
-    """Return the documented crises that are in the current scenario."""
-    return [one for one in occasions() if one.id in view.game.names.events]
+    """Return the documented crises that are in the current scenario. A translated title is that of the scenario's event."""
+    names = view.game.names
+    return [
+        one._replace(
+            title=localised_text({**names.texts.get(("events", one.id), {}), "en": one.title}, one.title, names.language)
+        )
+        for one in occasions()
+        if one.id in names.events
+    ]
 
 
 def format_record_date(day: str) -> str:
@@ -117,7 +125,7 @@ def comparison_panel(ui: Ui, view: View, box: Box) -> None:
             note = (
                 one.text
                 + ("\n" if one.text else "")
-                + translate("Confidence: {c}; sources: {n}.", c=one.confidence, n=one.sources)
+                + translate("Confidence: {c}; sources: {n}.", c=translate_term(one.confidence), n=one.sources)
             )
             explain(ui, id, row, partial(Tip, one.title, format_record_date(one.date), note=note))
             if hit.clicked and one.id in by_event:

@@ -37,7 +37,7 @@ def organisation_panel(ui: Ui, view: View, box: Box) -> None:
         box,
         "shield",
         translate("Organisation"),
-        kinds.ORGANISATION_KINDS[int(view.snapshot.organisation("kind", code))],
+        translate_term(kinds.ORGANISATION_KINDS[int(view.snapshot.organisation("kind", code))]),
     )
     titles = [view.organisation_name(one) for one in present]
     chosen = drop_down(ui, "organisation.which", Box(box.x + 16, y, box.w - 32, 32), titles, present.index(code))

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from sim.gui.i18n import translate, translate_term
+from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import spark
 from sim.gui.kit.core import Ui
@@ -74,10 +74,11 @@ def badges(view: View, code: str) -> list[tuple[str, str]]:
     """Status in the organisation in focus, who governs, how long the leader is in power."""
     status = kinds.SEAT_STATUSES[int(view.snapshot.seat("status", code))]
     years = (view.game.day - view.snapshot.state("leader_since", code)) / DAYS_IN_YEAR
+    tenure = translate_plural("{n} year in office", "{n} years in office", round(years))
     return [
         (translate(SEAT_WORDS[status], name=translate_term(view.focus)), "shield"),
-        (translate("{n} years in office", n=f"{years:.0f}") if years >= 1.0 else translate("new leader"), "crown"),
-        (view.game.seats.who(code), "user-round"),
+        (tenure if years >= 1.0 else translate("new leader"), "crown"),
+        (translate_term(view.game.seats.who(code)), "user-round"),
     ]
 
 
