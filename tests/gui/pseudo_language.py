@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 from string import ascii_letters
 
-from babel.messages.pofile import write_po
+from sim.utils.po_files import split_entries
 
 CODE = "el"
 """The Unicode CLDR supplies the months and countries of a real language, and Greek has no Latin letters."""
@@ -40,13 +40,17 @@ def to_greek(text):
     return re.sub(r"(\{[^{}]*\})|[A-Za-z]+", convert, text)
 
 
-def write_translated(catalogue, path):
-    """Translate every entry of a catalogue, and write it."""
-    for message in catalogue:
-        if message.id:
-            message.string = tuple(map(to_greek, message.id)) if message.pluralizable else to_greek(message.id)
-    with path.open("wb") as file:
-        write_po(file, catalogue, width=0)
+def fill_catalogue(path):
+    """Translate every message of a catalogue."""
+    lines = []
+    for entry in split_entries(path.read_text(encoding="utf-8")):
+        texts = {keyword: text for keyword, text in entry.texts.items() if not keyword.startswith("msgstr")}
+        if "msgid_plural" in texts:
+            texts |= {"msgstr[0]": to_greek(texts["msgid"]), "msgstr[1]": to_greek(texts["msgid_plural"])}
+        else:
+            texts["msgstr"] = to_greek(texts["msgid"])
+        lines += [f"{keyword} {json.dumps(text, ensure_ascii=False)}" for keyword, text in texts.items()]
+    path.write_text("\n".join(lines), encoding="utf-8")
 
 
 def show_history(world):

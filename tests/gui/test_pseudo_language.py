@@ -3,16 +3,16 @@
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
-from babel.messages.pofile import read_po
-from gui.pseudo_language import CODE, LETTERS, write_translated
+from gui.pseudo_language import CODE, LETTERS, fill_catalogue
 
 from sim.cli import main
-from sim.gui.catalogue_update import collect_messages
+from sim.gui import catalogue_update
 
 ROOT = Path(__file__).parents[2]
 WORD = re.compile(r"(?<![\w.:/-])[A-Za-z]*[a-z]{2}[A-Za-z]*(?![\w])")
@@ -25,11 +25,17 @@ KEPT = {"Article", "Space", "Enter", "Esc", "Shift", "Tab", "Ctrl"}
 def test_no_english_word_is_left(extent, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_TEXTS", str(tmp_path))
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path / "home"))
-    write_translated(collect_messages(), tmp_path / f"{CODE}.po")
-    worlds = ["tutorial"] if extent == "short" else [path.parent.name for path in (ROOT / "scenarios").glob("*/scenario.yaml")]
+    if extent == "short":  # another test checks that the Russian catalogue has every message; extracting them takes seconds
+        worlds = ["tutorial"]
+        shutil.copy(ROOT / "assets" / "texts" / "ru.po", tmp_path / f"{CODE}.po")
+    else:
+        worlds = [path.parent.name for path in (ROOT / "scenarios").glob("*/scenario.yaml")]
+        (tmp_path / f"{CODE}.po").touch()
+        catalogue_update.main()
+    fill_catalogue(tmp_path / f"{CODE}.po")
     assert main(["translate", CODE, *worlds, "--inherited", "--built-in"]) == 0
     for path in tmp_path.glob(f"*.{CODE}.po"):
-        write_translated(read_po(path.read_bytes().splitlines()), path)
+        fill_catalogue(path)
 
     out = tmp_path / "shown.json"
     command = [sys.executable, "-W", "error::UserWarning", "-m", "gui.pseudo_language", extent, out]

@@ -223,11 +223,10 @@ def member_row(view: View, code: str) -> Row:
         c = ui.colours
         mine = code == view.seat
         ui.flag(view.flag(code), box.x + 8, box.y + 6, 11)
-        ui.text(box.x + 32, box.y + 3, name, 13, c.gold if mine else c.text, "medium" if mine else "regular", most=box.w - 120)
-        if status != "member":
-            ui.text(box.right - 66, box.y + 3, status, 13, c.gold, align="right")
-        else:
-            ui.text(box.right - 66, box.y + 3, f"{100 * opinion:.0f}", 13, c.second, align="right")
+        label, tint = (f"{100 * opinion:.0f}", c.second) if status == "member" else (translate_term(status), c.gold)
+        room = box.w - 104 - ui.text_width(label, 13)
+        ui.text(box.x + 32, box.y + 3, name, 13, c.gold if mine else c.text, "medium" if mine else "regular", most=room)
+        ui.text(box.right - 66, box.y + 3, label, 13, tint, align="right")
         bar(ui, Box(box.right - 58, box.y + 7, 50, 4), opinion, c.blue)
         bar(ui, Box(box.right - 58, box.y + 13, 50, 4), grievance, c.bad)
         explain(ui, f"outliner.members.{code}", box, told)
