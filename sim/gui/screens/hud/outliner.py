@@ -238,7 +238,7 @@ def member_row(view: View, code: str) -> Row:
         ]
         return Tip(
             name,
-            status,
+            translate_term(status),
             rows,
             translate("Upper bar: public opinion of the alliance. Lower bar: resentment."),
             view.flag(code),
