@@ -101,7 +101,8 @@ class EventCard:
         wide = min(960.0, area.w * 0.56)
         box = Box(area.right - 34 - wide, area.y + 16, wide, area.h - 46)
         # Two blocks, because new ones appear one per frame, and loading the picture takes half of one.
-        ui.layers.retain("event.picture", box, card.name, lambda: self.draw_ground(ui, card, box))
+        picture = card.name, len(card.offers), self.view.game.day
+        ui.layers.retain("event.picture", box, picture, lambda: self.draw_ground(ui, card, box))
         stay(ui, "event", box, lambda: self.panel(ui, card, box))
         told, story = led_to(self.view, self.cabinet, card), story_of(self.view, self.cabinet, card)
         before = Box(area.x + 26, area.y + 16, min(360.0, area.w * 0.26), 64 + 52 * TOLD)
