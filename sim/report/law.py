@@ -13,7 +13,7 @@ from sim.scenario.models.amendments import charter_on
 from sim.scenario.models.charters import AGAINST_A_GOVERNMENT
 from sim.scenario.models.name_index import ITS_OWN_RULES, Names
 from sim.scenario.models.schema import Scenario
-from sim.utils.messages import Message, join_messages, list_messages
+from sim.utils.messages import Message, join_messages, list_messages, translatable
 from sim.utils.translation import translate, translate_message
 from sim.vocab import kinds, law
 from sim.vocab.number_format import percent
@@ -30,17 +30,15 @@ RULES = (
     Message("the leading power decides"),
 )
 """A description of each of `kinds.DECISION_RULES`."""
-CASES = {
-    "attack": Message("a non-member attacks a member's territory"),
-    "border": Message("the same on a border that was never agreed"),
-    "quarrel": Message("one member attacks another"), "meddling": Message("internal violence with foreign backing"),
-    "revolt": Message("unrest or insurgency at home"), "terror": Message("terror at home"),
-    "trafficking": Message("smuggling of drugs and arms"), "disaster": Message("flood, earthquake, epidemic"),
-    "pressure": Message("a gas cut, a blockade, a threat"),
-    "abroad": Message("troops would be deployed outside the members' territory"),
-    "coup": Message("power is taken or kept against the constitution"),
-    "atrocities": Message("a government kills its own people"), "breach": Message("a member breaks the charter"),
-}  # fmt: skip
+CASES = translatable({
+    "attack": "a non-member attacks a member's territory", "border": "the same on a border that was never agreed",
+    "quarrel": "one member attacks another", "meddling": "internal violence with foreign backing",
+    "revolt": "unrest or insurgency at home", "terror": "terror at home", "trafficking": "smuggling of drugs and arms",
+    "disaster": "flood, earthquake, epidemic", "pressure": "a gas cut, a blockade, a threat",
+    "abroad": "troops would be deployed outside the members' territory",
+    "coup": "power is taken or kept against the constitution", "atrocities": "a government kills its own people",
+    "breach": "a member breaks the charter",
+})  # fmt: skip
 NEEDS = {"request": Message("the state's request"), "consent": Message("its consent"), "mandate": Message("a mandate")}
 LEFT_OUT = ("needs", "ratification_months", "ratification_needed")
 """General clauses that are stated with the cases, or that concern only the founding."""

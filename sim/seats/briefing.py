@@ -6,55 +6,41 @@ from sim.game.session import Game
 from sim.game.turns.descriptions import goal_facts, state_name
 from sim.game.turns.questions import Description
 from sim.game.view.situation import Situation, describe_story, localise
-from sim.utils.messages import Message
+from sim.utils.messages import Message, translatable
 from sim.utils.translation import translate, translate_message
 
-RULES = (
-    Message("How to play: you are asked one question at a time. Answer with the id of one listed move; `pass` is always legal."),
-    Message(
-        "Your score, from 0 to 100, is the weighted share of your goals that you reach. If your government falls, your open "
-        "goals are lost."
-    ),
-    Message(
-        "Three meters run from 0 to 100. Threat is the risk of invasion or a rising: keep it low. Home is your hold on power: "
-        "keep it high. Trust is the chance that allies defend you: keep it high. Influence and money pay for moves, and are "
-        "replenished over time."
-    ),
-    Message(
-        "Each month brings up to three cards, which you answer one by one. Appeals, offers, votes and fights come when they are "
-        "due."
-    ),
-    Message(
-        "Before you vote you may lobby, offer a deal for another member's vote, or ask a price for your own. A refused offer "
-        "costs influence. An accepted one is a promise: it weighs on the vote, less so in a grave crisis, and breaking it costs "
-        "the trust of every member."
-    ),
-    Message(
-        "Where the charter bars troops only because a crisis counts as a border incident or a domestic affair, the council may "
-        "first rule on what it is. An attacker that is ahead waits for the answer, and then withdraws, holds or presses on."
-    ),
-)
-ON_NUMBERS = (
-    Message(
-        "A move lists its immediate effects. Those on the meters come last. Most others, such as ties or favours, are points out "
-        "of 100 that shape later votes and crises."
-    ),
-    Message(
-        'After an offer, "accepts 80%" is the chance that it is accepted. If it is, "keeps it 70%" is the chance that the state '
-        'votes as promised, and "passing +10" is the change in the motion\'s chance, in percentage points.'
-    ),
-)
-FALLS = {
-    "overthrow": Message("Your government was overthrown on {day}."),
-    "coup": Message("Your government was removed by a coup on {day}."),
-    "election": Message("Your government lost an election on {day}."),
-    "defeat": Message("Your government fell after a defeat on {day}."),
-}
+RULES = translatable((
+    "How to play: you are asked one question at a time. Answer with the id of one listed move; `pass` is always legal.",
+    "Your score, from 0 to 100, is the weighted share of your goals that you reach. If your government falls, your open "
+    "goals are lost.",
+    "Three meters run from 0 to 100. Threat is the risk of invasion or a rising: keep it low. Home is your hold on power: "
+    "keep it high. Trust is the chance that allies defend you: keep it high. Influence and money pay for moves, and are "
+    "replenished over time.",
+    "Each month brings up to three cards, which you answer one by one. Appeals, offers, votes and fights come when they are "
+    "due.",
+    "Before you vote you may lobby, offer a deal for another member's vote, or ask a price for your own. A refused offer "
+    "costs influence. An accepted one is a promise: it weighs on the vote, less so in a grave crisis, and breaking it costs "
+    "the trust of every member.",
+    "Where the charter bars troops only because a crisis counts as a border incident or a domestic affair, the council may "
+    "first rule on what it is. An attacker that is ahead waits for the answer, and then withdraws, holds or presses on.",
+))  # fmt: skip
+ON_NUMBERS = translatable((
+    "A move lists its immediate effects. Those on the meters come last. Most others, such as ties or favours, are points out "
+    "of 100 that shape later votes and crises.",
+    'After an offer, "accepts 80%" is the chance that it is accepted. If it is, "keeps it 70%" is the chance that the state '
+    'votes as promised, and "passing +10" is the change in the motion\'s chance, in percentage points.',
+))  # fmt: skip
+FALLS = translatable({
+    "overthrow": "Your government was overthrown on {day}.",
+    "coup": "Your government was removed by a coup on {day}.",
+    "election": "Your government lost an election on {day}.",
+    "defeat": "Your government fell after a defeat on {day}.",
+})  # fmt: skip
 OTHER_FALL = Message("Your government lost office on {day}.")
-RESULTS = {
-    "won": Message("Goal reached (weight {weight:g}): {title}."), "lost": Message("Goal missed (weight {weight:g}): {title}."),
-    "open": Message("Goal undecided (weight {weight:g}): {title}."),
-}  # fmt: skip
+RESULTS = translatable({
+    "won": "Goal reached (weight {weight:g}): {title}.", "lost": "Goal missed (weight {weight:g}): {title}.",
+    "open": "Goal undecided (weight {weight:g}): {title}.",
+})  # fmt: skip
 
 
 def briefing(game: Game, seat: str, numbers: bool) -> str:

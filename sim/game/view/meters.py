@@ -6,28 +6,25 @@ from typing import NamedTuple
 
 from sim.game.core.meters import Cause
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message, join_messages
+from sim.utils.messages import Message, join_messages, translatable
 
 METER_NAMES = {"threat": Message("Threat"), "home": Message("Home"), "trust": Message("Trust")}
-CAUSES = {
-    "invasion": Message("risk of invasion: {}"), "deterrence": Message("deterrence by your allies"),
-    "uprising": Message("risk of mass protests"), "rising": Message("risk of an armed rising"),
-    "middle": Message("the middle of the scale"), "regime": Message("kind of regime, and wealth"),
-    "growth": Message("economic growth"), "conflict": Message("recent armed conflict"),
-    "falls": Message("earlier governments that fell"), "legitimacy": Message("your standing with the people"),
-    "stability": Message("order in the country"), "election": Message("risk of losing an election"),
-    "treaty": Message("the treaty provides for troops"), "no_treaty": Message("you have no alliance"),
-    "no_troops": Message("the charter allows no troops"), "ally": Message("{}: its vote"),
-    "lead": Message("{}: whether it sends troops"), "border": Message("may be seen as a border quarrel"),
-    "domestic": Message("may be seen as your own affair"), "attacker": Message("a different attacker is now likeliest"),
-    "troops_vote": Message("the vote after the ruling"), "other_alliances": Message("your other alliances"),
-    "unexplained": Message("no record of the causes"),
-}  # fmt: skip
+CAUSES = translatable({
+    "invasion": "risk of invasion: {}", "deterrence": "deterrence by your allies", "uprising": "risk of mass protests",
+    "rising": "risk of an armed rising", "middle": "the middle of the scale", "regime": "kind of regime, and wealth",
+    "growth": "economic growth", "conflict": "recent armed conflict", "falls": "earlier governments that fell",
+    "legitimacy": "your standing with the people", "stability": "order in the country", "election": "risk of losing an election",
+    "treaty": "the treaty provides for troops", "no_treaty": "you have no alliance", "no_troops": "the charter allows no troops",
+    "ally": "{}: its vote", "lead": "{}: whether it sends troops", "border": "may be seen as a border quarrel",
+    "domestic": "may be seen as your own affair", "attacker": "a different attacker is now likeliest",
+    "troops_vote": "the vote after the ruling", "other_alliances": "your other alliances",
+    "unexplained": "no record of the causes",
+})  # fmt: skip
 """Labels of the causes of the meters (`sim.game.core.meters.Cause`). Each fits a rise as well as a fall."""
-FIGHTING = {
-    "aggression": Message("the war"), "border_clash": Message("the border clash"), "unrest": Message("the unrest"),
-    "insurgency": Message("the armed rising"), "terror": Message("the terrorist attacks"), "coup": Message("the coup"),
-}  # fmt: skip
+FIGHTING = translatable({
+    "aggression": "the war", "border_clash": "the border clash", "unrest": "the unrest", "insurgency": "the armed rising",
+    "terror": "the terrorist attacks", "coup": "the coup",
+})  # fmt: skip
 """Labels of the crises under way, by kind."""
 
 
@@ -60,8 +57,8 @@ class MeterChange(NamedTuple):
 def describe_cause(names: Names, cause: Cause) -> Message:
     """Return the label of a cause."""
     if cause.sort == "fighting":
-        return FIGHTING[cause.about]
-    label = CAUSES[cause.sort]
+        return Message(FIGHTING[cause.about])
+    label = Message(CAUSES[cause.sort])
     return label.fill(names.text("states", names.state(cause.about))) if "{}" in label else label
 
 

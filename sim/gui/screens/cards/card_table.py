@@ -35,8 +35,6 @@ from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.screens.hud.pending_decisions import draw_waits, waiting
 from sim.gui.view_state import View
 
-Stay = Callable[[Ui, str, Box, Callable[[], None]], None]
-
 EDGE, GAP = 34.0, 18.0
 """The margin at the screen's edge, and the gap between cards."""
 WIDEST = 336.0

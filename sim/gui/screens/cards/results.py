@@ -8,7 +8,7 @@ from sim.game.view.cards import past_card_text
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import with_alpha
-from sim.gui.screens.common.card_text import came_words
+from sim.gui.screens.common.card_text import format_meter_changes
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.view_state import View
 from sim.scenario.bytecode.compile_cards import spot_of
@@ -74,7 +74,8 @@ class Results:
         told = self.cabinet.ledger.told
         for one in told[self.known :] if len(told) > self.known else []:
             if one.part != LEFT:
-                words = f"{asked_for(self.cabinet, one)}: {result_words(self.view, one)} {came_words(one)}"
+                changes = format_meter_changes(one.moves, one.season)
+                words = f"{asked_for(self.cabinet, one)}: {result_words(self.view, one)} {changes}"
                 self.view.tell(words, "info" if went_well(one) else "refusal")
         self.known = len(told)
 
@@ -93,7 +94,9 @@ class Results:
         x, y = min(area.right - WIDEST / 2, max(area.x + WIDEST / 2, x)), min(area.bottom - 60, max(area.y + 300, y))
         is_first = all(other.at != one.at for other in self.shown[:place])
         words = result_words(self.view, one.told)
-        moved = " · ".join(filter(None, (asked_for(self.cabinet, one.told), came_words(one.told))))
+        moved = " · ".join(
+            filter(None, (asked_for(self.cabinet, one.told), format_meter_changes(one.told.moves, one.told.season)))
+        )
         wide = min(WIDEST, max(ui.text_width(words, 15, "medium"), ui.text_width(moved, 14)) + 52)
         lines = ui.lines_of(words, wide - 50, 15, "medium")
         grown = 1.0 if ui.theme.reduced_motion else min(1.0, round((ui.instant - one.since) / RING, 1))

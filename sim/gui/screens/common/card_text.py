@@ -4,7 +4,6 @@ from datetime import date
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard, Offer
-from sim.game.cards.ledger import CardResult
 from sim.game.cards.subjects import is_ally
 from sim.game.core.objectives import localised_text
 from sim.game.view.meters import describe_changes
@@ -30,7 +29,6 @@ OFFICE_WORDS = {
 }  # fmt: skip
 LIKELY = 0.65
 """The chance from which something is called likely."""
-SEASON_WORDS = {0: "winter", 1: "spring", 2: "summer", 3: "autumn"}
 
 
 def scenario_text(text: object, otherwise: str = "") -> str:
@@ -41,11 +39,6 @@ def scenario_text(text: object, otherwise: str = "") -> str:
 def story_text(bookmark: BookmarkEntry) -> str:
     """Return a bookmark's story in the interface language."""
     return describe_story(bookmark, chosen["language"], text_languages())
-
-
-def season_of(day: date) -> str:
-    """The season of a day."""
-    return translate(SEASON_WORDS[day.month % 12 // 3])
 
 
 def speaker_of(view: View, card: DealtCard) -> str:
@@ -83,11 +76,6 @@ def matter_of(ui: Ui, cabinet: Cabinet, card: DealtCard) -> tuple[str, Colour]:
 def format_meter_changes(moves: tuple[float, float, float], influence: int = 0) -> str:
     """Format changes of the meters and of influence in the interface language."""
     return translate_term(describe_changes(moves, influence))
-
-
-def came_words(told: CardResult) -> str:
-    """Format a result's meter changes."""
-    return format_meter_changes(told.moves, told.season)
 
 
 def format_budget(months: float) -> str:

@@ -8,6 +8,8 @@ from collections.abc import Callable, Sequence
 
 import numpy as np
 
+from sim.compiler import call
+from sim.dynamics.economy import influence_cap, influence_income
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.number_format import format_number
@@ -16,7 +18,7 @@ from sim.gui.view_state import View
 from sim.vocab.number_format import percent
 
 
-def causes(view: View, id: str, name: str, value: float, past: Sequence[float]) -> Tip:
+def causes(view: View, id: str, name: str, past: Sequence[float]) -> Tip:
     """The tooltip of a number of the top bar."""
     tell: dict[str, Callable[[View], Tip]] = {
         "cohesion": cohesion, "readiness": readiness, "tension": tension, "influence": influence, "treasury": treasury,
@@ -131,23 +133,13 @@ def tension(view: View) -> Tip:
     return Tip("", translate("declared disputes"), told, translate("The number shown is the most intense of them."))
 
 
-def size_of(view: View, code: str) -> float:
-    """The economy of a state as a share of the leading power's, 0 to 1."""
-    leading = view.code(int(view.snapshot.organisation("leading")))
-    if leading is None:
-        return 0.0
-    return min(1.0, view.snapshot.state("gdp", code) / max(1.0, view.snapshot.state("gdp", leading)))
-
-
 def influence(view: View) -> Tip:
     """Explain influence: points available, monthly gain and typical costs."""
-    p, code = view.game.setting.parameters[0], view.seat or ""
-    size = size_of(view, code)
-    most = float(p.influence_small) + (float(p.influence_most) - float(p.influence_small)) * size
+    world, setting, state = view.game.space.world, view.game.setting, view.game.names.state(view.seat)
+    p, most = setting.parameters[0], float(call(influence_cap, world, setting, state))
     rows = [
         TipRow(translate("available today"), f"{view.free()[0]:.1f}"),
-        TipRow(translate("monthly recovery"), signed(float(p.influence_regain) / 12)),
-        TipRow(translate("bonus for a large economy"), signed(float(p.influence_of_size) * size / 12)),
+        TipRow(translate("monthly recovery"), signed(float(call(influence_income, world, setting, state)))),
         TipRow(translate("cap, set by the size of the economy"), f"{most:.0f}"),
         TipRow(translate("lobbying one vote"), signed(-float(p.lobby_cost), 0)),
         TipRow(translate("one mediation"), signed(-float(p.mediation_cost), 0)),

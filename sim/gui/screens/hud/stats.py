@@ -22,6 +22,7 @@ from sim.gui.kit.widgets import explain
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import format_budget, money_words
 from sim.gui.screens.common.cause_text import ICONS, grave_meters
+from sim.gui.screens.common.cause_tooltips import causes
 from sim.gui.screens.common.icons import signed
 from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.gui.view_state import View
@@ -45,88 +46,50 @@ class Stat(NamedTuple):
     tell: Callable[[], Tip]
     capacity: int = 0
     """The maximum points, if the value is drawn as diamonds."""
-    short: str = ""
-    """A short name for narrow layouts."""
     is_grave: bool = False
     """Whether the value is grave enough for a warning."""
 
 
 def stats(ui: Ui, view: View) -> list[Stat]:
-    """The five numbers, from the snapshot and the monthly history."""
+    """Return the five statistics of a game without cards, from the snapshot and the monthly history."""
     c, history, snapshot = ui.colours, view.game.history.last(MONTHS), view.snapshot
-    focus = snapshot.focus
 
-    def series(values: np.ndarray) -> list[float]:
-        return [float(value) for value in values]
+    def amount(id: str, name: str, icon: str, colour: Colour, value: float, shown: str, past: np.ndarray) -> Stat:
+        series = [float(one) for one in past]
+        return Stat(id, name, icon, colour, value, shown, series, 0, True, partial(causes, view, id, name, series))
 
-    cohesion = snapshot.organisation("cohesion")
+    def index(id: str, name: str, icon: str, colour: Colour, share: float, past: np.ndarray) -> Stat:
+        """Return a value from 0 to 1, shown as 0 to 100."""
+        stat = amount(id, name, icon, colour, 100 * share, f"{100 * share:.0f}", 100 * past.astype(float))
+        return stat._replace(digits=1, rising=id != "tension")
+
+    def of_alliance(id: str, name: str, icon: str, colour: Colour) -> Stat:
+        return index(id, name, icon, colour, snapshot.organisation(id), history.organisation(id, snapshot.focus))
+
+    if view.seat and not view.absent(view.seat):
+        state, (influence, money) = view.game.names.state(view.seat), view.free()
+        millions, billions = translate("{n} m", n=format_number(money)), translate("{n} bn", n=format_number(money / 1000, 1))
+        points, funds = history.state("influence", state), history.state("treasury", state)
+        middle = [
+            amount("influence", translate("Influence"), "landmark", c.gold, influence, f"{influence:.0f}", points),
+            amount(
+                "treasury", translate("Treasury, $"), "coins", c.violet, money, billions if money >= 1000 else millions, funds
+            ),
+        ]
+    else:
+        opinion = history.world("member_opinion")
+        middle = [
+            of_alliance("credibility", translate("Credibility"), "shield-check", c.gold),
+            index("support", translate("Opinion"), "users", c.violet, float(opinion[-1]), opinion),
+        ]
     readiness = float(np.mean([snapshot.state("readiness", code) for code in snapshot.members()] or [0.0]))
     tension = float(snapshot.world.disputes["tension"].max(initial=0.0))
-    found = [
-        stat("cohesion", translate("Cohesion"), "link", c.blue, cohesion, series(history.organisation("cohesion", focus)), True),
-        stat("readiness", translate("Readiness"), "shield", c.good, readiness, series(history.world("member_readiness")), True),
+    return [
+        of_alliance("cohesion", translate("Cohesion"), "link", c.blue),
+        index("readiness", translate("Readiness"), "shield", c.good, readiness, history.world("member_readiness")),
+        *middle,
+        index("tension", translate("Tension"), "flame", c.bad, tension, history.world("tension")),
     ]
-    if view.seat and not view.absent(view.seat):
-        place = view.game.names.state(view.seat)
-        influence, money = view.free()
-        past = series(history.state("influence", place))
-        found.append(
-            Stat(
-                "influence",
-                translate("Influence"),
-                "landmark",
-                c.gold,
-                influence,
-                f"{influence:.0f}",
-                past,
-                0,
-                True,
-                partial(Tip, "influence"),
-            )
-        )
-        past = series(history.state("treasury", place))
-        shown = (
-            translate("{n} bn", n=format_number(money / 1000, 1)) if money >= 1000 else translate("{n} m", n=format_number(money))
-        )
-        found.append(
-            Stat(
-                "treasury",
-                translate("Treasury, $"),
-                "coins",
-                c.violet,
-                money,
-                shown,
-                past,
-                0,
-                True,
-                partial(Tip, "treasury"),
-            )
-        )
-    else:
-        found.append(
-            stat(
-                "credibility",
-                translate("Credibility"),
-                "shield-check",
-                c.gold,
-                snapshot.organisation("credibility"),
-                series(history.organisation("credibility", focus)),
-                True,
-            )
-        )
-        found.append(
-            stat(
-                "support",
-                translate("Opinion"),
-                "users",
-                c.violet,
-                float(history.world("member_opinion")[-1]),
-                series(history.world("member_opinion")),
-                True,
-            )
-        )
-    found.append(stat("tension", translate("Tension"), "flame", c.bad, tension, series(history.world("tension")), False))
-    return [one._replace(tell=tell_of(view, one)) for one in found]
 
 
 def diamonds(ui: Ui, x: float, y: float, left: int, capacity: int, room: float) -> float:
@@ -181,20 +144,6 @@ def money_tip(cabinet: Cabinet) -> Tip:
     return Tip(translate("Money"), note=note)
 
 
-def stat(id: str, name: str, icon: str, colour: Colour, share: float, past: list[float], rising: bool) -> Stat:
-    """Return a statistic for a value from 0 to 1, shown as 0 to 100."""
-    return Stat(
-        id, name, icon, colour, 100 * share, f"{100 * share:.0f}", [100 * value for value in past], 1, rising, lambda: Tip(name)
-    )
-
-
-def tell_of(view: View, stat: Stat) -> Callable[[], Tip]:
-    """The tooltip of a number: what it is made of, and how it has moved."""
-    from sim.gui.screens.common.cause_tooltips import causes
-
-    return lambda: causes(view, stat.id, stat.name, stat.value, stat.past)
-
-
 def draw_stat(ui: Ui, stat: Stat, x: float, step: float) -> None:
     """Draw a statistic with its monthly change and two-year sparkline."""
     c = ui.colours
@@ -227,13 +176,13 @@ def change_of(stat: Stat) -> float:
 
 def tight_width(ui: Ui, stat: Stat) -> float:
     """Return a statistic's width in the compact layout."""
-    return max(ui.text_width(stat.short or stat.name, 13), 19 + ui.text_width(stat.shown, 17, "bold")) + 11
+    return max(ui.text_width(stat.name, 13), 19 + ui.text_width(stat.shown, 17, "bold")) + 11
 
 
 def draw_tight(ui: Ui, stat: Stat, x: float, spare: float) -> float:
     """Draw a statistic in the compact layout, with its change if there is space. Return its width."""
     c, wide, change = ui.colours, tight_width(ui, stat) + min(spare, 34.0), change_of(stat)
-    ui.text(x, 6, stat.short or stat.name, 13, c.second)
+    ui.text(x, 6, stat.name, 13, c.second)
     ui.icon(stat.icon, x, 27, 15, stat.colour)
     used = 19 + ui.text(x + 19, 23, stat.shown, 17, c.danger if stat.is_grave else c.text, "bold")
     if abs(change) >= 0.5 and used + 4 + ui.text_width(signed(change, 0), 13, "medium") <= wide - 4:
