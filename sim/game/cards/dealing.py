@@ -64,12 +64,6 @@ def available_cards(cabinet: Advisers) -> list[str]:
     return [name for name in names if name not in dealt or not rests(cabinet, name)]
 
 
-def candidates(cabinet: Advisers) -> list[tuple[str, str]]:
-    """Return every card that could be dealt today, each with the state that it is about."""
-    roles, names = Roles(cabinet.game.space.world, cabinet.game.setting, cabinet.state_index), available_cards(cabinet)
-    return [(name, whom) for name in names if (whom := cabinet.find_subject(name, roles)) is not None]
-
-
 def monthly_chance(cabinet: Advisers, name: str, today: date) -> float:
     """Return the chance that a card is dealt this month if its facts hold. It is certain in the last month of its period."""
     card = cabinet.cards[name]

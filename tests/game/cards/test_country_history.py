@@ -2,10 +2,11 @@
 
 import pytest
 from bench.habits import lived
+from game.cards.written_cards import candidates
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.country_history import Past, past_of
-from sim.game.cards.dealing import candidates, wording
+from sim.game.cards.dealing import wording
 from sim.game.cards.generic_cards import ASKED
 from sim.game.core.position import next_month
 from sim.game.session import Game

@@ -5,7 +5,7 @@ from collections import Counter
 from datetime import date
 
 import pytest
-from game.cards.written_cards import add, card_with, does, january
+from game.cards.written_cards import add, candidates, card_with, does, january
 
 from sim.game.cards import dealing
 from sim.game.cards.generic_cards import generic_cards
@@ -65,7 +65,7 @@ def test_no_peacetime_card_comes_during_a_war_at_home():
     game = Game.start("real-timeline", 5, {"ARM": "person"}, bookmark="forty-four-days")
     game.pass_time(date(2020, 10, 1), answers=False)
     cabinet = game.cabinet
-    possible = [cabinet.cards[name] for name, _ in dealing.candidates(cabinet)]
+    possible = [cabinet.cards[name] for name, _ in candidates(cabinet)]
     assert cabinet.past.fight == "on" and possible and not any(card.calm or card.minor for card in possible)
 
 

@@ -3,6 +3,7 @@
 from typing import Any
 
 from sim.game.cards.cabinet import Cabinet
+from sim.game.cards.dealing import available_cards
 from sim.game.session import Game
 from sim.scenario.models.cards import CardEntry
 
@@ -47,3 +48,8 @@ def in_hand(cabinet: Cabinet, answer: dict[str, Any], **keys: Any) -> Cabinet:
 def does(*effects: dict[str, Any], **keys: Any) -> dict[str, Any]:
     """An answer with these effects on success."""
     return {"works": {"says": "Done.", "do": list(effects), **keys}}
+
+
+def candidates(cabinet: Cabinet) -> list[tuple[str, str]]:
+    """Every card that could be dealt today, each with the state that it is about."""
+    return [(name, whom) for name in available_cards(cabinet) if (whom := cabinet.find_subject(name)) is not None]
