@@ -25,6 +25,7 @@ from sim.gui.screens.common.legend import legend, mode_bar
 from sim.gui.screens.common.quantity_labels import quantity_name
 from sim.gui.screens.hud.timeline import Timeline
 from sim.gui.screens.inspectors.ledger import widened
+from sim.gui.screens.voting.stakes_panel import PIECES
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.vocab import kinds
@@ -142,10 +143,10 @@ class MapLayer:
         return found
 
     def council(self, ui: Ui, places: dict[str, Box], marks: Marks) -> Marks:
-        """Move the camera to a motion's location, once per motion, and add the planned troop routes to the markers."""
+        """Move the camera to a motion's location once its panels are drawn, and add the planned troop routes to the markers."""
         view, serial = self.view, int(self.view.shown)
         goal = view.read(("goal", serial, id(marks)), lambda: spot_of(view, serial, marks, self.capitals))
-        if self.attended != serial and self.map.camera is not None:
+        if self.attended != serial and self.map.camera is not None and ui.unfold("council flight", PIECES + 2) > PIECES + 1:
             self.attended = serial
             self.map.show(ui, [goal] if goal else [], places["map"], places["free"], 3000.0)
 
