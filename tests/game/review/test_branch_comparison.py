@@ -1,4 +1,4 @@
-"""The tree of branches and two of them side by side; random orders, rewinds and branches always play back to the same bytes."""
+"""Two branches side by side; random orders, rewinds and branches always play back to the same bytes."""
 
 from datetime import date
 from pathlib import Path
@@ -8,6 +8,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from sim.game.review import branch_comparison
+from sim.game.review.scoring import changes
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.orders.initiatives import OPTIONS
@@ -28,42 +29,32 @@ def game() -> Game:
     return one
 
 
-def test_the_tree_names_each_branch_after_its_parent(game):
-    main, branch = branch_comparison.tree(game)
-    assert (main.parent, main.depth, branch.parent, branch.depth) == (None, 0, 0, 1)
-    assert (branch.forked_on, branch.tip, branch.orders, branch.is_present) == (date(2001, 5, 1), date(2003, 6, 1), 1, True)
+def events_of(game: Game, number: int) -> list:
+    return branch_comparison.branch_events(branch_comparison.simulated_branch(game, number), game.names)
 
 
 def test_two_branches_side_by_side(game):
-    found = branch_comparison.compare(game, 1, 0)
-    assert (found.parted_on, found.until) == (date(2001, 5, 1), date(2003, 6, 1))
-    assert [name for name, _ in found.orders] == [found.first]
-    assert "give notice" in found.orders[0][1]
-    assert any(change.is_yours and change.event.kind in ("notice of withdrawal", "left") for change in found.changes)
-    assert found.gaps and all(first != second for _, _, first, second in found.gaps)
+    assert branch_comparison.divergence_day(*game.branches) == date(2001, 5, 1).toordinal()
+    found = changes(events_of(game, 1), events_of(game, 0))
+    assert any(change.is_yours and change.event.kind in ("notice of withdrawal", "left") for change in found)
 
 
 def test_a_branch_does_not_differ_from_itself(game):
-    found = branch_comparison.compare(game, 1, 1)
-    assert not found.orders and not found.changes and not found.gaps
+    assert not changes(events_of(game, 1), events_of(game, 1))
 
 
 def test_branches_of_a_loaded_game_are_compared_alike_and_the_game_stays_where_it_is(game, tmp_path):
     loaded = saves.load(saves.save(game, tmp_path / "one.article4"))
     before = (loaded.digest(), loaded.course.number)
-    assert branch_comparison.compare(loaded, 1, 0)[2:] == branch_comparison.compare(game, 1, 0)[2:]
+    assert [events_of(loaded, number) for number in (1, 0)] == [events_of(game, number) for number in (1, 0)]
     assert (loaded.digest(), loaded.course.number) == before
     days = [[sample.day for sample in branch_comparison.simulated_branch(one, 0).samples] for one in (loaded, game)]
     assert days[0] == days[1] != []
 
 
-def test_a_branch_is_renamed_and_an_unknown_one_refused(game):
-    branch_comparison.rename(game, 1, " without us ")
-    assert branch_comparison.tree(game)[1].name == "without us"
-    with pytest.raises(ValueError, match="needs a name"):
-        branch_comparison.rename(game, 1, "  ")
+def test_an_unknown_branch_is_refused(game):
     with pytest.raises(ValueError, match="there is no branch 9"):
-        branch_comparison.compare(game, 9, 0)
+        branch_comparison.simulated_branch(game, 9)
 
 
 STATES = ("ARD", "BOR", "CEL", "DUN", "EST", "FEN")
