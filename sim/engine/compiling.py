@@ -76,18 +76,6 @@ def exported_signatures() -> dict[str, tuple[str, ...]]:
     return signatures
 
 
-def missing_exports(program: "Program") -> list[str]:
-    """Return the functions that the package calls and a program does not export. Each would be compiled at its first call.
-
-    A program can match the compiled sources and still lack some, because `call` is also used outside of them.
-    """
-    exported = {(key, *kinds) for key, kinds, *_ in program.doors}
-    missing = {key for key, kinds in exported_signatures().items() if (key, *kinds) not in exported}
-    names = asked_in(PACKAGE)
-    called = {rule.key for rule in package_rules() if rule.function.__name__ in names}
-    return sorted(missing | (called - {key for key, *_ in exported}))
-
-
 def is_compiled() -> bool:
     """Return True if no compilation is needed: in plain Python mode, in stock numba mode, or with an up-to-date program."""
     if PLAIN or USUAL:

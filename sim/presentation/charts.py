@@ -80,11 +80,6 @@ def time_series_chart(title: str, points: Sequence[Point], top: float, last: str
     return inline("course", WIDTH, HEIGHT, f"{title}: {last} in {end}", "".join(parts))
 
 
-def forest(title: str, rows: Sequence[IntervalRow]) -> str:
-    """Return a forest plot of differences in one unit, on a common scale around a zero line."""
-    return forest_panels(title, [Panel("", rows)])
-
-
 def forest_panels(title: str, panels: Sequence[Panel]) -> str:
     """Return a forest plot with one panel, and one labelled axis, for each unit. `title` is read by screen readers."""
     parts, top = [], 0

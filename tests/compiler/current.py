@@ -2,8 +2,21 @@
 
 from functools import cache
 
-from sim.compiler.program import find_program
-from sim.engine.compiling import compile_rules, compiled_program, missing_exports
+from sim.compiler.program import Program, find_program
+from sim.compiler.sources import PACKAGE
+from sim.engine.compiling import asked_in, compile_rules, compiled_program, exported_signatures, package_rules
+
+
+def missing_exports(program: Program) -> list[str]:
+    """Return the functions that the package calls and a program does not export. Each would be compiled at its first call.
+
+    A program can match the compiled sources and still lack some, because `call` is also used outside of them.
+    """
+    exported = {(key, *kinds) for key, kinds, *_ in program.doors}
+    missing = {key for key, kinds in exported_signatures().items() if (key, *kinds) not in exported}
+    names = asked_in(PACKAGE)
+    called = {rule.key for rule in package_rules() if rule.function.__name__ in names}
+    return sorted(missing | (called - {key for key, *_ in exported}))
 
 
 @cache

@@ -11,13 +11,13 @@ import numpy as np
 import pytest
 import small_world
 from brief import python
-from compiler.current import current_program
+from compiler.current import current_program, missing_exports
 
 from sim.compiler import PLAIN, call, entry, rule
 from sim.compiler.ffi import Reals, kind_of, kind_of_annotation
 from sim.compiler.program import ASKED, SHIPPED, Whole, link, read_program
 from sim.compiler.sources import rule_sources
-from sim.engine.compiling import TESTS, asked_in, entries, missing_exports
+from sim.engine.compiling import TESTS, asked_in, entries
 from sim.engine.day import begin
 from sim.engine.run import Run
 from sim.scenario.build import build

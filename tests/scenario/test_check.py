@@ -9,9 +9,8 @@ from typing import get_args
 
 import pytest
 
-from sim.scenario.check import check
 from sim.scenario.errors import ScenarioError
-from sim.scenario.load import load, load_text
+from sim.scenario.load import examine, load, load_text
 from sim.scenario.models.introspection import SCENARIO, Shape
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.checks import CHECKS, NUMBERED
@@ -59,8 +58,8 @@ def test_check_lists_what_load_refuses_and_never_raises():
     for path in BROKEN[:10]:
         with pytest.raises(ScenarioError) as refused:
             load(path)
-        assert check(path) == list(refused.value.faults)
-    assert [fault.key for fault in check("no-such-world")] == ["unknown-scenario"]
+        assert list(examine(path).faults) == list(refused.value.faults)
+    assert [fault.key for fault in examine("no-such-world").faults] == ["unknown-scenario"]
 
 
 MANY_INDICATORS = "".join(f"  gauge-{number}: {{label: Gauge, expression: stability(me)}}\n" for number in range(9))
@@ -169,7 +168,7 @@ def many_members(text: str) -> str:
 
 def test_the_worlds_of_the_tests_are_clean():
     for path in sorted(WORLDS.glob("*.yaml")):
-        assert check(path) == [], path.name
+        assert list(examine(path).faults) == [], path.name
 
 
 def test_all_faults_are_told_at_once():
@@ -347,8 +346,8 @@ def test_a_file_of_100_megabytes_is_refused_within_200_megabytes(tmp_path):
     program = (
         "import sys\n"
         "from pathlib import Path\n"
-        "from sim.scenario.check import check\n"
-        "faults = check(sys.argv[1])\n"
+        "from sim.scenario.load import examine\n"
+        "faults = examine(sys.argv[1]).faults\n"
         "status = Path('/proc/self/status')\n"
         "peak = status.read_text().split('VmHWM:')[1].split()[0] if status.exists() else 0\n"
         "print(faults[0].key, peak)\n"

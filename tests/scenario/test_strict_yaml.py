@@ -277,6 +277,36 @@ def test_shipped_files_are_the_same_to_both_parsers(monkeypatch):
 
 # ------------------------------------------------------------------------------------------------ refusals
 
+FAULT_KEYS = (
+    "missing-file",
+    "not-a-file",
+    "unreadable-file",
+    "too-large",
+    "not-utf8",
+    "byte-order-mark",
+    "forbidden-character",
+    "empty-file",
+    "second-document",
+    "directive",
+    "tab-indentation",
+    "syntax",
+    "tag",
+    "merge-key",
+    "bad-key",
+    "duplicate-key",
+    "duplicate-anchor",
+    "unknown-anchor",
+    "recursive-alias",
+    "number-not-finite",
+    "number-too-large",
+    "text-too-long",
+    "too-deep",
+    "too-many-nodes",
+    "too-many-faults",
+)
+"""All diagnostic codes of `strict_yaml`, `text_files`, `yaml_tree`, `yaml_syntax` and `yaml_scalars`."""
+
+
 BAD = [
     # name, text, [(key, line, column), ...] in order, words of the first message
     ("empty", "", [("empty-file", 1, 1)], "contains no data"),
@@ -397,7 +427,7 @@ def test_every_rule_of_syntax_is_shown_by_a_bad_text(parser):
 def test_every_kind_of_fault_is_shown_by_a_test():
     in_texts = {key for _, _, expected, _ in BAD for key, _, _ in expected}
     of_files = {"missing-file", "not-a-file", "unreadable-file", "too-large", "not-utf8", "too-many-nodes"}
-    assert in_texts | of_files == set(strict_yaml.KEYS)
+    assert in_texts | of_files == set(FAULT_KEYS)
     assert not in_texts & of_files
 
 
@@ -804,7 +834,7 @@ def test_any_text_is_either_read_or_refused_and_both_parsers_agree(monkeypatch):
         "duplicate-anchor",
         "number-not-finite",
     }
-    assert expected <= kinds <= {"read", *strict_yaml.KEYS}
+    assert expected <= kinds <= {"read", *FAULT_KEYS}
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"])

@@ -16,7 +16,7 @@ from batch_world import MINIMAL
 
 from sim import lab
 from sim.cli.app import run_command_line
-from sim.presentation.charts import IntervalRow, forest
+from sim.presentation.charts import IntervalRow, Panel, forest_panels
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
 from sim.study.changes import changed_events, scenario_changes
@@ -44,6 +44,10 @@ POSTPONED = BASE.replace("id: minimal", "id: postponed").replace(
     "measures:", '  delay: {title: "The election is called off", at: 2001-02-01, do: [{cancel: {event: elections}}]}\nmeasures:'
 )
 DAY = date(2000, 1, 1).toordinal()
+
+
+def forest(title, rows):
+    return forest_panels(title, [Panel("", rows)])
 
 
 @pytest.fixture(scope="module")

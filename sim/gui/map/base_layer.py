@@ -4,11 +4,10 @@ It is a plain value, independent of pygame and the simulation. Equal values give
 only when the value changes.
 """
 
-from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from sim.gui.map.atlas import SEA, Atlas
+from sim.gui.map.atlas import SEA
 from sim.gui.map.territory_styles import WASTELAND, Look, membership
 from sim.scenario.models.maps import Regions
 
@@ -69,28 +68,3 @@ class BaseLayer:
         if THE_UNION in wholes:
             return REPUBLIC if wholes[0] == wholes[1] else UNION_BORDER
         return ALLIED if a in self.allied and b in self.allied else INTERNATIONAL
-
-
-def owned(held: Atlas, changes: Mapping[str, str] | None = None, states: Iterable[str] = ()) -> tuple[str, ...]:
-    """Return the owner of every piece: the recognised owner, unless `changes` overrides it.
-
-    Args:
-        changes: Maps a piece id, or an owner code for all its pieces, to a state. A piece id takes precedence.
-
-    Raises:
-        KeyError: If the atlas has no such piece or owner.
-    """
-    changes = dict(changes or {})
-    unknown = [name for name in changes if name not in held.pieces and name not in held.owners]
-    if unknown:
-        raise KeyError(f"the map has no piece {unknown[0]!r}")
-    return tuple(changes.get(piece, changes.get(owner, owner)) for piece, owner in zip(held.pieces, held.owners, strict=True))
-
-
-def held_by(owners: tuple[str, ...], held: Atlas, changes: Mapping[str, str] | None = None) -> tuple[str, ...]:
-    """Return the controller of every piece: its owner, unless `changes` overrides it. Raises KeyError for an unknown piece."""
-    changes = dict(changes or {})
-    unknown = [name for name in changes if name not in held.pieces]
-    if unknown:
-        raise KeyError(f"the map has no piece {unknown[0]!r}")
-    return tuple(changes.get(piece, owner) for piece, owner in zip(held.pieces, owners, strict=True))

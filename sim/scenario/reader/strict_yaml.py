@@ -25,35 +25,6 @@ from sim.scenario.reader.text_files import bytes_of, decoded, refuse_forbidden_c
 from sim.scenario.reader.yaml_tree import Composer
 from sim.utils.fast_yaml import LOADER
 
-KEYS = (
-    "missing-file",
-    "not-a-file",
-    "unreadable-file",
-    "too-large",
-    "not-utf8",
-    "byte-order-mark",
-    "forbidden-character",
-    "empty-file",
-    "second-document",
-    "directive",
-    "tab-indentation",
-    "syntax",
-    "tag",
-    "merge-key",
-    "bad-key",
-    "duplicate-key",
-    "duplicate-anchor",
-    "unknown-anchor",
-    "recursive-alias",
-    "number-not-finite",
-    "number-too-large",
-    "text-too-long",
-    "too-deep",
-    "too-many-nodes",
-    "too-many-faults",
-)
-"""All diagnostic codes of this module, `text_files`, `yaml_tree`, `yaml_syntax` and `yaml_scalars`."""
-
 
 def read(path: str | os.PathLike[str]) -> FileDocument:
     """Parse a file, reading no more than MAX_BYTES. Raises ScenarioError with every error found."""

@@ -3,7 +3,7 @@
 from sim.gui.app import App
 from sim.gui.kit.core import Ui
 from sim.gui.map.atlas import atlas
-from sim.gui.map.base_layer import BaseLayer, held_by, owned
+from sim.gui.map.base_layer import BaseLayer
 from sim.gui.map.marker_data import Base, Capital, CrisisMarker, Deployment, ForceMarker, Marks
 from sim.gui.map.projections import Projection
 from sim.gui.map.territory_styles import membership
@@ -30,8 +30,8 @@ def ground(palette: str = "standard") -> BaseLayer:
     """Members, one suspended, one joining, an observer, former members, a rival, land held by another, a front."""
     held, looks = atlas(), membership(palette)
     statuses = dict.fromkeys(MEMBERS, "member") | OTHERS
-    owners = owned(held)
-    holders = held_by(owners, held, {"UA-CRIMEA": "RUS"})
+    owners = tuple(held.owners)
+    holders = tuple("RUS" if piece == "UA-CRIMEA" else owner for piece, owner in zip(held.pieces, owners, strict=True))
     named = tuple(sorted((state, looks[key]) for state, key in statuses.items()))
     return BaseLayer(
         owners, holders, named, looks["neutral"], frozenset((*MEMBERS, "ARM")), frozenset([frozenset(("ARM", "AZE"))])
