@@ -389,8 +389,3 @@ def opened(size: tuple[int, int], headless: bool, full: bool) -> pygame.Surface:
         raise NoDisplayError(
             f"no display is available ({error}); use `article4 run` to simulate without one, or `article4 shot` for screenshots"
         ) from None
-
-
-def picture_bytes(surface: pygame.Surface) -> bytes:
-    """The pixels of a surface, row by row, three bytes each."""
-    return pygame.image.tobytes(surface, "RGB")

@@ -15,7 +15,6 @@ from sim.scenario.reader.document import KeyPath
 LAYERS = ("syntax", "schema", "meaning", "dynamic")
 """The layers in the order they are checked. Each requires the previous one to pass."""
 CERTAIN, LIKELY, POSSIBLE = "certain", "likely", "possible"
-CONFIDENCES = (CERTAIN, LIKELY, POSSIBLE)
 SHOWN_FOLLOWERS = 4
 """Maximum number of consequences listed. The rest are counted."""
 

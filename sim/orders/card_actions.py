@@ -27,7 +27,6 @@ KEYS = (
     "day", "by", "kind", "state", "card", "answer", "part", "whom", "threat", "home", "trust", "influence", "treasury", "million",
     "chance", "before", "after",
 )  # fmt: skip
-TEXTS = ("card", "answer", "part", "whom")
 NUMBERS = KEYS[8:]
 
 POINT = 9.0

@@ -36,7 +36,6 @@ DRAWS = 2000
 """Samples per probability, which gives a standard error of at most 1.1 percentage points."""
 KEY = np.uint64(0x41525449434C4534)
 """The RNG key for these samples."""
-NO_VOTE = -1
 COALITIONS = 24
 """Samples of who votes for a ruling that is upheld."""
 

@@ -152,9 +152,3 @@ def wrapped(text: str, pixels: int, weight: str, most: int) -> tuple[str, ...]:
             line = word
         lines.append(line)
     return tuple(shortened(line, pixels, weight, max(1, most)) for line in lines)
-
-
-def forget() -> None:
-    """Clear the font caches. Call this before pygame's font module is shut down."""
-    for cached in (font, fallback, _open_faces, has_glyph, width, shortened, wrapped):
-        cached.cache_clear()

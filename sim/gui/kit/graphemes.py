@@ -11,8 +11,6 @@ SHADES = range(0x1F3FB, 0x1F400)
 """Emoji skin-tone modifiers."""
 REGIONS = range(0x1F1E6, 0x1F200)
 """Regional indicators; a pair forms a flag."""
-UNKNOWN = "\ufffd"
-"""The Unicode replacement character."""
 
 
 def split_graphemes(text: str) -> list[str]:

@@ -4,11 +4,6 @@ from typing import NamedTuple
 
 Colour = tuple[int, int, int]
 
-PATTERNS = (
-    "", "dark stripes", "light stripes", "light dots", "level lines", "dark dots", "crosses", "upright lines", "dark crosses",
-)  # fmt: skip
-"""The overlay patterns. The map and the legend draw them from the same tiles."""
-
 
 class Look(NamedTuple):
     """A colour with a pattern, and what it means."""

@@ -297,10 +297,6 @@ class Charter(Strict):
             return 0
         return MOST_ORGANS + 1 if name == ALL_MEMBERS else [*self.organs].index(name) + 1 if name in self.organs else 0
 
-    def help_on_ladder(self) -> list[str]:
-        """Return the rungs that are forms of help, named as in `kinds.HELP`."""
-        return [SHORT.get(one, one) for one in self.ladder if SHORT.get(one, one) in kinds.HELP]
-
 
 def up_to(measure: str | None, ladder: Sequence[str]) -> list[str]:
     """Return the rungs of a ladder up to and including `measure`, or an empty list for None or `nothing`."""

@@ -85,14 +85,6 @@ def pill(ui: Ui, x: float, y: float, choice: str, wide: float = 92, known: bool 
     )
 
 
-def influence(ui: Ui, right: float, y: float, points: int, colour: Tint) -> float:
-    """Draw influence points as right-aligned diamonds, as in the top bar. Return their width."""
-    for place in range(points):
-        x = right - 13 * (place + 1) + 6
-        ui.polygon([(x, y), (x + 6, y + 6), (x, y + 12), (x - 6, y + 6)], colour)
-    return 13.0 * points
-
-
 def weight(ui: Ui, right: float, y: float, value: float, colour: Tint) -> float:
     """Draw a motive's weight as one to three right-aligned dots. Return their width."""
     count = sum(abs(value) >= least for least in (0.0, *STRONG))
