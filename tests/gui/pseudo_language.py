@@ -114,15 +114,21 @@ def show_main_screens(world, state):
 
 
 def show_all_screens(world, state, bookmark):
-    """Yield the text of every screen that `article4 shot` can show."""
+    """Yield the text of every screen that `article4 shot` can show, and of its tooltips."""
     import gui.stage  # noqa: F401  (shortens the forecasts)
 
+    from sim.gui.kit import tooltips
     from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen
+
+    offered = {}
+    tooltips.TooltipStack.offer = lambda self, ui, id, box, tell: offered.update({id: tell})
 
     for panel in (*PLACES, *CARDS):
         day, name = (None, f"{panel}:{bookmark}") if panel in CARDS else ("1993-07-20", panel)
         app = render_screen(ScreenshotRequest(world, 1, day, state, name, (1280, 720), language=CODE))
-        yield f"screen {panel}", read_drawn(app.ui)
+        tips = [offered.pop(id)() for id in [*offered]]
+        rows = [row[:2] for tip in tips for row in ((tip.title, tip.badge), (tip.note,), tip.total or (), *tip.rows)]
+        yield f"screen {panel}", [*read_drawn(app.ui), *(text for row in rows for text in row)]
         app.close()
 
 
