@@ -12,6 +12,7 @@ from sim.charter.articles import ARTICLES
 from sim.game.article import words
 from sim.game.core.players import GOVERNORS
 from sim.gui.handbook_texts import read_glossary, read_paragraphs
+from sim.report.claims import MERITS
 from sim.report.names import display_name
 from sim.report.sentences import list_event_messages
 from sim.report.templates import CONTEXT, list_template_messages
@@ -24,6 +25,7 @@ from sim.utils.po_files import decode_po
 from sim.utils.translation import NAME_CONTEXTS, read_catalogue, text_folders
 from sim.vocab import kinds, theatre
 from sim.world.parameters import PARAMETERS
+from sim.world.tables.polity import ORGANISATIONS, SEATS, STATES
 from sim.world.tables.quantities import REGISTER
 
 Entry = tuple[str, str | tuple[str, str]]
@@ -42,7 +44,8 @@ COLUMNS = (
     "active military", "democracy", "engaged", "legitimacy", "outside patron", "population", "protest", "readiness", "reputation",
     "treasury", "troops abroad", "stability", "influence", "air defence", "arms discount", "budget paid", "channel",
     "interoperability", "credibility", "cohesion", "gdp", "opinion", "main", "standard",
-    "red-green", "blue-yellow", "high contrast", "deployment", "low", "medium", "high", ITS_OWN_RULES,
+    "red-green", "blue-yellow", "high contrast", "deployment", "low", "medium", "high", ITS_OWN_RULES, "grievance", "boycott",
+    "council", "diplomacy", "forces", MERITS,
 )  # fmt: skip
 """World state columns and other terms that the screens display directly."""
 VOCABULARIES = (
@@ -127,6 +130,8 @@ def extract_data() -> Iterator[str]:
     tables = (organisations.OFFICES, diplomacy.BASES, world.UNITS, *diplomacy.PRESSURES.values(), deals.GIVEN.values())
     yield from (text for table in tables for text in table)
     yield "your country"  # the argument of `Reader.state`
+    fields = (*STATES.fields, *SEATS.fields, *ORGANISATIONS.fields)
+    yield from (field.meaning for field in fields if display_name(field.name) in COLUMNS)
     yield from (text for parameter in PARAMETERS for text in (parameter.meaning, parameter.source, parameter.unit))
 
 

@@ -10,6 +10,7 @@ from sim.report.claims import Claim, case_name, motive_name
 from sim.report.motions import describe_motion
 from sim.report.names import date_text, display_name
 from sim.scenario.models.name_index import Names
+from sim.utils.messages import Message
 from sim.vocab import kinds
 
 AIMS = "aims"
@@ -47,9 +48,9 @@ def flip_of(terms: tuple[tuple[str, float], ...], utility: float) -> str:
     """Describe how the strongest term in the vote's direction, other than habit, must change to give even odds."""
     same_way = [(name, value) for name, value in terms if name != "habit" and value * utility > 0.0]
     if not same_way:
-        return "no single motive decides"
+        return Message("no single motive decides")
     name, value = same_way[0]
-    return f"even odds with {name} at {value - utility:+z.2f} instead of {value:+.2f}"
+    return Message("even odds with {} at {:+z.2f} instead of {:+.2f}", name, value - utility, value)
 
 
 def reasons(ruling: Ruling, names: Names) -> list[VoteReason]:

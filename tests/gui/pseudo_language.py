@@ -71,7 +71,6 @@ def show_history(world):
 
 def show_seat(world, state, bookmark, count):
     """Yield what a text player reads during some random moves, without the ids of the moves and cards."""
-    from sim.game.cards.generic_cards import generic_cards
     from sim.game.turns.table import Table
     from sim.seats.session import SeatSession
 
@@ -83,10 +82,8 @@ def show_seat(world, state, bookmark, count):
             views.append(session.explain())
         session.play(choose(["pass", choose(view.moves)]))
     session.game.close()
-    moves = sorted(
-        {*session.game.scenario.cards, *generic_cards(), *(id for view in views for id in view.moves)}, key=len, reverse=True
-    )
-    ids = re.compile(rf"(?<!\w)({'|'.join(map(re.escape, moves))})(?!\w)")
+    moves = sorted({id for view in views for id in view.moves}, key=len, reverse=True)
+    ids = re.compile(rf"(?<!\w)({'|'.join(map(re.escape, moves))})(?!\w)|\[[\w-]+\]")
     yield "seat", [line for view in views for line in ids.sub("", view.text).splitlines()]
 
 
@@ -127,6 +124,7 @@ def show_all_screens(world, state, bookmark):
         day, name = (None, f"{panel}:{bookmark}") if panel in CARDS else ("1993-07-20", panel)
         app = render_screen(ScreenshotRequest(world, 1, day, state, name, (1280, 720), language=CODE))
         tips = [offered.pop(id)() for id in [*offered]]
+        tips = [] if panel == "comparison" else tips  # these quote the historical record, which is in English
         rows = [row[:2] for tip in tips for row in ((tip.title, tip.badge), (tip.note,), tip.total or (), *tip.rows)]
         yield f"screen {panel}", [*read_drawn(app.ui), *(text for row in rows for text in row)]
         app.close()

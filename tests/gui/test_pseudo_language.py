@@ -17,7 +17,7 @@ from sim.gui import catalogue_update
 ROOT = Path(__file__).parents[2]
 WORD = re.compile(r"(?<![\w.:/-])[A-Za-z]*[a-z]{2}[A-Za-z]*(?![\w])")
 """A word in Latin letters. The ids of states and organisations are in capitals."""
-KEPT = {"Article", "Space", "Enter", "Esc", "Shift", "Tab", "Ctrl"}
+KEPT = {"Article", "Space", "Enter", "Esc", "Shift", "Tab", "Ctrl", "Backspace"}
 """The name of the game and the labels of keys."""
 
 

@@ -129,7 +129,12 @@ def action_row(ui: Ui, view: View, action: Action, row: Box, id: str) -> None:
         ui,
         id,
         row,
-        lambda: Tip(translate_term(action.label), translate("cannot be done") if reason else action.group, rows, reason or price),
+        lambda: Tip(
+            translate_term(action.label),
+            translate("cannot be done") if reason else translate_term(action.group),
+            rows,
+            reason or price,
+        ),
     )
     if not hit.clicked:
         return

@@ -74,7 +74,8 @@ def draw_status(ui: Ui, view: View, code: str, flow: Flow) -> None:
             spark(ui, Box(row.right - 56, row.y + 3, 52, 13), [*past, value], c.blue)
         id = f"organisation.share.{column}"
         ui.hit(id, row, focusable=False)
-        explain(ui, id, row, partial(Tip, sentence_case(translate_term(column)), note=sentence_case(MEANINGS[column]) + "."))
+        note = sentence_case(translate(MEANINGS[column])) + "."
+        explain(ui, id, row, partial(Tip, sentence_case(translate_term(column)), note=note))
     flow.rule()
     for name, column in (
         (translate("leading power"), "leading"),

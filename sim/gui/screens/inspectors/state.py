@@ -125,7 +125,7 @@ def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
 def point(ui: Ui, id: str, row: Box, column: str, shown: str) -> None:
     """Give a row the tooltip of what its number means."""
     ui.hit(id, row, focusable=False)
-    note = sentence_case(MEANINGS.get(column, column)) + "."
+    note = sentence_case(translate(MEANINGS.get(column, column))) + "."
     explain(ui, id, row, lambda: Tip(quantity_name(column), shown, note=note))
 
 

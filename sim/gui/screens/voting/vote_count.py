@@ -165,18 +165,18 @@ def vote_tip(view: View, vote: VoteReason) -> Tip:
         for name, value in vote.terms
         if abs(value) >= 0.005
     ]
-    by = translate(DECIDER_WORDS.get(vote.chosen_by, "by nobody"))
+    by, choice = translate(DECIDER_WORDS.get(vote.chosen_by, "by nobody")), translate_term(vote.choice)
     yes, rest = percent(vote.probability), undisclosed_motive(vote)
     if rest:
         rows.append(TipRow(translate("unknown motives"), translate("{by} or more", by=signed(rest, 2)), None, UNSAID))
         note = translate("Its known motives gave a {yes} chance of an aye. Unknown motives outweighed them.", yes=yes)
-        return Tip(view.state_name(vote.state), vote.choice, rows, note, view.flag(vote.state))
+        return Tip(view.state_name(vote.state), choice, rows, note, view.flag(vote.state))
     if was_there(vote):
-        note = translate("Chance of an aye {yes}; {flip}. Decided {by}.", yes=yes, flip=vote.flip, by=by)
+        note = translate("Chance of an aye {yes}; {flip}. Decided {by}.", yes=yes, flip=translate_term(vote.flip), by=by)
     else:
         note = translate("It did not vote; its motives alone gave a {yes} chance of an aye.", yes=yes)
     return Tip(
-        view.state_name(vote.state), vote.choice, rows, note, view.flag(vote.state), (translate("total"), signed(vote.utility, 2))
+        view.state_name(vote.state), choice, rows, note, view.flag(vote.state), (translate("total"), signed(vote.utility, 2))
     )
 
 
