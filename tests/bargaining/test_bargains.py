@@ -4,7 +4,6 @@ import numpy as np
 import pytest
 from bargaining.council_table import Council
 
-from sim.bargaining.interests import Interest, set_interests
 from sim.engine import quotes
 from sim.orders import deal_orders
 from sim.orders.ask import Ask
@@ -248,7 +247,9 @@ def test_an_adopted_programme_is_paid_for_and_votes_are_remembered():
 
 def test_members_defend_their_veto_unless_it_is_their_goal_to_end_it():
     council, clause = Council(), RULE_CLAUSES[kinds.USE_OF_FORCE]
-    set_interests(council.space, council.at("KGZ"), [Interest(deals.CLAUSE, clause, kinds.SIMPLE_MAJORITY, 2.0)])
+    interests = council.space.world.interests[council.at("KGZ")]
+    interests[:] = (deals.NOTHING, 0, 0.0, 0.0)
+    interests[0] = (deals.CLAUSE, clause, kinds.SIMPLE_MAJORITY, 2.0)
     assert council.order("ARM", "amend", "table_amendment", clause, kinds.SIMPLE_MAJORITY) is None
     interest = {state: vote_of(council, state).term_interest for state in ("RUS", "KAZ", "KGZ")}
     assert interest["RUS"] > 0.0 > interest["KAZ"] == pytest.approx(interest["KGZ"] - 2.0)

@@ -5,10 +5,11 @@ import re
 from functools import cache
 
 import pytest
+from article_clauses import clauses_of
 from court import HERE
 
 from sim.charter import articles, enact
-from sim.charter.articles import ARTICLES, Article, clauses_of
+from sim.charter.articles import ARTICLES, Article
 from sim.charter.charter_20_suspension import TOLD_AS
 from sim.vocab import kinds
 
@@ -74,14 +75,6 @@ def test_no_article_of_the_treaty_or_the_charter_is_left_out() -> None:
     for _, text in articles.WITHOUT_A_FILE:
         for clause in re.findall(NUMBER, text):
             assert clause in {entry.number for article in ARTICLES for entry in clauses_of(article)}
-
-
-def test_the_rule_book_holds_every_article_and_every_clause() -> None:
-    book = articles.rule_book()
-    for article in ARTICLES:
-        assert article.label in book
-        for clause in clauses_of(article):
-            assert f"\n{clause.number} " in book
 
 
 def test_every_seat_status_has_its_event() -> None:

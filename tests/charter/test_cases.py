@@ -4,9 +4,10 @@ import re
 from pathlib import Path
 
 import pytest
+from article_clauses import clauses_of
 from court import HERE, cases_of, judge
 
-from sim.charter.articles import ARTICLES, clauses_of
+from sim.charter.articles import ARTICLES
 from sim.vocab import kinds
 from sim.world.tables.polity import CHARTERS, PROCEDURES
 
