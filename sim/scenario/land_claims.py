@@ -43,8 +43,7 @@ class LandClaims:
         owners = tuple(owned.get(piece, owned.get(country, owner)) for piece, country, owner in lands)
         lands = zip(pieces, self.atlas.owners, owners, strict=True)
         return owners, tuple(
-            held.get(piece, held.get(country, _now(self.control.get(piece, []), day, owner)))
-            for piece, country, owner in lands
+            held.get(piece, held.get(country, _now(self.control.get(piece, []), day, owner))) for piece, country, owner in lands
         )
 
     def _owner(self, piece: str, recognised: str, day: int) -> str:

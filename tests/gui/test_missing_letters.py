@@ -47,7 +47,7 @@ def chinese(tmp_path, monkeypatch):
 
 def test_the_window_shows_english_for_what_it_cannot_draw(tmp_path):
     world = Path(SIX).read_text(encoding="utf-8")
-    (tmp_path / "six.yaml").write_text(world.replace('en: "Ardia"', 'en: Ardia, zh: 阿尔迪亚'), encoding="utf-8")
+    (tmp_path / "six.yaml").write_text(world.replace('en: "Ardia"', "en: Ardia, zh: 阿尔迪亚"), encoding="utf-8")
     warnings = []
     with showing_input_warnings(warnings.append):
         stage = Stage(lambda app: GameScreen(app, Game.start(str(tmp_path / "six.yaml"), 3, {"ARD": "person"})), language="zh")

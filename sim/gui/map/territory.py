@@ -1,6 +1,5 @@
 """The legal owner and actual controller of each map piece on any day of a scenario, and the scenario's projection."""
 
-
 import numpy as np
 
 from sim.game.core.snapshot import Snapshot
