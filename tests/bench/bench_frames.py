@@ -34,8 +34,8 @@ os.environ.setdefault("ARTICLE4_HOME", tempfile.mkdtemp())
 sys.path.insert(0, str(Path(__file__).parents[2]))
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
-import council_frames
 import pygame
+from bench import council_frames
 from gui.games import leave_fights
 from gui.stage import Stage
 

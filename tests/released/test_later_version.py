@@ -36,7 +36,7 @@ CHANGES = (
     (GENERIC_FILE, r"(?m)^(good-standing|no-coffins):", r"\1-renamed:"),
     (GENERIC_FILE, r"(?m)^  theme: home$", r"\g<0>\n  weight: 3"),
     (GENERIC_FILE, r'(?m)^(  condition: ")(.*)"$', r'\1not (\2)"'),
-    (GENERIC_FILE, r'title: {en: "', r"\g<0>Now: "),
+    (GENERIC_FILE, r'title: "', r"\g<0>Now: "),
     (sim.game.cards.catalog.DATA / "home.yaml", r"(?m)^( +days: )60$", r"\g<1>70"),
     (sim.game.cards.catalog.DATA / "home.yaml", r"(?ms)^(loan:.*?^    )borrow:", r"\1owe:"),
     (ROOT / "scenarios/real-timeline/bookmarks.yaml", r"until: 1994-08-31", "until: 1994-09-30"),

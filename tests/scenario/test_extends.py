@@ -265,6 +265,7 @@ def test_what_is_removed_without_its_section_is_found(world):
 
 def test_a_world_that_extends_none_is_made_flat_without_loading_the_schema():
     asked = "from sim.scenario.merging.resolve import resolve; import sys; resolve('tutorial').text(); print(*sys.modules)"
+    resolve("tutorial")  # an empty cache needs the schema once, to learn where a scenario has texts
     loaded = subprocess.run([sys.executable, "-c", asked], capture_output=True, text=True, check=True).stdout.split()
     assert not {"sim.scenario.models.schema", "numpy"} & set(loaded)
 

@@ -48,7 +48,7 @@ def test_a_closed_route_doubles_the_need_and_the_last_line_goes_without():
     run.until("2000-06-01")
     assert run.told(kinds.E_ROUTE_CLOSED) == ["A route closes: The canal"]
     assert run.told(kinds.E_STOCK_EMPTY) == ["A stock runs out in Cay: Fuel"]
-    assert run.told(kinds.E_STOCK_EMPTY, "ru") == ["В Cay иссякает запас: Fuel"]  # noqa: RUF001
+    assert run.told(kinds.E_STOCK_EMPTY, "ru") == ["В Cay иссякает запас «Fuel»"]  # noqa: RUF001
 
 
 def test_a_war_with_the_controller_closes_the_route_until_it_ends():
