@@ -27,6 +27,7 @@ class Territory(LandClaims):
         """
         super().__init__(entry, held or atlas(entry.regions))
         self.regions, self.states, self.union = entry.regions, states, entry.union
+        self._last: tuple[object, tuple[tuple[str, ...], tuple[str, ...]]] | None = None
         known = set(self.atlas.pieces) | set(self.atlas.owners)
         behind = [code for told in entry.background.values() for codes in told.accessions.values() for code in codes]
         for name in [*self.shown_as, *behind]:
@@ -48,7 +49,10 @@ class Territory(LandClaims):
         return self.in_run(snapshot)[0] if is_redrawn else owners
 
     def _with_transfers(self, snapshot: Snapshot) -> tuple[tuple[str, ...], tuple[str, ...]]:
-        return self.after_transfers(snapshot.day, _handed_over(snapshot, "owner"), _handed_over(snapshot, "control"))
+        position = snapshot.day, _handed_over(snapshot, "owner"), _handed_over(snapshot, "control")
+        if self._last is None or self._last[0] != position:  # most orders move no land, and each redraws the map
+            self._last = position, self.after_transfers(*position)
+        return self._last[1]
 
     def landless(self) -> tuple[str, ...]:
         """States of the scenario that own no piece on any day."""

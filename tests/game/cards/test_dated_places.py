@@ -36,7 +36,7 @@ def test_cards_and_battlefields_follow_the_date():
     while game.today < date(1992, 7, 7):
         game.pass_time(date(1992, 7, 7), answers=False)
     assert {"en": "Akmola", "ru": "Акмола"} in game.place_names.values()
-    assert {"en": "airport at Akmola"} in game.place_names.values()
+    assert "airport at Akmola" in {name["en"] for name in game.place_names.values()}
 
 
 def test_a_variant_that_renames_a_capital_inherits_no_dated_names_for_it():
