@@ -22,6 +22,8 @@ TURN = 0.001
 
 The default of 5 ms, incurred on each return from compiled code, is a third of a frame.
 """
+FRAME_TURN = 0.01
+"""The interval during a frame, so that those threads seldom take the interpreter from the drawing thread."""
 
 
 class NoDisplayError(BatchError):
@@ -56,6 +58,7 @@ from sim.gui.kit.keys import KeyMap, layout_labels  # noqa: E402
 from sim.gui.kit.press_queue import PressQueue  # noqa: E402
 from sim.gui.kit.theme import SCALES, Theme  # noqa: E402
 from sim.gui.kit.widgets import tips_of  # noqa: E402
+from sim.gui.map.worker import between_frames  # noqa: E402
 from sim.gui.memory_tuning import bound_heap  # noqa: E402
 from sim.gui.recovery import Recovery, collecting_thread_errors, recover  # noqa: E402
 from sim.gui.settings import Settings, load_settings, save_settings  # noqa: E402
@@ -217,7 +220,16 @@ class App:
 
     # -- the loop -----------------------------------------------------------------------------------------------------
     def frame(self, events: Sequence[pygame.event.Event], now: float) -> None:
-        """Run one frame: handle events, draw and play sounds."""
+        """Run one frame: handle events, draw and play sounds. Background threads give way meanwhile."""
+        between_frames.clear()
+        sys.setswitchinterval(FRAME_TURN)
+        try:
+            self._run_frame(events, now)
+        finally:
+            sys.setswitchinterval(TURN)
+            between_frames.set()
+
+    def _run_frame(self, events: Sequence[pygame.event.Event], now: float) -> None:
         self.now = now
         passed = [display.in_pixels(event, self.density) for event in events if not self.own(event)]
         ui = self.ui

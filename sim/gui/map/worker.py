@@ -16,6 +16,11 @@ PATIENCE = 0.3
 """Seconds that `close` waits for the thread. Only jobs that never call `raise_if_cancelled` take longer."""
 mine = threading.local()
 """Thread-local reference to the current thread's worker."""
+LONGEST_PAUSE = 0.05
+"""Seconds for which a job gives way to a frame at most."""
+between_frames = threading.Event()
+"""Clear while the window draws. Painting holds the interpreter's lock, so a job that went on would double the frame's time."""
+between_frames.set()
 
 
 class JobCancelled(Exception):
@@ -23,8 +28,10 @@ class JobCancelled(Exception):
 
 
 def raise_if_cancelled() -> None:
-    """Raise `JobCancelled` if the current job has been cancelled. Does nothing outside a worker thread."""
+    """Raise `JobCancelled` if the current job has been cancelled, and give way to a frame. Does nothing outside a worker."""
     worker = getattr(mine, "worker", None)
+    if worker is not None:
+        between_frames.wait(LONGEST_PAUSE)
     if worker is not None and worker.is_given_up:
         raise JobCancelled
 
@@ -78,12 +85,14 @@ class Worker:
 
     def finish(self) -> Any:
         """Wait for all jobs and return the latest result."""
+        between_frames.set()
         with self._lock:
             self._lock.wait_for(lambda: not self._busy and self._waiting is None)
         return self.take()
 
     def close(self) -> None:
         """Drop the pending job, cancel the running one and stop the thread."""
+        between_frames.set()
         with self._lock:
             self._closed, self._waiting, self.is_given_up = True, None, True
             self._lock.notify_all()
@@ -102,6 +111,7 @@ class Worker:
             found: Any = None
             error: BaseException | None = None
             try:
+                raise_if_cancelled()
                 found = job() if job is not None else None
             except JobCancelled:
                 found = None

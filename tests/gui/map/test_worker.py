@@ -6,7 +6,7 @@ import threading
 
 import pytest
 
-from sim.gui.map.worker import Worker, raise_if_cancelled
+from sim.gui.map.worker import Worker, between_frames, raise_if_cancelled
 
 
 @pytest.fixture
@@ -72,3 +72,12 @@ def test_what_pygame_loads_late_is_there_before_two_threads_can_ask_for_it():
     """The map and the small map began at the same moment, and the game ended: `surfarray` had no `pixels2d` yet."""
     asked = "import sim.gui.map.worker, pygame, types; assert type(pygame.surfarray) is types.ModuleType"
     assert subprocess.run([sys.executable, "-c", asked], capture_output=True, check=False).returncode == 0
+
+
+def test_a_job_gives_way_to_a_frame_unless_that_frame_waits_for_it(worker, monkeypatch):
+    monkeypatch.setattr("sim.gui.map.worker.LONGEST_PAUSE", 60.0)
+    begun = threading.Event()
+    between_frames.clear()
+    worker.want(lambda: begun.set() or "picture")
+    has_begun = begun.wait(0.02)
+    assert worker.finish() == "picture" and not has_begun
