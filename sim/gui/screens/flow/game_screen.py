@@ -119,8 +119,6 @@ class GameScreen:
             ui.layers.take_turn()  # draw the reason for the pause first
         else:
             self.clock = (view.paused, view.speed, view.fight_waits)
-        if view.panel == "council" and (council := ui.layers.blocks.get("panel.council")) and council.again:
-            ui.layers.take_turn()  # the council answers a click first
         if view.game.is_over and not self.was_over:
             self.end()
         self.was_over = view.game.is_over
