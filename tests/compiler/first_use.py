@@ -53,6 +53,7 @@ new mod --from tutorial
 check mod
 resolve mod
 upgrade mod/scenario.yaml --dry-run
+translate de mod
 pack-world mod
 rules tutorial
 describe tutorial
