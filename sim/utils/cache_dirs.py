@@ -96,11 +96,16 @@ def write_checksummed(path: Path, content: bytes) -> bool:
 
 
 def read_checksummed(path: Path) -> bytes | None:
-    """Return the content of a file written by `write_checksummed`, or None if it is missing or corrupt."""
+    """Return the content of a file written by `write_checksummed`, or None if it is missing or corrupt.
+
+    Reading renews the file's age, so that `prune_oldest` keeps what every start needs.
+    """
     try:
         whole = path.read_bytes()
     except OSError:
         return None
+    with suppress(OSError):  # a read-only folder is never pruned
+        os.utime(path)
     head, content = whole[:DIGEST_BYTES], whole[DIGEST_BYTES:]
     return content if head == hashlib.sha256(content).digest() else None
 

@@ -263,11 +263,15 @@ def test_what_is_removed_without_its_section_is_found(world):
         child(world, "extends: base\nremove: [raid]\n")
 
 
-def test_a_world_that_extends_none_is_made_flat_without_loading_the_schema():
+def test_a_world_that_extends_none_is_made_flat_without_loading_the_schema(tmp_path, monkeypatch):
+    monkeypatch.setenv("ARTICLE4_CACHE", str(tmp_path))  # other tests evict entries of the shared cache
     asked = "from sim.scenario.merging.resolve import resolve; import sys; resolve('tutorial').text(); print(*sys.modules)"
-    resolve("tutorial")  # an empty cache needs the schema once, to learn where a scenario has texts
-    loaded = subprocess.run([sys.executable, "-c", asked], capture_output=True, text=True, check=True).stdout.split()
-    assert not {"sim.scenario.models.schema", "numpy"} & set(loaded)
+    first, second = (
+        set(subprocess.run([sys.executable, "-c", asked], capture_output=True, text=True, check=True).stdout.split())
+        for _ in range(2)
+    )
+    assert "sim.scenario.models.schema" in first  # an empty cache needs it once, to learn where a scenario has texts
+    assert not {"sim.scenario.models.schema", "numpy"} & second
 
 
 def test_values_that_python_takes_for_one_are_each_written_as_they_are():

@@ -119,3 +119,12 @@ def test_the_newest_files_are_kept(tmp_path):
         os.utime(path, (1_000_000 - age, 1_000_000 - age))
     cache_dirs.prune_oldest(tmp_path, 2)
     assert sorted(path.name for path in tmp_path.iterdir()) == ["0", "1"]
+
+
+def test_an_old_file_that_is_still_read_is_kept(tmp_path):
+    for age in range(5):
+        cache_dirs.write_checksummed(tmp_path / str(age), b"content")
+        os.utime(tmp_path / str(age), (1_000_000 - age, 1_000_000 - age))
+    assert cache_dirs.read_checksummed(tmp_path / "4") == b"content"
+    cache_dirs.prune_oldest(tmp_path, 2)
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["0", "4"]
