@@ -9,7 +9,7 @@ replace: [expect]
 briefing: "As the real timeline until June 2004. Then the western alliance asks where in fact it only promised. One of those asked sits in yours, and your treaty knows what it thinks of that."
 events:
   nato_asks_georgia_2004:
-    title: "Istanbul: NATO asks Georgia"
+    title: "At Istanbul NATO asks Georgia to join"
     at: 2004-06-28
     requires: "not member(GEO, NATO)"
     do:
@@ -20,7 +20,7 @@ events:
     source: "this world's change: in fact an Individual Partnership Action Plan in October 2004 and the promise of Bucharest in 2008 (background); amounts are judgements"
 
   nato_asks_armenia_2021:
-    title: "Brussels: NATO asks Armenia"
+    title: "At Brussels NATO asks Armenia to join"
     at: 2021-06-14
     requires: "fired(karabakh_2020) and not member(ARM, NATO)"
     do:
@@ -30,7 +30,7 @@ events:
     source: "this world's change; amounts are judgements"
 
   nato_asks_armenia_2024:
-    title: "Washington: NATO asks Armenia again"
+    title: "At Washington NATO asks Armenia again to join"
     at: 2024-07-09
     requires: "fired(nato_asks_armenia_2021) and not member(ARM, NATO)"
     do:
@@ -39,7 +39,7 @@ events:
     source: "this world's change; 29 percent of Armenians were for NATO in July 2024 (opinion.yaml)"
 
   nato_asks_armenia_outside:
-    title: "NATO asks an Armenia that has left the other alliance"
+    title: "NATO asks Armenia to join, now that it has left the other alliance"
     when: "fired(nato_asks_armenia_2021) and not member(ARM, CSTO) and not member(ARM, NATO)"
     do:
       - invite: {organisation: NATO, state: ARM}

@@ -107,8 +107,6 @@ class AppealSummary:
         """The instruments that were put to a vote in order to have the refusal on record."""
         self.rungs: dict[int, Ruling] = {}
         self.closed_on: int | None = None
-        self.came_late = False
-        """Whether the crisis ended before the response."""
 
     def take(self, row: np.record, rulings: Iterable[Ruling]) -> None:
         """Process another chronicle row about this appeal. `rulings` are all rulings so far."""
@@ -161,7 +159,6 @@ class AppealSummary:
 
     def words(self, over: int | None = None) -> str:
         """Return the sentence. `over` is the last day of the crisis, or None while it continues."""
-        self.came_late = over is not None and over <= self.granted_on and over > self.day
         clauses = [*self.failures()] if self.asked or (self.has_mandate and self.host_agrees is not False) else []
         if not self.asked:
             return self.tabled_words(clauses) if self.chair >= 0 else self.unasked_words(clauses)
@@ -172,8 +169,11 @@ class AppealSummary:
             )
         clauses[:0] = map(self.claim_words, self.upheld())
         when = format_delay(self.granted_on - self.day, self.language)
-        if self.came_late and self.granted >= kinds.MISSION:
-            when = self.translate("{when}, after the crisis has ended", when=when)
+        if any(self.has_lapsed(one) for one in self.own_rungs()):
+            clauses.insert(0, self.translate("the vote comes too late"))
+        elif over is not None and self.day < over <= self.granted_on and self.granted >= kinds.MISSION:
+            is_late = over < self.granted_on
+            when = self.translate("{when}, after the crisis has ended" if is_late else "{when}, as the crisis ends", when=when)
         values = {"who": who, "whose": self.addressee(), "help": instrument_words(self.asked, self.language), "when": when}
         if self.granted == self.asked and not clauses:
             if self.asked in SEVERAL:
@@ -184,6 +184,11 @@ class AppealSummary:
         else:
             result = self.translate("it gets no more than consultations" if self.granted else "nothing comes of it")
         return "; ".join((self.translate("{who} asks {whose} for {help}", **values), *clauses, result))
+
+    def has_lapsed(self, one: Ruling) -> bool:
+        """Return whether a ruling is the vote on the request itself, and came too late to count."""
+        row = one.ruling
+        return bool(row.instrument == self.asked and row.verdict == kinds.NO_VERDICT and row.reason == kinds.NO_REASON)
 
     def addressee(self) -> str:
         """Return whom a request is made to: the organisation, or the treaty's members if there is no organisation yet."""
@@ -217,7 +222,9 @@ class AppealSummary:
 
     def tabled_words(self, failures: list[str]) -> str:
         """Describe what the chair brought before the council, and the result."""
-        values = {"chair": self.state(self.chair), "whose": self.addressee(), "who": self.state(self.who)}
+        enemies = {int(one.ruling.aggressor) for one in self.own_rungs() if self.concern == kinds.QUARREL_AT_TABLE} - {-1}
+        parties = list_names(map(self.state, (self.who, *enemies)), self.language)
+        values = {"chair": self.state(self.chair), "whose": self.addressee(), "who": parties}
         measure = instrument_words(self.tabled, self.language)
         request = self.translate("{chair}, as chair, asks {whose} for {help} on {who}", help=measure, **values)
         if self.concern:

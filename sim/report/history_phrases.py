@@ -8,7 +8,7 @@ SUCCESSION = Message("the leader of {who} {exit|leaves office}, and a successor 
 LEADER_EXITS = translatable({
     "none": "leaves office", "died": "dies in office", "resigned": "resigns", "ousted": "is overthrown",
     "term_ended": "leaves office", "deposed": "is deposed in a coup", "voted_out": "is voted out",
-    "defeated": "falls after the defeat",
+    "defeated": "falls after the defeat", "party_voted_out": "leaves office as the ruling party loses the election",
 }, context="chronicle")  # fmt: skip
 LEADER_CHANGE = translatable({
     "leaves": "the leader of {who}, {name}, {exit}", "nameless leaves": "the leader of {who} {exit}",
@@ -22,6 +22,7 @@ PLACED = translatable({
     "unrest": "unrest breaks out in {place}, the capital of {who}", "insurgency": "armed groups rise in {who} near {place}",
     "terror": "terrorists strike in {who} near {place}", "coup": "a coup begins in {place}, the capital of {who}",
     "war abroad": "{whom} attacks the troops of {who} in disputed land beyond its borders",
+    "war on the border": "{whom} attacks {who} along their disputed border",
     "failed coup": "a coup attempt fails in {place}, the capital of {who}",
 }, context="chronicle")  # fmt: skip
 """Templates for the start of a generated crisis at a known place."""

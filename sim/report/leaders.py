@@ -1,5 +1,7 @@
 """Follow who leads each state in a run, and word the changes that no title reports."""
 
+from math import ceil
+
 import numpy as np
 
 from sim.report.history_phrases import LEADER_CHANGE, LEADER_EXITS, OF_LIVING_HISTORY
@@ -15,6 +17,8 @@ from sim.vocab import history, kinds, theatre
 from sim.world.layout import World
 
 FORCED = (kinds.OUSTED, kinds.DEPOSED)
+LONGEST_YEAR = 366
+"""Days of a year when terms are counted, so that a leap day does not start another."""
 
 
 class Leaders:
@@ -25,6 +29,9 @@ class Leaders:
         self.scenario, self.names, self.inventor = scenario, names, NameInventor(seed)
         self.governments = [entry.government for entry in scenario.states.values()]
         self.current: list[Name | None] = [entry.leader if entry else None for entry in self.governments]
+        self.calendars = [entry.elections for entry in self.governments]
+        self.terms = [(scenario.span.first.toordinal(), calendar.term) for calendar in self.calendars]
+        """For each state, a day and the term that its leader was serving on it."""
         self.before_coup: dict[int, Name | None] = {}
         """Who returns if a state's junta is defeated."""
         self.left_on: dict[int, int] = {}
@@ -38,6 +45,7 @@ class Leaders:
 
     def _catch_up(self, world: World) -> None:
         """Apply the scripted changes that came before the chronicle's first row."""
+        self.terms = [(int(world.now["day"][0]), term) for term in world.governments["term"].tolist()]
         fired = np.flatnonzero(world.events["fired"][: len(self.names.events)]).tolist()
         since = dict.fromkeys(range(len(self.current)), self.scenario.span.first.toordinal())
         for event in sorted(fired, key=lambda event: int(world.events["last_day"][event])):
@@ -62,7 +70,11 @@ class Leaders:
             self.defeated_on[state] = int(row.day)
         elif kind == kinds.E_LEADER_LEFT:
             return self._leave(context)
+        elif kind == kinds.E_REGIME:  # an autocrat's years count as no terms
+            self.terms[state] = (int(row.day), self.terms[state][1])
         elif kind == kinds.E_LEADER:
+            effect = self._effect_of(context)
+            self.terms[state] = (int(row.day), effect.term if effect else 1)
             return self._arrive(context)
         return ""
 
@@ -74,10 +86,16 @@ class Leaders:
         row, state = context.row, int(context.row.who)
         if row.subject < 0 and row.value == 0.0 and row.detail not in (kinds.NO_EXIT, *FORCED):
             self.left_on[state] = int(row.day)
-            return self._succeed(context, kinds.EXITS[row.detail])
+            is_party = row.detail == kinds.VOTED_OUT and self._is_last_term(state, int(row.day))
+            return self._succeed(context, "party_voted_out" if is_party else kinds.EXITS[row.detail])
         text = self._exit_words(context, kinds.EXITS[row.detail])
         self.current[state] = None
         return text
+
+    def _is_last_term(self, state: int, day: int) -> bool:
+        """Return whether the term limit bars a state's leader from standing in an election on a day."""
+        calendar, (since, term) = self.calendars[state], self.terms[state]
+        return 0 < calendar.term_limit < term + ceil((day - since) / (LONGEST_YEAR * calendar.years))
 
     def _arrive(self, context: EventContext) -> str:
         row, state = context.row, int(context.row.who)

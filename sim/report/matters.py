@@ -14,7 +14,7 @@ from sim.report.course_notes import GOES
 from sim.report.events import VOTE_RESULTS
 from sim.report.names import state_in_sentence
 from sim.report.narrator import Narrator
-from sim.report.phrases import NOBODY_WENT
+from sim.report.phrases import NOBODY_WENT, ONE_WITHDRAWN
 from sim.report.script import BRINGS, NAMES_ITSELF, WITHOUT_FIGHT, crises_off_land, effects_of
 from sim.report.sentences import script_text
 from sim.scenario.models.name_index import Names
@@ -111,7 +111,10 @@ class MatterGrouper:
         self.ratified_on = 0
         """The last day on which members were asked to ratify a new charter."""
         self.place = -1
-        self.frozen: frozenset[tuple[int, int]] = frozenset()
+        frozen = np.argwhere(world.seats["status"] == kinds.FROZEN).tolist() if world is not None else []
+        self.frozen = frozenset((organisation, state) for organisation, state in frozen)
+        self.forces: dict[int, tuple[int, int]] = {}
+        """The organisation and the host of each force in the field, by its serial."""
         self.armies = {
             names.organisation(name): {names.state(state) for state, seat in entry.members.items() if seat.status == "member"}
             for name, entry in scenario.organisations.items()
@@ -283,6 +286,8 @@ class MatterGrouper:
         crisis = int(ruling.ruling.crisis) if ruling is not None else serial
         if crisis <= 0 or crisis not in self.crises:
             return False
+        if kind == kinds.E_APPEAL:  # a state that has asked once is not said to have kept silent
+            self.said.add((kinds.E_NO_APPEAL, crisis))
         of_it = [one for one in self.matters if one.appeal is not None and one.appeal.crisis == crisis]
         matter = next((one for one in reversed(of_it) if one.is_open or closed_on(one) == row.day), None)
         if matter is None or kind in (kinds.E_APPEAL, kinds.E_TABLED):
@@ -313,16 +318,20 @@ class MatterGrouper:
         same = [one for one in self.matters if one.is_open and one.rows[0].kind == kinds.E_MOBILISED]
         matter = next((one for one in same if one.rows[0].subject == row.subject), None)
         if row.kind == kinds.E_MOBILISED:
+            self.forces[int(row.subject)] = (int(row.organisation), int(row.who))
             self.add(row, is_open=True).unions = {state: union for union, members in self.armies.items() for state in members}
         elif row.kind == kinds.E_ARRIVED and matter is not None:
             matter.rows.append(row)
         elif row.kind == kinds.E_GONE:
+            self.forces.pop(int(row.subject), None)
             if matter is not None:
                 matter.is_open = False
                 if len(matter.rows) == 1 and row.value < 1.0:
                     matter.text = translate(NOBODY_WENT, self.language, who=self.state(row.who), whose=self.called(row))
                     return
-            self.add(row)
+            withdrawal = self.add(row)
+            if (row.organisation, row.who) in self.forces.values():
+                withdrawal.sentence = translate(ONE_WITHDRAWN, self.language, who=self.state(row.who), whose=self.called(row))
 
     def take_exercise(self, row: np.record) -> None:
         """Process a row about an exercise, grouping it with the absentees."""

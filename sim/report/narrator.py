@@ -18,7 +18,7 @@ from sim.world.layout import World
 FOLLOWED = frozenset({
     kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_CRISIS_OPENED, kinds.E_OUTCOME, kinds.E_LEADER, kinds.E_LEADER_LEFT,
     kinds.E_RISK_WEIGHED, kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE, kinds.E_COUP_FAILED, kinds.E_LAND, kinds.E_SPLIT,
-    kinds.E_STATE_ENDED,
+    kinds.E_STATE_ENDED, kinds.E_REGIME,
 })  # fmt: skip
 """The kinds of event that the narrator needs or words."""
 STANDING = (history.RANK, history.REACH)
@@ -110,7 +110,8 @@ class Narrator:
             return ""
         target, enemy = context.names.states[row.who], context.names.states[row.whom] if row.whom >= 0 else None
         if kind == kinds.AGGRESSION and enemy is not None and self._is_off_territory(target, enemy):
-            return translate(PLACED["war abroad"], language, who=context.state(row.who), whom=context.state(row.whom))
+            key = "war on the border" if self.places.has_lost_land_of(target, enemy, int(row.day)) else "war abroad"
+            return translate(PLACED[key], language, who=context.state(row.who), whom=context.state(row.whom))
         name = self.places.find_town(kind, target, enemy, int(row.day))
         if name is None:
             return ""

@@ -33,7 +33,7 @@ BECAUSE = translatable({
     kinds.NO_SUCH_INSTRUMENT: "the treaty does not provide for this", kinds.NO_HOST_CONSENT: "the host does not consent",
     kinds.VOTE_LOST_BY_ARREARS: "it has lost its vote for unpaid dues", kinds.PARTICIPATION_FROZEN: "it is not participating",
     kinds.TARGET_IS_AGGRESSOR: "it began the fighting itself", kinds.TASK_NOT_OF_THE_FORCE: "the force has no such task",
-    kinds.NOT_ALL_CONSENT: "not all members consent", kinds.DIRECTED_AGAINST_A_MEMBER: "it would be aimed at a member",
+    kinds.NOT_ALL_CONSENT: "not all members consent", kinds.DIRECTED_AGAINST_A_MEMBER: "it would be in two opposing blocs",
     kinds.NOTICE_RUNNING: "its notice is still running", kinds.OBLIGATIONS_OPEN: "it has obligations to settle",
     kinds.NOT_OPEN_TO_THIS_STATE: "the treaty is not open to it", kinds.NO_ARMED_ATTACK: "there is no armed attack",
     kinds.UNKNOWN_TO_THE_CHARTER: "the law does not provide for this", kinds.OWN_CASE: "this is its own case",
@@ -121,6 +121,8 @@ NOBODY_WENT = Message(
     "no member sends troops to {who} after all, and the decision of {whose} is not carried out", context="chronicle"
 )
 """Templates for a force that was approved but received no troops."""
+ONE_WITHDRAWN = Message("{whose} withdraws one of its forces from {who}", context="chronicle")
+"""The template for a force that leaves while another of the same organisation stays."""
 BETWEEN = Message("{broker} mediates between {whom} and {who}", context="chronicle")
 """Templates for a government mediating between two others."""
 OWN_TALKS = Message("{broker} seeks talks with {other}", context="chronicle")

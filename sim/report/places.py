@@ -101,6 +101,12 @@ class Places:
                 return self.scenario.map.name_on(town.name, today)
         return None
 
+    def has_lost_land_of(self, state: str, owner: str, day: int) -> bool:
+        """Return whether the map has a state occupy land of `owner` on a day, but the run has taken all of it back."""
+        claims = self._claims.on(day), self._claims_on(day)
+        on_map, in_run = ((owner, state) in zip(owners, holders, strict=True) for owners, holders in claims)
+        return on_map and not in_run
+
     def _is_held(self, state: str, at: At, day: int) -> bool:
         """Return whether a state holds one of its own towns. Land that the map never gave it cannot have been taken."""
         home = distance_degrees(at, capital_coordinates(self.scenario.states[state]))

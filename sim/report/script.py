@@ -77,6 +77,8 @@ def ending_of(begun: np.record, ended: np.record, is_open_land: bool = False) ->
         return STAND_OFF if ended.value < 1.0 else TRUCE
     if outcome == SETTLED and kind == kinds.UNREST:
         return COMPROMISE
+    if outcome == SETTLED and kind == kinds.TERROR:
+        return QUIET
     if outcome == GOVERNMENT_FALLEN and kind == kinds.COUP:
         return LOST_AGAIN
     return PREVAILED if outcome == TERRITORY_LOST and is_open_land else outcome

@@ -78,6 +78,9 @@ class ShortChronicler(Chronicler):
             self.grave.add(subject)
         elif kind == kinds.E_OUTCOME:
             self.outcomes[subject] = row.copy()
+        elif kind == kinds.E_DISPUTE_OPENED:  # the clash that opens a dispute has changed something
+            same = (row.day, row.who, row.whom)
+            self.minor |= {serial: False for serial, one in self.crises.items() if (one.day, one.who, one.whom) == same}
         elif kind in GRAVE:
             ruling = self.rulings.get(subject) if kind == kinds.E_UPHELD else None
             self.grave.add(subject if ruling is None else int(ruling.ruling.crisis))

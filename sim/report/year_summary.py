@@ -9,8 +9,8 @@ from sim.utils.messages import translatable
 from sim.utils.translation import list_names, translate
 
 WORDS = translatable({
-    "lead": "Also in {year}: {parts}", "pair": "{first} and {second}", "times": "{place} ({n} times)", "twice": "{place} (twice)",
-    "pairs": "skirmishes between {pairs}", "border_clash": "border skirmishes in {states}",
+    "lead": "Also in {year}: {parts}", "pair": "between {first} and {second}", "times": "{place} ({n} times)",
+    "twice": "{place} (twice)", "pairs": "skirmishes {pairs}", "border_clash": "border skirmishes in {states}",
     "insurgency": "small armed risings in {states}", "terror": "terrorist attacks in {states}",
     "dead": "{n} dead in these incidents", "disaster": "disasters in {states}",
     "trafficking": "drug trafficking through {states}", "exercise": "exercises in {states}",
@@ -52,7 +52,7 @@ def summarise_year(routine: Routine, year: int, names: Names, language: str) -> 
         occurrences = Counter(routine.places.get(key, ())).most_common()
         pairs = [name_parties(parties, times) for parties, times in occurrences if len(parties) > 1]
         single = [name_parties(parties, times) for parties, times in occurrences if len(parties) == 1]
-        parts = [fill("pairs", pairs=", ".join(pairs))] if pairs else []
+        parts = [fill("pairs", pairs=list_names(pairs, language))] if pairs else []
         return parts + ([fill(key, states=list_names(single, language))] if single else [])
 
     parts = [part for key in FIGHTS for part in describe(key)]

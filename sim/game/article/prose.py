@@ -146,7 +146,7 @@ class Writer:
             return self._force(item, whose, who)
         if item.matter.is_folded:
             return [say(language, "widens")]
-        if item.kind == kinds.E_GONE:
+        if item.kind == kinds.E_GONE and not item.matter.sentence:
             return [say(language, "withdraws", whose=whose, state=who)]
         if item.kind == kinds.E_GARRISON_CHANGED and len(item.rows) > 1:
             return [self._garrisons(item)]
