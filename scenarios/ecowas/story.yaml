@@ -53,7 +53,7 @@ measures:
 
 expect:
   monrovia-1990: {title: "The letter from Monrovia is mostly answered by troops", share: "granted(liberia-1990) >= 'peacekeepers'", at_least: 0.6, margin: 0.04, because: "alliances.yaml liberia_1990: 3,500 men within six weeks"}
-  monrovia-disputed: {title: "... against the will of Abidjan and Ouagadougou: if every head of state had to agree, they would come less often", share: "granted(liberia-1990) >= 'peacekeepers'", at_most: 0.45, margin: 0.05, set: [organisations.ECOWAS.charter.votes.default=consensus], runs: 100, because: "alliances.yaml liberia_1990, positions"}
+  monrovia-disputed: {title: "... against the will of Abidjan and Ouagadougou: if every head of state had to agree, they would come less often", share: "granted(liberia-1990) >= 'peacekeepers'", at_most: 0.45, margin: 0.05, set: [organisations.ECOWAS.charter.votes.default=consensus], runs: 1000, because: "alliances.yaml liberia_1990, positions"}
   freetown-1997: {title: "An elected president in exile more often than not gets troops", share: "granted(freetown-1997) >= 'peacekeepers'", given: "fired(freetown-1997)", at_least: 0.5, margin: 0.04, because: "background: Nigerian troops retook Freetown in February 1998"}
   no-law-no-empty-chair: {title: "Before 1999 no coup costs a government its chair", share: "variable(early-suspensions) == 0", at_least: 1.0, because: "alliances.yaml: six coups from 1992 to 1999 drew nothing, or words"}
   empty-chairs: {title: "After it a government is suspended again and again", measure: empty-chairs, at_least: 5, at_most: 11, margin: 0.5, because: "alliances.yaml and background: 2009, 2010, 2012 twice, 2020, 2021, 2022 and 2023 at least"}
@@ -61,7 +61,7 @@ expect:
   banjul-2017: {title: "A force for The Gambia is more likely than not", share: "granted(banjul-siege) >= 'peacekeepers'", given: "fired(banjul-siege)", at_least: 0.5, at_most: 0.97, margin: 0.04, because: "alliances.yaml gambia_2016"}
   jammeh-goes: {title: "... and where it comes, he goes", share: "fired(jammeh-leaves)", given: "granted(banjul-siege) >= 'peacekeepers'", at_least: 0.85, margin: 0.04, because: "alliances.yaml gambia_2016: without a shot"}
   abidjan-2011: {title: "None for Abidjan, mostly", share: "granted(abidjan-siege) >= 'peacekeepers'", given: "fired(abidjan-siege)", at_most: 0.4, margin: 0.04, because: "alliances.yaml cote_divoire_2010: threatened, not sent"}
-  niamey-2023: {title: "None for Niamey, mostly", share: "granted(niger-2023) >= 'peacekeepers'", given: "fired(niger-2023)", at_most: 0.4, margin: 0.04, because: "background: activated, not sent"}
+  niamey-2023: {title: "None for Niamey, mostly", share: "granted(niger-2023) >= 'peacekeepers'", given: "fired(niger-2023)", at_most: 0.4, margin: 0.04, runs: 1000, because: "background: activated, not sent"}
   mali-north: {title: "Mali's north more often than not gets troops", share: "granted(mali-north) >= 'peacekeepers'", given: "fired(mali-north)", at_least: 0.5, margin: 0.04, because: "alliances.yaml mali_2012_north"}
   mauritania: {title: "Mauritania mostly leaves", share: "not member(MRT, ECOWAS)", at_least: 0.6, margin: 0.04, because: "background"}
   sahel-alliance: {title: "Three juntas found an alliance", share: "in_force(AES)", given: "fired(sahel-charter)", at_least: 0.7, margin: 0.04, because: "background"}
