@@ -51,6 +51,7 @@ class GameReadings(Bargaining, GameRecord):
         self._narrator: tuple[Narrator, GameBranch, int] | None = None
         """The narrator, the branch that it follows, and how many of its rows it has read."""
         self._indicators: dict[str, IndicatorReader] = {}
+        self._undated_places: Mapping[int, Mapping[Any, str]] = {}
         self._places_by_era: dict[tuple[str, ...], Mapping[int, Mapping[Any, str]]] = {}
         super().__init__(beginning, is_blank)
 
@@ -192,7 +193,8 @@ class GameReadings(Bargaining, GameRecord):
         entry, today = self.scenario.map, self.today
         era = tuple(str(entry.name_on({"en": name}, today)) for name in entry.place_names)
         if era not in self._places_by_era:
-            self._places_by_era[era] = dated_place_names(place_names(self.scenario), entry, today)
+            self._undated_places = self._undated_places or place_names(self.scenario)
+            self._places_by_era[era] = dated_place_names(self._undated_places, entry, today)
         return self._places_by_era[era]
 
     def agenda(self, state: str) -> list[Matter]:

@@ -1,9 +1,7 @@
 """The main loop and the screen stack, in a window or headless under SDL's dummy driver."""
 
-import math
 import os
 import signal
-import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import Protocol
@@ -15,15 +13,6 @@ REMEDY = (
 )
 FRAMES = 60
 """Maximum frames per second."""
-REPEAT = (350, 40)
-"""Key repeat delay and interval, in milliseconds."""
-TURN = 0.001
-"""The interpreter's thread switch interval in seconds, so that rendering and forecast threads yield to the interface.
-
-The default of 5 ms, incurred on each return from compiled code, is a third of a frame.
-"""
-FRAME_TURN = 0.01
-"""The interval during a frame, so that those threads seldom take the interpreter from the drawing thread."""
 
 
 class NoDisplayError(BatchError):
@@ -50,17 +39,18 @@ checked_pygame()
 import pygame  # noqa: E402
 
 from sim.gui import display  # noqa: E402
+from sim.gui.background import drawing_frame, rank_below_drawing  # noqa: E402
 from sim.gui.display import SMALLEST as SMALLEST  # noqa: E402
 from sim.gui.i18n import choose, translate  # noqa: E402
 from sim.gui.kit.core import Ui  # noqa: E402
 from sim.gui.kit.fonts import can_draw  # noqa: E402
 from sim.gui.kit.keys import KeyMap, layout_labels  # noqa: E402
 from sim.gui.kit.press_queue import PressQueue  # noqa: E402
-from sim.gui.kit.theme import SCALES, Theme  # noqa: E402
+from sim.gui.kit.theme import Theme  # noqa: E402
 from sim.gui.kit.widgets import tips_of  # noqa: E402
-from sim.gui.map.worker import between_frames  # noqa: E402
 from sim.gui.memory_tuning import bound_heap  # noqa: E402
 from sim.gui.recovery import Recovery, collecting_thread_errors, recover  # noqa: E402
+from sim.gui.scaling import fit_canvas, fit_theme  # noqa: E402
 from sim.gui.settings import Settings, load_settings, save_settings  # noqa: E402
 from sim.gui.sound import Sounds  # noqa: E402
 from sim.utils.alphabet import ALPHABET  # noqa: E402
@@ -81,24 +71,6 @@ class Screen(Protocol):
 ErrorReport = Callable[["App", Recovery], Screen]
 """Creates the screen that reports an unexpected error."""
 
-LEAST_LAYOUT = (1060, 640)
-"""The smallest size, in logical pixels, for which screens are laid out."""
-LEAST_SCALE = 0.5
-"""The scale below which text is illegible. A window that is too small for it shows a part of the layout."""
-
-NEARLY = 0.92
-"""The fraction of a scale's nominal height that a window needs. A slightly large layout still fits; small text is tiring."""
-
-
-LEGIBLE = (750, 0.85)
-"""The window height from which 11-pixel small print fits, and the scale that gives it."""
-
-
-def usual_scale(high: int) -> float:
-    """Return the default interface scale for a window height in pixels; 1080 gives 1."""
-    found = max((scale for scale in SCALES if high / 1080 >= NEARLY * scale), default=SCALES[0])
-    return max(found, LEGIBLE[1]) if high >= LEGIBLE[0] else found
-
 
 class App:
     """The window with its `Ui`, settings, sounds and stack of screens."""
@@ -118,7 +90,6 @@ class App:
             NoDisplayError: If there is no display.
         """
         bound_heap()
-        sys.setswitchinterval(TURN)
         self.headless = headless
         self.waits_for_queries = headless
         """Whether a paused game computes slow queries while it draws, so that screenshots and tests get complete frames."""
@@ -132,7 +103,11 @@ class App:
         self.full = full or self.settings.full_screen
         self.turning = False
         """Whether to toggle full screen after this frame."""
-        self.surface = opened(size, headless, self.full)
+        try:
+            self.surface = display.open_window(size, headless, self.full)
+        except pygame.error as error:
+            remedy = "use `article4 run` to simulate without one, or `article4 shot` for screenshots"
+            raise NoDisplayError(f"no display is available ({error}); {remedy}") from None
         self.density = 1.0 if headless else display.density()
         """Pixels per point of the screen that the window is on."""
         self.ui = self.new_ui()
@@ -151,23 +126,13 @@ class App:
 
     def new_ui(self) -> Ui:
         """Create the state of the widgets, with nothing drawn yet."""
-        ui = Ui(self.canvas(), self.theme(), KeyMap(self.settings.keys, layout_labels()))
+        ui = Ui(fit_canvas(self.surface, self.density), self.theme(), KeyMap(self.settings.keys, layout_labels()))
         ui.translate = translate
         return ui
 
-    def canvas(self) -> pygame.Surface:
-        """Return the surface to draw on: the window's, or a larger one if no layout fits the window."""
-        least_width, least_height = (math.ceil(length * LEAST_SCALE * self.density) for length in LEAST_LAYOUT)
-        size = max(least_width, self.surface.get_width()), max(least_height, self.surface.get_height())
-        return self.surface if size == self.surface.get_size() else pygame.Surface(size, 0, self.surface)
-
     def theme(self) -> Theme:
-        """Return the theme for the current settings, scaled down if the window is small."""
-        s = self.settings
-        wide, high = (round(pixels / self.density) for pixels in self.surface.get_size())
-        usual = s.scale if s.scale > 0 else usual_scale(high)
-        fits = min(wide / LEAST_LAYOUT[0], high / LEAST_LAYOUT[1])
-        return Theme(min(usual, max(LEAST_SCALE, fits)) * self.density, s.text_factor, s.palette, s.reduced_motion)
+        """Return the theme for the current settings and window."""
+        return fit_theme(self.settings, self.surface, self.density)
 
     def apply(self) -> None:
         """Apply changed settings and save them."""
@@ -219,18 +184,12 @@ class App:
         tips_of(self.ui).close()
 
     # -- the loop -----------------------------------------------------------------------------------------------------
+    @drawing_frame()
     def frame(self, events: Sequence[pygame.event.Event], now: float) -> None:
         """Run one frame: handle events, draw and play sounds. Background threads give way meanwhile."""
-        between_frames.clear()
-        sys.setswitchinterval(FRAME_TURN)
-        try:
-            self._run_frame(events, now)
-        finally:
-            sys.setswitchinterval(TURN)
-            between_frames.set()
-
-    def _run_frame(self, events: Sequence[pygame.event.Event], now: float) -> None:
         self.now = now
+        if not self.waits_for_queries:
+            rank_below_drawing()
         passed = [display.in_pixels(event, self.density) for event in events if not self.own(event)]
         ui = self.ui
         ui.begin(passed, now)
@@ -270,7 +229,7 @@ class App:
         """Adapt to a new size or density of the window. Below the smallest size the picture is cropped."""
         self.surface = display.surface()
         self.density = display.density()
-        self.ui.surface = self.canvas()
+        self.ui.surface = fit_canvas(self.surface, self.density)
         self.ui.layers.forget()
         theme = self.theme()
         if theme.scale != self.ui.theme.scale:
@@ -281,7 +240,7 @@ class App:
         """Toggle full screen and save the setting."""
         self.full = self.settings.full_screen = not self.full
         if not self.headless:
-            opened(self.size, False, self.full)
+            display.open_window(self.size, False, self.full)
             self.resized()
         self.apply()
 
@@ -388,16 +347,3 @@ class App:
         while frames > 0 or self.ui.layers.is_coming:
             self.frame([], (self.now if now is None else now) + 1 / FRAMES)
             frames -= 1
-
-
-def opened(size: tuple[int, int], headless: bool, full: bool) -> pygame.Surface:
-    """Open the window and return its surface. Raises NoDisplayError if there is no display."""
-    try:
-        surface = display.open_window(size, headless, full)
-        if not headless:
-            pygame.key.set_repeat(*REPEAT)
-        return surface
-    except pygame.error as error:
-        raise NoDisplayError(
-            f"no display is available ({error}); use `article4 run` to simulate without one, or `article4 shot` for screenshots"
-        ) from None

@@ -5,10 +5,13 @@ stop, and this module waits until it has.
 """
 
 import atexit
+import os
+import sys
 import threading
 import time
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Any, TypeVar
 from weakref import WeakSet
 
@@ -21,6 +24,47 @@ REMEMBERED = 256
 PATIENCE = 60.0
 """Total seconds to wait for all threads at exit. A thread that is compiling the simulation cannot be interrupted."""
 _begun: "WeakSet[threading.Thread]" = WeakSet()
+TURN = 0.001
+"""The interpreter's thread switch interval in seconds, so that rendering and forecast threads yield to the interface.
+
+The default of 5 ms, incurred on each return from compiled code, is a third of a frame.
+"""
+FRAME_TURN = 0.01
+"""The interval during a frame, so that those threads seldom take the interpreter from the drawing thread."""
+LONGEST_PAUSE = 0.05
+"""Seconds for which a job gives way to a frame at most."""
+SIMULATING, NICENESS = ("queries", "forecast"), 10
+"""The names of the threads that simulate, and how far they rank below drawing. As equals they take over half of two cores."""
+_ranked: "WeakSet[threading.Thread]" = WeakSet()
+between_frames = threading.Event()
+"""Clear while the window draws. Painting holds the interpreter's lock, so a job that went on would double the frame's time."""
+between_frames.set()
+
+
+@contextmanager
+def drawing_frame() -> Iterator[None]:
+    """Make background threads give way within this context."""
+    between_frames.clear()
+    sys.setswitchinterval(FRAME_TURN)
+    try:
+        yield
+    finally:
+        sys.setswitchinterval(TURN)
+        between_frames.set()
+
+
+def give_way() -> None:
+    """Wait in a background thread until the frame that is being drawn has ended."""
+    between_frames.wait(LONGEST_PAUSE)
+
+
+def rank_below_drawing() -> None:
+    """Lower the priority of new `SIMULATING` threads. Only Linux has a niceness for each thread."""
+    for thread in threading.enumerate() if sys.platform == "linux" else ():
+        if thread.name.startswith(SIMULATING) and thread.native_id and thread not in _ranked:
+            _ranked.add(thread)
+            with suppress(OSError):  # it has ended, or a sandbox forbids it
+                os.setpriority(os.PRIO_PROCESS, thread.native_id, os.nice(0) + NICENESS)
 
 
 def start_background_thread(work: Callable[[], object], name: str) -> threading.Thread:
@@ -61,7 +105,7 @@ class BackgroundQueries:
             if at_once or job.is_done:
                 self._store(query.key, job())
             else:
-                self._pending[query.key] = self._pool.submit(job)
+                self._pending[query.key] = self._pool.submit(lambda: give_way() or job())
         return self._values.get(query.key)
 
     def previous(self, query: "SlowQuery[T]") -> T | None:
@@ -91,6 +135,7 @@ class BackgroundQueries:
 
     def wait(self) -> None:
         """Wait for all values, and collect them."""
+        between_frames.set()
         for future in self._pending.values():
             future.result()
         self.collect()

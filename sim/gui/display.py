@@ -20,6 +20,8 @@ TITLE_BAR = 40
 """Points of the desktop's height that are left for the window's frame."""
 SCALING_DRIVERS = ("cocoa", "wayland", "windows")
 """Drivers that enlarge a blurred picture unless the window requests high density."""
+REPEAT = (350, 40)
+"""Key repeat delay and interval, in milliseconds."""
 MOUSE_EVENTS = (pygame.MOUSEMOTION, pygame.MOUSEBUTTONDOWN, pygame.MOUSEBUTTONUP)
 
 _window: pygame.Window | None = None
@@ -68,6 +70,7 @@ def open_window(size: tuple[int, int], headless: bool, full: bool) -> pygame.Sur
         pygame.display.set_icon(icon)
         pygame.display.set_mode(*(((0, 0), pygame.FULLSCREEN) if full else (fitting, pygame.RESIZABLE)))
     pygame.key.start_text_input()
+    pygame.key.set_repeat(*REPEAT)
     return surface()
 
 

@@ -28,6 +28,8 @@ KEPT = 128 << 20
 """Bytes of free memory to retain at the top of the heap for the next images."""
 NOT_NEEDED = 4
 """MADV_DONTNEED (sys/mman.h): file-backed pages are dropped and read again on demand."""
+NEW_OBJECTS = 10_000
+"""Net allocations between garbage collections. A panel's strokes exceed Python's 700 many times, and are freed without one."""
 COMPILER = "libllvmlite"
 AREA = re.compile(r"^([0-9a-f]+)-([0-9a-f]+) (\S{4}) \S+ \S+ \S+\s*(.*)$")
 
@@ -45,7 +47,8 @@ def bound_heap() -> bool:
 
 
 def freeze_gc() -> None:
-    """Exclude all current objects from garbage collection. Call this after loading something large."""
+    """Exclude all current objects from garbage collection, and collect less often. Call this after loading something large."""
+    gc.set_threshold(NEW_OBJECTS)
     gc.unfreeze()
     gc.collect()
     gc.freeze()

@@ -17,6 +17,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -54,7 +55,7 @@ def start_game(start: str):
 class Window:
     """A game's window without a display, whose frames are timed."""
 
-    def __init__(self, start: str) -> None:
+    def __init__(self, start: Callable) -> None:
         from sim.gui.app import App
         from sim.gui.screens.flow.game_screen import GameScreen
         from sim.gui.screens.flow.loading import Loading
@@ -62,7 +63,7 @@ class Window:
 
         self.app = App((1920, 1080), headless=True, settings=Settings(scale=1.0, pause_on=()))
         self.app.waits_for_queries = False  # as with a display
-        self.app.push(Loading(self.app, lambda: start_game(start), lambda game: GameScreen(self.app, game)))
+        self.app.push(Loading(self.app, start, lambda game: GameScreen(self.app, game)))
         while not hasattr(self.app.top, "view"):
             assert not self.app.top.fault, self.app.top.fault
             self.app.settle(1)
@@ -104,7 +105,7 @@ class Window:
 
 def play_round(start: str) -> dict[str, tuple[float, float]]:
     """Return the worst (CPU, clock) milliseconds of each action."""
-    window = Window(start)
+    window = Window(lambda: start_game(start))
     view = window.view
     view.open("council", view.motions()[0])
     worst = {"open": window.time_frames()}

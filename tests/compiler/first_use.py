@@ -194,14 +194,14 @@ def run_commands() -> None:
     shutil.copy(ROOT / "docs" / "examples" / "agents" / "grudge.py", "grudge.py")
     SUITES["small"] = Suite("small", "tutorial", (("first-quarter", STATE),), 1, 1)
     ResponseSubject.weights = ResponseSubject.weights[:4]
-    open_window, show_frame = app.opened, app.App.show_frame
+    open_window, show_frame = app.display.open_window, app.App.show_frame
 
     def show_until_loaded(self):
         show_frame(self)
         self.running = not isinstance(self.top, game_screen.GameScreen)
 
     with (
-        patch.object(app, "opened", lambda size, headless, full: open_window(size, True, full)),
+        patch.object(app.display, "open_window", lambda size, headless, full: open_window(size, True, full)),
         patch.object(app.App, "show_frame", show_until_loaded),
         patch.object(sys, "stdin", io.TextIOWrapper(io.BytesIO(SEAT_REQUESTS))),
     ):

@@ -10,8 +10,8 @@ from gui.stage import Stage
 
 from sim.game.forecasting.service import Foresight
 from sim.game.session import Game
-from sim.gui.app import usual_scale
 from sim.gui.map.modes import MODES
+from sim.gui.scaling import usual_scale
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.common.icons import men
 from sim.gui.screens.flow.game_screen import GameScreen

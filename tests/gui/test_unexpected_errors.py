@@ -13,9 +13,9 @@ from sim.game.storage import saves
 from sim.game.turns.questions import FIGHT, Turn
 from sim.game.turns.table import Table
 from sim.gui import recovery
-from sim.gui.app import LEAST_LAYOUT
 from sim.gui.background import start_background_thread
 from sim.gui.save_slots import autosaved, list_saves, save_folder
+from sim.gui.scaling import LEAST_LAYOUT
 from sim.gui.screens.flow import game_screen
 from sim.gui.screens.flow.error_screens import ErrorScreen, FailureScreen
 from sim.gui.screens.flow.game_screen import GameScreen

@@ -210,13 +210,11 @@ class Layers:
         if block.again > 0:
             block.again -= 1
             return True
-        has_other_focus = block.focus != (ui.focus, ui.focus_shown)
-        if has_other_focus and not block.ids.isdisjoint((ui.focus, block.focus[0])):
+        if block.focus != (ui.focus, ui.focus_shown) and not block.ids.isdisjoint((ui.focus, block.focus[0])):
             return True
         if block.mouse is not None and block.mouse != ui.place:
             return True
-        is_outdated = has_other_focus or (block.tick, block.top_level) != (tick, ui.top_level)
-        if is_outdated or ui.memory.has_changed(block.remembered, block.memory):
+        if (block.tick, block.top_level) != (tick, ui.top_level) or ui.memory.has_changed(block.remembered, block.memory):
             block.is_late = True
             return block is self.next or not patient
         return ui.instant - block.since > OLDEST + 0.11 * block.turn

@@ -87,8 +87,9 @@ def crop_and_fade(name: str, size: tuple[int, int], fade: float, ground: Colour,
     return small
 
 
+@lru_cache(maxsize=5)
 def picture(name: str) -> pygame.Surface:
-    """Load a scene: a shipped one by name, or a scenario's own from its data URI."""
+    """Load a scene: a shipped one by name, or a scenario's own from its data URI. Another thread may load it in advance."""
     if name.startswith(EMBEDDED):
         return pygame.image.load(io.BytesIO(content_of(name)))
     return pygame.image.load(str(asset("scenes", f"{name}.png")))

@@ -69,6 +69,7 @@ def rounded(size: tuple[int, int], radius: float, fill: Tint, edge: Tint | None 
     return stretched(tile, corner, (wide, high))
 
 
+@lru_cache(maxsize=256)
 def rounded_tile(corner: int, radius: float, fill: Tint, edge: Tint | None, thick: float) -> pygame.Surface:
     """The smallest rounded box that has all corners and one pixel of each side."""
     side = 2 * corner + 1

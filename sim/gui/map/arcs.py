@@ -8,8 +8,7 @@ import pygame
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.painter import extent
-from sim.gui.kit.shapes import smooth_line
-from sim.gui.kit.strokes import around
+from sim.gui.kit.shapes import smooth, smooth_line
 from sim.gui.map.marker_data import Deployment, Place
 from sim.gui.map.projections import Projection
 from sim.gui.map.protocols import MarkCanvas
@@ -21,9 +20,11 @@ TOGETHER = 5
 """Dashes per stroke. With one stroke per dash, the overhead equalled the painting time."""
 DASH, SPACE = 11.0, 8.0
 """Dash and gap lengths in logical pixels."""
+HEADINGS, SHIFTS = 60, 2
+"""The directions in half a turn, and the positions within a pixel, for which a dash has an image."""
 LOW = 700.0
 """Map height below which planned routes get no label, because there is barely space for the markers."""
-GOLD, PALE = (244, 206, 112), (206, 190, 150)
+GOLD, PALE, EDGE = (244, 206, 112), (206, 190, 150), (10, 16, 24)
 
 
 def great_circle(origin: Place, goal: Place) -> np.ndarray:
@@ -96,7 +97,7 @@ def _stroke(ui: Ui, points: np.ndarray, colour, wide: float) -> None:
 
 def _inked(surface: pygame.Surface, points: tuple[tuple[float, float], ...], colour, edge: int, lines: int) -> None:
     """Paint `lines` antialiased lines side by side over a dark outline."""
-    pygame.draw.lines(surface, (10, 16, 24), False, points, edge)
+    pygame.draw.lines(surface, EDGE, False, points, edge)
     for line in range(lines):
         shift = line - (lines - 1) / 2
         smooth_line(surface, colour, [(x, y + shift) for x, y in points])
@@ -108,31 +109,30 @@ def _dashes(ui: Ui, box: Box, points: np.ndarray) -> None:
     starts = np.arange(0.0, along[-1] - DASH, DASH + SPACE)
     ends = [np.column_stack([np.interp(starts + more, along, points[:, axis]) for axis in (0, 1)]) for more in (0.0, DASH)]
     seen = ((ends[0] >= (box.x, box.y)) & (ends[0] <= (box.right, box.bottom))).all(axis=1)
-    s = ui.theme.scale
-    edge, lines = max(1, round(3.6 * s)), max(1, round(1.8 * s))
-    dashes = [((x, y), (to_x, to_y)) for x, y, to_x, to_y in (np.column_stack([ends[0][seen], ends[1][seen]]) * s).tolist()]
+    s, (start, end) = ui.theme.scale, (points[seen] for points in ends)
+    headings = np.round(np.arctan2(*(end - start).T[::-1]) * HEADINGS / np.pi).astype(int) % HEADINGS
+    side = _dash_image(0, 0, 0, s).width
+    corners, shifts = np.divmod(np.round(((start + end) * s / 2 - side // 2) * SHIFTS).astype(int), SHIFTS)
+    images = [_dash_image(*look, s) for look in np.column_stack([headings, shifts]).tolist()]
+    dashes = [*zip(images, map(tuple, corners.tolist()), strict=True)]
     for first in range(0, len(dashes), TOGETHER):
         some = tuple(dashes[first : first + TOGETHER])
-        ui.stroke(extent([end for dash in some for end in dash], edge), _inked_each, some, GOLD, edge, lines)
+        area = pygame.Rect(some[0][1], (side, side)).unionall([(corner, (side, side)) for _, corner in some])
+        ui.stroke(area, pygame.Surface.fblits, some, pygame.BLEND_PREMULTIPLIED)
 
 
-def _inked_each(
-    surface: pygame.Surface, dashes: tuple[tuple[tuple[float, float], ...], ...], colour, edge: int, lines: int
-) -> None:
-    """Paint a group of dashes. pygame rasterises an antialiased line differently when it is clipped, so each dash is painted
-    unclipped and the pixels outside the clip area are then restored.
-    """
-    part = surface.get_clip()
-    for dash in dashes:
-        whole = pygame.Rect(extent(dash, edge)).clip(surface.get_rect())
-        if not part.colliderect(whole):
-            continue
-        beyond = [(strip, surface.subsurface(strip).copy()) for strip in around(whole, part)] if not part.contains(whole) else []
-        surface.set_clip(whole)
-        _inked(surface, dash, colour, edge, lines)
-        for strip, before in beyond:
-            surface.blit(before, strip)
-    surface.set_clip(part)
+@lru_cache(maxsize=HEADINGS * SHIFTS**2)
+def _dash_image(heading: int, right: int, down: int, scale: float) -> pygame.Surface:
+    """Render a dash with a dark edge, moved from the image's centre by `right` and `down` fractions of a pixel."""
+    side = round((DASH + 6) * scale)
+    centre = pygame.Vector2(side // 2 + right / SHIFTS, side // 2 + down / SHIFTS)
+
+    def paint(large: pygame.Surface, finer: float) -> None:
+        for colour, wide in ((EDGE, 3.8), (GOLD, 2.0)):
+            corners = (pygame.Vector2(x * DASH, y * wide) * scale / 2 for x, y in ((-1, -1), (1, -1), (1, 1), (-1, 1)))
+            pygame.draw.polygon(large, colour, [(centre + one.rotate(180 * heading / HEADINGS)) * finer for one in corners])
+
+    return smooth((side, side), paint)
 
 
 def _arrow(ui: Ui, points: np.ndarray) -> None:

@@ -49,6 +49,7 @@ def add_scaled(surface: pygame.Surface, light: pygame.Surface, step: int) -> Non
     wide, high = light.get_size()
     across = (wide - 1) * step
     for top in range(0, max(1, high - 1), BAND):
+        raise_if_cancelled()
         rows = min(BAND, high - 1 - top)
         if rows < 1 or across < 1:
             break
@@ -101,6 +102,7 @@ def _edges(numbers: np.ndarray) -> np.ndarray:
 
 def blurred(masks: np.ndarray, radius: float) -> np.ndarray:
     """Three masks blurred by a radius in pixels, 0 to 255: scaled down, blurred a little, scaled up."""
+    raise_if_cancelled()
     step = max(2, int(radius / 3))
     wide, high = masks.shape[:2]
     surface = pygame.Surface((wide, high), 0, 32)

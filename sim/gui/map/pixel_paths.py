@@ -10,6 +10,7 @@ import numpy as np
 
 from sim.gui.map.camera import Camera
 from sim.gui.map.projected_atlas import Figures, cut_off
+from sim.gui.map.worker import raise_if_cancelled
 
 BEYOND = 16
 """Pixels around the window that are still drawn."""
@@ -42,6 +43,7 @@ def visible_shapes(
     counted = pairwise([0, *np.add.reduceat(near, begin[:-1], dtype=np.int64).cumsum().tolist()])
     labels = figures.label[seen].tolist()
     for label, (first, end), (start, stop), is_far in zip(labels, pairwise(begin.tolist()), counted, far.tolist(), strict=True):
+        raise_if_cancelled()
         part = slice(first, end)
         if not is_far:
             yield label, listed[start:stop]

@@ -177,6 +177,7 @@ def _lay(canvas: np.ndarray, mask: np.ndarray, pattern: str, colour: Colour, cor
         return
     ink_colour = np.array(colour, np.float32)
     for start in range(int(columns[0]), int(columns[-1]) + 1, BAND // 4):
+        raise_if_cancelled()
         area = (slice(start, min(start + BAND // 4, int(columns[-1]) + 1)), slice(int(rows[0]), int(rows[-1]) + 1))
         part = canvas[area]
         cover = patterns.spread(pattern, density, corner[0] + start, corner[1] + int(rows[0]), part.shape[0], part.shape[1])

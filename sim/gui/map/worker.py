@@ -6,21 +6,21 @@ Long jobs call `raise_if_cancelled()` periodically, so that obsolete work stops 
 """
 
 import threading
+import time
 from collections.abc import Callable
 from typing import Any
 
 # pygame imports this submodule lazily, and a second thread would see it half loaded, so import it before any thread starts.
 from pygame.surfarray import pixels2d  # noqa: F401
 
+from sim.gui.background import between_frames, give_way
+
 PATIENCE = 0.3
 """Seconds that `close` waits for the thread. Only jobs that never call `raise_if_cancelled` take longer."""
 mine = threading.local()
 """Thread-local reference to the current thread's worker."""
-LONGEST_PAUSE = 0.05
-"""Seconds for which a job gives way to a frame at most."""
-between_frames = threading.Event()
-"""Clear while the window draws. Painting holds the interpreter's lock, so a job that went on would double the frame's time."""
-between_frames.set()
+STINT = 0.004
+"""Seconds for which a job works before it gives way again, so that it advances even if frames follow without a gap."""
 
 
 class JobCancelled(Exception):
@@ -30,8 +30,9 @@ class JobCancelled(Exception):
 def raise_if_cancelled() -> None:
     """Raise `JobCancelled` if the current job has been cancelled, and give way to a frame. Does nothing outside a worker."""
     worker = getattr(mine, "worker", None)
-    if worker is not None:
-        between_frames.wait(LONGEST_PAUSE)
+    if worker is not None and time.perf_counter() > worker.works_until:
+        give_way()
+        worker.works_until = time.perf_counter() + STINT
     if worker is not None and worker.is_given_up:
         raise JobCancelled
 
@@ -47,6 +48,7 @@ class Worker:
         self._closed = False
         self.is_given_up = False
         """Whether the running job has been cancelled."""
+        self.works_until = 0.0
         self._found: Any = None
         self._error: BaseException | None = None
         self._thread: threading.Thread | None = None

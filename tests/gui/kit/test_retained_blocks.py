@@ -94,6 +94,12 @@ def test_the_pointer_draws_only_the_part_that_it_is_on(stage):
     assert not any(area.collidepoint(400, 100) for area in stage.ui.layers.painted), "and nothing else"
 
 
+def test_the_focus_draws_only_the_parts_that_gain_or_lose_it(stage):
+    for focus in ("press", None):
+        stage.ui.focus = focus
+        assert counted(stage, lambda: stage.step(count=3)) == {"ground": 0, "left": 1, "right": 0}
+
+
 def test_a_press_is_seen_in_the_frames_after_it(stage):
     stage.click("press")
     assert stage.app.top.pressed == 1 and stage.has("word 1")

@@ -8,9 +8,10 @@ import numpy as np
 import pygame
 import pytest
 
-from sim.gui.kit.painter import extent
+from sim.gui.kit.painter import Painter
 from sim.gui.kit.shapes import blend_colour, smooth_line
 from sim.gui.kit.strokes import Sheet, Stroke, changed, paint
+from sim.gui.kit.theme import Theme
 from sim.gui.map import arcs
 
 SIZE = (200, 150)
@@ -81,14 +82,17 @@ def test_dashes_look_alike_painted_whole_and_in_parts():
     luck = random.Random(3)
     for _ in range(300):
         x, y, way = luck.uniform(20, 160), luck.uniform(20, 110), luck.uniform(0, math.tau)
-        at = [(x + far * math.cos(way), y + far * math.sin(way)) for far in (0.0, 8.25, 14.25, 22.5)]
-        cut = tuple(pygame.Rect(extent(at, 3)).clip((0, 0, *SIZE)))
-        sheet = Sheet([*GROUND, Stroke(cut, arcs._inked_each, (((at[0], at[1]), (at[2], at[3])), arcs.GOLD, 3, 2))])
+        painter = Painter(pygame.Surface(SIZE), Theme(0.75))
+        arcs._dashes(painter, painter.screen, np.array([(x + far * math.cos(way), y + far * math.sin(way)) for far in (0, 40)]))
+        sheet = Sheet([*GROUND, *painter.strokes])
         whole, parts = pygame.Surface(SIZE), pygame.Surface(SIZE)
         paint(whole, [sheet], whole.get_rect())
         for left in range(0, SIZE[0], 16):
             paint(parts, [sheet], pygame.Rect(left, 0, 16, SIZE[1]).clip(parts.get_rect()))
         assert np.array_equal(pygame.surfarray.array3d(whole), pygame.surfarray.array3d(parts))
+        for far, is_dash in ((2, True), (9, True), (15, False), (24, True)):
+            point = (int(0.75 * (x + far * math.cos(way))), int(0.75 * (y + far * math.sin(way))))
+            assert min(point) < 0 or (whole.get_at(point) != whole.get_at((SIZE[0] - 1, SIZE[1] - 1))) == is_dash
 
 
 def test_a_line_of_two_points_is_never_given_to_what_reads_a_third(monkeypatch):

@@ -6,7 +6,8 @@ import threading
 
 import pytest
 
-from sim.gui.map.worker import Worker, between_frames, raise_if_cancelled
+from sim.gui.background import between_frames
+from sim.gui.map.worker import Worker, raise_if_cancelled
 
 
 @pytest.fixture
@@ -75,7 +76,7 @@ def test_what_pygame_loads_late_is_there_before_two_threads_can_ask_for_it():
 
 
 def test_a_job_gives_way_to_a_frame_unless_that_frame_waits_for_it(worker, monkeypatch):
-    monkeypatch.setattr("sim.gui.map.worker.LONGEST_PAUSE", 60.0)
+    monkeypatch.setattr("sim.gui.background.LONGEST_PAUSE", 60.0)
     begun = threading.Event()
     between_frames.clear()
     worker.want(lambda: begun.set() or "picture")

@@ -18,6 +18,7 @@ from sim.gui.date_format import month_name
 from sim.gui.i18n import text_languages, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
+from sim.gui.kit.scenes import picture
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import towns_in, translate_place
@@ -73,6 +74,8 @@ class CardTable:
         self.asked_at = -SURE
         """When the player was last asked to confirm starting a month with nothing answered."""
         start_background_thread(lambda: view.game.place_names, "places")  # there are many, and the first battle needs them
+        self.scenes: list[str] = []
+        """The pictures of the hand. They are loaded before a card is opened, because each takes a whole frame."""
         self.due: list[Goal] = []
         """Goals that have fallen due and are not yet shown."""
 
@@ -243,6 +246,10 @@ class CardTable:
         shows_hand = self.covers and self.is_open and not self.is_dealing
         hand = self.hand() if shows_hand else ()  # read before this frame's input can change it
         deals = bool(hand)
+        scenes = [event.scene_of(card) for card in hand]
+        if scenes and scenes != self.scenes:
+            self.scenes = scenes
+            start_background_thread(lambda: [*map(picture, scenes)], "scenes")
         boxes = self.places(ui, area) if deals else []
         aims = right._replace(h=self.watch.height(above))
         strip = Box(left.right + 24, area.y + 14, aims.x - left.right - 48, 2 * 50.0)
