@@ -100,5 +100,6 @@ def test_the_forecast_that_a_card_quotes_stays_off_the_drawing_thread(tmp_path, 
     stage.app.waits_for_queries = False
     stage.app.push(GameScreen(stage.app, table.clone().game))
     stage.until(lambda: any(card.say(card.entry.text) == expected for card in stage.app.top.table.hand()), seconds=60)
+    stage.app.top.table.event.scene_of(stage.app.top.table.hand()[0])
     stage.app.close()
     assert threads and threading.current_thread() not in threads

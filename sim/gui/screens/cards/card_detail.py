@@ -160,8 +160,8 @@ class EventCard:
 
     def scene_of(self, card: DealtCard) -> str:
         """Return a card's picture: the bookmark's for the game's first card, otherwise one that matches its text."""
-        entry, hand = card.entry, self.cabinet.hand
-        if len(self.cabinet.ledger.past) == 1 and hand and card.name == hand[0].name:
+        entry, hand = card.entry, self.cabinet.ledger.hand
+        if len(self.cabinet.ledger.past) == 1 and hand and card.name == hand[0]:
             return in_climate(self.view.game.scenario.bookmarks[self.cabinet.bookmark].scene, card.spot.latitude)
         return scene_of(entry.title, entry.text, entry.calls, card.name, self.view.game.today.year, card.spot)
 
