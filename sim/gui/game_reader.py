@@ -56,7 +56,7 @@ class GameQueries:
         """The list position of each lever, by motion, seat, member and side. It stays fixed when the lever's gain drops."""
         self.first_chances: dict[tuple[str | None, int, int, int], float] = {}
         """Each motion's chance at the start of the day, by seat, branch, day and serial: the baseline for today's orders."""
-        self.told: dict[str, tuple[Callable[[], Any], Any, Any]] = {}
+        self.forecast_values: dict[str, tuple[Callable[[], Any], Any, Any]] = {}
 
     @property
     def seen(self) -> SeatView:
@@ -143,9 +143,9 @@ class GameQueries:
     def foreseen(self, name: str, ticket: Any, make: Callable[[], Any]) -> Any:
         """Cache a value derived from a forecast. It is recomputed for each tenth of the rollouts, not for each day."""
         key = (round(ticket.progress, 1), self.seat, self.focus)
-        known = self.told.get(name)
+        known = self.forecast_values.get(name)
         if known is None or known[0]() is not ticket or known[1] != key:
-            known = self.told[name] = (weakref.ref(ticket), key, make())
+            known = self.forecast_values[name] = (weakref.ref(ticket), key, make())
         return known[2]
 
     def read(self, key: Any, make: Callable[[], Any]) -> Any:
@@ -207,7 +207,7 @@ class GameQueries:
             return []
         ticket = self.seen.council.watch()
         if ticket.progress < 0.08:  # keep the previous rows, so that none moves under the pointer
-            known = self.told.get("watched")
+            known = self.forecast_values.get("watched")
             chances = known[2] if known is not None and known[1][1:] == (self.seat, self.focus) else []
         else:
             chances = self.foreseen("watched", ticket, lambda: self.seen.council.watched_chances(ticket.so_far()))

@@ -12,6 +12,7 @@ from sim.gui.i18n import translate, translate_term
 from sim.gui.notifications import NotificationState
 from sim.gui.save_slots import Autosave, autosaved
 from sim.orders.order import Order
+from sim.report.events import ChronicleEvent
 from sim.report.ruling_view import RulingView
 
 if TYPE_CHECKING:
@@ -267,6 +268,11 @@ class View(NotificationState):
         self.count, self.count_since = ruling, self.app.now
         self.messages.clear()  # they would reveal the result before the count
         self.paused = True
+
+    def events(self) -> list[ChronicleEvent]:
+        """What has happened so far. While a vote is counted, its day is left out, which would reveal the result."""
+        events, count = super().events(), self.count
+        return events if count is None else [event for event in events if event.day < count.day]
 
     def open_next_decision(self) -> None:
         """Open the panel or dialog of the decision that is due first."""

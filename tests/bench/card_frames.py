@@ -4,6 +4,7 @@ deal      a month ends and the next cards are dealt
 open      a card is opened, which starts the forecasts of its answers
 answer    an answer is selected
 back      the card is put back
+give      an answer is confirmed, which changes the other cards and the chances of the goals
 """
 
 from collections import defaultdict
@@ -12,7 +13,7 @@ from bench.council_frames import Window
 
 from sim.game.session import Game, next_month
 
-MONTHS = 3
+MONTHS = 6
 
 
 def print_table() -> None:
@@ -27,6 +28,10 @@ def print_table() -> None:
             frames["answer"].append(window.time_frames())
             table.event.card = ""
             frames["back"].append(window.time_frames())
+        for card in [one for one in table.hand() if one.settled is None][:1]:
+            table.event.open(card)
+            window.time_frames()
+            frames["give"].append(window.time_click("event.give"))
         table.start_month()
         view.paused, month = True, next_month(view.game.day)
         view.game.pass_time(month - 1, answers=False)

@@ -182,14 +182,14 @@ class Writer:
         """Split the chronicle's summary of an appeal into sentences, and add the vote."""
         appeal = item.matter.appeal
         assert appeal is not None
-        first, *rest = item.text.split("; ")
+        first, *clauses = item.text.split("; ")
         who = self.timeline.the_state(appeal.who, item.day)
         if appeal.closed_on is None and appeal.asked and not appeal.granted:
-            rest = rest[:-1]  # the council has not answered yet
-        elif rest and rest[-1].startswith("it gets "):
-            rest[-1] = f"{who} {rest[-1].removeprefix('it ')}"
-        if len(rest) > 1 and appeal.asked and not appeal.upheld():
-            first = say(self.language, "but", request=first, obstacle=rest.pop(0))
+            clauses = clauses[:-1]  # the council has not answered yet
+        elif clauses and clauses[-1].startswith("it gets "):
+            clauses[-1] = f"{who} {clauses[-1].removeprefix('it ')}"
+        if len(clauses) > 1 and appeal.asked and not appeal.upheld():
+            first = say(self.language, "but", request=first, obstacle=clauses.pop(0))
         adopted = [one.ruling for one in appeal.own_rungs() if one.ruling.verdict in ADOPTED and one.ruling.yes > 0]
         if (
             adopted
@@ -198,10 +198,10 @@ class Writer:
             and adopted[-1].day >= self.timeline.replayed_until
         ):
             vote = adopted[-1]
-            rest.append(
+            clauses.append(
                 say(self.language, "tally abstaining" if vote.abstain else "tally", yes=vote.yes, no=vote.no, n=vote.abstain)
             )
-        return [first, *rest]
+        return [first, *clauses]
 
     def _force(self, item: Item, whose: str, host: str) -> list[str]:
         timeline, language = self.timeline, self.language
@@ -250,8 +250,8 @@ class Writer:
             return closed(text)
         when = self._absolute(day, True) if is_exact else long_date(self.language, day)
         self.previous, self.is_relative, self.lead = day, is_exact, ""
-        first, *rest = re.split(r"(?<=\w{3})\. ", text, maxsplit=1)
-        return " ".join(map(closed, (f"{first.rstrip('.')} ({when})", *rest)))
+        first, *others = re.split(r"(?<=\w{3})\. ", text, maxsplit=1)
+        return " ".join(map(closed, (f"{first.rstrip('.')} ({when})", *others)))
 
     def _when(self, day: int, is_exact: bool) -> str:
         """Return the words that lead a sentence about a day, or "" if they would repeat those of the last one."""

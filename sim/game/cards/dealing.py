@@ -30,7 +30,7 @@ REAL = 0.8
 """A minor card is dealt only if this share of all answers dealt still gives an order or has an effect."""
 URGENT = 0.4
 """The monthly chance from which a generic card is dealt even if generic cards have had their share (`more_share`)."""
-RESTS, BACK, AGAIN, ANEW = 6, 9, 15, 36
+GAP_REWORDED, GAP_IGNORED, GAP_GENERIC, GAP_ANSWERED = 6, 9, 15, 36
 """Months until a card may return: with a new wording, after being left to ministers, a generic one, and any other."""
 
 
@@ -61,7 +61,7 @@ def available_cards(cabinet: Advisers) -> list[str]:
     """Return the dealable cards that are within their period and have not been dealt too recently."""
     today, dealt = cabinet.game.today, cabinet.card_log.dealt
     names = (name for name, card in cabinet.dealable.items() if in_time(card, today))
-    return [name for name in names if name not in dealt or not rests(cabinet, name)]
+    return [name for name in names if name not in dealt or not is_too_recent(cabinet, name)]
 
 
 def monthly_chance(cabinet: Advisers, name: str, today: date) -> float:
@@ -140,7 +140,7 @@ def after_fight(cabinet: Advisers) -> list[str]:
     is_serving = (world.deployments["serial"] > 0) & (world.contingents["troops"][:, cabinet.state_index] > 0.0)
     abroad = {cabinet.game.names.states[host] for host in world.deployments["host"][is_serving]}
     due = [name for name, hosts in returns.items() if name not in log.dealt and abroad.isdisjoint(hosts)]
-    is_fresh = all(log.month - log.dealt[name] >= RESTS for name in guests if name in log.dealt)
+    is_fresh = all(log.month - log.dealt[name] >= GAP_REWORDED for name in guests if name in log.dealt)
     return due + guests if past.guests and is_fresh and hottest(world, cabinet.state_index) == 0.0 else due
 
 
@@ -150,16 +150,16 @@ def next_call(cabinet: Advisers) -> int:
     return min((day for day, _ in calls(cabinet) if day > today), default=NEVER)
 
 
-def rests(cabinet: Advisers, name: str) -> bool:
+def is_too_recent(cabinet: Advisers, name: str) -> bool:
     """Return whether a card that has been dealt may not return yet."""
     log = cabinet.card_log
     if log.times[name] % (1 + len(cabinet.cards[name].again)):
-        rest = RESTS
+        months = GAP_REWORDED
     elif _is_rationed(cabinet, name):
-        rest = ANEW * log.times[name]  # or the few that fit a seat would fill the whole share
+        months = GAP_ANSWERED * log.times[name]  # or the few that fit a seat would fill the whole share
     else:
-        rest = AGAIN if name not in cabinet.own else BACK if log.answers.get(name) == LEFT else ANEW
-    return cabinet.cards[name].once or log.month - log.dealt[name] < rest
+        months = GAP_GENERIC if name not in cabinet.own else GAP_IGNORED if log.answers.get(name) == LEFT else GAP_ANSWERED
+    return cabinet.cards[name].once or log.month - log.dealt[name] < months
 
 
 def wording(cabinet: Advisers, name: str, whom: str) -> str:

@@ -45,8 +45,8 @@ class MeterChange(NamedTuple):
     def shares(self, count: int | None = None) -> list[tuple[Message, int]]:
         """Return the first `count` causes and the remainder. They add up to the change."""
         listed = list(self.causes[:count])
-        rest = self.by - sum(points for _, points in listed)
-        return [*listed, (Message("the rest" if listed else "many small effects"), rest)] if rest else listed
+        remainder = self.by - sum(points for _, points in listed)
+        return [*listed, (Message("the rest" if listed else "many small effects"), remainder)] if remainder else listed
 
     @property
     def is_good(self) -> bool:

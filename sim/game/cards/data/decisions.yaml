@@ -71,7 +71,7 @@ asked-appeal:
       act: home
       works: {says: "You have not appealed."}
       order: {kind: appeal, option: "none"}
-  leave: &ministers {says: "They do as they think best."}
+  leave: &ministers {says: "Ministers will do as they think best."}
   again:
     - title: "You could call again"
       line: "I have not put the treaty away. I had a feeling."

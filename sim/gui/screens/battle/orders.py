@@ -58,9 +58,9 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
     if size:
         draw_face(ui, "commander", c.gold, box.x, box.y + 2, size, view.flag(unit.state))
     ui.text(x, box.y, front.unit_label(unit.row), 18 if tall else 15, c.text, "bold", most=wide)
-    rest = translate("rested") if unit.ready >= 0.85 else translate("tired") if unit.ready >= 0.45 else translate("worn out")
+    fatigue = translate("rested") if unit.ready >= 0.85 else translate("tired") if unit.ready >= 0.45 else translate("worn out")
     y = box.y + (27 if tall else 21)
-    ui.text(x, y, translate("{n} men · {rest}", n=format_troops(unit.men), rest=rest), 14 if tall else 13, c.second, most=wide)
+    ui.text(x, y, translate("{n} men · {rest}", n=format_troops(unit.men), rest=fatigue), 14 if tall else 13, c.second, most=wide)
     if tall:
         threatened = front.target == unit.stood
         line = commander_words(unit.ready, unit.lost, unit.arrives, threatened)
@@ -99,8 +99,8 @@ def six_orders(ui: Ui, operations: BattleControls, front: BattleView, box: Box) 
             "" if drawn_up else reason,
             "",
         )
-        if kind in AT_ONCE and len(open_ones) == 1 and not drawn_up and (told := ends_words(front, open_ones[0])) != "…":
-            meaning, note = told, f"{sentence_case(meaning)}: {told}"
+        if kind in AT_ONCE and len(open_ones) == 1 and not drawn_up and (outcome := ends_words(front, open_ones[0])) != "…":
+            meaning, note = outcome, f"{sentence_case(meaning)}: {outcome}"
         if tile(ui, f"operations.order.{kind}", part, place, title, ORDER_ICONS[place], meaning, reason, drawn_up, note):
             operations.choose(kind)
 
@@ -114,10 +114,10 @@ def possibilities(ui: Ui, operations: BattleControls, front: BattleView, box: Bo
                 front.chosen = ""
             return
         offer = offers[place]
-        told = effect(front, offer) if not offer.refusal else ""
-        if front.chosen == "move" and told:
-            told = translate("{does}: {what}", does=translate(TASK_WORDS[offer.order.option]), what=told)
-        if tile(ui, f"operations.option.{place}", part, offer.key, offer.title, offer.icon, told, offer.refusal):
+        outcome = effect(front, offer) if not offer.refusal else ""
+        if front.chosen == "move" and outcome:
+            outcome = translate("{does}: {what}", does=translate(TASK_WORDS[offer.order.option]), what=outcome)
+        if tile(ui, f"operations.option.{place}", part, offer.key, offer.title, offer.icon, outcome, offer.refusal):
             operations.take(offer.order)
 
 
@@ -196,10 +196,10 @@ def change_at(front: BattleView, place: int, before: Outlook, after: Outlook) ->
     if gained < saved / 2:  # a lost location becomes contested before it is held
         status = words.CONTESTED if front.status(place) == words.LOST else words.LOST
     old, new = one[status], other[status]
-    told = translate(
+    text = translate(
         "{status} {before} → {after}", status=status_label(status, front.is_challenger), before=percent(old), after=percent(new)
     )
-    return told, new <= old if status == words.LOST else new >= old
+    return text, new <= old if status == words.LOST else new >= old
 
 
 def lives_words(before: Outlook, after: Outlook) -> str:
@@ -268,21 +268,21 @@ def summary(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> 
     if not front.orders:
         ui.text(box.x, y, translate("No orders"), 15, c.text, "medium", most=box.w)
         if room >= 2 and front.given_up >= 0:
-            told = translate(
+            text = translate(
                 "Your commanders give up {place} to hold more in the end.", place=front.location_name(front.given_up)
             )
-            ui.paragraph(Box(box.x, y + 20, box.w, 36), told, 13, c.gold)
+            ui.paragraph(Box(box.x, y + 20, box.w, 36), text, 13, c.gold)
         elif room >= 2:
             advice(ui, front, Box(box.x, y + 22, box.w, 36))
     elif room > len(front.orders):
         plain, ordered = front.plain, front.ordered
         if plain is not None and ordered is not None:
             change, better = change_at(front, front.place, plain, ordered)
-            told = translate("{place}: {what}", place=sentence_case(front.location_name(front.place)), what=change)
-            if ui.text_width(told, 12, "medium") > box.w:  # drop the name; the location is marked on the map
-                told = sentence_case(change)
+            text = translate("{place}: {what}", place=sentence_case(front.location_name(front.place)), what=change)
+            if ui.text_width(text, 12, "medium") > box.w:  # drop the name; the location is marked on the map
+                text = sentence_case(change)
             hue = c.good if better else c.bad
-            ui.text(box.x, y, told, ui.fitting(told, 14, box.w, "medium", 12), hue, "medium", most=box.w)
+            ui.text(box.x, y, text, ui.fitting(text, 14, box.w, "medium", 12), hue, "medium", most=box.w)
     spot = Box(box.x, box.bottom - high, box.w, high)
     title = begin_words(front.theatre.turn_days) if operations.view.fight_waits else translate("Give the orders")
     if button(

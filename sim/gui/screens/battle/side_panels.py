@@ -308,9 +308,9 @@ def lives(ui: Ui, front: BattleView, box: Box, plain: Outlook, ordered: Outlook)
         y = box.y + 24 * line
         ui.icon(("users", "shield")[line], box.x, y + 3, 14, c.third)
         same = not front.orders or format_troops(before) == format_troops(after)
-        told = format_troops(after) if same else f"{format_troops(before)} → {format_troops(after)}"
+        troops = format_troops(after) if same else f"{format_troops(before)} → {format_troops(after)}"
         colour = c.text if same else c.good if after < before else c.bad
-        used = ui.text(box.right, y, told, 15, colour, "bold", "right")
+        used = ui.text(box.right, y, troops, 15, colour, "bold", "right")
         ui.text(box.x + 24, y, name, 14, c.second, most=box.w - used - 34)
 
 

@@ -2,13 +2,17 @@
 
 from functools import partial
 
-from sim.game.view.situation import (
-    Situation,
-    goal_text,
-)
+from sim.game.view.situation import Situation, goal_text
 from sim.gui.i18n import translate
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
+
+RAREST = 0.01
+
+
+def format_goal_chance(chance: float) -> str:
+    """Format the chance of an open goal, never as certain or impossible: the rollouts are too few, and leave the player out."""
+    return percent(min(max(chance, RAREST), 1.0 - RAREST))
 
 
 def describe_foresight() -> str:
@@ -31,5 +35,5 @@ def answer_words(view: View, situation: Situation, card: str, answer: str) -> st
     goal = next(goal for goal in given.goals if goal.name == name)
     return translate(
         "“{aim}”: {before} if you leave it, {after} if this works",
-        aim=goal_text(view.game.names, goal, goal.title), before=percent(before), after=percent(after),
+        aim=goal_text(view.game.names, goal, goal.title), before=format_goal_chance(before), after=format_goal_chance(after),
     )  # fmt: skip

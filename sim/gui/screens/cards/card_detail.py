@@ -20,7 +20,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
 from sim.gui.portrait_choice import face_of
 from sim.gui.screens.cards.answer_odds import answer_words, describe_foresight
-from sim.gui.screens.cards.card_history import TOLD, draw_events, draw_story, led_to, story_of
+from sim.gui.screens.cards.card_history import LISTED, draw_events, draw_story, led_to, story_of
 from sim.gui.screens.common.card_text import (
     by_words,
     flag_of,
@@ -104,10 +104,10 @@ class EventCard:
         picture = card.name, len(card.offers), self.view.game.day
         ui.layers.retain("event.picture", box, picture, lambda: self.draw_ground(ui, card, box))
         stay(ui, "event", box, lambda: self.panel(ui, card, box))
-        told, story = led_to(self.view, self.cabinet, card), story_of(self.view, self.cabinet, card)
-        before = Box(area.x + 26, area.y + 16, min(360.0, area.w * 0.26), 64 + 52 * TOLD)
-        if told:
-            stay(ui, "event.before", before, lambda: draw_events(ui, told, before))
+        events, story = led_to(self.view, self.cabinet, card), story_of(self.view, self.cabinet, card)
+        before = Box(area.x + 26, area.y + 16, min(360.0, area.w * 0.26), 64 + 52 * LISTED)
+        if events:
+            stay(ui, "event.before", before, lambda: draw_events(ui, events, before))
         elif story:
             stay(ui, "event.before", before, lambda: draw_story(ui, story, before))
 
@@ -309,7 +309,7 @@ class EventCard:
         c, offer = ui.colours, card.offers[min(self.chosen, len(card.offers) - 1)]
         moved = sentence_of((*card.left_effects, describe_cost_if_left(card, self.view.game.names.language)))
         left = " ".join(filter(None, (card.say(card.entry.leave.says), moved)))
-        words = translate("If you do not answer, your ministers decide: {what}", what=left)
+        words = translate("If you do not answer: {what}", what=left)
         size = next((size for size in (14, 13, 12) if len(ui.lines_of(words, box.w - 320, size)) <= 2), 11)
         lines = ui.lines_of(words, box.w - 320, size)[:3]
         y = box.y + 22 - 10 * len(lines)

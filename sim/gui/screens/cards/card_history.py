@@ -19,7 +19,7 @@ from sim.vocab import kinds
 from sim.vocab.cards import ASKED, asked_kind
 from sim.vocab.events import EVENTS
 
-TOLD = 4
+LISTED = 4
 """Number of past events listed."""
 REFUSED = EVENTS[kinds.E_INADMISSIBLE].name
 """Inadmissible appeals changed nothing and are not listed."""
@@ -39,23 +39,23 @@ def led_to(view: View, cabinet: Cabinet, card: DealtCard) -> list[ChronicleEvent
     """
     events = [one for one in view.events() if not one.is_quiet and one.kind != REFUSED]
     if card.entry.after_fight and not sent_to(card.entry):  # the fight was at home
-        return [one for one in events if one.lane in ("crises", "forces") and view.seat in one.states][-TOLD:]
+        return [one for one in events if one.lane in ("crises", "forces") and view.seat in one.states][-LISTED:]
     if card.name.startswith(ASKED):
         asked = next((one for one in cabinet.waiting() if one.kind == asked_kind(card.name)), None)
         if asked is None:
             return []
         if card.whom and card.whom != view.seat:  # troops are requested for another state: show its events
-            return [one for one in events if card.whom in one.states][-TOLD:]
+            return [one for one in events if card.whom in one.states][-LISTED:]
         if asked.kind == "choose":  # a turning point follows from the story so far
             recent = view.headlines([one for one in events if one.day > view.game.day - STORY_DAYS])
-            return [one for one in recent if one.kind in STORY][-TOLD:]
+            return [one for one in recent if one.kind in STORY][-LISTED:]
         if asked.kind == "appeal":
-            return [one for one in events if one.lane != "other" and one.subject == asked.subject][-TOLD:]
-        return [one for one in events if one.organisation == asked.organisation and view.seat in one.states][-TOLD:]
+            return [one for one in events if one.lane != "other" and one.subject == asked.subject][-LISTED:]
+        return [one for one in events if one.organisation == asked.organisation and view.seat in one.states][-LISTED:]
     parties = [{state} for state in sent_to(card.entry)[:1] if card.entry.after_fight] or fights_of(view, card)
     if not parties and card.whom and is_played_in(view, card, card.whom):
         parties = [{card.whom}]
-    return [one for one in events if any(party.issubset(one.states) for party in parties)][-TOLD:]
+    return [one for one in events if any(party.issubset(one.states) for party in parties)][-LISTED:]
 
 
 def fights_of(view: View, card: DealtCard) -> list[set[str]]:
@@ -87,19 +87,19 @@ def draw_story(ui: Ui, story: str, box: Box) -> None:
     ui.paragraph(Box(box.x + 17, box.y + 42, box.w - 34, high), story, 15, c.text)
 
 
-def draw_events(ui: Ui, told: list[ChronicleEvent], box: Box, title: str = "", id: str = "event.before") -> None:
+def draw_events(ui: Ui, events: list[ChronicleEvent], box: Box, title: str = "", id: str = "event.before") -> None:
     """Draw past events as a short timeline, by default as those that led to a card."""
     c = ui.colours
-    lines = [ui.lines_of(one.text, box.w - 128, 14) for one in told]
+    lines = [ui.lines_of(one.text, box.w - 128, 14) for one in events]
     while len(lines) > 1 and 52 + sum(14 + 19 * len(one) for one in lines) > box.h:
-        told, lines = told[1:], lines[1:]  # drop an event instead of truncating it
+        events, lines = events[1:], lines[1:]  # drop an event instead of truncating it
     high = sum(14 + 19 * len(one) for one in lines)
     ui.panel(box._replace(h=52 + high), 8)
     ui.block(id, box._replace(h=52 + high))
     ui.text(box.x + 17, box.y + 12, (title or translate("How it came to this")).upper(), 13, c.second, "bold", spacing=1.2)
     y = box.y + 44
-    for place, (one, written) in enumerate(zip(told, lines, strict=True)):
-        last = place == len(told) - 1
+    for place, (one, written) in enumerate(zip(events, lines, strict=True)):
+        last = place == len(events) - 1
         ui.text(box.x + 17, y, format_with_pattern(one.date, "d MMM"), 13, c.third, most=64)
         if not last:
             ui.line(box.x + 97, y + 20, box.x + 97, y + 13 + 19 * len(written), c.edge)

@@ -228,10 +228,10 @@ class CardTable:
             is_new = id not in ui.layers.blocks  # new boxes and cards appear one per frame
             ui.layers.retain(id, box, state, draw, view.tick(), view.settles or is_new)
 
-        above = area.bottom - cards_height(area) - 36 - RAISED - 10 - (area.y + 14) if self.covers and self.is_open else 256.0
+        above = area.h - 14 - (cards_height(area) + 36 + RAISED + 10 if self.covers and self.is_open else 64)
         wide = min(452.0, area.w * 0.3)
         left = Box(EDGE, area.y + 14, wide, min(MONTH_HIGH, above, month_height(self, ui, wide)))
-        right = Box(area.right - EDGE - min(372.0, area.w * 0.26), area.y + 14, min(372.0, area.w * 0.26), 0)
+        right = Box(area.right - EDGE - min(372.0, area.w * 0.26), area.y + 14, min(372.0, area.w * 0.26), above)
         if self.covers and self.event.card:
             card = next((one for one in self.hand() if one.name == self.event.card), None)
             if card is not None:
@@ -251,7 +251,7 @@ class CardTable:
             self.scenes = scenes
             start_background_thread(lambda: [*map(picture, scenes)], "scenes")
         boxes = self.places(ui, area) if deals else []
-        aims = right._replace(h=self.watch.height(above))
+        aims = self.watch.place(ui, right)
         strip = Box(left.right + 24, area.y + 14, aims.x - left.right - 48, 2 * 50.0)
         if not view.guided and not view.fight_waits and waiting(view):
             stay(ui, "table.waits", strip, lambda: draw_waits(ui, view, strip))

@@ -124,12 +124,12 @@ def settled(ui: Ui, table: TableControls, card: DealtCard, box: Box) -> None:
     ui.text(box.x + 24, box.y, translate("You chose") if answer is not None else translate("Your ministers"), 13, c.third)
     y = box.y + 20 + ui.paragraph(Box(box.x + 24, box.y + 20, box.w - 24, 60), card.say(said), 16, c.text, "medium")
     due = next((one for one in table.cabinet.ledger.due if one.act.card == card.name), None)
-    told = next((one for one in reversed(table.cabinet.ledger.told) if one.card == card.name), None)
+    result = next((one for one in reversed(table.cabinet.ledger.told) if one.card == card.name), None)
     if due is not None:
         words = translate("You will know by {day}.", day=format_day(date.fromordinal(due.day), False))
         ui.text(box.x + 24, y + 8, words, 14, c.second, most=box.w - 24)
-    elif told is not None:
-        ui.paragraph(Box(box.x + 24, y + 8, box.w - 24, 80), card.say(told.text), 14, c.second)
+    elif result is not None:
+        ui.paragraph(Box(box.x + 24, y + 8, box.w - 24, 80), card.say(result.text), 14, c.second)
 
 
 def fit_story(ui: Ui, story: str, width: float, room: int) -> list[str]:

@@ -3,31 +3,22 @@
 from functools import partial
 
 from sim.game.core.goals import Goal
-from sim.game.view.situation import (
-    GoalOdds,
-    Situation,
-    describe_condition,
-    describe_deadline,
-    goal_text,
-)
+from sim.game.view.situation import GoalOdds, Situation, describe_condition, describe_deadline, goal_text
 from sim.gui.date_format import format_day, format_month
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
-from sim.gui.screens.cards.answer_odds import describe_foresight
+from sim.gui.screens.cards.answer_odds import describe_foresight, format_goal_chance
 from sim.gui.screens.common.card_text import odds_colour
 from sim.gui.view_state import View
-from sim.vocab.number_format import percent
 
-ROOMY, LEAST = 80.0, 42.0
-"""Heights of a goal's row: with its fact in two lines, and without it."""
-HEAD = 50.0
+HEAD, ROW, LINE, GAP = 50.0, 42.0, 15.0, 8.0
+"""Heights of the heading, of a goal without its fact, of one line of that, and of the gap that follows if there is room."""
+MARGIN = 18.0
 SHOWN = 3
 """Decided goals are shown until there are this many goals in the box."""
-RAREST = 0.01
-"""No open goal is shown as certain or impossible: the rollouts are too few, and leave the player out."""
 ENOUGH = 0.3
 """The share of a forecast's rollouts from which its chances are shown."""
 
@@ -55,10 +46,19 @@ class GoalWatch:
             self.known = view.foreseen(f"goals of {self.state}", self.odds.ticket, self.odds.chances)
         return self.known
 
-    def height(self, room: float) -> float:
-        """Return the height of the box, given the room that it would like to stay within."""
-        count = len(self.shown())
-        return min(HEAD + ROOMY * count, max(room, HEAD + LEAST * count))
+    def fit_facts(self, ui: Ui, box: Box) -> list[list[str]]:
+        """Return the lines of each shown goal's fact. The longest are shortened until all fit in `box`."""
+        width, facts = box.w - 2 * MARGIN, [describe_condition(self.view.game.names, goal) for goal in self.shown()]
+        counts = [len(ui.lines_of(fact, width, 12)) for fact in facts]
+        while any(counts) and HEAD + ROW * len(facts) + LINE * sum(counts) > box.h:
+            counts[counts.index(max(counts))] -= 1
+        return [ui.lines_within(count, fact, width, 12) if count else [] for fact, count in zip(facts, counts, strict=True)]
+
+    def place(self, ui: Ui, room: Box) -> Box:
+        """Return the box of the goals at the top of `room`. It is higher only if their titles alone do not fit."""
+        facts = self.fit_facts(ui, room)
+        least = HEAD + sum(ROW + LINE * len(lines) for lines in facts)
+        return room._replace(h=max(least, min(room.h, least + GAP * len(facts))))
 
 
 def goal_tip(view: View, goal: Goal) -> Tip:
@@ -73,28 +73,28 @@ def goal_tip(view: View, goal: Goal) -> Tip:
 
 def goals_box(watch: GoalWatch, ui: Ui, box: Box) -> None:
     """Draw the goals with their dates, facts and chances."""
-    c, inner, goals = ui.colours, box.inset(18, 14), watch.shown()
+    c, inner, goals = ui.colours, box.inset(MARGIN, 14), watch.shown()
     ui.panel(box, 8)
     ui.block("table.aims", box)
     ui.icon("target", inner.x, inner.y + 1, 17, c.gold)
     ui.text(inner.x + 26, inner.y, translate("Your goals").upper(), 14, c.gold, "bold", spacing=1.4)
-    step = (box.h - HEAD) / max(1, len(goals))
-    for place, goal in enumerate(goals):
-        goal_row(watch, ui, goal, Box(inner.x, inner.y + 30 + step * place, inner.w, step))
+    facts, y = watch.fit_facts(ui, box), inner.y + 30
+    step = (box.h - HEAD - LINE * sum(map(len, facts))) / max(1, len(goals))
+    for goal, lines in zip(goals, facts, strict=True):
+        goal_row(watch, ui, goal, lines, Box(inner.x, y, inner.w, step + LINE * len(lines)))
+        y += step + LINE * len(lines)
 
 
-def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, box: Box) -> None:
-    """Draw one goal. Its fact gets as many lines as the row has room for, and is always in the tooltip."""
+def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, lines: list[str], box: Box) -> None:
+    """Draw one goal with the lines of its fact. The tooltip always has the whole fact."""
     c, game = ui.colours, watch.view.game
     title, when = goal_text(game.names, goal, goal.title), format_month(goal.decided or goal.day)
     room = box.w - ui.text_width(when, 13) - 8
     ui.text(box.x, box.y, title, ui.fitting(title, 15, room, "medium", 12), c.text, "medium", most=room)
     ui.text(box.right, box.y + 1, when, 13, c.third, align="right")
-    fits, lines = int((box.h - LEAST) // 15), ui.lines_of(describe_condition(game.names, goal), box.w, 12)
-    shown = [*lines[: fits - 1], " ".join(lines[fits - 1 :])] if len(lines) > fits > 0 else lines[:fits]
-    for place, line in enumerate(shown):
-        ui.text(box.x, box.y + 20 + 15 * place, line, 12, c.second, most=box.w)
-    y, chance = box.y + 22 + 15 * len(shown), watch.known.get(goal.name)
+    for number, line in enumerate(lines):
+        ui.text(box.x, box.y + 20 + LINE * number, line, 12, c.second, most=box.w)
+    y, chance = box.y + 22 + LINE * len(lines), watch.known.get(goal.name)
     if goal.is_open:
         hue, icon = (c.good, "check") if goal.holds else (c.bad, "x")
         words = translate("true today") if goal.holds else translate("not true today")
@@ -108,15 +108,7 @@ def goal_row(watch: GoalWatch, ui: Ui, goal: Goal, box: Box) -> None:
         if chance is not None:
             ui.box(track._replace(w=max(6.0, track.w * chance)), odds_colour(ui, chance), 3)
         colour = c.third if chance is None else odds_colour(ui, chance)
-        ui.text(
-            box.right,
-            y,
-            "…" if chance is None else percent(min(max(chance, RAREST), 1.0 - RAREST)),
-            13,
-            colour,
-            "medium",
-            "right",
-        )
+        ui.text(box.right, y, "…" if chance is None else format_goal_chance(chance), 13, colour, "medium", "right")
     tip = box._replace(h=box.h - 6)
     ui.hit(f"table.need.{goal.name}", tip, focusable=False)
     explain(ui, f"table.need.{goal.name}", tip, partial(goal_tip, watch.view, goal))

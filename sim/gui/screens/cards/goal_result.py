@@ -47,8 +47,8 @@ def aim_dialog(ui: Ui, view: View, goal: Goal) -> None:
         ui.circle(middle, box.y + 150, 46, hue, 2.6)
         ui.icon("star" if won else "x", middle, box.y + 150, 44, hue, centre=True)
         due = format_day(goal.decided or goal.day)
-        told = translate("Reached on {day}", day=due) if won else translate("Missed on {day}", day=due)
-        ui.text(middle, box.y + 206, told, 15, hue, "medium", "middle")
+        heading = translate("Reached on {day}", day=due) if won else translate("Missed on {day}", day=due)
+        ui.text(middle, box.y + 206, heading, 15, hue, "medium", "middle")
         names = view.game.names
         title = goal_text(names, goal, goal.title) if won else describe_result(names, goal)  # alone, a title reads like news
         ui.text(middle, box.y + 226, title, ui.fitting(title, 34, box.w - 60, "bold"), c.text, "bold", "middle", most=box.w - 60)

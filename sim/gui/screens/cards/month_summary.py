@@ -7,9 +7,7 @@ from typing import TYPE_CHECKING
 from sim.game.cards.ledger import CardResult
 from sim.game.review.alternatives import play_on_from_deal
 from sim.game.view.meters import METER_NAMES, MeterChange
-from sim.game.view.situation import (
-    describe_result,
-)
+from sim.game.view.situation import describe_result
 from sim.gui.date_format import format_day, month_name
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -19,7 +17,7 @@ from sim.gui.kit.widgets import button, explain
 from sim.gui.screens.cards.front_line import fronts
 from sim.gui.screens.cards.goal_result import fallen_due
 from sim.gui.screens.cards.protocols import TableControls
-from sim.gui.screens.cards.results import asked_for, result_words, went_well
+from sim.gui.screens.cards.results import asked_for, changes_colour, result_words, went_well
 from sim.gui.screens.common.card_text import format_meter_changes
 from sim.gui.screens.common.cause_text import ICONS, change_tip, colour_of, count_cause_rows, fit_causes, grave_meters
 from sim.gui.screens.common.icons import signed
@@ -75,8 +73,8 @@ def month_height(table: TableControls, ui: Ui, width: float) -> float:
     """Return the height that the month box needs."""
     cabinet, room = table.cabinet, width - 60.0
     lines = len(fallen_due(cabinet)) + min(2, len(table.seen.situation.debts()))
-    told = sum(1 + len(lines_in(ui, result_words(table.view, one), room)) for one in recent(cabinet))
-    lines += len(LEVEL_MEANINGS) if is_first(cabinet) else max(1, told)
+    result_lines = sum(1 + len(lines_in(ui, result_words(table.view, one), room)) for one in recent(cabinet))
+    lines += len(LEVEL_MEANINGS) if is_first(cabinet) else max(1, result_lines)
     lines += sum(len(lines_in(ui, one, room, "medium")) for one in warnings(cabinet))
     lines += sum(len(lines_in(ui, one, room)) for one in fronts(table.view))
     return (188.0 if table.covers else 62.0) + 22 * (lines + sum(map(count_cause_rows, shown_changes(table))))
@@ -101,8 +99,8 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         )
         ui.text(inner.x, y, words, 20, c.text, "bold", most=inner.w)
         if box.h > 150:
-            rest = translate("Your ministers settle the rest as shown on the cards.") if left else ""
-            ui.text(inner.x, y + 28, rest, 14, c.second, most=inner.w)
+            hint = translate("Your ministers settle the rest as shown on the cards.") if left else ""
+            ui.text(inner.x, y + 28, hint, 14, c.second, most=inner.w)
         y += 56
     room = int(((box.bottom - 62 if table.covers else box.bottom) - 12 - y) // 22)
     for ended in fallen_due(cabinet)[:room]:
@@ -128,12 +126,12 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         for line in lines_in(ui, front, inner.w - 24):
             ui.text(inner.x + 24, y, line, ui.fitting(line, 14, inner.w - 24, least=12), c.text, most=inner.w - 24)
             y, room = y + 22, room - 1
-    told = recent(cabinet)
+    results = recent(cabinet)
     changes = shown_changes(table)[: max(0, room)]
-    needs = {id(one): len(lines_in(ui, result_words(table.view, one), inner.w - 24)) for one in told}
-    spare = room - len(changes) - sum(needs.values()) - len(told)  # results of answers take priority over causes
+    needs = {id(one): len(lines_in(ui, result_words(table.view, one), inner.w - 24)) for one in results}
+    spare = room - len(changes) - sum(needs.values()) - len(results)  # results of answers take priority over causes
     is_titled = spare >= 0  # omit the answers' titles if space is short
-    spare += 0 if is_titled else len(told)
+    spare += 0 if is_titled else len(results)
     for moved in changes:
         hue = colour_of(ui, moved)
         ui.icon(ICONS[moved.level], inner.x, y + 3, 14, hue)
@@ -148,15 +146,15 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         ui.hit(f"table.moved.{moved.level}", row, focusable=False)
         explain(ui, f"table.moved.{moved.level}", row, partial(change_tip, moved, translate("in a month")))
         room, spare = room - len(written), spare - len(written) + 1
-    for one in reversed(told):
+    for one in reversed(results):
         rows = needs[id(one)] + is_titled
         if rows > room:
             break  # omit an older result instead of truncating it
-        told_rows(table, ui, one, Box(inner.x, y, inner.w, 22.0 * rows), is_titled)
+        draw_result(table, ui, one, Box(inner.x, y, inner.w, 22.0 * rows), is_titled)
         y, room = y + 22 * rows, room - rows
     if is_first(cabinet) and room >= len(LEVEL_MEANINGS):
         y = meanings(ui, tuple(situation.shown_meters()), Box(inner.x, y, inner.w, 0))
-    elif not told and room > 0:
+    elif not results and room > 0:
         coming = ledger.due and translate_plural("{n} result is pending.", "{n} results are pending.", len(ledger.due))
         ui.text(inner.x, y, coming or translate("No recent results."), 14, c.third, most=inner.w)
     if table.covers:
@@ -187,14 +185,13 @@ def meanings(ui: Ui, meters: tuple[str, ...], box: Box) -> float:
     return y
 
 
-def told_rows(table: TableControls, ui: Ui, one: CardResult, box: Box, is_titled: bool) -> None:
+def draw_result(table: TableControls, ui: Ui, one: CardResult, box: Box, is_titled: bool) -> None:
     """Draw an answer's result, preceded by its title and meter changes if `is_titled`."""
     c, good, y = ui.colours, went_well(one), box.y
-    hue = c.good if good else c.bad
-    ui.icon("check" if good else "x", box.x, y + 3, 14, hue)
+    ui.icon("check" if good else "x", box.x, y + 3, 14, c.good if good else c.bad)
     if is_titled:
         moves = format_meter_changes(one.moves, one.season)
-        used = ui.text(box.right, y, moves, 13, hue, align="right") if moves else 0
+        used = ui.text(box.right, y, moves, 13, changes_colour(ui, one), align="right") if moves else 0
         room, answer = box.w - 34 - used, asked_for(table.cabinet, one)
         ui.text(box.x + 24, y, answer, ui.fitting(answer, 14, room, "medium", 12), c.second, "medium", most=room)
         y += 20
@@ -202,12 +199,12 @@ def told_rows(table: TableControls, ui: Ui, one: CardResult, box: Box, is_titled
     for line in lines_in(ui, words, box.w - 24):
         ui.text(box.x + 24, y, line, ui.fitting(line, 14, box.w - 24, "regular", 12), c.text, most=box.w - 24)
         y += 20
-    id = f"table.told.{box.y:.0f}"  # a card can have several results on one day, such as two offers
+    id = f"table.outcome.{box.y:.0f}"  # a card can have several results on one day, such as two offers
     ui.hit(id, box, focusable=False)
-    explain(ui, id, box, partial(told_tip, table.cabinet, one, result_words(table.view, one, one.title), words))
+    explain(ui, id, box, partial(result_tip, table.cabinet, one, result_words(table.view, one, one.title), words))
 
 
-def told_tip(cabinet: "Cabinet", one: CardResult, title: str, words: str) -> Tip:
+def result_tip(cabinet: "Cabinet", one: CardResult, title: str, words: str) -> Tip:
     """Return a tooltip with a card's result and its meter changes."""
     note = " ".join(filter(None, (words, format_meter_changes(one.moves, one.season))))
     return Tip(title, format_day(date.fromordinal(one.day), False), note=note)

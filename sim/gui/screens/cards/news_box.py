@@ -27,8 +27,7 @@ def latest_news(view: View) -> list[ChronicleEvent]:
         recent = view.headlines([one for one in view.events() if one.day >= since])
         return [one for one in recent if one.kind in wanted and not one.is_quiet][-SHOWN:]
 
-    found: list[ChronicleEvent] = view.read(("news", view.seat, frozenset(wanted)), find)
-    return found
+    return view.read(("news", frozenset(wanted), view.count is None), find)
 
 
 def news_box(ui: Ui, news: list[ChronicleEvent], box: Box) -> None:

@@ -7,7 +7,7 @@ from sim.game.cards.ledger import CardResult
 from sim.game.view.cards import past_card_text
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.theme import with_alpha
+from sim.gui.kit.theme import Colour, with_alpha
 from sim.gui.screens.common.card_text import format_meter_changes
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.view_state import View
@@ -25,26 +25,33 @@ WIDEST = 580.0
 class ShownResult(NamedTuple):
     """A result with its card's location and the time at which it appeared."""
 
-    told: CardResult
+    result: CardResult
     at: tuple[float, float]
     since: float
 
 
-def result_words(view: View, told: CardResult, text: object = None) -> str:
+def result_words(view: View, result: CardResult, text: object = None) -> str:
     """Return a result's text, or `text` if given, with the card's subject state filled in."""
-    return past_card_text(view.game.names, told.text if text is None else text, told.whom)
+    return past_card_text(view.game.names, result.text if text is None else text, result.whom)
 
 
-def asked_for(cabinet: Cabinet, told: CardResult) -> str:
+def asked_for(cabinet: Cabinet, result: CardResult) -> str:
     """Return the title of the answer that a result refers to, or the card's title if no answer was chosen."""
-    answer = None if told.card.startswith(ASKED) else cabinet.cards[told.card].answers.get(told.answer)
-    return past_card_text(cabinet.game.names, told.title if answer is None else answer.title, told.whom)
+    answer = None if result.card.startswith(ASKED) else cabinet.cards[result.card].answers.get(result.answer)
+    return past_card_text(cabinet.game.names, result.title if answer is None else answer.title, result.whom)
 
 
-def went_well(told: CardResult) -> bool:
+def went_well(result: CardResult) -> bool:
     """Return whether a result is good news: it succeeded and did not cost far more than it gained."""
-    threat, home, trust = told.moves
-    return told.part in ("works", "kept", "followed") and home + trust - threat > SAD
+    threat, home, trust = result.moves
+    return result.part in ("works", "kept", "followed") and home + trust - threat > SAD
+
+
+def changes_colour(ui: Ui, result: CardResult) -> Colour:
+    """Return the colour of a result's changes as they are shown: good or bad if all of them are, otherwise neutral."""
+    threat, home, trust = result.moves
+    are_good = {points > 0 for points in (-threat, home, trust, result.season) if round(points)}
+    return ui.colours.good if are_good == {True} else ui.colours.bad if are_good == {False} else ui.colours.second
 
 
 class Results:
@@ -60,9 +67,9 @@ class Results:
         if self.view.dialog is not None or self.view.count is not None:
             self.shown = [one._replace(since=ui.instant) for one in self.shown]
             return
-        told = self.cabinet.ledger.told
-        fresh = [one for one in told[self.known :] if one.part != LEFT] if len(told) > self.known else []
-        self.known = len(told)
+        results = self.cabinet.ledger.told
+        fresh = [one for one in results[self.known :] if one.part != LEFT]
+        self.known = len(results)
         self.shown += [ShownResult(one, self.place_of(one), ui.instant) for one in fresh]
         self.shown = [one for one in self.shown if ui.instant - one.since < SECONDS][-MOST:]
         taken: list[Box] = []
@@ -71,31 +78,31 @@ class Results:
 
     def tell(self) -> None:
         """Show results as notifications while a battle covers the map, where they would expire unseen."""
-        told = self.cabinet.ledger.told
-        for one in told[self.known :] if len(told) > self.known else []:
+        results = self.cabinet.ledger.told
+        for one in results[self.known :]:
             if one.part != LEFT:
                 changes = format_meter_changes(one.moves, one.season)
                 words = f"{asked_for(self.cabinet, one)}: {result_words(self.view, one)} {changes}"
                 self.view.tell(words, "info" if went_well(one) else "refusal")
-        self.known = len(told)
+        self.known = len(results)
 
-    def place_of(self, told: CardResult) -> tuple[float, float]:
+    def place_of(self, result: CardResult) -> tuple[float, float]:
         """Return the (longitude, latitude) of a card: its own location, or else the capital of its subject state."""
-        spot = spot_of(self.cabinet.game.scenario, self.cabinet.cards[told.card])
+        spot = spot_of(self.cabinet.game.scenario, self.cabinet.cards[result.card])
         if spot is not None:
             return spot.longitude, spot.latitude
-        return self.ground.capitals[told.whom or self.cabinet.state][1]
+        return self.ground.capitals[result.whom or self.cabinet.state][1]
 
     def result(self, ui: Ui, area: Box, one: ShownResult, place: int, taken: list[Box]) -> Box:
         """Draw a result as a growing ring with its text and meter changes, avoiding `taken`. Return its box."""
-        c, good = ui.colours, went_well(one.told)
+        c, good = ui.colours, went_well(one.result)
         hue = c.good if good else c.bad
         x, y = self.ground.map.screen_of(ui, area, one.at)
         x, y = min(area.right - WIDEST / 2, max(area.x + WIDEST / 2, x)), min(area.bottom - 60, max(area.y + 300, y))
         is_first = all(other.at != one.at for other in self.shown[:place])
-        words = result_words(self.view, one.told)
+        words = result_words(self.view, one.result)
         moved = " · ".join(
-            filter(None, (asked_for(self.cabinet, one.told), format_meter_changes(one.told.moves, one.told.season)))
+            filter(None, (asked_for(self.cabinet, one.result), format_meter_changes(one.result.moves, one.result.season)))
         )
         wide = min(WIDEST, max(ui.text_width(words, 15, "medium"), ui.text_width(moved, 14)) + 52)
         lines = ui.lines_of(words, wide - 50, 15, "medium")
@@ -115,8 +122,8 @@ class Results:
             for number, line in enumerate(lines):
                 ui.text(box.x + 38, box.y + 5 + 20 * number, line, 15, c.text, "medium")
             if moved:
-                ui.text(box.x + 38, box.y + 6 + 20 * len(lines), moved, 14, hue, most=wide - 46)
+                ui.text(box.x + 38, box.y + 6 + 20 * len(lines), moved, 14, changes_colour(ui, one.result), most=wide - 46)
 
         around = Box(x - max(50.0, wide / 2), y - 50, max(100.0, wide), box.bottom - y + 60)
-        ui.layers.retain(f"table.result.{place}", around, (one.told, grown, x, y, box.y), draw)
+        ui.layers.retain(f"table.result.{place}", around, (one.result, grown, x, y, box.y), draw)
         return box

@@ -54,8 +54,8 @@ def levels_over_time(ui: Ui, view: View, cabinet: Cabinet, area: Box) -> None:
     if len(ledger.past) < 2:
         empty(ui, area, translate("The chart starts in the second month."))
         return
-    told = steps(Situation(view.game, cabinet.state), cabinet)
-    chart = Box(area.x + 52, area.y + 6, area.w - 52 - 120, area.h - 44 - ROW * len(told))
+    changes = steps(Situation(view.game, cabinet.state), cabinet)
+    chart = Box(area.x + 52, area.y + 6, area.w - 52 - 120, area.h - 44 - ROW * len(changes))
     days = [float(day) for day, _ in ledger.past]
     across, up = Span(days[0], max(days[-1], float(view.game.day))), Span(0.0, 100.0)
     axis(ui, chart, up)
@@ -70,7 +70,7 @@ def levels_over_time(ui: Ui, view: View, cabinet: Cabinet, area: Box) -> None:
         day = date.fromordinal(round(across.low + share * (across.high - across.low)))
         align = "left" if share == 0.0 else "right" if share == 1.0 else "middle"
         ui.text(chart.x + share * chart.w, chart.bottom + 5, format_month(day), 13, c.third, align=align)
-    for number, step in enumerate(told, 1):
+    for number, step in enumerate(changes, 1):
         moved, (first, levels) = step.moved, ledger.past[step.month]
         x = chart.x + across.share(float(first)) * chart.w
         y = chart.bottom - up.share(levels[LEVELS.index(moved.level)]) * chart.h

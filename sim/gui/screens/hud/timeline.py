@@ -134,7 +134,7 @@ class Timeline:
         ui.text(box.x + 14, row.y + (row.h - ui.line_height(13)) / 2, translate(title), 13, c.second)
         ui.line(row.x, row.y, row.right, row.y, with_alpha(c.line, 120))
         middle, taken = row.y + row.h / 2, -99.0
-        for event in reversed(view.read(("lane", lane), lambda: _notable(view, lane))):
+        for event in reversed(_notable(view, lane)):
             if event.day < across.low:
                 break
             x = row.x + across.share(event.day) * row.w
@@ -143,7 +143,7 @@ class Timeline:
             taken = x
             self._event(ui, view, event, x, middle)
         if lane == "forces":
-            draw_missions(ui, view, row, across, [event.day for event in view.read(("lane", lane), lambda: _notable(view, lane))])
+            draw_missions(ui, view, row, across, [event.day for event in _notable(view, lane)])
         if lane == "council":
             self._coming(ui, view, row, across)
 
@@ -265,5 +265,7 @@ NOTABLE = {
 
 def _notable(view: View, lane: str) -> list[ChronicleEvent]:
     """Return a lane's notable events that concern the organisation in focus or no organisation."""
-    wanted = NOTABLE[lane]
-    return [event for event in view.events() if event.kind in wanted and event.organisation in (None, view.focus)]
+    return view.read(
+        ("lane", lane, view.count is None),
+        lambda: [event for event in view.events() if event.kind in NOTABLE[lane] and event.organisation in (None, view.focus)],
+    )

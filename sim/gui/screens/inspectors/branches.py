@@ -130,7 +130,7 @@ def compared(ui: Ui, view: View, flow: Flow) -> None:
     flow.title(translate("Compared with {name}", name=other.name))
     until = min(game.day, other.tip.day)
     found = view.read(
-        ("branches", other.number), lambda: changes([e for e in view.events() if e.day < until], events_of(view, other, until))
+        ("branches", other.number), lambda: changes([e for e in game.events if e.day < until], events_of(view, other, until))
     )
     if not found:
         flow.words(translate("So far, nothing has changed."), 13)

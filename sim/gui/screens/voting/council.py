@@ -360,6 +360,6 @@ def draw_buttons(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     ready = translate("the game is over") if view.game.is_over else ""
     note = translate("Time advances to {day}, and the votes are counted.", day=short_day(motion.deadline))
     tip = partial(Tip, translate("Proceed to the vote"), note=note)
-    rest, label = Box(x, box.y, box.right - x, 38), call_words(view, motion)
-    if button(ui, "council.call", rest, label, "gavel", primary=True, default=True, action="call_vote", reason=ready, tell=tip):
+    spot, label = Box(x, box.y, box.right - x, 38), call_words(view, motion)
+    if button(ui, "council.call", spot, label, "gavel", primary=True, default=True, action="call_vote", reason=ready, tell=tip):
         view.call_vote(motion.serial)

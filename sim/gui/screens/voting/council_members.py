@@ -176,11 +176,11 @@ def draw_speaker(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: B
     y = row.y + (row.h - 22) / 2
     room = at.vote - at.name - 8
     wide = ui.text(at.name, y, name, 15, tint, "medium", most=min(room, 124.0))
-    rest = Box(at.name + wide + 8, y + 2, at.vote - at.name - wide - 20, 18)
+    beside = Box(at.name + wide + 8, y + 2, at.vote - at.name - wide - 20, 18)
     if voter.barred is None:
-        draw_tags(ui, view, motion, voter, rest)
+        draw_tags(ui, view, motion, voter, beside)
     else:
-        ui.text(rest.x, rest.y, said, 13, c.third, most=rest.w)
+        ui.text(beside.x, beside.y, said, 13, c.third, most=beside.w)
 
 
 def scroll_into_view(ui: Ui, serial: int, bottom: float) -> None:
