@@ -41,8 +41,8 @@ def format_day(day: date | int, year: bool = True) -> str:
 
 
 def month_name(day: date | int) -> str:
-    """Return the standalone month name: July."""
-    return sentence_case(format_with_pattern(day, "LLLL"))
+    """Return the standalone month name as it is written inside a sentence: July."""
+    return format_with_pattern(day, "LLLL")
 
 
 def format_month(day: date | int, within: bool = False) -> str:

@@ -13,7 +13,7 @@ from bench.council_frames import Window
 
 from sim.game.session import Game, next_month
 
-MONTHS = 6
+MONTHS = 3
 
 
 def print_table() -> None:

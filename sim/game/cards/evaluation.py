@@ -4,7 +4,7 @@ Acting on the cards is in `sim.game.cards.cabinet`.
 """
 
 import math
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from sim.game.cards.card_orders import CardOrder, decision_for, fitting_requests, option_of, order_of
@@ -87,6 +87,10 @@ class Advisers(Government):
             if script.holds(name, whom, ("facts",)) and script.holds(name, whom) and self.is_answerable(name, whom):
                 return whom
         return None
+
+    def compile_ahead(self) -> Iterator[bool]:
+        """Compile one dealable card for one of its likely subjects per step, so that dealing seldom has to."""
+        return (self.script.suits(name, whom) for name in self.dealable for whom in possible_subjects(self, name))
 
     def ministers_act(self, name: str, whom: str) -> Act:
         """Return what ministers do about an unanswered card. An engine decision is left to the government's own judgement."""

@@ -1,4 +1,4 @@
-"""What the card table says is whole, says nothing twice, and claims no more than is known."""
+"""The card table's texts are whole and claim no more than is known, and its work is spread over frames."""
 
 from types import SimpleNamespace
 
@@ -6,6 +6,7 @@ import pytest
 from gui.games import THREE_CARDS
 from gui.stage import Stage
 
+from sim.game.cards import card_script, previews
 from sim.game.cards.ledger import CardResult
 from sim.game.session import Game
 from sim.game.view.situation import Situation
@@ -79,3 +80,19 @@ def test_a_result_s_changes_are_coloured_by_what_they_do_and_not_by_its_success(
     assert shown["Threat +2, Home \N{MINUS SIGN}1"] == colours.bad
     assert shown["Threat \N{MINUS SIGN}1, Trust +2"] == colours.good
     assert shown["Threat +1, Home +5"] == colours.second
+
+
+def test_one_frame_evaluates_at_most_one_card(stage, monkeypatch):
+    table, present, frames = stage.app.top.table, previews.presented, []
+    monkeypatch.setattr(previews, "presented", lambda *arguments: frames.append(stage.now) or present(*arguments))
+    assert table.cabinet.take("border", "speech") is None
+    stage.step()
+    assert len(frames) == len(set(frames)) == 3 and stage.has("A strike")
+
+
+def test_dealing_compiles_nothing_after_the_deck_was_compiled_ahead(monkeypatch):
+    monkeypatch.setattr(card_script, "_DECKS", {})
+    cabinet = Game.start(THREE_CARDS, 3, {"VAL": "person"}, bookmark="spring").cabinet
+    assert all(cabinet.compile_ahead())
+    rows = len(cabinet.script.deck.rows)
+    assert len(cabinet.deal()) == 3 and len(cabinet.script.deck.rows) == rows > 0

@@ -313,16 +313,18 @@ class TheatreMap:
         label = Box(box.x, box.y, box.w, box.h - size - 4)
         ui.box(label, mix_colours((12, 20, 30), hue, 0.16), 6, hue)
         first = translate("They are attacking {place}", place=front.location_name(target)) if target >= 0 else front.waits()
-        ui.text(
-            label.x + 10, label.y + (7 if not small else 2), first, 15 if not small else 13, c.text, "bold", most=label.w - 20
-        )
+        room = label.w - 20
+        lines = [first] if small or ui.text_width(first, 13, "bold") <= room else ui.lines_within(2, first, room, 13, "bold")
+        size = ui.fitting(max(lines, key=len), 13 if small or lines[1:] else 15, room, "bold", 11)
+        for number, line in enumerate(lines):
+            ui.text(label.x + 10, label.y + (2 if small or lines[1:] else 7) + 16 * number, line, size, c.text, "bold", most=room)
         if not small:
             chance = format_frequency(chances.get(target, 0.0)) if chances else "…"
             men = format_troops(front.theatre.sides[1 - front.battle.side].men)
             words = (
                 translate("about {n}, {chance} likely", n=men, chance=chance) if target >= 0 else translate("about {n}", n=men)
             )
-            ui.text(label.x + 10, label.y + 29, words, 13, c.second, most=label.w - 20)
+            ui.text(label.x + 10, label.y + (35 if lines[1:] else 29), words, 13, c.second, most=room)
 
 
 def distance(one: Point, other: Point) -> float:

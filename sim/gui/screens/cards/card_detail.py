@@ -60,6 +60,8 @@ class EventCard:
         """Whether the player has been warned that this card will not return."""
         self.outlooks: dict[str, Outlook | None] = {}
         """The outlook of each answer of the open card."""
+        self.is_shown = False
+        """Whether the card has been drawn. Its forecasts start afterwards, because both would make one frame too long."""
         self.larger = 0
         """Font size increase for answers when there is space."""
 
@@ -71,7 +73,7 @@ class EventCard:
         if card.entry.is_by_itself or self.cabinet.is_asked(card.name):
             # Preselect nothing: the card appears unprompted, so a stray click must not confirm an answer or a hopeless appeal.
             self.chosen = NONE
-        self.is_warned = False
+        self.is_warned = self.is_shown = False
 
     def keys(self, ui: Ui) -> None:
         """Handle the number keys, which select an answer instead of the game speed, and Esc, which closes the card."""
@@ -97,6 +99,8 @@ class EventCard:
 
     def draw(self, ui: Ui, stay: Stay, card: DealtCard, area: Box) -> None:
         """Draw the card on the right and the events that led to it on the left."""
+        self.is_shown = "event" in ui.layers.blocks
+        ui.layers.is_coming |= not self.is_shown
         self.outlooks = {offer.name: self.find_outlook(card, offer) for offer in card.offers}
         wide = min(960.0, area.w * 0.56)
         box = Box(area.right - 34 - wide, area.y + 16, wide, area.h - 46)
@@ -246,7 +250,9 @@ class EventCard:
     def find_outlook(self, card: DealtCard, offer: Offer) -> Outlook | None:
         """Return an answer's outlook. That of an appeal is computed in the background, and is None until it first arrives."""
         query = self.seen.cards.appeal_outlook(card.name, offer.name, advice=True)
-        return self.seen.cards.outlook(card.name, offer.name) if query is None else self.view.latest(query)
+        if query is None:
+            return self.seen.cards.outlook(card.name, offer.name)
+        return self.view.latest(query) if self.is_shown else None
 
     def price(self, ui: Ui, offer: Offer, x: float, y: float) -> None:
         """Draw an answer's cost as in the top bar: diamonds for influence and coins for money."""
@@ -296,7 +302,7 @@ class EventCard:
             ui.icon("calendar", box.x, y + 2, 16, c.second)
             ui.text(box.x + 26, y, later, ui.fitting(later, size, box.w - 26), c.text, most=box.w - 26)
             y += step
-        is_open = not offer.refusal and card.settled is None
+        is_open = self.is_shown and not offer.refusal and card.settled is None
         if words := is_open and answer_words(self.view, self.seen.situation, card.name, offer.name):
             row = Box(box.x, y, box.w, 20)
             ui.hit("event.goal", row, focusable=False)

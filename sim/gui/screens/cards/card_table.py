@@ -4,7 +4,7 @@ On the first of a month, time stops until the player starts the month. Keys 1 to
 the month. A month without cards passes automatically.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import partial
 
 from sim.game.cards.cabinet import Cabinet
@@ -70,12 +70,13 @@ class CardTable:
         """Whether the clock was running when this month's cards appeared; None if none are waiting."""
         self.dealt_at = -RISES
         self.is_dealing = False
-        """Whether the cards were dealt in this frame. Showing them and the month's changes too would make it too long."""
+        """Whether the cards were dealt in this frame, which leaves no time to `prepare` them."""
         self.asked_at = -SURE
         """When the player was last asked to confirm starting a month with nothing answered."""
         start_background_thread(lambda: view.game.place_names, "places")  # there are many, and the first battle needs them
         self.scenes: list[str] = []
         """The pictures of the hand. They are loaded before a card is opened, because each takes a whole frame."""
+        self.uncompiled = cabinet.compile_ahead()
         self.due: list[Goal] = []
         """Goals that have fallen due and are not yet shown."""
 
@@ -102,6 +103,16 @@ class CardTable:
         hand = view.read(("hand", text_languages()), lambda: cards_for_display(view, self.cabinet))
         return tuple(map(self.fill_in_forecast, hand))
 
+    def prepare(self) -> Iterator[bool]:
+        """Fill the game's cache with what the table shows. Yields True after each part, which is enough for one frame."""
+        self.seen.situation.meter_changes()
+        yield True
+        for name in self.cabinet.ledger.hand:
+            self.cabinet.dealt(name, self.cabinet.ledger.whom[name], forecast=False)
+            yield True
+        self.watch.start_forecast()
+        yield True
+
     def fill_in_forecast(self, card: DealtCard) -> DealtCard:
         """Return a card with the latest forecast that its text quotes, if one has arrived."""
         text = WHO_COMES in card.words and card.settled is None and self.view.latest(self.seen.cards.help_text(card.name))
@@ -110,6 +121,8 @@ class CardTable:
     def tend(self, ui: Ui) -> None:
         """On the first of a month, deal the cards. A month without cards starts automatically."""
         view, cabinet, self.is_dealing = self.view, self.cabinet, False
+        if view.paused and ui.instant - self.dealt_at > 2 * RISES and not view.app.waits_for_queries:  # the player is reading
+            next(self.uncompiled, None)
         self.is_away = self.is_away or view.panel in FAR
         if view.panel == "operations":
             self.results.tell()
@@ -221,14 +234,19 @@ class CardTable:
         if self.is_away:
             self.is_away, self.map.shown_for = False, None
         event, view = self.event, self.view
-        known = tuple(self.watch.chances().values()), [*self.event.outlooks.values()]
+        shows_hand = self.covers and self.is_open
+        is_preparing = self.is_dealing or (shows_hand and not event.card and next(view.read("prepare", self.prepare), False))
+        ui.layers.is_coming |= is_preparing
+        if not is_preparing:
+            self.watch.start_forecast()
+        known = tuple(self.watch.chances().values()), [*event.outlooks.values()], "event" in ui.layers.blocks
         state = (view.stamp(), self.raised, event.card, event.chosen, known, self.covers, self.asked_at, self.is_dealing)
 
         def stay(ui: Ui, id: str, box: Box, draw: Callable[[], None]) -> None:
             is_new = id not in ui.layers.blocks  # new boxes and cards appear one per frame
             ui.layers.retain(id, box, state, draw, view.tick(), view.settles or is_new)
 
-        above = area.h - 14 - (cards_height(area) + 36 + RAISED + 10 if self.covers and self.is_open else 64)
+        above = area.h - 14 - (cards_height(area) + 36 + RAISED + 10 if shows_hand else 64)
         wide = min(452.0, area.w * 0.3)
         left = Box(EDGE, area.y + 14, wide, min(MONTH_HIGH, above, month_height(self, ui, wide)))
         right = Box(area.right - EDGE - min(372.0, area.w * 0.26), area.y + 14, min(372.0, area.w * 0.26), above)
@@ -243,8 +261,7 @@ class CardTable:
                 self.event.draw(ui, stay, card, area)
                 return
             self.event.card = ""
-        shows_hand = self.covers and self.is_open and not self.is_dealing
-        hand = self.hand() if shows_hand else ()  # read before this frame's input can change it
+        hand = self.hand() if shows_hand and not is_preparing else ()  # read before this frame's input can change it
         deals = bool(hand)
         scenes = [event.scene_of(card) for card in hand]
         if scenes and scenes != self.scenes:
@@ -256,7 +273,8 @@ class CardTable:
         if not view.guided and not view.fight_waits and waiting(view):
             stay(ui, "table.waits", strip, lambda: draw_waits(ui, view, strip))
         own = Box(aims.x, aims.bottom + 10, aims.w, 40)
-        acts = not view.guided and (not deals or own.bottom < boxes[0].y - RAISED or boxes[-1].right + RAISED < own.x)
+        is_clear = not deals or own.bottom < boxes[0].y - RAISED or boxes[-1].right + RAISED < own.x
+        acts = is_clear and not (view.guided or is_preparing)
         if deals:  # draw the lines first, so that none crosses the text of a box
             top = area.bottom - cards_height(area) - 36 - RAISED
             cards = Box(boxes[0].x, top, boxes[-1].right - boxes[0].x, area.bottom - top)

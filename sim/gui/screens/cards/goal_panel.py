@@ -37,13 +37,16 @@ class GoalWatch:
         decided = [goal for goal in reversed(goals) if not goal.is_open][: max(0, SHOWN - sum(goal.is_open for goal in goals))]
         return [goal for goal in goals if goal.is_open or goal in decided]
 
-    def chances(self) -> dict[str, float]:
-        """Return the latest known chance of each goal, and start a forecast if the game is paused at a new position."""
+    def start_forecast(self) -> None:
+        """Start a forecast if the game is paused at a new position."""
         view = self.view
         if view.paused and not view.game.is_over and any(goal.is_open for goal in self.situation.goals()):
             self.odds = view.read(("goal odds", self.state), self.situation.forecast_goals)
+
+    def chances(self) -> dict[str, float]:
+        """Return the latest known chance of each goal."""
         if self.odds is not None and self.odds.ticket.progress >= ENOUGH:
-            self.known = view.foreseen(f"goals of {self.state}", self.odds.ticket, self.odds.chances)
+            self.known = self.view.foreseen(f"goals of {self.state}", self.odds.ticket, self.odds.chances)
         return self.known
 
     def fit_facts(self, ui: Ui, box: Box) -> list[list[str]]:
