@@ -18,6 +18,8 @@
 12.11 There is no fund for aid to a member: material aid is granted when those in favour find the money for it. No text says so;
      the budget pays for the bodies alone (24.1).
 12.12 Decisions are put into the national laws of each member. Not modelled: they bind from the day of the vote.
+12.13 Where the charter allows dissent, a consensus on the use of force survives that many noes, which count as abstentions. The
+     leading power's no still blocks. The Charter has no such rule; the OSCE's "consensus minus one" of 1992 is the model.
 
 Source: Charter, Article 12 (2002, 2010); Secretariat of 14 August 2024; Armenia on the limited format, May 2024. That
 non-participants have no duty, and that procedure is decided by majority, is general knowledge. The minimum of two members for a
@@ -31,7 +33,8 @@ from sim.vocab import kinds, law
 from sim.vocab.arithmetic import ratio
 from sim.world.aid_costs import is_paid_for
 from sim.world.pools import crisis_slot
-from sim.world.queries import has_limited_format, is_in_voting_body, is_member
+from sim.world.queries import has_limited_format, is_in_voting_body, is_member, noes_tolerated
+from sim.world.row_types import WorldRows
 
 
 @rule
@@ -165,6 +168,16 @@ def count_by_rule(world, setting, motion, yes, no, abstain, absent):
 
 
 @rule
+def is_dissent_overruled(world: WorldRows, motion: int, no: int) -> bool:
+    """Return True if there are noes, but too few to break the consensus. Clause 12.13."""
+    proposal = world.proposals[motion]
+    leading = world.organisations[proposal.organisation].leading
+    if not 0 < no <= noes_tolerated(world, proposal.organisation, proposal.matter):
+        return False
+    return leading < 0 or world.votes[motion, leading].choice != kinds.NO
+
+
+@rule
 def verdict_on(world, setting, motion, yes, no, abstain, absent):
     """Return the verdict on the collected votes, including whether any aid is funded. Clauses 12.1, 12.4, 12.6, 12.10, 12.11."""
     proposal = world.proposals[motion]
@@ -174,6 +187,8 @@ def verdict_on(world, setting, motion, yes, no, abstain, absent):
         return kinds.NO_QUORUM
     if is_vetoed(world, setting, motion):
         return kinds.VETOED
+    if is_dissent_overruled(world, motion, no):
+        no, abstain = 0, abstain + no
     verdict = count_by_rule(world, setting, motion, yes, no, abstain=abstain, absent=absent)
     if not is_paid_for(world, setting, motion):
         return kinds.NOBODY_PAYS if verdict == kinds.ADOPTED or no == 0 else verdict

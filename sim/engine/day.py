@@ -20,9 +20,10 @@ from sim.living import consequences, reaction, record, schedule, successions
 from sim.script import triggers as script
 from sim.script.recorded_events import weigh_recorded
 from sim.script.resources import review_resources
+from sim.summits.schedule import advance_calendar, close_if_decided
 from sim.theatre.commands import obey
 from sim.theatre.lifecycle import advance_theatres
-from sim.vocab import kinds
+from sim.vocab import calendars, kinds
 from sim.vocab.calendar import NEVER, is_new_year, is_week_start, month_start_from, next_week_start
 from sim.world.budgets import settle_budgets
 from sim.world.chronicle import must_drain
@@ -73,6 +74,8 @@ def simulate_day(world, setting):
     is_scripted = is_week or now.script_due <= today
     is_busy = is_due
     if is_due:
+        if world.calendar[0].due <= today:
+            advance_calendar(world, setting)
         diplomacy.apply_due_initiatives(world, setting)
         obey(world, setting)
         answer_deals(world, setting)
@@ -128,6 +131,8 @@ def simulate_day(world, setting):
         aftermath.settle(world, setting)
     if is_busy:
         reaction.follow_appeals(world, setting)
+        if world.calendar[0].stage == calendars.IN_CRISIS:
+            close_if_decided(world, setting)
     has_resources = setting.resource_counts[0].is_used == 1
     if has_resources and is_week:
         move_stocks(world, setting)
@@ -164,10 +169,10 @@ def has_force(world):
 
 @rule
 def next_wake(world):
-    """Return the first day, today or later, on which an answer, the law or a force has something due."""
+    """Return the first day, today or later, on which an answer, the law, a force or the calendar has something due."""
     due = min(charter.next_due(world), logistics.next_due(world))
     due = min(due, min(next_answer_due(world), next_in_force(world)))
-    return max(world.now[0].day, due)
+    return max(world.now[0].day, min(due, world.calendar[0].due))
 
 
 @rule

@@ -276,7 +276,8 @@ class Game(GameReadings):
             elif written.item(0) != events:
                 self._moved()  # the checks must see this day, not what was cached before it
                 has_fallen = ((world.governments["lost_on"] == day - 1) & (world.states["played"] == 1)).any()
-                if has_fallen or (self.can_end and self.ending is not None) or (interrupts is not None and interrupts()):
+                has_ended = self.is_calendar_over or (self.can_end and self.ending is not None)
+                if has_fallen or has_ended or (interrupts is not None and interrupts()):
                     return why
 
     def _give_again(self, most: int | None = None) -> None:

@@ -81,7 +81,7 @@ def contribution_utility(world, setting, force, state):
     utility += noted(world, questions.INTEREST, interest)
     if seat.case_by_case == 1:
         utility += noted(world, questions.CASE_BY_CASE, -p.contribute_case_by_case)
-    return utility + noted(world, questions.PROMISES, pull_to_send(world, setting, state, force))
+    return utility + noted(world, questions.PROMISES, pull_to_send(world, setting, state, force) + pair.stance * side)
 
 
 @rule

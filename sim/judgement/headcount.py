@@ -11,7 +11,8 @@ from sim.vocab import kinds
 from sim.vocab.arithmetic import logistic, ratio, square_root
 from sim.world.aid_costs import part_of_bill
 from sim.world.pools import IMAGINED, crisis_slot
-from sim.world.queries import is_in_voting_body
+from sim.world.queries import is_in_voting_body, noes_tolerated
+from sim.world.row_types import SettingRows, WorldRows
 
 HALF = 0.5
 """The continuity correction of half a vote, and the probability of yes for an undecided player."""
@@ -57,6 +58,18 @@ def expected(world, setting, motion, state):
 
 
 @rule
+def chance_of_little_dissent(world: WorldRows, setting: SettingRows, motion: int, tolerated: int) -> float:
+    """Return the probability that at most `tolerated` (1 or 2) of the members without a veto vote no."""
+    proposal, none, one, two = world.proposals[motion], 1.0, 0.0, 0.0
+    for state in range(world.states.shape[0]):
+        if has_a_say(world, motion, state) and not can_block(world, proposal.organisation, proposal.matter, state):
+            _, bearable = expected(world, setting, motion, state)
+            no = 1.0 - bearable
+            none, one, two = none * bearable, one * bearable + none * no, two * bearable + one * no
+    return none + one + (two if tolerated > 1 else 0.0)
+
+
+@rule
 def chance_of_adoption(world, setting, motion):
     """Return the probability that the council adopts a motion under its voting rule. Requires `weigh` for each member."""
     proposal = world.proposals[motion]
@@ -77,7 +90,8 @@ def chance_of_adoption(world, setting, motion):
             spread += weight * weight * yes * (1.0 - yes)
             whole += weight * (1.0 if procedure.abstention_counts == 1 else yes + no)
     if procedure.rule <= kinds.UNANIMITY:
-        return unstopped
+        tolerated = noes_tolerated(world, organisation, matter)
+        return unstopped * chance_of_little_dissent(world, setting, motion, tolerated) if tolerated > 0 else unstopped
     if procedure.rule == kinds.LEADING_POWER:
         return leads
     tie = HALF if procedure.rule == kinds.SIMPLE_MAJORITY else -HALF  # a tie fails a simple majority but passes the others

@@ -10,7 +10,7 @@ from sim.vocab import history, kinds, law
 from sim.vocab.arithmetic import clamp, ratio
 from sim.vocab.theatre import RAID
 from sim.world.pools import IMAGINED, is_caused_by_government
-from sim.world.queries import is_member, strength
+from sim.world.queries import is_member, noes_tolerated, strength
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 A_FRIEND = 0.5
@@ -281,6 +281,8 @@ def can_block(world, organisation, matter, voter):
     if procedure.rule == kinds.LEADING_POWER:
         return world.organisations[organisation].leading == voter
     named = procedure.veto == voter or (world.seats[organisation, voter].vetoes >> matter) & 1 == 1
+    if noes_tolerated(world, organisation, matter) > 0:
+        return named or world.organisations[organisation].leading == voter
     return procedure.rule <= kinds.UNANIMITY or named
 
 

@@ -103,6 +103,8 @@ def weigh(world: WorldRows, setting: SettingRows, motion: int, voter: int, leani
     )
     vote.term_interest = interests.interest(world, setting, motion, voter, served)
     vote.term_promises = pull_on_vote(world, setting, motion, voter)
+    if state >= 0:
+        vote.term_promises += world.pairs[voter, state].stance * served
     plainness = terms.resolve(setting, proposal.matter, voter, leading)
     if plainness != 1.0:
         scale_terms(vote, plainness)

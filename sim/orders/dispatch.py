@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol
 
 import numpy as np
 
-from sim.orders import agent_orders
+from sim.orders import agent_orders, calendar_orders
 from sim.orders.contingent_orders import arrange_contingent
 from sim.orders.deal_orders import check_answer, enter_answer
 from sim.orders.edits import Refusal
@@ -25,7 +25,7 @@ from sim.world.layout import Setting
 
 ANSWERS = (
     kinds.APPEAL, kinds.VOTE, kinds.CONTRIBUTE, kinds.CONSENT, kinds.ESCALATE, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE,
-    kinds.DEAL, kinds.KEEP,
+    kinds.DEAL, kinds.KEEP, kinds.VISIT, kinds.CALL, kinds.SUMMIT,
 )  # fmt: skip
 """Kinds of decision that are opened with a deadline. An invitation to join is answered in the same way."""
 
@@ -129,6 +129,8 @@ def order(
     place = decision_place(space, ask)
     if place < 0 and ask.kind == kinds.CHANGE_MEMBERSHIP and by == kinds.BY_POLICY:
         place = planned_move_place(space, ask)
+    if ask.kind in calendar_orders.NOT_OPEN:
+        return answer_calendar(space, setting, ask, place, by)
     if place >= 0 and ask.kind in (kinds.DEAL, kinds.KEEP):  # final at once, since the other state acts on it
         refusal = check_answer(space, setting, ask.kind, ask.subject, ask.option) or answer(space, place, ask, by)
         if refusal is None:
@@ -139,6 +141,15 @@ def order(
     if ask.kind in ANSWERS:
         return Refusal(None, Message("no {} on {} is open to this state", kinds.DECISION_KINDS[ask.kind], ask.subject))
     return take_initiative(space, setting, ask, by)
+
+
+def answer_calendar(space: StateBuffer, setting: Setting, ask: Ask, row: int, by: int) -> Refusal | None:
+    """Answer and apply the visit, call or summit in a row of `decisions`, which is -1 if none is open."""
+    refusal = calendar_orders.check_calendar_answer(space, setting, ask, row) or answer(space, row, ask, by)
+    if refusal is None:
+        space.world.decisions["whom"][row] = ask.whom
+        calendar_orders.enter_calendar_answer(space.world, setting, row)
+    return refusal
 
 
 def malformed(space: StateBuffer, ask: Ask) -> Refusal | None:

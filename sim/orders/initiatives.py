@@ -25,7 +25,7 @@ from sim.orders.prices import (
 )
 from sim.orders.troop_orders import check_command
 from sim.utils.messages import Message
-from sim.vocab import contingents, deals, kinds, law, questions, theatre
+from sim.vocab import calendars, contingents, deals, kinds, law, questions, theatre
 from sim.vocab.calendar import week_of
 from sim.world.buffer import StateBuffer
 from sim.world.chronicle import schedule_wakeup
@@ -65,6 +65,9 @@ OPTIONS: dict[int, tuple[str, ...]] = {
     kinds.ATTACK: questions.ATTACKS,
     kinds.REPLY: NO_OR_YES,
     kinds.MOTIVE: ("none", "add"),
+    kinds.VISIT: calendars.VISITS,
+    kinds.CALL: calendars.CALLS,
+    kinds.SUMMIT: calendars.SUMMITS,
     kinds.CHOOSE: tuple(f"option_{number}" for number in range(1, 13)),
 }
 """The option names for each kind of decision. An option's number is its index."""

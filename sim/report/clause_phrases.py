@@ -40,7 +40,7 @@ TITLES = translatable({
     "limited_format": "opting out {on}", "absence_blocks": "absence as a veto {on}", "parties_vote": "votes of the parties {on}",
     "abstention_counts": "abstentions {on}", "veto": "veto {on}", "great_powers_veto": "great powers' veto {on}",
     "aggressor_barred": "aggressor barred {on}", "organ": "who decides {on}", "measures": "what is allowed {on}",
-    "rung": "rank of a measure: {on}",
+    "rung": "rank of a measure: {on}", "dissent": "noes that do not block troops",
 }, context="clause")  # fmt: skip
 
 SENTENCES = translatable({
@@ -70,6 +70,10 @@ TROOPS = translatable(("no troops {on}", "troops may be sent {on}"), context="cl
 ALLOWED = Message("{troops} (allowed: {n})", context="clause")
 
 OPTIONS = translatable({
+    "dissent": (
+        "any member's no blocks the use of force", "one no does not block the use of force, unless it is the leading power's",
+        "two noes do not block the use of force, unless one is the leading power's",
+    ),
     "rule": (
         "decisions {on} are taken by consensus", "decisions {on} must be unanimous", "a simple majority decides {on}",
         "a large majority decides {on}", "weighted votes decide {on}", "the leading power decides {on}",

@@ -46,7 +46,7 @@ ZERO_IS_NONE = ("term_years", "arrears_years", "chair_months", "secretary_years"
 CITED_AS = {
     "other_alliances": "other_alliances", "peace": "peace", "base_consent": "foreign_base", "term_years": "term",
     "exit_months": "exit", "no_exit": "exit", "open_to_others": "accession", "arrears_years": "arrears",
-    "observers_may": "friends", "partners_may": "friends", "contestable": "attack",
+    "observers_may": "friends", "partners_may": "friends", "contestable": "attack", "dissent": "votes",
 }  # fmt: skip
 """The legal function (`law.FUNCTIONS`) whose article a general clause cites."""
 

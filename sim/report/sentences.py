@@ -124,6 +124,11 @@ def name_of(sort: str) -> Callable[[EventContext], str]:
     return words
 
 
+def calendar_text(sort: str) -> Callable[[EventContext], str]:
+    """Return a formatter for a text of the ask or motion that is an event's subject."""
+    return lambda context: context.names.words(sort, str(context.row.subject), context.language)
+
+
 WORDS: dict[str, Callable[[EventContext], object]] = {
     "value": lambda context: context.row.value,
     "who": lambda context: list_names(map(context.state, context.group or (context.row.who,)), context.language),
@@ -176,6 +181,10 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     "stock": name_of("stocks"),
     "budget": name_of("budgets"),
     "garrison": name_of("garrisons"),
+    "ask": calendar_text("asks"),
+    "taken": calendar_text("asks_taken"),
+    "summit_motion": calendar_text("summit_motions"),
+    "rival": lambda context: context.names.words("calendar", "rival", context.language),
     "event": title_words,
     "message": lambda context: context.names.message(int(context.row.subject), int(context.row.detail), context.language) or "",
     "choice": lambda context: script_text(context.names, "choices", int(context.row.subject), None, context.language),

@@ -8,7 +8,7 @@ from sim.compiler import rule
 from sim.living.meters import home_meter, threat_meter, trust_meter
 from sim.script import opcodes
 from sim.script.quantities import quantity
-from sim.vocab import deals, kinds
+from sim.vocab import calendars, deals, kinds
 from sim.vocab.arithmetic import ratio
 from sim.vocab.calendar import NEVER, civil
 from sim.vocab.goals import ME
@@ -225,6 +225,10 @@ def holds(world, op, a, b):
         return allied(world, a, b)
     if op == opcodes.CRISIS_OPEN:
         return open_crisis_of(world, a, 0) >= 0
+    if op == opcodes.MOTION_PASSED:
+        return world.summit_motions[a].passed == 1
+    if opcodes.PLEDGE_OWED <= op <= opcodes.PLEDGE_BROKEN:
+        return world.asks[a].status == calendars.OWED + op - opcodes.PLEDGE_OWED
     if op == opcodes.BASE_OPEN:
         return world.bases[a].status == kinds.BASE_OPEN
     unit = world.units[a]

@@ -19,11 +19,13 @@ from sim.world.tables.quantities import (
     A_TRUTH,
     AN_OUTCOME,
     ANY,
+    ASK,
     BASE,
     CASE,
     CHARTER_CLAUSE,
     EVENT,
     MATTER,
+    MOTION,
     ORGANISATION,
     PAIR,
     PLACE,
@@ -213,6 +215,10 @@ CLAUSE = question(
     "clause", (ORGANISATION, CHARTER_CLAUSE), A_NUMBER, "the value of a general clause of the charter; a switch is 0 or 1",
     example="clause(CSTO, base_consent) >= 1", low=-1.0,
 )  # fmt: skip
+PLEDGE_OWED = question("pledge_owed", (ASK,), A_TRUTH, "whether an ask of the calendar is pledged and has not been called")
+PLEDGE_KEPT = question("pledge_kept", (ASK,), A_TRUTH, "whether an ask of the calendar was pledged and delivered")
+PLEDGE_BROKEN = question("pledge_broken", (ASK,), A_TRUTH, "whether an ask of the calendar was pledged and then refused")
+MOTION_PASSED = question("motion_passed", (MOTION,), A_TRUTH, "whether a summit has adopted a motion of the calendar")
 LAST_READING = len(OPCODES) - 1
 """Conditions read quantities and questions: the op-codes from `FIRST_QUANTITY` to this one."""
 

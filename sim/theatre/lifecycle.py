@@ -6,7 +6,7 @@ from sim.theatre.briefing import brief
 from sim.theatre.consequences import apply_theatre_consequences
 from sim.theatre.entry_points import hold_back
 from sim.theatre.outcome import count_places, ended_by_others
-from sim.theatre.setbacks import record_setbacks
+from sim.theatre.setbacks import lose_security, record_setbacks
 from sim.theatre.setup import has_places, open_theatre
 from sim.theatre.turn import days_of, simulate_turn
 from sim.theatre.victors import install_victors
@@ -34,6 +34,7 @@ def close_theatre(world, setting, theatre, outcome):
     contest = world.theatres[theatre]
     contest.outcome = outcome
     record_setbacks(world, theatre)
+    lose_security(world, setting, theatre)
     target, other = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
     log_event(
         world,

@@ -3,9 +3,10 @@
 from sim.compiler import rule
 from sim.theatre.consequences import final_status
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import ratio
+from sim.vocab.arithmetic import ratio, share
+from sim.world.calendars import has_calendar
 from sim.world.facts import is_same_place
-from sim.world.row_types import WorldRows
+from sim.world.row_types import SettingRows, WorldRows
 
 
 @rule
@@ -23,3 +24,30 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
         world.setbacks[holder].lost_land = 1
     if contest.outcome == words.GOVERNMENT_FALLEN:
         world.setbacks[holder].overthrown = 1
+
+
+@rule
+def share_lost(world: WorldRows, theatre: int) -> float:
+    """Return the share of the challenger's objectives that the holder is left without. Contested places count half."""
+    if world.theatres[theatre].outcome == words.GOVERNMENT_FALLEN:
+        return 1.0
+    lost, wanted = 0.0, 0.0
+    for index in range(words.PLACES):
+        place = world.theatre_places[theatre, index]
+        if place.wanted == 1:
+            wanted += place.worth
+            lost += place.worth * 0.5 * float(words.HELD - final_status(world, theatre, index))
+    return ratio(lost, wanted)
+
+
+@rule
+def lose_security(world: WorldRows, setting: SettingRows, theatre: int) -> None:
+    """Lower the security of a holder that follows a calendar, by the ground lost and the dead.
+
+    Ground counts by the square of the intensity, which keeps a skirmish small beside a war.
+    """
+    p, contest, holder = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER].state
+    if holder >= 0 and has_calendar(world, holder):
+        gravity, dead = share(contest.level / p.security_war), contest.dead + contest.civilians
+        spared = 1.0 - ratio(dead, dead + p.security_dead * world.states[holder].population)
+        world.outcomes[holder].security *= (1.0 - gravity * gravity * share_lost(world, theatre)) * spared

@@ -424,6 +424,8 @@ def apply_scenario_overrides(world, setting, theatre, ground, skill0, skill1):
         if world.theatres[theatre].aim == words.PROTEST and written.holders == 0.0 and holder.state >= 0:
             called = min(POLICE * loyal_army(world, setting, holder.state), SOLDIERS_CALLED * written.men)
             bring(holder, max(holder.men, called))
+    if holder.state >= 0 and world.outcomes[holder.state].troops_away > 0.0:
+        bring(holder, holder.men * (1.0 - world.outcomes[holder.state].troops_away))
     world.theatres[theatre].modest, world.theatres[theatre].minority = written.modest, written.minority
     if written.united == 1:
         call_out(setting, challenger)

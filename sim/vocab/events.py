@@ -693,6 +693,56 @@ E_REFERENCE_ADJUSTED = event(
     "Under this run's assumptions, the yearly chance in recorded history is {share}",
     is_quiet=True,
 )
+E_PLEDGED = event(
+    "pledge made", "diplomacy",
+    "{who} makes a pledge to {whom|an ally}[: {ask}]",
+    Hook("pledge_made", "a calendar's state pledges an ask", "the state", "the holder"),
+)
+E_PLEDGE_KEPT = event(
+    "pledge kept", "diplomacy",
+    "{who} keeps its pledge to {whom|an ally}[: {ask}]",
+    Hook("pledge_kept", "a calendar's state keeps a pledge", "the state", "the holder"),
+)
+E_PLEDGE_BROKEN = event(
+    "pledge broken", "diplomacy",
+    "{who} breaks its pledge to {whom|an ally}[: {ask}]",
+    Hook("pledge_broken", "a calendar's state breaks a pledge", "the state", "the holder"),
+)
+E_PLEDGE_RELEASED = event(
+    "pledge released", "diplomacy",
+    "{who} no longer owes its pledge to {whom|an ally}[: {ask}]",
+)
+E_ASK_TAKEN = event(
+    "ask taken", "diplomacy",
+    "{rival|A rival} courts {whom|a member}[: {taken}]",
+    Hook("ask_taken", "the rival meets a member's ask", "the calendar's state", "the member"),
+)
+E_WENT_ABROAD = event(
+    "visit abroad", "diplomacy",
+    "{who} seeks support in {whom|another capital}",
+    Hook("went_abroad", "a calendar's state visits the outside power", "the state", "the outside power"),
+)
+E_SUMMIT_VOTE = event(
+    "summit vote", "council",
+    "At the summit, {who} votes {detail}",
+    detail="choice", is_quiet=True,
+)
+E_SUMMIT_PASSED = event(
+    "summit motion passed", "council",
+    "The summit adopts the motion of {who}[: {summit_motion}]",
+    Hook("summit_passed", "a summit adopts a motion", "the proposer"),
+)
+E_SUMMIT_FAILED = event(
+    "summit motion failed", "council",
+    "The summit rejects the motion of {who}[: {summit_motion}]",
+    Hook("summit_failed", "a summit rejects a motion", "the proposer"),
+)
+E_CALENDAR_CLOSED = event(
+    "calendar closed", "crises",
+    "The announced crisis leaves {who} a security of {value:.0f}",
+    Hook("calendar_closed", "a calendar's crisis has ended"),
+    is_quiet=True,
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -98,6 +98,10 @@ class World(Tables):
     question_deals: np.ndarray
     question_promises: np.ndarray
     advance_answers: np.ndarray
+    calendar: np.ndarray
+    asks: np.ndarray
+    summit_motions: np.ndarray
+    outcomes: np.ndarray
     reals: np.ndarray
     wholes: np.ndarray
 
@@ -132,6 +136,11 @@ class Setting(Tables):
     stock_definitions: np.ndarray
     supply_definitions: np.ndarray
     budget_definitions: np.ndarray
+    calendar_plan: np.ndarray
+    calendar_steps: np.ndarray
+    ask_definitions: np.ndarray
+    motion_definitions: np.ndarray
+    leans: np.ndarray
     grounds: np.ndarray
     ground_places: np.ndarray
     fronts: np.ndarray

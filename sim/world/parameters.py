@@ -7,6 +7,7 @@ range, and `article4 calibrate` estimates it from the historical record. The evi
 from sim.world.fields import Field, real
 from sim.world.layout_tables import setting_tables
 from sim.world.params.bargaining import BARGAINING_PARAMETERS
+from sim.world.params.calendars import CALENDAR_PARAMETERS
 from sim.world.params.charter import CHARTER_PARAMETERS
 from sim.world.params.definition import Parameter
 from sim.world.params.deployment import DEPLOYMENT_PARAMETERS
@@ -27,6 +28,7 @@ PARAMETERS: tuple[Parameter, ...] = (
     *DEPLOYMENT_PARAMETERS,
     *HISTORY_PARAMETERS,
     *BARGAINING_PARAMETERS,
+    *CALENDAR_PARAMETERS,
 )
 
 

@@ -227,3 +227,10 @@ def help_on_ladder(world, organisation):
         if has_measure(world, organisation, measure):
             found |= 1 << measure
     return found
+
+
+@rule
+def noes_tolerated(world: WorldRows, organisation: int, matter: int) -> int:
+    """Return how many members without a veto of their own may vote no on a matter without breaking the consensus."""
+    is_consensus = world.procedures[organisation, matter].rule == kinds.CONSENSUS
+    return world.charters[organisation].dissent if matter == kinds.USE_OF_FORCE and is_consensus else 0

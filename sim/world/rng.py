@@ -52,6 +52,7 @@ LUCK_KINDS = (
     "opening",
     "outbreak",
     "deal",
+    "calendar",
 )
 (
     L_NONE,
@@ -86,7 +87,8 @@ LUCK_KINDS = (
     L_OPENING,
     L_OUTBREAK,
     L_DEAL,
-) = range(32)
+    L_CALENDAR,
+) = range(33)
 
 FIRST_MIX = np.uint64(0xBF58476D1CE4E5B9)
 SECOND_MIX = np.uint64(0x94D049BB133111EB)

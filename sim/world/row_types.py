@@ -191,6 +191,7 @@ class CharterRow:
     partners_may: int
     needs: int
     contestable: int
+    dissent: int
 
 
 class ProcedureRow:
@@ -721,6 +722,7 @@ class PairRow:
     pressure: float
     threat: float
     recognition: int
+    stance: float
 
 
 class StretchRow:
@@ -1130,6 +1132,41 @@ class AdvanceAnswerRow:
     option: int
 
 
+class CalendarRow:
+    """A row of `world.calendar`."""
+
+    stage: int
+    state: int
+    due: int
+    next_step: int
+    pending: int
+    defender: int
+    chance: float
+
+
+class AskRow:
+    """A row of `world.asks`."""
+
+    status: int
+    since: int
+
+
+class SummitMotionRow:
+    """A row of `world.summit_motions`."""
+
+    passed: int
+
+
+class OutcomeRow:
+    """A row of `world.outcomes`."""
+
+    security: float
+    office: float
+    independence: float
+    troops_away: float
+    saved_stance: float
+
+
 class WorldTables(Protocol):
     """The tables of a `World`. Annotate with `WorldRows`."""
 
@@ -1291,6 +1328,14 @@ class WorldTables(Protocol):
     def question_promises(self) -> Rows[tuple[int, int], PromiseRow]: ...
     @property
     def advance_answers(self) -> Rows[int, AdvanceAnswerRow]: ...
+    @property
+    def calendar(self) -> Rows[int, CalendarRow]: ...
+    @property
+    def asks(self) -> Rows[int, AskRow]: ...
+    @property
+    def summit_motions(self) -> Rows[int, SummitMotionRow]: ...
+    @property
+    def outcomes(self) -> Rows[int, OutcomeRow]: ...
     @property
     def reals(self) -> Rows[int, float]: ...
     @property
@@ -1897,6 +1942,21 @@ class ParameterRow:
     interest_bill: float
     interest_veto: float
     interest_status_quo: float
+    calendar_pledge: float
+    calendar_rival: float
+    calendar_red_line: float
+    calendar_call: float
+    calendar_spread: float
+    calendar_abroad: float
+    calendar_jealousy: float
+    calendar_veto: float
+    calendar_rebuff: float
+    calendar_resolve: float
+    calendar_troops_bill: float
+    calendar_defeat: float
+    calendar_safe: float
+    security_war: float
+    security_dead: float
 
 
 class TraitRow:
@@ -2141,6 +2201,60 @@ class BudgetDefinitionRow:
     organisation: int
 
 
+class CalendarPlanRow:
+    """A row of `setting.calendar_plan`."""
+
+    rival: int
+    outsider: int
+    event: int
+    crisis_line: int
+    measure: int
+    last_day: int
+    office_lowest: float
+    office_highest: float
+    independence_lowest: float
+    independence_highest: float
+
+
+class CalendarStepRow:
+    """A row of `setting.calendar_steps`."""
+
+    day: int
+    kind: int
+    subject: int
+    when: int
+
+
+class AskDefinitionRow:
+    """A row of `setting.ask_definitions`."""
+
+    number: int
+    holder: int
+    thing: int
+    office: float
+    independence: float
+    troops: float
+    offends: int
+    effects: int
+    when: int
+    last_call: int
+
+
+class MotionDefinitionRow:
+    """A row of `setting.motion_definitions`."""
+
+    is_used: int
+    ease: float
+    stance: float
+    dissent: int
+
+
+class LeanRow:
+    """A row of `setting.leans`."""
+
+    stance: float
+
+
 class GroundRow:
     """A row of `setting.grounds`."""
 
@@ -2336,6 +2450,16 @@ class SettingTables(Protocol):
     def supply_definitions(self) -> Rows[int, SupplyDefinitionRow]: ...
     @property
     def budget_definitions(self) -> Rows[int, BudgetDefinitionRow]: ...
+    @property
+    def calendar_plan(self) -> Rows[int, CalendarPlanRow]: ...
+    @property
+    def calendar_steps(self) -> Rows[int, CalendarStepRow]: ...
+    @property
+    def ask_definitions(self) -> Rows[int, AskDefinitionRow]: ...
+    @property
+    def motion_definitions(self) -> Rows[int, MotionDefinitionRow]: ...
+    @property
+    def leans(self) -> Rows[int, LeanRow]: ...
     @property
     def grounds(self) -> Rows[int, GroundRow]: ...
     @property

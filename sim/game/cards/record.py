@@ -82,7 +82,7 @@ class GameRecord(GamePosition):
             if refusal is not None:
                 return refusal
             self.branch_here()
-        elif self.ending is not None if is_succession else self.is_settled:
+        elif self.ending is not None or self.is_calendar_over if is_succession else self.is_settled:
             return Refusal(None, "the game is over")
         refusal = apply(self.order_log)
         if refusal is None:
@@ -126,7 +126,9 @@ class GameRecord(GamePosition):
 
     @property
     def is_settled(self) -> bool:
-        """Whether the game ended early, by a scenario ending or because no player is left in office."""
+        """Whether the game ended early, by a scenario ending, with its calendar or because no player is left in office."""
+        if self.is_calendar_over:
+            return True
         return self.ending is not None or (bool(self.ledger_builders) and all(map(self.is_out, self.ledger_builders)))
 
     @property

@@ -17,6 +17,7 @@ from sim.game.core.standings import Standing, Standings
 from sim.orders.dispatch import OpenDecision, open_decisions
 from sim.orders.meter_readings import Meters, read_meters
 from sim.scenario.models.name_index import Names
+from sim.vocab.calendars import CLOSED
 
 T = TypeVar("T")
 
@@ -80,6 +81,12 @@ class GamePosition:
         if ending is not None and (ending.state is None or ending.outcome == "won" or people == (ending.state,)):
             return ending
         return end_of_states(self.space.world, self.names, people)
+
+    @property
+    def is_calendar_over(self) -> bool:
+        """Whether a calendar that a player followed has closed, which ends the game."""
+        calendar = self.space.world.calendar
+        return calendar["stage"].item(0) == CLOSED and self.names.states[calendar["state"].item(0)] in self.seats.people
 
     @property
     def failure(self) -> Failure | None:

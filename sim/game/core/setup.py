@@ -16,6 +16,7 @@ from sim.scenario.merging.resolve import accepting_later_effects
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.text_files import decoded
+from sim.summits.schedule import take_due_steps
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
@@ -128,4 +129,6 @@ class GameStart:
         fresh.world.states["played"][np.array(people, np.int64)] = 1
         fresh.world.now["game_began"] = fresh.world.now["day"] if people else 0
         self.goal_book.begin(fresh.world, self.setup.bookmark)
+        if self.setup.bookmark:  # the first morning already shows the asks
+            take_due_steps(fresh.world, self.setting, int(fresh.world.now["day"][0]))
         return fresh

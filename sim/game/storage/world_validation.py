@@ -19,7 +19,7 @@ REFERENCES = {
         pieces.control fading.first fading.second openings.first openings.second deals.giver deals.taker deals.proposer
         promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter voyages.origin
         garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
-        advance_answers.whom""",
+        advance_answers.whom calendar.state calendar.defender""",
     "organisations": """now.focus charters.arbiter crises.organisation crises.first_asked proposals.organisation
         decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
         deals.organisation questions.organisation""",
@@ -39,6 +39,7 @@ COUNTS = {
     "now.crises_used": "crises", "now.proposals_used": "proposals", "now.decisions_used": "decisions",
     "now.deployments_used": "deployments", "now.pairs_fading": "fading", "now.year_count": "years", "now.next_dated": "events",
     "now.openings_used": "openings", "now.deals_used": "deals", "crises.asked_below": "organisations",
+    "calendar.next_step": "calendar_steps",
 }  # fmt: skip
 """Fields that count the used rows of a table."""
 MAY_BE_ORGANISATIONS = ("bases.holder", "chronicle.who", "chronicle.whom")
@@ -63,7 +64,7 @@ class WorldValidator:
         )
 
     def _length(self, table: str) -> int:
-        return int(getattr(self._setting if table == "grounds" else self._space.world, table).shape[-1])
+        return int(getattr(self._setting if table in ("grounds", "calendar_steps") else self._space.world, table).shape[-1])
 
     def _bounds_of(self, table: str, field: Field) -> tuple[int, int]:
         name = f"{table.removeprefix(SPARE).removeprefix(COPY)}.{field.name}"

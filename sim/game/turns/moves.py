@@ -6,10 +6,11 @@ from functools import partial
 from sim.game.battles.battle import fight
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
-from sim.game.turns import descriptions, fight_descriptions
+from sim.game.turns import calendar_descriptions, descriptions, fight_descriptions
 from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.council_descriptions import describe_option
 from sim.game.turns.questions import FIGHT, VOTE, Move
+from sim.game.view import calendar
 from sim.game.view.cards import Cards
 from sim.game.view.fights import Fights
 from sim.orders.dispatch import OpenDecision
@@ -42,12 +43,22 @@ def card_moves(seen: Cards, only: str = "") -> Iterator[Move]:
 
 def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
     """Yield the answers to an open decision."""
+    if decision.kind in calendar.DECISIONS:
+        yield from calendar_moves(calendar.Calendar(game, str(decision.state)))
+        return
     for option in decision.options:
         order = answer_order(decision, option)
         category, describe = CATEGORIES.get(decision.kind, "decision"), partial(describe_option, order, game.names.language)
         yield Move(
             f"{decision.kind}:{option}", category, partial(game.give, order), describe, order, ends_turn=True, option=option
         )
+
+
+def calendar_moves(seen: calendar.Calendar) -> Iterator[Move]:
+    """Yield the answers to a visit, a call or a summit."""
+    for id, (order, _) in seen.orders().items():
+        describe = partial(calendar_descriptions.describe_answer, seen, id)
+        yield Move(id, "decision", partial(seen.game.give, order), describe, order, ends_turn=True, option=order.option)
 
 
 def lawful(game: Game, decision: OpenDecision, moves: Iterable[Move]) -> Iterator[Move]:

@@ -1,6 +1,7 @@
 """One seat's view of a game. The window draws it, the text seat prints it and the environment encodes it."""
 
 from sim.game.session import Game
+from sim.game.view.calendar import Calendar
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
@@ -43,3 +44,8 @@ class SeatView:
     def law(self) -> Law:
         """The organisations and their charters."""
         return Law(self.game, self.seat)
+
+    @property
+    def calendar(self) -> Calendar:
+        """Visits, pledges, summits and the three outcomes, in a start that has a calendar."""
+        return Calendar(self.game, self.seat)

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from sim.scenario.bytecode.bounds import expression_bounds
+from sim.scenario.bytecode.compile_calendars import CompiledCalendar, compile_calendar
 from sim.scenario.bytecode.compile_goals import CompiledGoals, compile_goals
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.watches import CheckRow, LevelRow, Subject, levels_of
@@ -92,6 +93,7 @@ class Script(NamedTuple):
     goals: CompiledGoals = CompiledGoals()
     conditions: Mapping[tuple[str, str], int] = {}
     """The first instruction of the condition of each route and supply line, by (key, id)."""
+    calendar: CompiledCalendar = CompiledCalendar()
 
     def changes_lift(self) -> bool:
         """Return whether an effect of an event changes a state's lift."""
@@ -110,6 +112,7 @@ def compile_script(scenario: Scenario, names: Names, written: MergedSource | Non
     """
     compiler = _ScriptCompiler(scenario, names)
     compiler.compile()
+    calendar = compiler.calendar()
     goals = compile_goals(scenario, compiler.lookup, compiler.put)
     if compiler.lookup.missteps:
         raise ScenarioError(to_diagnostic(misstep, written) for misstep in compiler.lookup.missteps)
@@ -117,7 +120,7 @@ def compile_script(scenario: Scenario, names: Names, written: MergedSource | Non
     instructions, asked = tuple(compiler.instructions), tuple(compiler.asked)
     watched = tuple((subject, tuple(levels)) for subject, levels in compiler.watched.items())
     checks, draws, grounds = tuple(compiler.checks), tuple(compiler.draws), tuple(compiler.grounds)
-    return Script(events, instructions, asked, checks, watched, draws, grounds, goals, compiler.conditions)
+    return Script(events, instructions, asked, checks, watched, draws, grounds, goals, compiler.conditions, calendar)
 
 
 def to_diagnostic(misstep: ScriptError, written: MergedSource | None) -> Diagnostic:
@@ -167,6 +170,21 @@ class _ScriptCompiler:
                 text = getattr(sentence, key)
                 if text is not None:
                     self.compiled(text, ("expect", name, key), sorts)
+
+    def calendar(self) -> CompiledCalendar:
+        """Compile the scenario's calendar, and resolve the ids that it names."""
+        calendar = self.scenario.calendar
+        if calendar is None:
+            return CompiledCalendar()
+        encoder = Encoder(self.lookup, path=("calendar",), put=self.put, compiled=self.compiled, grounds=self.grounds)
+        encoder.state(calendar.state, "state")
+        encoder.state(calendar.rival.state, "rival", "state")
+        encoder.state(calendar.abroad.to if calendar.abroad else None, "abroad", "to")
+        encoder.event(calendar.crisis.event, "crisis", "event")
+        for ally in calendar.allies:
+            encoder.state(ally, "allies", ally)
+        event = self.scenario.events.get(calendar.crisis.event)
+        return compile_calendar(calendar, event.at if event and event.at else calendar.crisis.until, encoder)
 
     def event(self, name: str, event: EventEntry) -> None:
         """Compile one event and its effects."""

@@ -39,6 +39,7 @@ KEYS: dict[str, Key] = {
     "evidence": Key("evidence", lambda charter: charter.evidence),
     "needs": Key("needs", lambda charter: bits(charter.needs, law.NEEDS)),
     "contestable": Key("contestable", lambda charter: bits(charter.contestable, law.CASES)),
+    "dissent": Key("dissent", lambda charter: charter.dissent),
     "base_consent": Key("votes.foreign_base", lambda charter: "foreign_base" in charter.votes),
     "term_years": Key("term.years", lambda charter: charter.term.years if charter.term else 0.0),
     "renewed_by_signature": Key(

@@ -205,6 +205,9 @@ class Charter(Strict):
         description="cases on which the council rules if only they bar troops: `border` may be ruled an `attack`, and `revolt` "
         "or `terror` foreign `meddling`",
     )
+    dissent: Annotated[int, Field(ge=0, le=2)] = Field(
+        0, description="noes that a consensus on the use of force survives; the leading power's no always blocks"
+    )
     arbiter: Identifier | None = Field(None, description="the organisation that grants the mandate")
     votes: dict[Ballot, Annotated[Vote, BeforeValidator(_as_vote, json_schema_input_type=Vote | str)]] = Field(
         default_factory=dict, description="the decision rule for each matter"

@@ -11,12 +11,14 @@ from sim.scenario.reader.merged_source import MergedSource
 from sim.vocab import kinds, law
 from sim.world.law import CLAUSE, FIRST_GENERAL
 from sim.world.tables.quantities import (
+    ASK,
     BASE,
     CASE,
     CHARTER_CLAUSE,
     EVENT,
     FLAG,
     MATTER,
+    MOTION,
     ORGANISATION,
     PIECE,
     PLACE,
@@ -102,6 +104,8 @@ class Lookup:
             return tuple(self.scenario.variables)
         if sort == ENDING:
             return tuple(self.scenario.endings)
+        if sort in (ASK, MOTION):
+            return tuple(getattr(self.scenario.calendar, plural(sort), ()))
         return tuple(getattr(self.names, plural(sort)))
 
     def neighbours(self, state: str) -> tuple[str, ...]:
@@ -112,7 +116,7 @@ class Lookup:
     def number(self, sort: str, name: str) -> int:
         """Return the index of an id, or -1 if it is unknown."""
         name = self.aliases.get((sort, name), name)
-        if sort in (PLACE, ENDING) or sort in VOCABULARIES:
+        if sort in (PLACE, ENDING, ASK, MOTION) or sort in VOCABULARIES:
             known = self.known(sort)
             return known.index(name) if name in known else -1
         if sort in (FLAG, VARIABLE):

@@ -363,6 +363,13 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
             yield ("ending_texts", name), ending.text
     for name, words in scenario.words.items():
         yield ("variables", name), words
+    if (calendar := scenario.calendar) is not None:
+        yield ("calendar", "rival"), calendar.rival.name
+        for number, ask in enumerate(calendar.asks.values()):
+            yield ("asks", str(number)), ask.title
+            yield ("asks_taken", str(number)), ask.taken
+        for number, motion in enumerate(calendar.motions.values()):
+            yield ("summit_motions", str(number)), motion.title
 
 
 def _choice_texts(name: str, event: EventEntry) -> Iterable[tuple[tuple[str, str], Mapping[Any, str]]]:

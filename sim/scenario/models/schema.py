@@ -10,6 +10,7 @@ from typing import Annotated, Any, Literal
 from pydantic import AfterValidator, BeforeValidator, Field, model_validator
 
 from sim.scenario.models.bookmarks import BookmarkEntry
+from sim.scenario.models.calendars import CalendarEntry
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.common import (
@@ -321,7 +322,9 @@ Dotted = Annotated[str, AfterValidator(_dotted)]
 class Scenario(Strict):
     """A whole scenario."""
 
-    format: Literal[2, 3, 4] = Field(description="version of this file format; 3 adds living history, and 4 rulings")
+    format: Literal[2, 3, 4] = Field(
+        description="version of this file format; 3 adds living history, and 4 rulings and calendars"
+    )
     id: Identifier
     title: Text
     summary: Text | None = None
@@ -386,6 +389,7 @@ class Scenario(Strict):
     record: Identifier | None = Field(
         None, description="the shipped scenario whose historical record is followed up to a bookmark; `extends` sets it"
     )
+    calendar: CalendarEntry | None = None
     bookmarks: dict[Identifier, BookmarkEntry] = Field(default_factory=dict, description="dates on which a game can start")
     cards: dict[Identifier, CardEntry] = Field(default_factory=dict, description="decisions presented to a government")
     map: MapEntry = Field(default_factory=MapEntry)

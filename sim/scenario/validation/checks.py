@@ -9,6 +9,7 @@ from collections.abc import Callable
 from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.check_borders import check_borders, check_embedded_size
+from sim.scenario.validation.check_calendars import check_calendar
 from sim.scenario.validation.check_events import check_chains, check_crises, check_dates, check_hazards, check_triggers
 from sim.scenario.validation.check_lands import check_bases, check_disputes, check_neighbours, check_series, check_units
 from sim.scenario.validation.check_objectives import check_story
@@ -98,6 +99,7 @@ CHECKS: tuple[Callable[[ValidationContext], None], ...] = (
     check_states,
     check_history,
     check_story,
+    check_calendar,
     check_borders,
     check_embedded_size,
 )

@@ -83,6 +83,8 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "goal_definitions": len(script.goals.definitions) if script else 0,
         "goal_wants": len(script.goals.wants) if script else 0,
         **{key: len(getattr(scenario, key)) for key in RESOURCE_SORTS.values()},
+        "asks": len(scenario.calendar.asks) if scenario.calendar else 0,
+        "calendar_steps": len(script.calendar.steps) if script else 0,
         "voyage_forces": capacity.deployments * bool(scenario.routes),
         "voyage_states": len(scenario.states) * bool(scenario.routes),
         "F": len(scenario.states) ** 2,

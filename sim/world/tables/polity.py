@@ -205,6 +205,7 @@ CHARTERS = Table(
         integer("partners_may", "0..65535", "what a partner may ask for (bit of `kinds.INSTRUMENTS`)"),
         integer("needs", "0..7", "default prerequisites for help beyond statements (bit of `sim.vocab.law.NEEDS`)"),
         integer("contestable", "0..8191", "cases that the council may rule to be graver (bit of `sim.vocab.law.CASES`)"),
+        integer("dissent", "0..2", "noes that a consensus on the use of force survives, other than the leading power's"),
     ),
 )
 
@@ -489,6 +490,7 @@ PAIRS = Table(
         real("pressure", "index", "-1..1", "pressure (-) or reward (+) from the second on the first, now"),
         real("threat", "index", UNIT, "how much the first fears the second"),
         integer("recognition", "0..1", "whether the first has recognised what the second asked it to recognise"),
+        real("stance", "logit", "-20..20", "what pledges and courting add to the first state's votes and troops for the second"),
     ),
 )
 

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from sim.vocab import kinds
 from sim.world.fields import Field, Table
+from sim.world.tables.calendars import OUTCOMES
 from sim.world.tables.history import GOVERNMENTS
 from sim.world.tables.polity import NOW, ORGANISATIONS, PAIRS, PIECES, SEATS, STATES
 from sim.world.tables.resources import BUDGET_SHARES, BUDGETS, GARRISONS, RESOURCES, ROUTES, STOCKS, SUPPLIES
@@ -24,6 +25,7 @@ STATE, ORGANISATION, EVENT, VARIABLE, FLAG = "state", "organisation", "event", "
 BASE, UNIT, PIECE = "base", "unit", "piece"
 ROUTE, STOCK, SUPPLY, BUDGET, GARRISON = "route", "stock", "supply", "budget", "garrison"
 PLACE, MATTER, CASE, CHARTER_CLAUSE = "place", "matter", "case", "clause"
+ASK, MOTION = "ask", "motion"
 """Argument types of condition functions."""
 RESOURCE_SORTS = {ROUTE: "routes", STOCK: "stocks", SUPPLY: "supplies", BUDGET: "budgets", GARRISON: "garrisons"}
 """The argument types of resources, each with the name of its scenario key, its table and its dimension."""
@@ -133,6 +135,10 @@ REGISTER = (
     Quantity("withheld", BUDGET_SHARES, (STATE, BUDGET), ("{}: per cent withheld",)),
     Quantity("transfer", BUDGET_SHARES, (STATE, BUDGET), ("{}: monthly transfer",)),
     Quantity("back_pay", GARRISONS, (GARRISON,), ("{}: months of back pay",)),
+    Quantity("stance", PAIRS, PAIR, ("your stance", "stance on you", "stance", "{who} on {whom}")),
+    Quantity("security", OUTCOMES, (STATE,), ("security",)),
+    Quantity("office", OUTCOMES, (STATE,), ("hold on office",)),
+    Quantity("independence", OUTCOMES, (STATE,), ("independence",)),
     Quantity("variable", VARIABLES, (VARIABLE,), OWN, field="value", asked="a user-defined number"),
     Quantity("flag", VARIABLES, (FLAG,), OWN, field="value", gives=A_TRUTH, asked="a user-defined flag"),
     Quantity("pressed", PAIRS, PAIR, field="pressure", word="pressure"),

@@ -1,0 +1,342 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# The asks, their bills and their scenes are invented, and so is the summit of March 2021. No line is a quotation.
+calendar:
+  state: ARM
+  opens: 2020-11-16
+  office: [60, 80]
+  independence: [55, 80]
+  rival: {name: "Baku", state: AZE}
+  crisis:
+    event: armenia_sept_2022
+    title: "Baku attacks by autumn 2022"
+    ruling: "call it aggression"
+    until: 2023-01-30
+  acts:
+    - {visits: [2020-11-16, 2021-01-18], summit: {day: 2021-03-15, title: "The spring summit"}}
+    - {visits: [2021-06-28, 2021-08-09], summit: {day: 2021-09-16, title: "The Dushanbe summit"}}
+    - {visits: [2022-02-07, 2022-03-21], summit: {day: 2022-05-16, title: "The Moscow summit"}}
+  abroad:
+    to: USA
+    title: "Fly to Washington"
+    text: "Warm words, a grant and a photograph. Moscow studies the photograph."
+  allies:
+    RUS: {lean: -0.8, line: "We have two partners in the Caucasus. Do not make us count to one."}
+    BLR: {lean: 0, line: "I sell tractors to Baku, and Baku pays on time. What do you buy?"}
+    KAZ: {lean: 0, line: "Our oil goes west through Baku. We favour dialogue in all its forms."}
+    KGZ: {lean: 0, line: "We have an unmarked border too. Nobody ever came for ours."}
+    TJK: {lean: 0, line: "The Taliban are across the river. Your mountains are a long way off."}
+  motions:
+    observers: {title: "Observers on the border", text: "An attack becomes harder to deny", ease: 1.0, stance: 0.8}
+    one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}
+    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "Russia keeps its own veto", dissent: 2}
+  asks:
+    road-guards:
+      holder: RUS
+      thing: road
+      title: "Russian guards on the Meghri road"
+      text: >-
+        You signed for a road to Nakhchivan. Somebody must stand on it whom both sides fear. Our border guards are already in
+        the district, and need only your checkpoints.
+      bill: {independence: 20}
+      calls:
+        - day: 2021-11-15
+          text: >-
+            A colonel of the border service has arrived in Meghri with a list of your checkpoints and a box of new padlocks.
+            He asks on which day your own men will be leaving.
+        - day: 2022-09-05
+          text: >-
+            Baku's columns are gathering, and Moscow has chosen this week to remember the road. The protocol is two pages
+            long. It has no end date.
+      kept: "You need a Russian stamp to drive to your own southern border."
+      broken: "The road stays yours. Moscow notes that it is now your problem too."
+      taken: "Baku offers Moscow the road's other end"
+      do: [{shift: {dependence: [ARM, RUS], by: 0.04}}]
+    un-vote:
+      holder: RUS
+      thing: voice
+      title: "Your vote at the United Nations"
+      text: >-
+        A day may come when many hands are raised against us in New York. We shall not count those. We shall count the ones
+        that stay down, and look for yours.
+      bill: {office: 5, independence: 12}
+      calls:
+        - day: 2022-04-07
+          when: "fired(ukraine_2022)"
+          text: >-
+            After Bucha, the General Assembly votes on suspending Russia from the Human Rights Council. Moscow's note says
+            that an abstention will be taken as an unfriendly act.
+      kept: "Your ambassador votes no. Three Western ministers cancel their visits."
+      broken: "Your ambassador is at lunch during the vote. Moscow has the seating plan."
+      taken: "Baku signs a declaration of alliance with Moscow"
+    syria:
+      holder: RUS
+      thing: brigade
+      title: "Your brigade for Syria"
+      text: >-
+        You sent us doctors and sappers for Aleppo, and we were touched. A coalition looks better with infantry in it. Yours
+        would guard a few roads.
+      bill: {independence: 8, troops: 0.2}
+      calls:
+        - day: 2021-04-20
+          text: >-
+            Two Ilyushins stand at Erebuni with their ramps down. Your chief of staff points out that the brigade is the only
+            one that came back from Karabakh with its vehicles.
+        - day: 2022-04-18
+          text: >-
+            Russia needs its own battalions nearer home, and somebody must take over their posts around Aleppo. The aircraft
+            come on Thursday.
+      kept: "Your best brigade guards a road in Syria. The one at Sotk has conscripts."
+      broken: "The aircraft fly back empty. The bill for their fuel arrives by post."
+      taken: "Baku pays for Russian works in Syria"
+    second-base:
+      holder: RUS
+      title: "A second base, in Syunik"
+      text: >-
+        Gyumri faces Turkey. Your trouble faces the other way. Give us the airfield at Sisian for forty-nine years, and we
+        shall be near when you need us.
+      bill: {independence: 16}
+      calls:
+        - day: 2022-01-24
+          text: >-
+            The lease for Sisian has come back from Moscow's lawyers. It now includes the airfield, the hill above it, and
+            immunity for whatever happens on either.
+        - day: 2022-08-29
+          text: >-
+            Surveyors are pacing out the airfield at Sisian. Their general would like the lease signed before the autumn,
+            when, he hears, you may be busy.
+      kept: "A second Russian flag goes up, for forty-nine years."
+      broken: "The lease goes to a committee of parliament, and Moscow knows what that means."
+      taken: "Baku hints at a radar station for Moscow"
+      do: [{shift: {dependence: [ARM, RUS], by: 0.04}}]
+    sanctions:
+      holder: BLR
+      thing: voice
+      title: "Your vote against sanctions"
+      text: >-
+        They call me a dictator and you a democrat. Good! Then they will listen when you tell them to leave my potash alone.
+        You have one speech in you. Save it for me.
+      bill: {office: 4, independence: 5}
+      calls:
+        - day: 2021-11-15
+          text: >-
+            Migrants are camped at the Polish wire, and Brussels is drafting new sanctions. Minsk has sent you a speech to
+            read out. It has underlined the insults.
+        - day: 2022-09-05
+          text: >-
+            Belarus is on the agenda in Geneva again. Its president telephones in person, to ask about your health, your
+            border and your speech, in that order.
+      kept: "You defend Minsk in public. Your own voters post the clip with comments."
+      broken: "You say nothing. Minsk says a great deal, on television, for two hours."
+      taken: "Baku lends Minsk money, and buys its rockets"
+    post-for-minsk:
+      holder: BLR
+      thing: post
+      title: "The secretary general's post"
+      text: >-
+        Your man left that office early, under a cloud, and you say you are owed the rest of his term. Forget it. Give your
+        claim to my man, and I shall forget the quarrel.
+      bill: {office: 6}
+      calls:
+        - day: 2022-09-01
+          text: >-
+            The next secretary general is being agreed this week. Minsk wants your letter withdrawing Armenia's claim. The
+            opposition has already seen a copy.
+      kept: "Armenia gives up its claim to the post. The papers call it another surrender."
+      broken: "You withhold the letter. Minsk calls you a street politician."
+      taken: "Baku promises Minsk oil for its refineries"
+    belarusian-exiles:
+      holder: BLR
+      thing: exiles
+      title: "Its exiles handed over"
+      text: >-
+        Some of my citizens have taken a long holiday in Yerevan. They write a lot. We have a convention on extradition, you
+        and I. I may send a list.
+      bill: {office: 8}
+      calls:
+        - day: 2021-05-25
+          text: >-
+            The list from Minsk has eleven names. One is a nurse who bandaged protesters. Students are already standing
+            outside the building where she lives.
+        - day: 2022-04-11
+          text: >-
+            Minsk wants the programmers who map its troop trains from a flat in Yerevan. You came to power on the shoulders
+            of people just like them.
+      kept: "The flight leaves at four in the morning. Somebody films it."
+      broken: "Your courts find a flaw in every warrant. Minsk finds one in you."
+      taken: "Baku puts two Belarusian bloggers on a plane"
+    almaty:
+      holder: KAZ
+      thing: brigade
+      title: "Your troops if my square fills"
+      text: >-
+        Our country is entirely stable. Should that ever change, it would be valuable to have among the first arrivals a
+        leader who was himself brought in by a crowd.
+      bill: {office: 12}
+      calls:
+        - day: 2022-01-06
+          when: "crisis_open(kazakhstan_2022)"
+          text: >-
+            Almaty's city hall is burning. You are asked to send soldiers against a crowd, and to say that it is run from
+            abroad. Four years ago the same was said of yours.
+      kept: "Your soldiers guard a bread factory in Almaty. Yerevan calls you a hypocrite."
+      broken: "You offer medicines. Kazakhstan thanks you in one sentence."
+      taken: "Baku pledges its help as a Turkic brother"
+    transit:
+      holder: KAZ
+      thing: road
+      title: "Free transit on the Meghri road"
+      text: >-
+        Our containers would like a way to Europe that does not pass through Russia. We say this with the greatest respect
+        for Russia. Your road, without anybody's guards, would do.
+      bill: {office: 6}
+      offends: RUS
+      calls:
+        - day: 2021-11-22
+          text: >-
+            The first Kazakh lorries are waiting, with Azerbaijani drivers. The mayors of Syunik threaten to lie down in the
+            road. The Russian ambassador asks to be kept informed.
+        - day: 2022-09-06
+          text: >-
+            Russia has twice closed Kazakhstan's pipeline this summer for repairs. The transit agreement has become urgent,
+            and Moscow will understand exactly why.
+      kept: "The lorries roll, and Moscow has lost a toll gate."
+      broken: "The road stays shut. Kazakhstan regrets the missed opportunity for dialogue."
+      taken: "Baku gives Kazakh tankers its best berths"
+    post-for-kazakhstan:
+      holder: KAZ
+      thing: post
+      title: "The secretary general's post"
+      text: >-
+        We have a distinguished statesman who would be happier in Moscow than at home. Armenia has an old claim to the
+        secretariat. It would be gracious to let it lapse.
+      bill: {office: 6}
+      calls:
+        - day: 2022-09-02
+          text: >-
+            The distinguished statesman has already chosen a flat in Moscow. All that is missing is Armenia's signature under
+            somebody else's candidate.
+      kept: "You sign. Your foreign ministry learns of it from the news."
+      broken: "You do not sign. The statesman stays at home, and so may his country's troops."
+      taken: "Baku hosts Kazakhstan's president for a week"
+    side-with-bishkek:
+      holder: KGZ
+      thing: side
+      title: "Your side against Dushanbe"
+      text: >-
+        You want us to say who shot first on an unmarked border. Fine. You go first. When it starts at Batken, say the word
+        Tajikistan out loud.
+      bill: {office: 2}
+      offends: TJK
+      calls:
+        - day: 2021-04-30
+          when: "fired(kyrgyz_tajik_2021)"
+          text: >-
+            A quarrel over a camera on a water gate has become a war, and villages in Batken are burning. Bishkek wants one
+            ally to name the attacker. Dushanbe is listening.
+        - day: 2022-06-15
+          text: >-
+            Mortars again at Batken. Bishkek has drafted a statement that blames Tajikistan, and has left a line for your
+            signature. The other lines are empty.
+      kept: "You name Tajikistan. Bishkek prints it on the front page, and so does Dushanbe."
+      broken: "You call on both sides to show restraint. Bishkek saves the sentence for later."
+      taken: "Baku backs Bishkek, and builds it a school"
+    post-for-bishkek:
+      holder: KGZ
+      thing: post
+      title: "The secretary general's post"
+      text: >-
+        Thirty years in this alliance, and we get the exercises and the dust. Give us your claim to the top job. We have a
+        general who needs to be out of town.
+      bill: {office: 6}
+      calls:
+        - day: 2022-08-31
+          text: >-
+            Bishkek has announced that Armenia backs its general for the secretariat. It would now like Armenia to announce
+            it too.
+      kept: "You back the general. At home they ask what else you have given away."
+      broken: "You call it a misunderstanding. Bishkek understood very well."
+      taken: "Baku opens an investment fund for Kyrgyzstan"
+    batken:
+      holder: KGZ
+      thing: brigade
+      title: "Your brigade for Batken"
+      text: >-
+        We need somebody to stand between us and the Tajiks who is not Russian and not a cousin of either. Your men know
+        mountains. They would hardly have to shoot.
+      bill: {office: 4, troops: 0.2}
+      calls:
+        - day: 2021-05-03
+          when: "fired(kyrgyz_tajik_2021)"
+          text: >-
+            The truce at Batken needs a buffer by the weekend. The mothers of your conscripts have buried enough sons this
+            year, and have come to tell you so.
+        - day: 2022-08-22
+          text: >-
+            Both sides are digging in at Batken, and Bishkek wants your brigade now. Your own scouts count new tents behind
+            Baku's lines every morning.
+      kept: "Your brigade watches a canal, two thousand kilometres from Syunik."
+      broken: "You need your men at home. Bishkek says that it knows the feeling."
+      taken: "Baku finds drones for Bishkek"
+    side-with-dushanbe:
+      holder: TJK
+      thing: side
+      title: "Your side against Bishkek"
+      text: >-
+        Vorukh is no enclave. It was joined to us on the maps of 1924, as I shall now show you. When the Kyrgyz start
+        something, a friend would remember those maps.
+      bill: {office: 2}
+      offends: KGZ
+      calls:
+        - day: 2021-05-01
+          when: "fired(kyrgyz_tajik_2021)"
+          text: >-
+            There are dead on both sides of the Isfara, most of them Kyrgyz. Dushanbe expects you to say that it was
+            provoked. It has sent the maps again.
+        - day: 2022-06-16
+          text: >-
+            A Tajik border guard has been killed near Vorukh. Dushanbe wants your condolences, in a wording that says who is
+            to blame.
+      kept: "You speak of Kyrgyz provocations. Bishkek recalls its envoy for consultations."
+      broken: "You regret all loss of life. Dushanbe finds that insufficiently specific."
+      taken: "Baku buys a year of Tajik aluminium"
+    afghan-border:
+      holder: TJK
+      thing: brigade
+      title: "Your brigade on the Afghan border"
+      text: >-
+        I guard thirteen hundred kilometres of river for all of you. In 2013 this alliance promised me help, and I am still
+        being sent resolutions. Send me soldiers.
+      bill: {office: 4, troops: 0.2}
+      calls:
+        - day: 2021-10-18
+          when: "fired(taliban_2021)"
+          text: >-
+            The Taliban hold the far bank of the Panj. Dushanbe has marked a sector for your brigade, and says that it will
+            be needed for a year or two.
+        - day: 2022-05-09
+          text: >-
+            Rockets have come over the Panj. Dushanbe reminds you of the sector that bears Armenia's name on its maps, and
+            has nobody in it.
+      kept: "Your brigade digs in above the Panj, facing the wrong enemy."
+      broken: "You send blankets. They are acknowledged by a deputy minister."
+      taken: "Baku pays for Tajik border posts"
+    tajik-exiles:
+      holder: TJK
+      thing: exiles
+      title: "Its exiles handed over"
+      text: >-
+        Certain Pamiris have found that Yerevan needs no visa. They call themselves journalists. A stable country, like a
+        good family, settles such things at home.
+      bill: {office: 8}
+      calls:
+        - day: 2021-04-12
+          text: >-
+            Dushanbe asks for three men who run a channel from Yerevan. The last one who was sent back from anywhere got
+            twenty years, in a trial that took a morning.
+        - day: 2022-05-30
+          text: >-
+            Troops have crushed the protests in the Pamirs. Those who filmed it have reached Yerevan, and Dushanbe has sent
+            an aircraft for them.
+      kept: "They are driven to the airport. Your ombudsman resigns."
+      broken: "They turn out to have left for Warsaw, on documents that look very new."
+      taken: "Baku deports the Tajiks that Dushanbe names"

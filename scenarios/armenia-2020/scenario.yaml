@@ -1,0 +1,112 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# A featured start: Armenia between the ceasefire of November 2020 and the attack of September 2022. See README.md.
+format: 4
+id: armenia-2020
+title: "Armenia: will they come?"
+summary: "The war for Karabakh is lost, and the next one will be for Armenia itself. There are 22 months to win five allies."
+briefing: >-
+  Baku wants a corridor through Syunik, and will attack by the autumn of 2022. Your allies owe you troops only if they rule
+  that a fight on an unmarked border is aggression, and any one of them can veto that.
+extends: real-timeline
+replace: [bookmarks, endings, measures, expect, events.armenia_sept_2022]
+remove: [cards, events.moscow_baku_2022]  # here Baku courts whom it chooses
+include: [calendar.yaml]
+
+events:
+  armenia_sept_2022:
+    title: "Azerbaijan attacks Armenia"
+    at: 2022-09-12
+    crisis:
+      kind: aggression
+      target: ARM
+      by: AZE
+      intensity: 0.65
+      external: 1.0
+      clarity: 0.6
+      delimited: false
+      enough: 0.6
+      men: 11000
+      troops: modern
+      holders: 6000
+      places:
+        jermuk: {kind: town, name: Jermuk, at: [45.7, 39.8], worth: 0.25, status: held, inhabitants: 4000}
+        jermuk-heights: {kind: pass, name: Heights above Jermuk, at: [45.8, 39.9], worth: 0.25, gate: false, status: held}
+        sotk: {kind: villages, name: Sotk, at: [45.9, 40.2], worth: 0.2, status: held, inhabitants: 1000}
+        meghri-road: {kind: road, name: The Meghri road, at: [46.2, 38.9], worth: 0.3, status: held}
+    source: "real-timeline's attack of September 2022, enlarged to an attempt on the corridor; the sizes are assumptions"
+  moscow_needs_friends:
+    title: "Short of friends, Moscow thinks twice about losing Armenia"
+    after: ukraine_2022
+    do: [{shift: {stance: [RUS, ARM], by: 2.2}}]
+    source: "assumption: it offsets two thirds of what the war takes from Russia's will to help"
+
+bookmarks:
+  ceasefire:
+    day: 2020-11-16
+    until: 2023-01-31
+    title: "After the Ceasefire"
+    line: "What will you pledge, so that they come?"
+    story: >-
+      Karabakh is lost, and Baku now speaks of a corridor through Syunik. It will attack by the autumn of 2022. Alone you
+      cannot hold the border. Five allies can send troops, and each of them can veto.
+    scene: drones
+    heat: 2
+    more: false
+    seats:
+      ARM:
+        line: "Six visits, three summits, one vote that counts."
+        office: president
+        aims:
+          security:
+            title: "Security"
+            text: "How little land and life the attack costs."
+            score: "security(ARM) / 100"
+            day: 2023-01-31
+            won: "The road to the south is still yours."
+            lost: "The border now runs where Baku drew it."
+          office:
+            title: "Office"
+            text: "What is left of your standing at home."
+            score: "office(ARM) / 100"
+            day: 2023-01-31
+            won: "The square grumbles, and goes home."
+            lost: "The square has not forgiven you."
+          independence:
+            title: "Independence"
+            text: "How little you have signed away."
+            score: "independence(ARM) / 100"
+            day: 2023-01-31
+            won: "Armenia's decisions are still made in Yerevan."
+            lost: "Too much is now decided in other capitals."
+
+endings:
+  oath-covers-syunik:
+    title: "The Oath Covers Syunik"
+    condition: "security(ARM) >= 50 and office(ARM) >= 50 and independence(ARM) >= 50"
+    text: "The border has held, and you have paid for it with neither your country nor your name."
+  protectorate:
+    title: "A Well-Guarded Province"
+    condition: "security(ARM) >= 50 and independence(ARM) < 50"
+    text: "The border has held. Those who guard it do not take their orders from Yerevan."
+  thankless:
+    title: "A Thankless Victory"
+    condition: "security(ARM) >= 50"
+    text: "The border has held. The square remembers only what you gave away for it."
+  too-late:
+    title: "Too Little, Too Late"
+    condition: 'granted(armenia_sept_2022) >= "peacekeepers"'
+    text: "The council voted troops, and they did not save the south."
+  alone:
+    title: "The Oath Stops Short"
+    text: "No ally came. Your border will be defended as soon as somebody has drawn it."
+
+measures:
+  troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(armenia_sept_2022) >= "peacekeepers"'}
+  security: {title: "Armenia's security", unit: points, expression: "security(ARM)"}
+  office: {title: "The government's hold on office", unit: points, expression: "office(ARM)"}
+  independence: {title: "Armenia's independence", unit: points, expression: "independence(ARM)"}
+
+expect:
+  vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
+  troops_matter: {mean: "security(ARM)", given: 'granted(armenia_sept_2022) >= "peacekeepers"', at_least: 55}
+  alone_is_costly: {mean: "security(ARM)", given: 'granted(armenia_sept_2022) < "peacekeepers"', at_most: 40}

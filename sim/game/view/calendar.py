@@ -1,0 +1,266 @@
+"""A seat's calendar: its steps, the members with their asks and odds, the answers to today's decision, and the outcomes."""
+
+from collections.abc import Callable, Mapping
+from datetime import date
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from sim.engine import calendar_forecasts
+from sim.game.ai.calendar_planner import EVEN, Aim, CalendarPlanner
+from sim.game.forecasting.crisis_rehearsals import CrisisStakes, forecast_crisis
+from sim.game.forecasting.hidden_information import fork_without_script
+from sim.game.view.situation import localise
+from sim.game.view.slow_query import slow_query
+from sim.game.view.subject import Subject, cached_until_change
+from sim.orders.dispatch import OpenDecision
+from sim.orders.initiatives import OPTIONS
+from sim.orders.order import Order
+from sim.scenario.models.calendars import AskEntry, CalendarEntry
+from sim.vocab import calendars, kinds
+from sim.world.buffer import StateBuffer
+
+DECISIONS = ("visit", "call", "summit")
+"""The kinds of decision that a calendar opens."""
+
+
+class Outcomes(NamedTuple):
+    """The three things that a calendar scores, each from 0 to 100."""
+
+    security: float
+    office: float
+    independence: float
+
+    @property
+    def score(self) -> float:
+        """Their mean."""
+        return sum(self) / len(self)
+
+
+class Odds(NamedTuple):
+    """A member's chances of a yes and of a no. The rest is abstention."""
+
+    yes: float
+    no: float
+
+
+class Outlook(NamedTuple):
+    """What the council would do if the crisis came today: the chances of the ruling and of troops, and each ally's odds."""
+
+    ruling: float
+    troops: float
+    odds: Mapping[str, Odds]
+
+
+class AskView(NamedTuple):
+    """An ask that has been shown.
+
+    Attributes:
+        status: One of `calendars.ASK_STATUSES`.
+        occasions: The days on which it can still be called.
+        conflicts: The other members to which the same thing is owed.
+    """
+
+    id: str
+    entry: AskEntry
+    status: str
+    since: date
+    occasions: tuple[date, ...]
+    conflicts: tuple[str, ...]
+
+
+class Step(NamedTuple):
+    """A visit, a summit or the crisis, on the timeline."""
+
+    day: date
+    kind: str
+    title: str
+    is_past: bool
+
+
+class Answer(NamedTuple):
+    """An answer to today's decision.
+
+    Attributes:
+        id: Its move id, such as `visit:pledge:RUS`, `call:keep` or `summit:table:observers`.
+        subject: The id of the ask or motion that it is about, or "".
+        after: The outlook if it is made and, at a summit, passes. The rival has not replied yet.
+        outcomes: The outcomes then. A pledge's bill is not in them until it is kept.
+        passes: The chance that a summit's motion is adopted; otherwise 1.
+        votes: Each ally's odds on a summit's motion.
+    """
+
+    id: str
+    order: Order
+    subject: str
+    after: Outlook
+    outcomes: Outcomes
+    passes: float
+    votes: Mapping[str, Odds]
+
+
+class Calendar(Subject):
+    """The calendar that a seat follows. All but `exists` require that it has one."""
+
+    @property
+    def exists(self) -> bool:
+        """Whether the seat follows a calendar that has opened."""
+        entry = self.game.scenario.calendar
+        return entry is not None and entry.state == self.seat and self.stage not in ("none", "waiting")
+
+    @property
+    def stage(self) -> str:
+        """One of `calendars.STAGES`."""
+        return calendars.STAGES[self.game.space.world.calendar["stage"].item(0)]
+
+    @property
+    def entry(self) -> CalendarEntry:
+        """The calendar as the scenario writes it."""
+        assert self.game.scenario.calendar is not None
+        return self.game.scenario.calendar
+
+    def say(self, text: Mapping[Any, str] | None) -> str:
+        """Return a text of the calendar in the game's language, or "" for None."""
+        return localise(self.game.names, text) if text else ""
+
+    def outcomes(self) -> Outcomes:
+        """Return the outcomes as they stand. Before the crisis, `expected_outcomes` says more."""
+        return self._outcomes_in(self.game.space)
+
+    def steps(self) -> list[Step]:
+        """Return the visits, the summits and the crisis, in order. Today's is not past while its decision is open."""
+        decision, begun = self.decision(), self.game.space.world.calendar["next_step"].item(0)
+        titles = {act.summit.day: self.say(act.summit.title) for act in self.entry.acts}
+        steps = []
+        for index, (ordinal, kind, *_) in enumerate(self.game.setting.calendar_steps.tolist()):
+            if kind in (calendars.VISIT, calendars.SUMMIT, calendars.CRISIS):
+                day, is_open = date.fromordinal(ordinal), decision is not None and decision.subject == index
+                title = self.say(self.entry.crisis.title) if kind == calendars.CRISIS else titles.get(day, "")
+                steps.append(Step(day, calendars.STEPS[kind], title, index < begun and not is_open))
+        return steps
+
+    @cached_until_change
+    def asks(self) -> tuple[AskView, ...]:
+        """Return the asks that have been shown so far, in the scenario's order."""
+        rows = [*zip(self.entry.asks.items(), self.game.space.world.asks.tolist(), strict=True)]
+        owed = [(name, ask) for (name, ask), (status, _) in rows if status == calendars.OWED and ask.thing]
+        return tuple(
+            AskView(
+                name, ask, calendars.ASK_STATUSES[status], date.fromordinal(since),
+                tuple(sorted(call.day for call in ask.calls if call.day > self.game.today)),
+                tuple(other.holder for key, other in owed if other.thing == ask.thing and key != name),
+            )
+            for (name, ask), (status, since) in rows
+            if status != calendars.UNSEEN
+        )  # fmt: skip
+
+    def decision(self) -> OpenDecision | None:
+        """Return the calendar's open decision, or None."""
+        return next((one for one in self.game.decisions_of(str(self.seat)) if one.kind in DECISIONS), None)
+
+    def call(self) -> tuple[AskView, str] | None:
+        """Return the pledge that is being called and the text of its scene, or None."""
+        decision = self.decision()
+        if decision is None or decision.kind != "call":
+            return None
+        step = self.game.setting.calendar_steps[decision.subject]
+        ask = next(one for one in self.asks() if one.id == [*self.entry.asks][step["subject"]])
+        return ask, next(self.say(call.text) for call in ask.entry.calls if call.day.toordinal() == step["day"])
+
+    @cached_until_change
+    def outlook(self) -> Outlook:
+        """Return what the council would do if the crisis came today."""
+        return self._outlook_in(self.game.space.fork())
+
+    def chance_at_crisis(self) -> float:
+        """Return the chance of troops on the morning of the crisis, once it has begun."""
+        return self.game.space.world.calendar["chance"].item(0)
+
+    def orders(self) -> dict[str, tuple[Order, str]]:
+        """Return the orders that answer the open decision by move id, each with the id of its ask or motion or ""."""
+        decision, called, orders = self.decision(), self.call(), {}
+        for option in decision.options if decision is not None else ():
+            assert decision is not None
+            order = Order(str(self.seat), decision.kind, option, decision.subject)
+            if option == "pledge":
+                offered = (ask for ask in self.asks() if ask.status == "offered" and ask.entry.holder in self._allies())
+                orders |= {f"visit:pledge:{ask.entry.holder}": (order._replace(whom=ask.entry.holder), ask.id) for ask in offered}
+            elif decision.kind == "summit" and option != "nothing":
+                motion = [*self.entry.motions][calendars.SUMMITS.index(option) - 1]
+                orders[f"summit:table:{motion}"] = (order, motion)
+            else:
+                orders[f"{decision.kind}:{option}"] = (order, called[0].id if called else "")
+        return orders
+
+    @cached_until_change
+    def answers(self) -> tuple[Answer, ...]:
+        """Return the answers to the open decision with what each would do; none if no decision is open."""
+        answers, setting = [], self.game.setting
+        for id, (order, subject) in self.orders().items():
+            kind, option = self._numbers(order)
+            fork, passes, votes = self.game.space.fork(), 1.0, {}
+            if kind == kinds.SUMMIT and subject:
+                odds = np.zeros((len(self.game.names.states), 2))
+                passes = float(calendar_forecasts.read_summit(self.game.space.fork().world, setting, option - 1, odds))
+                votes = self._odds_by_ally(odds)
+            ask = [*self.entry.asks].index(subject) if subject and kind != kinds.SUMMIT else -1
+            calendar_forecasts.suppose(fork.world, setting, kind, option, ask)
+            answers.append(Answer(id, order, subject, self._outlook_in(fork), self._outcomes_in(fork), passes, votes))
+        return tuple(answers)
+
+    def advice(self, resolve: float = 1.0) -> str:
+        """Return the move id that the rule of thumb chooses, or "" without a decision. `resolve` scales `calendar_resolve`."""
+        resolve *= float(self.game.setting.parameters["calendar_resolve"][0])
+        advised = tuple(calendar_forecasts.read_advice(self.game.space.fork().world, self.game.setting, resolve))
+        return next((id for id, (order, _) in self.orders().items() if self._choice(order) == advised), "")
+
+    @slow_query
+    def plan(self, aim: Aim = EVEN, futures: int = 6, sample: int = 0) -> Callable[[], dict[str, float]]:
+        """Return the planner's expected score after each answer to the open decision, by move id."""
+        space, setting = self.game.space.fork(), self.game.setting
+        choices = {id: self._choice(order) for id, (order, _) in self.orders().items()}
+
+        def compute() -> dict[str, float]:
+            planner = CalendarPlanner(space, setting, aim, futures, sample) if choices else None
+            return {id: planner.value(*choice) for id, choice in choices.items()} if planner else {}
+
+        return compute
+
+    @slow_query
+    def stakes(self) -> Callable[[], CrisisStakes | None]:
+        """Return what the crisis would cost today without and with allied troops; None once it has begun."""
+        space, setting, is_open = self.game.space.fork(), self.game.setting, self.stage == "open"
+        return lambda: forecast_crisis(fork_without_script(space, setting)) if is_open else None
+
+    def expected_outcomes(self, stakes: CrisisStakes | None, answer: Answer | None = None) -> Outcomes:
+        """Return the outcomes to expect if the crisis came today, or after an answer. Without `stakes`, those that stand."""
+        outcomes = answer.outcomes if answer else self.outcomes()
+        if stakes is None:
+            return outcomes
+        expected = stakes.expected((answer.after if answer else self.outlook()).troops)
+        return Outcomes(expected.security, max(0.0, outcomes.office - expected.office_lost), outcomes.independence)
+
+    def _allies(self) -> list[str]:
+        world = self.game.space.world
+        statuses = zip(self.game.names.states, world.seats["status"][world.now["focus"].item(0)].tolist(), strict=True)
+        return [state for state, status in statuses if status in kinds.IN and state != self.seat]
+
+    def _numbers(self, order: Order) -> tuple[int, int]:
+        kind = kinds.DECISION_KINDS.index(order.kind)
+        return kind, OPTIONS[kind].index(order.option)
+
+    def _choice(self, order: Order) -> tuple[int, int]:
+        return self._numbers(order)[1], self.game.names.state(order.whom)
+
+    def _outcomes_in(self, space: StateBuffer) -> Outcomes:
+        row = space.world.outcomes[self.game.names.state(self.seat)]
+        return Outcomes(*(float(row[name]) for name in calendars.OUTCOMES))
+
+    def _odds_by_ally(self, odds: np.ndarray) -> dict[str, Odds]:
+        rows = zip(self.game.names.states, odds.tolist(), strict=True)
+        return {state: Odds(*row) for state, row in rows if row[0] >= 0.0 and state != self.seat}
+
+    def _outlook_in(self, fork: StateBuffer) -> Outlook:
+        odds = np.zeros((len(self.game.names.states), 2))
+        ruling, troops = calendar_forecasts.read_outlook(fork.world, self.game.setting, odds)
+        return Outlook(float(ruling), float(troops), self._odds_by_ally(odds))

@@ -1,0 +1,41 @@
+"""Answers to a calendar's decisions. They take effect at once, so that a player sees the rival's reply and the summit's vote."""
+
+from sim.compiler import entry
+from sim.orders.ask import Ask
+from sim.orders.edits import Refusal, is_ring_full
+from sim.summits.decisions import settle
+from sim.summits.pledges import offered_by
+from sim.utils.messages import Message
+from sim.vocab import calendars, kinds
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
+from sim.world.row_types import SettingRows, WorldRows
+
+NOT_OPEN = {
+    kinds.VISIT: Message("no visit is left today: wait for the next one in the calendar"),
+    kinds.CALL: Message("no pledge has been called today"),
+    kinds.SUMMIT: Message("no summit meets today: wait for the next one in the calendar"),
+}
+"""The kinds of decision that a calendar opens, each with the refusal of an answer that comes without one."""
+
+
+@entry
+def ask_of_member(world: WorldRows, setting: SettingRows, member: int) -> int:
+    """Return the ask that can be pledged to a member today, or -1."""
+    return offered_by(world, setting, member)
+
+
+@entry
+def enter_calendar_answer(world: WorldRows, setting: SettingRows, question: int) -> None:
+    """Apply an answered decision of the calendar."""
+    settle(world, setting, question)
+
+
+def check_calendar_answer(space: StateBuffer, setting: Setting, ask: Ask, row: int) -> Refusal | None:
+    """Return why an order cannot answer the decision in a row, which is -1 if none is open; or None."""
+    if row < 0:
+        return Refusal(None, NOT_OPEN[ask.kind])
+    if ask.kind == kinds.VISIT and ask.option == calendars.PLEDGE:
+        if ask.whom < 0 or ask_of_member(space.world, setting, ask.whom) < 0:
+            return Refusal(None, Message("a pledge must name a member whose ask is still open"))
+    return Refusal(None, Message("too much has happened today; try again tomorrow")) if is_ring_full(space.world) else None

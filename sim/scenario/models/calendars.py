@@ -1,0 +1,131 @@
+"""Schema of a calendar: the visits, asks and summits by which one state prepares for an announced crisis."""
+
+from typing import Annotated, Literal, Self
+
+from pydantic import Field, model_validator
+
+from sim.scenario.models.common import Day, Identifier, Strict
+from sim.scenario.models.effects.registry import PlainEffect
+from sim.scenario.models.objectives import Expression, Level100
+from sim.scenario.models.short_text import AnswerTitle, Line, Said, Story, Title
+from sim.vocab import calendars
+
+Logits = Annotated[float, Field(ge=-10, le=10)]
+Range = Annotated[list[Level100], Field(min_length=2, max_length=2)]
+
+
+class RivalEntry(Strict):
+    """The power that courts the members after each visit."""
+
+    name: Title = Field(description="what the screens and the chronicle call it, such as `Baku`")
+    state: Identifier | None = Field(None, description="the state, unless the rival is a faction or a bloc")
+
+
+class AnnouncedCrisis(Strict):
+    """The crisis that is announced on the first day, and ends the calendar."""
+
+    event: Identifier = Field(description="a dated event with a `crisis` whose target is the calendar's state")
+    title: AnswerTitle = Field(description="the warning that stays on screen")
+    ruling: Line = Field(description="what the council must find, such as `call it aggression`")
+    measure: Literal["peacekeepers", "rapid_reaction_force", "collective_defence"] = Field(
+        "collective_defence", description="the troops that the state asks for"
+    )
+    until: Day = Field(description="the day on which the calendar closes if the fighting goes on")
+
+
+class SummitEntry(Strict):
+    """A summit, at which the state may table one motion."""
+
+    day: Day
+    title: Title
+
+
+class ActEntry(Strict):
+    """An act: every member shows one new ask, the state makes its visits, and a summit meets."""
+
+    visits: Annotated[list[Day], Field(min_length=1, max_length=4)] = Field(description="the days of the visits")
+    summit: SummitEntry
+
+
+class AbroadEntry(Strict):
+    """The outside power that a visit can go to instead. It raises independence, and the leading power resents it."""
+
+    to: Identifier = Field(description="a state outside the alliance")
+    title: AnswerTitle
+    text: Said = Field(description="what comes of the visit")
+
+
+class AllyEntry(Strict):
+    """A member as the calendar's state finds it."""
+
+    lean: Logits = Field(0.0, description="its mean stance on the first day, in logits, on top of its other motives")
+    line: Said | None = Field(None, description="why it hesitates, in its own voice")
+
+
+class SummitMotionEntry(Strict):
+    """A motion that changes the coming ruling."""
+
+    title: AnswerTitle
+    text: Line = Field(description="why it helps")
+    ease: Logits = Field(0.0, description="how much more readily members vote for it than for the ruling, in logits")
+    stance: Logits = Field(0.0, description="what it adds to every member's stance, in logits")
+    dissent: Annotated[int, Field(ge=0, le=2)] = Field(
+        0, description="amends the charter's `dissent` to this number; 2 can be tabled once 1 is in force"
+    )
+
+    @model_validator(mode="after")
+    def _does_something(self) -> Self:
+        if not self.stance and not self.dissent:
+            raise ValueError("this motion changes nothing: write `stance` or `dissent`")
+        return self
+
+
+class BillEntry(Strict):
+    """What keeping a pledge costs."""
+
+    office: Level100 = Field(0.0, description="points of office")
+    independence: Level100 = Field(0.0, description="points of independence")
+    troops: Annotated[float, Field(ge=0, le=0.9)] = Field(0.0, description="share of the defenders that is sent away")
+
+
+class CallEntry(Strict):
+    """An occasion on which a pledge may be called."""
+
+    day: Day
+    when: Expression | None = Field(None, description="what must be true on the day before")
+    text: Story = Field(description="the scene")
+
+
+class AskEntry(Strict):
+    """Something that a member wants. Pledging it wins the member at once, and the bill comes when it is called."""
+
+    holder: Identifier = Field(description="the member that asks")
+    thing: Identifier | None = Field(None, description="asks with the same thing can all be pledged, but only one delivered")
+    title: AnswerTitle
+    text: Story = Field(description="the request, in the holder's voice")
+    when: Expression | None = Field(None, description="what must be true for the ask to be shown in an act")
+    bill: BillEntry = Field(default_factory=BillEntry)
+    offends: Identifier | None = Field(None, description="the member whose red line keeping it crosses")
+    calls: Annotated[list[CallEntry], Field(min_length=1, max_length=6)] = Field(description="its occasions")
+    kept: Said = Field(description="what follows if it is kept")
+    broken: Said = Field(description="what follows if it is broken")
+    taken: Line = Field(description="how the rival meets it")
+    do: list[PlainEffect] = Field(default_factory=list, description="further effects of keeping it")
+
+
+class CalendarEntry(Strict):
+    """One state's preparation for an announced crisis, before the council of the organisation in focus."""
+
+    state: Identifier = Field(description="the state that follows it, whether a player or the computer governs it")
+    opens: Day = Field(description="its first day, on which a bookmark for its state should start")
+    office: Range = Field([60.0, 80.0], description="the lowest and highest initial office")
+    independence: Range = Field([55.0, 80.0], description="the lowest and highest initial independence")
+    rival: RivalEntry
+    crisis: AnnouncedCrisis
+    acts: Annotated[list[ActEntry], Field(min_length=1, max_length=4)] = Field(description="its acts, in order")
+    abroad: AbroadEntry | None = None
+    allies: dict[Identifier, AllyEntry] = Field(default_factory=dict, description="the other members, by state")
+    motions: Annotated[dict[Identifier, SummitMotionEntry], Field(max_length=calendars.MOST_MOTIONS)] = Field(
+        default_factory=dict, description="what can be tabled at its summits"
+    )
+    asks: Annotated[dict[Identifier, AskEntry], Field(min_length=1, max_length=64)] = Field(description="what members want")

@@ -1,0 +1,90 @@
+"""Check a calendar's dates, crisis and parties. Unknown ids are reported when it is compiled."""
+
+from datetime import date
+
+from sim.scenario.models.calendars import CalendarEntry
+from sim.scenario.reader.document import KeyPath
+from sim.scenario.validation.context import ValidationContext
+
+
+def check_calendar(review: ValidationContext) -> None:
+    """Check the scenario's calendar, if it has one."""
+    calendar = review.scenario.calendar
+    if calendar is None:
+        return
+    check_parties(review, calendar)
+    crisis_day = check_crisis(review, calendar)
+    if crisis_day is not None and check_acts(review, calendar, crisis_day):
+        check_calls(review, calendar, crisis_day)
+
+
+def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
+    """Check that the state is not its own rival or ally, and that those who ask have a seat in the council."""
+    focus = review.scenario.organisations.get(review.scenario.focus)
+    others: list[tuple[KeyPath, str | None]] = [(("rival", "state"), calendar.rival.state)]
+    others += [(("abroad", "to"), calendar.abroad.to)] if calendar.abroad else []
+    members: list[tuple[KeyPath, str | None]] = [(("allies", ally), ally) for ally in calendar.allies]
+    for name, ask in calendar.asks.items():
+        members += [(("asks", name, "holder"), ask.holder), (("asks", name, "offends"), ask.offends)]
+        if ask.offends == ask.holder:
+            message = f"{ask.holder} would be offended by what it asked for"
+            review.error("calendar", ("calendar", "asks", name, "offends"), message, "name another member, or remove the key")
+    for path, state in (*others, *members):
+        if state == calendar.state:
+            review.error("calendar", ("calendar", *path), f"{state} is the calendar's own state", "name another state")
+    for path, state in ((("state",), calendar.state), *members):
+        if focus is not None and state in review.scenario.states and state not in focus.members:
+            hint = f"name one of {', '.join(focus.members)}"
+            review.error("calendar", ("calendar", *path), f"{state} has no seat in {review.scenario.focus}", hint)
+
+
+def check_crisis(review: ValidationContext, calendar: CalendarEntry) -> date | None:
+    """Check the announced crisis, and return its day if it is valid."""
+    event, span = review.scenario.events.get(calendar.crisis.event), review.scenario.span
+    if event is None:
+        return None
+    if event.at is None or event.crisis is None or event.crisis.target != calendar.state:
+        message = f"{calendar.crisis.event} is not a dated crisis of {calendar.state}"
+        hint = f"give it `at` and a `crisis` with `target: {calendar.state}`"
+        review.error("calendar", ("calendar", "crisis", "event"), message, hint)
+        return None
+    if not event.at < calendar.crisis.until <= span.last:
+        hint = f"write a day after {event.at}, up to {span.last}"
+        review.error("calendar", ("calendar", "crisis", "until"), "the calendar must close after its crisis begins", hint)
+    if not span.first <= calendar.opens < event.at:
+        hint = f"write a day from {span.first}, before {event.at}"
+        review.error("calendar", ("calendar", "opens"), f"{calendar.opens} is outside the time before the crisis", hint)
+        return None
+    return event.at
+
+
+def check_acts(review: ValidationContext, calendar: CalendarEntry, crisis_day: date) -> bool:
+    """Check that visits and summits follow each other between the first day and the crisis. Return whether they do."""
+    previous: date | None = None
+    for number, act in enumerate(calendar.acts):
+        days: list[tuple[KeyPath, str, date]] = [(("visits", index), "visit", day) for index, day in enumerate(act.visits)]
+        for key, what, day in (*days, (("summit", "day"), "summit", act.summit.day)):
+            path = ("calendar", "acts", number, *key)
+            if not calendar.opens <= day < crisis_day:
+                hint = f"write a day from {calendar.opens}, before the crisis on {crisis_day}"
+                review.error("calendar", path, f"the {what} on {day} is outside the calendar", hint)
+                return False
+            if previous is not None and day <= previous:
+                review.error("calendar", path, f"the {what} on {day} is out of order", f"write a day after {previous}")
+                return False
+            previous = day
+    return True
+
+
+def check_calls(review: ValidationContext, calendar: CalendarEntry, crisis_day: date) -> None:
+    """Check that every occasion lies where a pledge could be owed."""
+    first_visit, last_visit = calendar.acts[0].visits[0], calendar.acts[0].visits[-1]
+    for name, ask in calendar.asks.items():
+        misplaced = [index for index, call in enumerate(ask.calls) if not first_visit < call.day < crisis_day]
+        for index in misplaced:
+            message = f"this occasion cannot arise: no pledge is owed on {ask.calls[index].day}"
+            hint = f"write a day after the first visit on {first_visit}, before the crisis on {crisis_day}"
+            review.error("calendar", ("calendar", "asks", name, "calls", index, "day"), message, hint)
+        if not misplaced and all(call.day <= last_visit for call in ask.calls):
+            message = "this ask is never shown, because no occasion follows the visits of the first act"
+            review.error("calendar", ("calendar", "asks", name, "calls"), message, f"add one after {last_visit}")

@@ -1,0 +1,98 @@
+"""The rule of thumb by which the computer answers a calendar's decisions.
+
+It weighs each bill against the factor by which the move raises the chance of troops. `resolve` is the bill, in points, that it
+pays for a factor of e. Factors are used because under consensus the first member won barely shows in the chance itself.
+"""
+
+from sim.compiler import rule
+from sim.summits.motions import chance_at_summit, warm_members
+from sim.summits.outlook import chance_of_rescue, restore_stances, save_stances, shift_stance
+from sim.summits.pledges import arouse_jealousy, is_displaced_by, move_stances_by_answer, offered_by
+from sim.vocab import calendars, kinds
+from sim.vocab.arithmetic import log
+from sim.world.row_types import SettingRows, WorldRows
+
+FLOOR = 0.005
+"""Added to a chance before its logarithm is taken, so that a hopeless state does not chase tiny odds."""
+
+
+@rule
+def prospect(world: WorldRows, setting: SettingRows, resolve: float) -> float:
+    """Return the worth of the present stances in points, and restore the saved ones."""
+    worth = resolve * log(FLOOR + chance_of_rescue(world, setting))
+    restore_stances(world)
+    return worth
+
+
+@rule
+def bill_of(setting: SettingRows, ask: int) -> float:
+    """Return the points that keeping an ask costs."""
+    definition = setting.ask_definitions[ask]
+    return definition.office + definition.independence + definition.troops * setting.parameters[0].calendar_troops_bill
+
+
+@rule
+def is_pledged_elsewhere(world: WorldRows, setting: SettingRows, ask: int) -> bool:
+    """Return True if what an ask wants is already owed to another member."""
+    for other in range(world.asks.shape[0]):
+        if is_displaced_by(world, setting, other, ask):
+            return True
+    return False
+
+
+@rule
+def advise_visit(world: WorldRows, setting: SettingRows, legal: int, resolve: float) -> tuple[int, int]:
+    """Return the option of a visit, and the member to be pledged or -1. It never pledges one thing twice."""
+    p = setting.parameters[0]
+    option, whom, best = calendars.STAY, -1, prospect(world, setting, resolve)
+    if (legal >> calendars.ABROAD) & 1 == 1:
+        arouse_jealousy(world, setting)
+        worth = prospect(world, setting, resolve) + p.calendar_abroad
+        if worth > best:
+            option, best = calendars.ABROAD, worth
+    for member in range(world.states.shape[0]):
+        ask = offered_by(world, setting, member)
+        if ask >= 0 and not is_pledged_elsewhere(world, setting, ask):
+            shift_stance(world, member, p.calendar_pledge)
+            worth = prospect(world, setting, resolve) - p.calendar_call * bill_of(setting, ask)
+            if worth > best:
+                option, whom, best = calendars.PLEDGE, member, worth
+    return option, whom
+
+
+@rule
+def advise_call(world: WorldRows, setting: SettingRows, ask: int, resolve: float) -> int:
+    """Return whether to keep a pledge that is called."""
+    move_stances_by_answer(world, setting, ask, True)
+    kept = prospect(world, setting, resolve) - bill_of(setting, ask)
+    move_stances_by_answer(world, setting, ask, False)
+    return calendars.KEEP if kept >= prospect(world, setting, resolve) else calendars.BREAK
+
+
+@rule
+def advise_summit(world: WorldRows, setting: SettingRows, legal: int, resolve: float) -> int:
+    """Return the option of a summit."""
+    charter = world.charters[world.now[0].focus]
+    option, best, dissent, present = calendars.NOTHING, 0.0, charter.dissent, prospect(world, setting, resolve)
+    for motion in range(calendars.MOST_MOTIONS):
+        if (legal >> (motion + 1)) & 1 == 1:
+            passes = chance_at_summit(world, setting, motion)
+            warm_members(world, setting, motion)
+            charter.dissent = max(dissent, setting.motion_definitions[motion].dissent)
+            gain = passes * (prospect(world, setting, resolve) - present) - (1.0 - passes) * setting.parameters[0].calendar_rebuff
+            charter.dissent = dissent
+            if gain > best:
+                option, best = motion + 1, gain
+    return option
+
+
+@rule
+def advise(world: WorldRows, setting: SettingRows, question: int, resolve: float) -> tuple[int, int]:
+    """Return the option for one of the calendar's decisions, and the member that it names or -1."""
+    decision = world.decisions[question]
+    save_stances(world)
+    if decision.kind == kinds.VISIT:
+        return advise_visit(world, setting, decision.legal, resolve)
+    if decision.kind == kinds.CALL:
+        return advise_call(world, setting, setting.calendar_steps[decision.subject].subject, resolve), -1
+    return advise_summit(world, setting, decision.legal, resolve), -1

@@ -1,0 +1,105 @@
+"""Open and settle a calendar's decisions. One is open at a time, and its subject is the index of its step."""
+
+from sim.compiler import rule
+from sim.summits.advice import advise
+from sim.summits.motions import hold_vote, motions_available
+from sim.summits.outlook import is_ally
+from sim.summits.pledges import DRAW_CALL, answer_call, go_abroad, make_pledge, offered_by
+from sim.summits.rival import rival_replies
+from sim.vocab import calendars, kinds
+from sim.world.chronicle import schedule_wakeup
+from sim.world.pools import close_decision, open_decision
+from sim.world.queries import is_member
+from sim.world.rng import L_CALENDAR, derive_key, random_uniform
+from sim.world.row_types import SettingRows, WorldRows
+
+
+@rule
+def pending_decision(world: WorldRows) -> int:
+    """Return the row of the calendar's open decision, or -1."""
+    for question in range(world.now[0].decisions_used if world.calendar[0].pending > 0 else 0):
+        if world.decisions[question].serial == world.calendar[0].pending:
+            return question
+    return -1
+
+
+@rule
+def visits_available(world: WorldRows, setting: SettingRows) -> int:
+    """Return the lawful options of a visit as a bit mask."""
+    legal, outsider = 1 << calendars.STAY, setting.calendar_plan[0].outsider
+    if outsider >= 0 and world.states[outsider].present == 1:
+        legal |= 1 << calendars.ABROAD
+    for member in range(world.states.shape[0]):
+        if offered_by(world, setting, member) >= 0:
+            legal |= 1 << calendars.PLEDGE
+    return legal
+
+
+@rule
+def is_called(world: WorldRows, setting: SettingRows, index: int) -> bool:
+    """Return True if the pledge of a call step is owed to a member, and its draw comes up."""
+    step = setting.calendar_steps[index]
+    definition = setting.ask_definitions[step.subject]
+    if world.asks[step.subject].status != calendars.OWED or not is_ally(world, definition.holder):
+        return False
+    u = random_uniform(world.now[0].seed, L_CALENDAR, derive_key(DRAW_CALL, step.day, 0), definition.number, 0)
+    return bool(u < setting.parameters[0].calendar_call)
+
+
+@rule
+def ask_state(world: WorldRows, setting: SettingRows, index: int, deadline: int) -> None:
+    """Open the decision of a visit, a call or a summit, if there is anything to decide."""
+    step, state, focus = setting.calendar_steps[index], world.calendar[0].state, world.now[0].focus
+    kind, legal, whom = kinds.VISIT, 0, -1
+    if step.kind == calendars.VISIT:
+        legal = visits_available(world, setting)
+    elif step.kind == calendars.SUMMIT and is_member(world, focus, state):
+        kind, legal = kinds.SUMMIT, motions_available(world, setting)
+    elif step.kind == calendars.CALL and is_called(world, setting, index):
+        kind, legal = kinds.CALL, (1 << calendars.BREAK) | (1 << calendars.KEEP)
+        whom = setting.ask_definitions[step.subject].holder
+    if legal > 1:
+        question = open_decision(world, state, kind=kind, subject=index, organisation=focus, deadline=deadline, legal=legal)
+        if question >= 0:
+            world.decisions[question].whom = whom
+            world.calendar[0].pending = world.decisions[question].serial
+
+
+@rule
+def follow_advice(world: WorldRows, setting: SettingRows, question: int, resolve: float) -> None:
+    """Answer a decision by the rule of thumb."""
+    decision = world.decisions[question]
+    option, whom = advise(world, setting, question, resolve)
+    decision.option, decision.chosen_by = option, kinds.BY_JUDGEMENT
+    if whom >= 0:
+        decision.whom = whom
+
+
+@rule
+def answer_for_government(world: WorldRows, setting: SettingRows, question: int) -> None:
+    """Answer a decision that nobody has. A player's ministers answer calls, but make no pledges and table nothing."""
+    decision = world.decisions[question]
+    if world.states[decision.state].played == 0 or decision.kind == kinds.CALL:
+        follow_advice(world, setting, question, setting.parameters[0].calendar_resolve)
+    else:
+        decision.option, decision.chosen_by = 0, kinds.BY_JUDGEMENT
+
+
+@rule
+def settle(world: WorldRows, setting: SettingRows, question: int) -> None:
+    """Apply an answered decision and close it. The rival replies to every visit, even to one that is not made."""
+    decision = world.decisions[question]
+    kind, option, whom, index = decision.kind, decision.option, decision.whom, decision.subject
+    close_decision(world, question)
+    world.calendar[0].pending, world.calendar[0].due = 0, world.now[0].day
+    schedule_wakeup(world, world.now[0].day)
+    if kind == kinds.CALL:
+        answer_call(world, setting, setting.calendar_steps[index].subject, option == calendars.KEEP)
+    elif kind == kinds.SUMMIT and option != calendars.NOTHING:
+        hold_vote(world, setting, option - 1, index)
+    elif kind == kinds.VISIT:
+        if option == calendars.PLEDGE:
+            make_pledge(world, setting, offered_by(world, setting, whom))
+        elif option == calendars.ABROAD:
+            go_abroad(world, setting)
+        rival_replies(world, setting)

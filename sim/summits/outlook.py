@@ -1,0 +1,80 @@
+"""How the council would answer the announced crisis if it came today. These functions overwrite free rows of the world."""
+
+from sim.charter.powers import claim_needed
+from sim.compiler import rule
+from sim.living.deterrence import chance_of_any_force, chance_of_lead, chance_of_vote, forget_attack, imagine_attack
+from sim.script.opcodes import DELIMITED, ON_TERRITORY, SELF_INFLICTED
+from sim.vocab import law
+from sim.vocab.arithmetic import clamp
+from sim.world.queries import is_member
+from sim.world.row_types import SettingRows, WorldRows
+
+FIRMEST = 20.0
+"""The largest stance, in logits."""
+
+
+@rule
+def is_ally(world: WorldRows, state: int) -> bool:
+    """Return True for a member of the organisation in focus other than the calendar's state."""
+    return state != world.calendar[0].state and is_member(world, world.now[0].focus, state)
+
+
+@rule
+def shift_stance(world: WorldRows, member: int, logits: float) -> None:
+    """Move a member's stance on the calendar's state."""
+    pair = world.pairs[member, world.calendar[0].state]
+    pair.stance = clamp(pair.stance + logits, -FIRMEST, FIRMEST)
+
+
+@rule
+def save_stances(world: WorldRows) -> None:
+    """Remember all stances, so that a move can be weighed by making it. `restore_stances` undoes it exactly."""
+    for state in range(world.states.shape[0]):
+        world.outcomes[state].saved_stance = world.pairs[state, world.calendar[0].state].stance
+
+
+@rule
+def restore_stances(world: WorldRows) -> None:
+    """Return to the stances that `save_stances` remembered."""
+    for state in range(world.states.shape[0]):
+        world.pairs[state, world.calendar[0].state].stance = world.outcomes[state].saved_stance
+
+
+@rule
+def imagine_announced(world: WorldRows, setting: SettingRows) -> int:
+    """Put the announced crisis before the council in a free row. Return its index, or -1. `forget_attack` must follow."""
+    plan = setting.calendar_plan[0]
+    step, more = setting.instructions[plan.crisis_line], setting.instructions[plan.crisis_line + 1]
+    delimited, covered = 1 if more.b & DELIMITED else 0, 1 if more.b & ON_TERRITORY else 0
+    crisis = imagine_attack(world, step.c, step.b, step.x, clarity=more.y, delimited=delimited, covered=covered)
+    if crisis >= 0:
+        record = world.crises[crisis]
+        record.kind, record.external, record.self_inflicted = step.a, more.x, 1 if more.b & SELF_INFLICTED else 0
+        record.organisation, record.ruling, record.owed, record.sought = world.now[0].focus, law.UNRULED, 0, plan.measure
+    return crisis
+
+
+@rule
+def poll_first_vote(world: WorldRows, setting: SettingRows, crisis: int) -> float:
+    """Return the chance of the ruling, or of the troops if they need none. The votes stay in the first free motion."""
+    record = world.crises[crisis]
+    return chance_of_vote(world, setting, crisis, record.sought, claim_needed(world, record.organisation, crisis, record.sought))
+
+
+@rule
+def chance_of_rescue(world: WorldRows, setting: SettingRows) -> float:
+    """Return the chance of allied troops: a ruling if one is needed, a vote on a force, and the leading power's contingent."""
+    if not is_member(world, world.now[0].focus, world.calendar[0].state):
+        return 0.0
+    crisis = imagine_announced(world, setting)
+    if crisis < 0:
+        return 0.0
+    record = world.crises[crisis]
+    chance = chance_of_any_force(world, setting, crisis)
+    if claim_needed(world, record.organisation, crisis, record.sought) != law.NO_FUNCTION:
+        upheld = poll_first_vote(world, setting, crisis)
+        record.ruling = law.UPHELD
+        chance += upheld * (chance_of_any_force(world, setting, crisis) - chance)
+    chance *= chance_of_lead(world, setting, record.organisation, record.aggressor, record.target)
+    forget_attack(world, crisis)
+    return chance

@@ -1,0 +1,172 @@
+"""The course of a calendar: it opens, takes its steps on their days, and closes when the announced crisis has ended."""
+
+from sim.compiler import entry, rarely_called, rule
+from sim.script.effects import apply_effects
+from sim.script.goals import judge_goal
+from sim.script.interpreter import open_crisis_of, truth
+from sim.summits.decisions import answer_for_government, ask_state, pending_decision, settle
+from sim.summits.outlook import chance_of_rescue, is_ally, shift_stance
+from sim.summits.pledges import DRAW_START, deal_asks, shift_outcomes, withdraw_asks
+from sim.theatre.setbacks import lose_security
+from sim.vocab import calendars, goals, kinds
+from sim.vocab.calendar import NEVER
+from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.rng import L_CALENDAR, normal, random_uniform
+from sim.world.row_types import SettingRows, WorldRows
+
+DRAW_STANCE, DRAW_DEFENDER, DRAW_OFFICE, DRAW_INDEPENDENCE = range(4)
+
+
+@rule
+def first_draw(world: WorldRows, state: int, purpose: int) -> float:
+    """Return a uniform number for the opening position."""
+    return random_uniform(world.now[0].seed, L_CALENDAR, DRAW_START, world.states[state].number, purpose)
+
+
+@rule
+def open_calendar(world: WorldRows, setting: SettingRows) -> None:
+    """Draw the opening position: the outcomes, the members' stances, and who defends its veto."""
+    calendar, plan, lowest = world.calendar[0], setting.calendar_plan[0], 1.0
+    calendar.stage = calendars.OPEN
+    outcomes = world.outcomes[calendar.state]
+    outcomes.security = calendars.FULL
+    u, v = first_draw(world, calendar.state, DRAW_OFFICE), first_draw(world, calendar.state, DRAW_INDEPENDENCE)
+    outcomes.office = plan.office_lowest + u * (plan.office_highest - plan.office_lowest)
+    outcomes.independence = plan.independence_lowest + v * (plan.independence_highest - plan.independence_lowest)
+    for member in range(world.states.shape[0]):
+        if is_ally(world, member):
+            spread = setting.parameters[0].calendar_spread * normal(first_draw(world, member, DRAW_STANCE))
+            shift_stance(world, member, setting.leans[member].stance + spread)
+            draw = first_draw(world, member, DRAW_DEFENDER)
+            if draw < lowest and member != world.organisations[world.now[0].focus].leading:  # its veto is not at stake
+                calendar.defender, lowest = member, draw
+
+
+@rule
+def begin_crisis(world: WorldRows, setting: SettingRows) -> None:
+    """Note the odds on the morning of the crisis. Its event opens it, except where the script's crises are switched off."""
+    calendar, event = world.calendar[0], setting.calendar_plan[0].event
+    withdraw_asks(world)
+    calendar.stage, calendar.chance = calendars.IN_CRISIS, chance_of_rescue(world, setting)
+    calendar.next_step = setting.calendar_steps.shape[0]
+    if world.now[0].crises_mode == kinds.DRAWN:
+        apply_effects(world, setting, setting.script[event].effects, event)
+
+
+@rule
+def day_of_next_step(world: WorldRows, setting: SettingRows) -> int:
+    """Return the day on which the next step begins. A decision is opened on the eve, so that a player is asked on its day."""
+    step = setting.calendar_steps[world.calendar[0].next_step]
+    return step.day if step.kind == calendars.ACT or step.kind == calendars.CRISIS else step.day - 1
+
+
+@rule
+def begin_step(world: WorldRows, setting: SettingRows, earliest: int) -> None:
+    """Begin the next step, which must not be the crisis. A decision is due on the step's day, or else on `earliest`."""
+    calendar = world.calendar[0]
+    step = setting.calendar_steps[calendar.next_step]
+    calendar.next_step += 1
+    if step.kind == calendars.ACT:
+        deal_asks(world, setting, step.subject)
+    else:
+        ask_state(world, setting, calendar.next_step - 1, max(step.day, earliest))
+
+
+@entry
+def take_due_steps(world: WorldRows, setting: SettingRows, earliest: int) -> None:
+    """Open the calendar and begin its steps, as far as they are due today and no decision is open."""
+    calendar, today = world.calendar[0], world.now[0].day
+    if calendar.stage == calendars.WAITING and calendar.due <= today:
+        open_calendar(world, setting)
+    if calendar.stage != calendars.OPEN:
+        return
+    while calendar.pending == 0 and day_of_next_step(world, setting) <= today:
+        step = setting.calendar_steps[calendar.next_step]
+        if step.kind == calendars.CRISIS:
+            begin_crisis(world, setting)
+            return
+        if truth(world, setting, step.when):
+            begin_step(world, setting, earliest)
+        else:
+            calendar.next_step += 1
+    question = pending_decision(world)
+    calendar.due = world.decisions[question].deadline if question >= 0 else day_of_next_step(world, setting)
+    schedule_wakeup(world, calendar.due)
+
+
+@rule
+def appeal_as_planned(world: WorldRows, setting: SettingRows) -> None:
+    """Ask for the troops that the state has prepared for, unless a player has decided on the appeal."""
+    plan, now = setting.calendar_plan[0], world.now[0]
+    for question in range(now.decisions_used):
+        decision = world.decisions[question]
+        is_appeal = decision.serial > 0 and decision.kind == kinds.APPEAL and decision.subject == world.events[plan.event].crisis
+        is_left = decision.option < 0 and decision.deadline <= now.day and decision.organisation == now.focus
+        if is_appeal and is_left and (decision.legal >> plan.measure) & 1 == 1:
+            decision.option, decision.chosen_by, decision.probability = plan.measure, kinds.BY_JUDGEMENT, 1.0
+
+
+@rarely_called
+@rule
+def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
+    """Do what the calendar has due at the start of today."""
+    calendar, today = world.calendar[0], world.now[0].day
+    if world.states[calendar.state].present == 0:
+        calendar.stage, calendar.due = calendars.CLOSED, NEVER
+        return
+    question = pending_decision(world)
+    if question >= 0 and world.decisions[question].deadline <= today:
+        if world.decisions[question].option < 0:
+            answer_for_government(world, setting, question)
+        settle(world, setting, question)
+    take_due_steps(world, setting, today + 1)
+    if calendar.stage == calendars.IN_CRISIS:
+        appeal_as_planned(world, setting)
+        calendar.due = today + 1
+
+
+@rule
+def cost_of_defeat(setting: SettingRows, security: float) -> float:
+    """Return the office that a crisis costs if it leaves this much security."""
+    return setting.parameters[0].calendar_defeat * max(0.0, setting.parameters[0].calendar_safe - security)
+
+
+@rule
+def is_deposed(world: WorldRows) -> bool:
+    """Return True on the day on which the government of the calendar's state loses office."""
+    return world.governments[world.calendar[0].state].lost_on == world.now[0].day
+
+
+@rule
+def close_calendar(world: WorldRows, setting: SettingRows) -> None:
+    """Count a fight that still goes on as it stands, charge the defeat to office, and judge the state's goals."""
+    calendar, crisis = world.calendar[0], open_crisis_of(world, setting.calendar_plan[0].event, 0)
+    if crisis >= 0 and world.crises[crisis].theatre >= 0:
+        lose_security(world, setting, world.crises[crisis].theatre)
+    cost = calendars.FULL if is_deposed(world) else cost_of_defeat(setting, world.outcomes[calendar.state].security)
+    shift_outcomes(world, -cost, 0.0)
+    calendar.stage, calendar.due = calendars.CLOSED, NEVER
+    log_event(world, kinds.E_CALENDAR_CLOSED, who=calendar.state, value=world.outcomes[calendar.state].security)
+    for goal_slot in range(world.goals.shape[1]):
+        if world.goals[calendar.state, goal_slot].result == goals.OPEN:
+            world.goals[calendar.state, goal_slot].due = world.now[0].day
+            judge_goal(world, setting, calendar.state, goal_slot)
+
+
+@rarely_called
+@rule
+def close_if_decided(world: WorldRows, setting: SettingRows) -> None:
+    """Close the calendar if its crisis has ended, the government has fallen, or its last day has come."""
+    plan = setting.calendar_plan[0]
+    goes_on = open_crisis_of(world, plan.event, 0) >= 0 or is_fought_over(world, plan.event)
+    if not goes_on or is_deposed(world) or world.now[0].day >= plan.last_day:
+        close_calendar(world, setting)
+
+
+@rule
+def is_fought_over(world: WorldRows, event: int) -> bool:
+    """Return True until the theatre of an event's crisis has closed, which can be a day after the crisis has ended."""
+    for theatre in range(world.theatres.shape[0]):
+        if world.theatres[theatre].crisis > 0 and world.theatres[theatre].crisis == world.events[event].crisis:
+            return True
+    return False

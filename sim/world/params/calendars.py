@@ -1,0 +1,23 @@
+"""Parameters of `sim.summits`: visits, pledges, the rival and what a calendar scores. All are assumptions."""
+
+from sim.world.params.definition import Parameter, assumed
+
+# fmt: off
+CALENDAR_PARAMETERS: tuple[Parameter, ...] = (
+    assumed("calendar_pledge", 2.8, 0.0, 10.0, "logit", "stance that a pledge wins, and that a breach loses again"),
+    assumed("calendar_rival", 0.8, 0.0, 10.0, "logit", "stance lost when the rival meets an ask, at even odds; 0 for no rival"),
+    assumed("calendar_red_line", 1.5, 0.0, 10.0, "logit", "stance lost with a member whose red line a kept pledge crosses"),
+    assumed("calendar_call", 0.7, 0.0, 1.0, "share", "probability that a pledge is called on each of its occasions"),
+    assumed("calendar_spread", 1.0, 0.0, 5.0, "logit", "standard deviation of the first stances"),
+    assumed("calendar_abroad", 3.0, 0.0, 50.0, "points", "independence won by visiting the outside power"),
+    assumed("calendar_jealousy", 0.8, 0.0, 10.0, "logit", "stance that this costs with the leading power, or else with all"),
+    assumed("calendar_veto", 2.0, 0.0, 10.0, "logit", "how strongly one member, drawn at the start, defends its veto"),
+    assumed("calendar_rebuff", 4.0, 0.0, 50.0, "points", "office lost when a summit rejects a motion"),
+    assumed("calendar_resolve", 14.0, 0.0, 100.0, "points", "bill that the computer pays to raise its chance 2.7 times"),
+    assumed("calendar_troops_bill", 30.0, 0.0, 200.0, "points", "bill that the computer sees in sending all defenders away"),
+    assumed("calendar_defeat", 0.4, 0.0, 2.0, "factor", "office lost for each point of security below `calendar_safe`"),
+    assumed("calendar_safe", 70.0, 0.0, 100.0, "points", "security below which the crisis costs office"),
+    assumed("security_war", 0.6, 0.1, 1.0, "index", "intensity from which losing all that is fought over costs all security"),
+    assumed("security_dead", 0.001, 0.000001, 0.1, "share", "share of the population whose death in a fight halves security"),
+)
+# fmt: on

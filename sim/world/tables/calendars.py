@@ -1,0 +1,111 @@
+"""Layout of a scenario's calendar: its steps, asks and motions, and what it has done to the state that follows it."""
+
+from sim.vocab import calendars
+from sim.world.fields import UNIT, Table, day, flag, identity, index, integer, real
+
+POINTS = "0..100"
+
+CALENDAR = Table(
+    "calendar",
+    ("1",),
+    "The progress of the scenario's calendar.",
+    (
+        integer("stage", "0..4", "`calendars.STAGES`"),
+        index("state", "the state that follows it"),
+        day("due", "next day on which it has something to do"),
+        integer("next_step", "0..", "the first of `calendar_steps` that has not begun"),
+        integer("pending", "0..", "serial of its open decision; 0 for none"),
+        index("defender", "the member that defends its veto at summits"),
+        real("chance", "share", UNIT, "the chance of allied troops on the morning of the crisis"),
+    ),
+)
+
+ASKS = Table(
+    "asks",
+    ("asks",),
+    "What has become of each ask.",
+    (
+        integer("status", f"0..{len(calendars.ASK_STATUSES) - 1}", "`calendars.ASK_STATUSES`"),
+        integer("since", "0..", "day on which it got that status; 0 while unseen", "day"),
+    ),
+)
+
+SUMMIT_MOTIONS = Table(
+    "summit_motions", (str(calendars.MOST_MOTIONS),), "The calendar's motions.", (flag("passed", "whether a summit adopted it"),)
+)
+
+OUTCOMES = Table(
+    "outcomes",
+    ("S",),
+    "What a calendar scores. All are 0 for a state that follows none.",
+    (
+        real("security", "points", POINTS, "in a calendar, how little land and life the state has lost in fights"),
+        real("office", "points", POINTS, "in a calendar, the government's political capital"),
+        real("independence", "points", POINTS, "in a calendar, how little of its sovereignty the state has signed away"),
+        real("troops_away", "share", "0..0.9", "in a calendar, the share of its defenders that serve elsewhere"),
+        real("saved_stance", "logit", "", "its stance on the calendar's state, while a move is being weighed"),
+    ),
+)
+
+CALENDAR_PLAN = Table(
+    "calendar_plan",
+    ("1",),
+    "The fixed facts of the calendar.",
+    (
+        index("rival", "the rival, if it is a state"),
+        index("outsider", "the outside power that can be visited"),
+        index("event", "the event of the announced crisis"),
+        integer("crisis_line", "0..", "the instruction that opens that crisis"),
+        integer("measure", "0..15", "the troops that the state will ask for (`kinds.INSTRUMENTS`)"),
+        day("last_day", "day on which it closes if the fighting goes on"),
+        *(real(f"{name}_{end}", "points", POINTS, f"{end} initial {name}") for name in ("office", "independence")
+          for end in ("lowest", "highest")),
+    ),
+)  # fmt: skip
+
+CALENDAR_STEPS = Table(
+    "calendar_steps",
+    ("calendar_steps",),
+    "The steps of the calendar in order. The crisis is the last.",
+    (
+        day("day", "its day"),
+        integer("kind", "0..5", "`calendars.STEPS`"),
+        integer("subject", "0..", "the ask of a call; the day of an act's last visit"),
+        integer("when", "0..", "first instruction of a call's condition; 0 for none"),
+    ),
+)
+
+ASK_DEFINITIONS = Table(
+    "ask_definitions",
+    ("asks",),
+    "The asks of the calendar.",
+    (
+        identity("number", "stable hash of its id"),
+        index("holder", "the member that asks"),
+        identity("thing", "stable hash of what is asked for, which can be delivered to one member only"),
+        real("office", "points", POINTS, "office that keeping it costs"),
+        real("independence", "points", POINTS, "independence that keeping it costs"),
+        real("troops", "share", UNIT, "share of the defenders that keeping it sends away"),
+        index("offends", "the member whose red line keeping it crosses"),
+        integer("effects", "0..", "first instruction of the further effects of keeping it; 0 for none"),
+        integer("when", "0..", "first instruction of the condition under which it is shown; 0 for none"),
+        integer("last_call", "0..", "the last day on which it can be called", "day"),
+    ),
+)
+
+MOTION_DEFINITIONS = Table(
+    "motion_definitions",
+    (str(calendars.MOST_MOTIONS),),
+    "The motions that can be tabled at the calendar's summits.",
+    (
+        flag("is_used", "whether the calendar has this motion"),
+        real("ease", "logit", "", "how much more readily members vote for it than for the ruling"),
+        real("stance", "logit", "", "what it adds to every member's stance"),
+        integer("dissent", "0..2", "the charter's `dissent` after it; 0 if it leaves that alone"),
+    ),
+)
+
+LEANS = Table("leans", ("S",), "The members' stances when the calendar opens.", (real("stance", "logit", "", "their mean"),))
+
+WORLD_TABLES = (CALENDAR, ASKS, SUMMIT_MOTIONS, OUTCOMES)
+SETTING_TABLES = (CALENDAR_PLAN, CALENDAR_STEPS, ASK_DEFINITIONS, MOTION_DEFINITIONS, LEANS)
