@@ -11,6 +11,8 @@ SCHEDULE = Path(__file__).with_name("schedule.json")
 """The unmarked tests that a run of the whole suite leaves to a later tier. `tests/bench/gate/schedule.py` writes it."""
 ALTERNATIVES = {"chromium": ("chromium", "chromium-browser", "google-chrome")}
 """Other names under which a program is installed."""
+LONGEST_TEST = 400
+"""Seconds after which a test fails outside `--release`, so that one that hangs is named instead of stopping the run."""
 LACKS = "this machine lacks "
 
 
@@ -64,6 +66,8 @@ def pytest_collection_modifyitems(config, items):
     for item in items:
         is_excluded = any(is_marked(item, tier) for tier in tiers)
         is_excluded |= item.nodeid in deferred and item.get_closest_marker("essential") is None
+        if tiers and item.get_closest_marker("timeout") is None:
+            item.add_marker(pytest.mark.timeout(LONGEST_TEST))
         (left_out if is_excluded and not item.name.startswith(named) else wanted).append(item)
     config.hook.pytest_deselected(items=left_out)
     items[:] = wanted

@@ -19,6 +19,9 @@ def presses(key: int, mod: int = 0, place: int = 0, letter: str = "") -> list[py
     return [pygame.event.Event(kind, key=key, mod=mod, unicode=letter, scancode=place) for kind in (pygame.KEYDOWN, pygame.KEYUP)]
 
 
+MOST_FRAMES = 500
+
+
 class Stage:
     """An app whose frames are drawn by hand."""
 
@@ -42,8 +45,11 @@ class Stage:
         """Some frames, and as many more as it takes until all has come up: large things do so piece by piece."""
         for place in range(count):
             self.frame(events if place == 0 else (), seconds)
-        while self.ui.layers.is_coming:
+        for _ in range(MOST_FRAMES):
+            if not self.ui.layers.is_coming:
+                return
             self.frame()
+        raise AssertionError(f"the screen never finishes appearing:\n{self.ui.dump()}")
 
     def past_the_scenes(self):
         """Go on from each scene that fills the screen, such as the end of a fight."""

@@ -100,7 +100,7 @@ class EventCard:
     def draw(self, ui: Ui, stay: Stay, card: DealtCard, area: Box) -> None:
         """Draw the card on the right and the events that led to it on the left."""
         self.is_shown = "event" in ui.layers.blocks
-        ui.layers.is_coming |= not self.is_shown
+        ui.layers.is_coming |= not (self.is_shown or ui.layers.are_covered)  # under a dialog it never appears
         self.outlooks = {offer.name: self.find_outlook(card, offer) for offer in card.offers}
         wide = min(960.0, area.w * 0.56)
         box = Box(area.right - 34 - wide, area.y + 16, wide, area.h - 46)
