@@ -16,7 +16,7 @@ Amount = Annotated[float, Field(ge=-100.0, le=100.0)]
 Term = Annotated[int, Field(ge=1, le=20)]
 
 
-class CalendarEntry(Strict):
+class ElectionsEntry(Strict):
     """The calendar of a state while it is a democracy. A scripted leader, a fall or a new democracy restarts it."""
 
     years: Annotated[int, Field(ge=1, le=20)] = Field(4, description="the length of a term")
@@ -42,7 +42,7 @@ class GovernmentEntry(Strict):
     )
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
     orientation: Signed = Field(0.0, description="alignment with the first of `patrons` (-1) or the second (1)")
-    elections: CalendarEntry = Field(default_factory=CalendarEntry, description="its calendar while it is a democracy")
+    elections: ElectionsEntry = Field(default_factory=ElectionsEntry, description="its calendar while it is a democracy")
     source: str | None = None
 
 
