@@ -37,7 +37,7 @@ calendar:
       text: >-
         You signed for a road to Nakhchivan. Somebody must stand on it whom both sides fear. Our border guards are already in
         the district, and need only your checkpoints.
-      bill: {independence: 20}
+      bill: {independence: 12}
       calls:
         - day: 2021-11-15
           text: >-
@@ -58,7 +58,7 @@ calendar:
       text: >-
         A day may come when many hands are raised against us in New York. We shall not count those. We shall count the ones
         that stay down, and look for yours.
-      bill: {office: 5, independence: 12}
+      bill: {office: 3, independence: 7}
       calls:
         - day: 2022-04-07
           when: "fired(ukraine_2022)"
@@ -75,7 +75,7 @@ calendar:
       text: >-
         You sent us doctors and sappers for Aleppo, and we were touched. A coalition looks better with infantry in it. Yours
         would guard a few roads.
-      bill: {independence: 8, troops: 0.2}
+      bill: {independence: 4, troops: 0.2}
       calls:
         - day: 2021-04-20
           text: >-
@@ -94,7 +94,7 @@ calendar:
       text: >-
         Gyumri faces Turkey. Your trouble faces the other way. Give us the airfield at Sisian for forty-nine years, and we
         shall be near when you need us.
-      bill: {independence: 16}
+      bill: {independence: 9}
       calls:
         - day: 2022-01-24
           text: >-
@@ -115,7 +115,7 @@ calendar:
       text: >-
         They call me a dictator and you a democrat. Good! Then they will listen when you tell them to leave my potash alone.
         You have one speech in you. Save it for me.
-      bill: {office: 4, independence: 5}
+      bill: {office: 3, independence: 3}
       calls:
         - day: 2021-11-15
           text: >-
@@ -135,7 +135,7 @@ calendar:
       text: >-
         Your man left that office early, under a cloud, and you say you are owed the rest of his term. Forget it. Give your
         claim to my man, and I shall forget the quarrel.
-      bill: {office: 6}
+      bill: {office: 4}
       calls:
         - day: 2022-09-01
           text: >-
@@ -151,7 +151,7 @@ calendar:
       text: >-
         Some of my citizens have taken a long holiday in Yerevan. They write a lot. We have a convention on extradition, you
         and I. I may send a list.
-      bill: {office: 8}
+      bill: {office: 4}
       calls:
         - day: 2021-05-25
           text: >-
@@ -171,7 +171,7 @@ calendar:
       text: >-
         Our country is entirely stable. Should that ever change, it would be valuable to have among the first arrivals a
         leader who was himself brought in by a crowd.
-      bill: {office: 12}
+      bill: {office: 7}
       calls:
         - day: 2022-01-06
           when: "crisis_open(kazakhstan_2022)"
@@ -188,7 +188,7 @@ calendar:
       text: >-
         Our containers would like a way to Europe that does not pass through Russia. We say this with the greatest respect
         for Russia. Your road, without anybody's guards, would do.
-      bill: {office: 6}
+      bill: {office: 4}
       offends: RUS
       calls:
         - day: 2021-11-22
@@ -209,7 +209,7 @@ calendar:
       text: >-
         We have a distinguished statesman who would be happier in Moscow than at home. Armenia has an old claim to the
         secretariat. It would be gracious to let it lapse.
-      bill: {office: 6}
+      bill: {office: 4}
       calls:
         - day: 2022-09-02
           text: >-
@@ -225,7 +225,7 @@ calendar:
       text: >-
         You want us to say who shot first on an unmarked border. Fine. You go first. When it starts at Batken, say the word
         Tajikistan out loud.
-      bill: {office: 2}
+      bill: {office: 1}
       offends: TJK
       calls:
         - day: 2021-04-30
@@ -247,7 +247,7 @@ calendar:
       text: >-
         Thirty years in this alliance, and we get the exercises and the dust. Give us your claim to the top job. We have a
         general who needs to be out of town.
-      bill: {office: 6}
+      bill: {office: 4}
       calls:
         - day: 2022-08-31
           text: >-
@@ -263,7 +263,7 @@ calendar:
       text: >-
         We need somebody to stand between us and the Tajiks who is not Russian and not a cousin of either. Your men know
         mountains. They would hardly have to shoot.
-      bill: {office: 4, troops: 0.2}
+      bill: {office: 3, troops: 0.2}
       calls:
         - day: 2021-05-03
           when: "fired(kyrgyz_tajik_2021)"
@@ -284,7 +284,7 @@ calendar:
       text: >-
         Vorukh is no enclave. It was joined to us on the maps of 1924, as I shall now show you. When the Kyrgyz start
         something, a friend would remember those maps.
-      bill: {office: 2}
+      bill: {office: 1}
       offends: KGZ
       calls:
         - day: 2021-05-01
@@ -306,7 +306,7 @@ calendar:
       text: >-
         I guard thirteen hundred kilometres of river for all of you. In 2013 this alliance promised me help, and I am still
         being sent resolutions. Send me soldiers.
-      bill: {office: 4, troops: 0.2}
+      bill: {office: 3, troops: 0.2}
       calls:
         - day: 2021-10-18
           when: "fired(taliban_2021)"
@@ -327,7 +327,7 @@ calendar:
       text: >-
         Certain Pamiris have found that Yerevan needs no visa. They call themselves journalists. A stable country, like a
         good family, settles such things at home.
-      bill: {office: 8}
+      bill: {office: 4}
       calls:
         - day: 2021-04-12
           text: >-

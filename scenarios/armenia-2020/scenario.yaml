@@ -12,6 +12,10 @@ replace: [bookmarks, endings, measures, expect, events.armenia_sept_2022]
 remove: [cards, events.moscow_baku_2022]  # here Baku courts whom it chooses
 include: [calendar.yaml]
 
+parameters:
+  calendar_pledge: 3.2
+  calendar_rival: 1.0
+
 events:
   armenia_sept_2022:
     title: "Azerbaijan attacks Armenia"
