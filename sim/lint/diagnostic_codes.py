@@ -285,6 +285,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "a neutral state in an alliance, or asked to join one",
         "set `neutral: false`, or remove the membership",
     ),
+    CodeInfo("calendar", "meaning", "a calendar's dates, crisis or parties do not fit together", "the message says what would"),
     CodeInfo("no-aggressor", "meaning", "an attack without an attacker", "name the `aggressor`"),
     CodeInfo(
         "no-arbiter", "meaning", "a mandate is needed, but no organisation can grant one", "add an organisation of kind `arbiter`"
@@ -334,6 +335,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("event-cannot-fire", "meaning", "the event can never be triggered", "the message names the clause that cannot hold"),
     CodeInfo("goal-never-holds", "meaning", "a goal can never be won", "change its condition or its date"),
     CodeInfo("ending-never-holds", "meaning", "no run can have this ending", "change its condition, or move it up"),
+    CodeInfo("ask-never-arises", "meaning", "the `when` of an ask or a call can never hold in time", "change it, or the day"),
     CodeInfo("measure-never-taken", "meaning", "a measure's `given` can never hold", "change that condition, or the date"),
     CodeInfo("condition-always-true", "meaning", "a condition is always true", "remove or fix it"),
     CodeInfo(

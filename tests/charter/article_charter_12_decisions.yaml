@@ -405,3 +405,47 @@
     appeal: material_aid
     live: 5
   expect: {rulings: ["material_aid: adopted"], states: {RUS: {treasury: 400.0}, KAZ: {treasury: 500.0}}}
+- id: 12.13-one-no-is-tolerated
+  name: with a dissent of one, a single no counts as an abstention
+  given:
+    law: {dissent: 1}
+    council: {use_of_force: {rule: consensus, limited_format: 1}}
+    answers: {votes: {BLR: "no"}}
+    crisis: {kind: aggression, target: TJK, aggressor: UZB}
+    appeal: peacekeepers
+    live: 3
+  expect: {rulings: ["peacekeepers: adopted_limited"]}
+- id: 12.13-second-no-blocks
+  name: a second no blocks
+  given:
+    law: {dissent: 1}
+    council: {use_of_force: {rule: consensus, limited_format: 1}}
+    answers: {votes: {BLR: "no", KAZ: "no"}}
+    crisis: {kind: aggression, target: TJK, aggressor: UZB}
+    appeal: peacekeepers
+    live: 3
+  expect: {rulings: ["peacekeepers: objection"]}
+- id: 12.13-two-noes-are-tolerated
+  name: with a dissent of two, it does not
+  given:
+    law: {dissent: 2}
+    council: {use_of_force: {rule: consensus, limited_format: 1}}
+    answers: {votes: {BLR: "no", KAZ: "no"}}
+    crisis: {kind: aggression, target: TJK, aggressor: UZB}
+    appeal: peacekeepers
+    live: 3
+  expect: {rulings: ["peacekeepers: adopted_limited"]}
+- id: 12.13-leading-power-still-blocks
+  name: the leading power's no blocks under any dissent
+  given:
+    law: {dissent: 2}
+    council: {use_of_force: {rule: consensus, limited_format: 1}}
+    answers: {votes: {RUS: "no"}}
+    crisis: {kind: aggression, target: TJK, aggressor: UZB}
+    appeal: peacekeepers
+    live: 3
+  expect: {rulings: ["peacekeepers: objection"]}
+- id: 12.13-only-the-use-of-force
+  name: on any other matter one no still blocks
+  given: {law: {dissent: 2}, council: {statement: {rule: consensus}}, answers: {votes: {ARM: "no"}}, motion: {matter: statement}, live: 0}
+  expect: {ruling: {verdict: objection}}

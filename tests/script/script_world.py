@@ -106,6 +106,9 @@ class Play:
     def state(self, name: str) -> Any:
         return self.world.states[self.start.names.state(name)]
 
+    def outcomes(self, name: str) -> Any:
+        return self.world.outcomes[self.start.names.state(name)]
+
     def organisation(self, name: str) -> Any:
         return self.world.organisations[self.start.names.organisation(name)]
 

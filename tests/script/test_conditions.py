@@ -2,6 +2,7 @@
 
 from datetime import date
 
+import calendar_game
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -305,17 +306,42 @@ def test_a_condition_reads_the_resources(resources, text):
     assert resources[text] == 1.0
 
 
+OF_CALENDAR = (
+    "pledge_kept(base) and pledge_broken(side) and pledge_owed(silence) and motion_passed(observers)",
+    "not (pledge_owed(base) or pledge_kept(side) or pledge_broken(silence) or motion_passed(one-veto))",
+    "security(CEL) == 100 and office(CEL) == 70 and independence(CEL) == 40",
+    "stance(ARD, CEL) > stance(DUN, CEL) and stance(CEL, ARD) == 0",
+)
+"""Conditions that hold in the fixture `calendar`."""
+
+
+@pytest.fixture(scope="module")
+def calendar():
+    measures = ", ".join(f"m{index}: {{title: M, expression: '{text}'}}" for index, text in enumerate(OF_CALENDAR))
+    play = calendar_game.Play(calendar_game.FRIENDS, f"measures={{{measures}}}")
+    return play.answer(
+        "visit:pledge:ARD", "visit:pledge:BOR", "summit:table:observers", "call:keep", "call:break", "visit:pledge:BOR"
+    ).game
+
+
+def test_conditions_read_the_calendar(calendar):
+    starts = calendar.setting.asked.tolist()
+    assert [call(value, calendar.space.world, calendar.setting, start[0]) for start in starts] == [1.0] * len(OF_CALENDAR)
+
+
 def test_every_function_and_operator_has_an_example():
-    text = " ".join((*GOOD, *OF_RESOURCES))
+    text = " ".join((*GOOD, *OF_RESOURCES, *OF_CALENDAR))
     assert [name for name in FUNCTIONS if f"{name}(" not in text] == []
     assert [word for word in WORDS if word not in text] == []
     assert [row.word for row in OPCODES if row.group == "step" and row.name != "number" and row.word not in text] == []
 
 
-def test_every_step_of_a_condition_is_compiled_from_the_examples(compiled, resources):
+def test_every_step_of_a_condition_is_compiled_from_the_examples(compiled, resources, calendar):
     produced = {row.op for text in GOOD for row in compiled.rows(text)}
     lookup = Lookup(resources.start.scenario, resources.start.names)
     produced |= {row.op for text in OF_RESOURCES for row in compile_condition(text, lookup, ("events",), (opcodes.A_TRUTH,))}
+    lookup = Lookup(calendar.scenario, calendar.names)
+    produced |= {row.op for text in OF_CALENDAR for row in compile_condition(text, lookup, ("events",), (opcodes.A_TRUTH,))}
     needed = {number for number, row in enumerate(OPCODES) if row.group in ("step", "quantity", "question")}
     assert needed - produced == set()
     assert opcodes.END in produced

@@ -283,6 +283,10 @@ SUBJECTS = {
     "channel": ("PACT", lambda play: play.organisation("PACT").channel),
     "air_defence": ("PACT", lambda play: play.organisation("PACT").air_defence),
     "arms_discount": ("PACT", lambda play: play.organisation("PACT").arms_discount),
+    "stance": ("[ARD, BOR]", lambda play: play.pair("ARD", "BOR").stance),
+    "security": ("CEL", lambda play: play.outcomes("CEL").security),
+    "office": ("CEL", lambda play: play.outcomes("CEL").office),
+    "independence": ("CEL", lambda play: play.outcomes("CEL").independence),
     "variable": ("count", lambda play: play.variable("count")),
 }
 

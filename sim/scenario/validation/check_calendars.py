@@ -36,6 +36,10 @@ def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
         if focus is not None and state in review.scenario.states and state not in focus.members:
             hint = f"name one of {', '.join(focus.members)}"
             review.error("calendar", ("calendar", *path), f"{state} has no seat in {review.scenario.focus}", hint)
+    host = calendar.abroad.to if calendar.abroad else None
+    if focus is not None and host != calendar.state and host in review.members(focus):
+        message = f"{host} has a seat in {review.scenario.focus}"
+        review.error("calendar", ("calendar", "abroad", "to"), message, "name a state outside the alliance")
 
 
 def check_crisis(review: ValidationContext, calendar: CalendarEntry) -> date | None:

@@ -1,0 +1,98 @@
+# Five invented allies and a calendar of two acts. Stances are not drawn and every pledge is called, so that tests know the course.
+format: 4
+id: five
+title: "Five allies"
+span: {from: 2000-01-01, to: 2001-06-30}
+focus: PACT
+parameters: {calendar_spread: 0, calendar_call: 1, calendar_rival: 0}
+flags: {is_delivered: false, is_known: false}
+states:
+  ARD: {name: Ardia, capital: {name: A, latitude: 45, longitude: 42}, population: 100000000, gdp: 500000000000,
+        active_military: 900000, readiness: 0.6, great_power: true, neighbours: [CEL]}
+  BOR: {name: Borland, capital: {name: B, latitude: 54, longitude: 27}, population: 10000000, gdp: 20000000000, active_military: 70000}
+  CEL: {name: Celia, capital: {name: C, latitude: 40, longitude: 44}, population: 3000000, gdp: 9000000000, active_military: 20000,
+        neighbours: [ARD, FEN], playable: true}
+  DUN: {name: Dunia, capital: {name: D, latitude: 38, longitude: 68}, population: 6000000, gdp: 5000000000, active_military: 9000}
+  EST: {name: Estaria, capital: {name: E, latitude: 43, longitude: 74}, population: 6000000, gdp: 5000000000, active_military: 9000}
+  FEN: {name: Fenland, capital: {name: F, latitude: 40, longitude: 49}, population: 10000000, gdp: 50000000000,
+        active_military: 70000, neighbours: [CEL]}
+  GAR: {name: Garland, capital: {name: G, latitude: 39, longitude: -77}, population: 90000000, gdp: 900000000000, active_military: 90000}
+pairs:
+  ARD-CEL: {affinity: 0.5}
+  CEL-FEN: {affinity: -0.8}
+organisations:
+  PACT:
+    name: The Pact
+    leading: ARD
+    in_force: 1994-04-20
+    members: {ARD: {}, BOR: {}, CEL: {}, DUN: {}, EST: {}}
+    charter:
+      ladder: [consultation, statement, defence]
+      in_case_of: {attack: defence, otherwise: statement}
+      contestable: [border]
+      needs: request
+      votes: {default: consensus}
+events:
+  war:
+    title: "Fenland attacks"
+    at: 2000-12-04
+    crisis:
+      kind: aggression
+      target: CEL
+      by: FEN
+      intensity: 0.65
+      external: 1.0
+      clarity: 0.6
+      delimited: false
+      men: 11000
+      troops: modern
+      holders: 6000
+      places:
+        pass: {kind: pass, name: The pass, at: [45.8, 39.9], worth: 0.5, status: held}
+        road: {kind: road, name: The road, at: [46.2, 38.9], worth: 0.5, status: held}
+  leak: {on: pledge_broken, do: [{set: {flag: is_known, to: true}}]}
+bookmarks:
+  eve:
+    day: 2000-02-01
+    until: 2001-06-30
+    title: "The eve"
+    line: "Will they come?"
+    story: "Fenland will attack in December."
+    seats:
+      CEL:
+        line: "Win four allies."
+        aims:
+          security: {title: Security, score: "security(CEL) / 100", day: 2001-06-30}
+          office: {title: Office, score: "office(CEL) / 100", day: 2001-06-30}
+          independence: {title: Independence, score: "independence(CEL) / 100", day: 2001-06-30}
+calendar:
+  state: CEL
+  opens: 2000-02-01
+  office: [70, 70]
+  independence: [60, 60]
+  rival: {name: Fen, state: FEN}
+  crisis: {event: war, title: "Fenland will attack", ruling: "call it an attack", until: 2001-03-01}
+  acts:
+    - {visits: [2000-02-01, 2000-03-01], summit: {day: 2000-04-03, title: "The spring summit"}}
+    - {visits: [2000-07-03], summit: {day: 2000-09-04, title: "The autumn summit"}}
+  abroad: {to: GAR, title: "Fly to Garland", text: "Warm words."}
+  motions:
+    observers: {title: Observers, text: "They see it", ease: 1, stance: 0.8}
+    one-veto: {title: "One no", text: "It does not block", dissent: 1}
+    two-vetoes: {title: "Two noes", text: "They do not block", dissent: 2}
+  asks:
+    base:
+      {holder: ARD, title: "A base", text: "Lease it.", bill: {independence: 20}, kept: Leased., broken: Refused., taken: "Fen leases one",
+       calls: [{day: 2000-05-01, text: "The lease has come."}], do: [{set: {flag: is_delivered, to: true}}]}
+    side:
+      {holder: BOR, title: "Your side", text: "Take it.", bill: {office: 2}, offends: DUN, kept: Taken., broken: Refused.,
+       taken: "Fen takes it", calls: [{day: 2000-05-08, text: "Speak now."}]}
+    river:
+      {holder: DUN, thing: brigade, title: "A brigade for the river", text: "Send it.", bill: {office: 4, troops: 0.5}, kept: Sent.,
+       broken: Refused., taken: "Fen sends one", calls: [{day: 2000-05-15, text: "The river is crossed."}]}
+    hills:
+      {holder: EST, thing: brigade, title: "A brigade for the hills", text: "Send it.", bill: {troops: 0.5}, kept: Sent.,
+       broken: Refused., taken: "Fen sends one", calls: [{day: 2000-05-22, text: "The hills burn."}]}
+    silence:
+      {holder: BOR, title: "Your silence", text: "Keep it.", when: "today > '2000-04-01'", bill: {office: 8}, kept: Kept.,
+       broken: Refused., taken: "Fen says nothing", calls: [{day: 2000-10-02, when: "flag(is_known)", text: "Say nothing."}]}

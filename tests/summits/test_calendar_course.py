@@ -1,0 +1,86 @@
+"""A calendar from its first day to its close: the crisis, the score, the computer's play, and saves."""
+
+from datetime import date
+
+import pytest
+from calendar_game import ENEMIES, FIVE, FRIENDS, WITH_RIVAL, Play
+
+from sim.engine.run import Run
+from sim.game.storage import saves
+from sim.game.turns.table import Table
+from sim.scenario.build import build
+from sim.scenario.load import load
+from sim.vocab import calendars, kinds
+
+
+@pytest.fixture(scope="module")
+def alone():
+    return Play(ENEMIES).finish()
+
+
+def test_the_game_ends_with_the_crisis_and_scores_the_mean_of_the_three_outcomes(alone):
+    assert alone.game.is_calendar_over and date(2000, 12, 4) < alone.game.today <= date(2001, 3, 2)
+    assert alone.table.score("CEL") == pytest.approx(alone.view.outcomes().score, abs=0.05)
+
+
+def test_a_defeat_costs_office(alone):
+    security, office, independence = alone.view.outcomes()
+    assert security < 70 and (office, independence) == pytest.approx((70 - 0.4 * (70 - security), 60))
+
+
+def test_allies_who_come_save_security(alone):
+    helped = Play(FRIENDS).finish()
+    assert alone.view.chance_at_crisis() < 0.01 and helped.view.chance_at_crisis() > 0.99
+    assert helped.view.outcomes().security > alone.view.outcomes().security + 20
+
+
+def test_troops_that_were_sent_away_are_missed():
+    before = Play().answer("visit:pledge:EST").reach("call")
+    at_home = before.view.stakes().result().alone.security
+    assert before.answer("call:keep").view.stakes().result().alone.security < at_home
+
+
+def test_the_calendar_closes_on_its_last_day_while_the_fight_goes_on():
+    play = Play(ENEMIES, "calendar.crisis.until=2000-12-05").finish()
+    assert play.game.is_calendar_over and play.game.today <= date(2000, 12, 6)
+
+
+def test_the_computer_follows_a_calendar_that_nobody_plays():
+    start, seen, digests = build(load(FIVE, [WITH_RIVAL])), set(), []
+    for seed in (1, 2, 3, 1):
+        run = Run(start, seed)
+        events, _ = run.finish()
+        assert run.fault is None and run.space.world.calendar["stage"][0] == calendars.CLOSED
+        assert (events["kind"] == kinds.E_CALENDAR_CLOSED).sum() == 1
+        seen |= set(events["kind"].tolist())
+        digests.append(run.space.digest())
+    assert {kinds.E_PLEDGED, kinds.E_ASK_TAKEN, kinds.E_PLEDGE_KEPT, kinds.E_SUMMIT_VOTE} <= seen
+    assert digests[0] == digests[3] != digests[1]
+
+
+def test_looking_ahead_changes_nothing():
+    play = Play(WITH_RIVAL).reach("visit")
+    digest = play.game.digest()
+    assert [answer.id for answer in play.view.answers()] == [*play.view.plan().result()] == play.moves()
+    assert play.view.advice() in play.moves() and play.view.stakes().result() is not None
+    assert play.game.digest() == digest
+
+
+@pytest.mark.parametrize("kind", ["visit", "summit", "call"])
+def test_a_save_opens_at_its_question_and_plays_on_alike(kind, tmp_path):
+    play = Play(WITH_RIVAL).answer("visit:pledge:ARD").reach(kind)
+    path = play.table.save(tmp_path / "five.article4")
+    loaded, last = Table.load(path), play.moves()[-1]
+    assert saves.replay(path).digest == play.game.digest()
+    assert [move.id for move in loaded.question.moves] == [move.id for move in play.table.question.moves]
+    for table in (loaded, play.table):
+        table.play(last)
+        table.play_out(lambda _: "pass")
+    assert loaded.game.digest() == play.game.digest()
+
+
+def test_a_rewound_pledge_is_forgotten():
+    play = Play().answer("visit:stay").reach("visit")
+    day, digest = play.game.today, play.game.digest()
+    play.answer("visit:pledge:ARD", "call:keep").game.rewind(day)
+    assert play.game.digest() == digest

@@ -1,0 +1,95 @@
+"""Visits, the rival's replies and calls."""
+
+from datetime import date
+
+import pytest
+from calendar_game import FRIENDS, PLEDGE, RED_LINE, RIVAL, WITH_RIVAL, Play, leans
+
+
+def test_the_first_morning_shows_one_ask_of_each_member():
+    play = Play().reach("visit")
+    assert play.game.today == date(2000, 2, 1)
+    assert play.statuses() == dict.fromkeys(("base", "side", "river", "hills"), "offered") | {"silence": "unseen"}
+    assert play.moves() == ["visit:stay", "visit:abroad", *(f"visit:pledge:{ally}" for ally in ("ARD", "BOR", "DUN", "EST"))]
+
+
+def test_a_pledge_wins_its_holder_at_once_and_costs_nothing_yet():
+    play = Play().reach("visit")
+    before, foreseen = play.view.outlook(), next(one for one in play.view.answers() if one.id == "visit:pledge:ARD")
+    play.answer("visit:pledge:ARD")
+    assert play.stances() == {"ARD": PLEDGE} and play.statuses()["base"] == "owed"
+    assert play.view.outcomes() == (100, 70, 60)
+    assert play.view.outlook() == foreseen.after and foreseen.after.troops > before.troops
+    assert "visit:pledge:ARD" not in play.reach("visit").moves()
+
+
+def test_a_visit_abroad_wins_independence_and_cools_the_leading_power():
+    play = Play().answer("visit:abroad")
+    assert play.stances() == {"ARD": -0.8} and play.view.outcomes() == (100, 70, 63)
+
+
+def test_a_new_act_withdraws_the_old_asks_and_keeps_the_pledges():
+    play = Play("parameters.calendar_call=0").answer("visit:pledge:ARD", "visit:stay").reach("visit")
+    assert play.statuses() == {"base": "owed", "silence": "offered"} | dict.fromkeys(("side", "river", "hills"), "withdrawn")
+
+
+@pytest.mark.parametrize(("waverer", "ask"), [("BOR", "side"), ("EST", "hills")])
+def test_the_rival_takes_the_ask_that_hurts_most_and_tries_harder_against_good_odds(waverer, ask):
+    firm = dict.fromkeys(("ARD", "BOR", "DUN", "EST"), 10)
+    play = Play(WITH_RIVAL, leans(**firm | {waverer: 1})).reach("visit")
+    chance = play.view.outlook().troops
+    play.answer("visit:stay")
+    assert [name for name, status in play.statuses().items() if status == "taken"] == [ask]
+    assert 0.1 < chance and play.stances() == pytest.approx(firm | {waverer: 1 - RIVAL * (0.5 + chance)})
+    assert f"visit:pledge:{waverer}" not in play.reach("visit").moves()
+
+
+def test_the_rival_cannot_take_what_is_pledged():
+    play = Play(WITH_RIVAL, leans(ARD=10, BOR=-2, DUN=10, EST=3)).answer("visit:pledge:BOR")
+    assert (play.statuses()["side"], play.statuses()["hills"]) == ("owed", "taken")
+
+
+def test_a_kept_pledge_is_paid_and_has_its_effects():
+    play = Play().answer("visit:pledge:ARD").reach("call")
+    assert (play.game.today, play.view.call()[1]) == (date(2000, 5, 1), "The lease has come.")
+    play.answer("call:keep")
+    assert play.stances() == {"ARD": PLEDGE} and play.view.outcomes() == (100, 70, 40)
+    assert play.flag("is_delivered") and not play.reach("visit").flag("is_known")
+
+
+def test_a_broken_pledge_loses_what_it_won_and_wakes_its_hook():
+    play = Play().answer("visit:pledge:ARD", "call:break")
+    assert play.stances() == {} and play.view.outcomes() == (100, 70, 60) and play.statuses()["base"] == "broken"
+    assert play.reach("visit").flag("is_known") and not play.flag("is_delivered")
+
+
+def test_a_red_line_is_crossed_by_keeping_and_not_by_pledging():
+    play = Play().answer("visit:pledge:BOR")
+    assert play.stances() == {"BOR": PLEDGE}
+    assert play.answer("call:keep").stances() == {"BOR": PLEDGE, "DUN": -RED_LINE}
+
+
+def test_a_thing_pledged_twice_is_delivered_once():
+    play = Play().answer("visit:pledge:DUN", "visit:pledge:EST")
+    assert play.stances() == {"DUN": PLEDGE, "EST": PLEDGE}
+    play.answer("call:keep")
+    assert (play.statuses()["river"], play.statuses()["hills"]) == ("kept", "broken") and play.stances() == {"DUN": PLEDGE}
+    with pytest.raises(AssertionError, match="without a call"):
+        play.reach("call")
+
+
+def test_a_thing_refused_to_one_holder_can_still_go_to_the_other():
+    play = Play().answer("visit:pledge:DUN", "visit:pledge:EST", "call:break", "call:keep")
+    assert (play.statuses()["river"], play.statuses()["hills"]) == ("broken", "kept") and play.stances() == {"EST": PLEDGE}
+
+
+def test_a_pledge_is_called_only_while_the_condition_of_its_occasion_holds():
+    unknown = Play().answer("visit:stay", "visit:stay", "visit:pledge:BOR").finish()
+    assert unknown.statuses()["silence"] == "owed"
+    known = Play().answer("visit:pledge:ARD", "call:break", "visit:pledge:BOR").reach("call")
+    assert known.view.call()[0].id == "silence"
+
+
+def test_ministers_pledge_nothing_and_break_a_costly_pledge_to_a_firm_friend():
+    assert set(Play().finish().statuses().values()) == {"withdrawn"}
+    assert Play(FRIENDS).answer("visit:pledge:ARD").finish().statuses()["base"] == "broken"
