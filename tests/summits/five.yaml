@@ -62,9 +62,9 @@ bookmarks:
       CEL:
         line: "Win four allies."
         aims:
-          security: {title: Security, score: "security(CEL) / 100", day: 2001-06-30}
-          office: {title: Office, score: "office(CEL) / 100", day: 2001-06-30}
-          independence: {title: Independence, score: "independence(CEL) / 100", day: 2001-06-30}
+          security: {title: Security, score: "security(CEL) / 100", day: 2001-06-30, won: Won., lost: Lost.}
+          office: {title: Office, score: "office(CEL) / 100", day: 2001-06-30, won: Won., lost: Lost.}
+          independence: {title: Independence, score: "independence(CEL) / 100", day: 2001-06-30, won: Won., lost: Lost.}
 calendar:
   state: CEL
   opens: 2000-02-01

@@ -40,7 +40,7 @@ def test_the_rival_takes_the_ask_that_hurts_most_and_tries_harder_against_good_o
     chance = play.view.outlook().troops
     play.answer("visit:stay")
     assert [name for name, status in play.statuses().items() if status == "taken"] == [ask]
-    assert 0.1 < chance and play.stances() == pytest.approx(firm | {waverer: 1 - RIVAL * (0.5 + chance)})
+    assert chance > 0.1 and play.stances() == pytest.approx(firm | {waverer: 1 - RIVAL * (0.5 + chance)})
     assert f"visit:pledge:{waverer}" not in play.reach("visit").moves()
 
 

@@ -7,7 +7,6 @@ import pytest
 from calendar_game import ALLIES, ENEMIES, FRIENDS, Play, leans
 
 
-
 def dissent(play: Play) -> int:
     return int(play.game.space.world.charters["dissent"][0])
 
@@ -51,5 +50,7 @@ def test_the_chance_of_the_ruling_is_the_sum_over_all_votes_that_carry_it(tolera
     total = 0.0
     for noes in product((False, True), repeat=len(ALLIES)):
         if not noes[0] and sum(noes) <= tolerated:
-            total += prod(outlook.odds[ally].no if no else 1 - outlook.odds[ally].no for ally, no in zip(ALLIES, noes, strict=True))
+            total += prod(
+                outlook.odds[ally].no if no else 1 - outlook.odds[ally].no for ally, no in zip(ALLIES, noes, strict=True)
+            )
     assert 0.01 < total < 0.99 and outlook.ruling == pytest.approx(total)
