@@ -8,6 +8,7 @@ from sim.game.session import AN_ANSWER, AN_EVENT, AT_THE_DAY, Game
 from sim.game.storage.autosaves import Moment
 from sim.game.turns.questions import DECISION, FIGHT, HAND, VOTE, Turn
 from sim.game.turns.schedule import Schedule, turn_of
+from sim.game.view.calendar import DECISIONS as CALENDAR_DECISIONS
 from sim.gui.i18n import translate, translate_term
 from sim.gui.notifications import NotificationState
 from sim.gui.save_slots import Autosave, autosaved
@@ -28,6 +29,8 @@ SETTLING = 0.25
 """Seconds after an automatic pause during which screen blocks still update one per frame."""
 NOTE_SECONDS = 7.0
 """Seconds for which a notification is shown."""
+CALENDAR = "calendar"
+"""The panel that presents a calendar's visits, calls and summits."""
 
 
 class View(NotificationState):
@@ -148,7 +151,16 @@ class View(NotificationState):
         return True
 
     def present(self, turn: Turn) -> None:
-        """Open the card, council or dialog of one of the current player's turns. It is not put again today."""
+        """Open the card, council or dialog of one of the current player's turns. It is not put again today.
+
+        A calendar's decision is put until it is answered, because a visit or a summit is too scarce to lose to a key press.
+        """
+        decision = self.schedule.decision_of(turn) if turn.kind == DECISION else None
+        if decision is not None and decision.kind in CALENDAR_DECISIONS:
+            self.paused = True
+            self.leave()
+            self.open(CALENDAR)
+            return
         self.schedule.close(turn)
         if self.is_about_contingent(turn):
             self.dialog = ("decision", turn.subject)

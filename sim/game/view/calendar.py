@@ -8,7 +8,7 @@ import numpy as np
 
 from sim.engine import calendar_forecasts
 from sim.game.ai.calendar_planner import EVEN, Aim, CalendarPlanner
-from sim.game.forecasting.crisis_rehearsals import CrisisStakes, forecast_crisis
+from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, forecast_crisis, rehearse_rest
 from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.view.situation import localise
 from sim.game.view.slow_query import slow_query
@@ -17,11 +17,13 @@ from sim.orders.dispatch import OpenDecision
 from sim.orders.initiatives import OPTIONS
 from sim.orders.order import Order
 from sim.scenario.models.calendars import AskEntry, CalendarEntry
-from sim.vocab import calendars, kinds
+from sim.vocab import calendars, kinds, law
+from sim.vocab.events import EVENTS
 from sim.world.buffer import StateBuffer
 
 DECISIONS = ("visit", "call", "summit")
 """The kinds of decision that a calendar opens."""
+ABOUT_ASKS = (kinds.E_PLEDGED, kinds.E_PLEDGE_KEPT, kinds.E_PLEDGE_BROKEN, kinds.E_PLEDGE_RELEASED, kinds.E_ASK_TAKEN)
 
 
 class Outcomes(NamedTuple):
@@ -97,6 +99,28 @@ class Answer(NamedTuple):
     outcomes: Outcomes
     passes: float
     votes: Mapping[str, Odds]
+
+
+class Prospects(NamedTuple):
+    """The outlook and the answers of one position. `decision` is the serial of the decision that they answer, or 0."""
+
+    decision: int
+    outlook: Outlook
+    answers: tuple[Answer, ...]
+
+
+class Consequence(NamedTuple):
+    """Something that followed an answer.
+
+    Attributes:
+        kind: The name of its event, such as `ask taken`.
+        state: The member or outside power concerned, or "".
+        subject: The id of its ask or motion, a member's vote as one of `kinds.CHOICES`, or "".
+    """
+
+    kind: str
+    state: str
+    subject: str
 
 
 class Calendar(Subject):
@@ -195,18 +219,46 @@ class Calendar(Subject):
     @cached_until_change
     def answers(self) -> tuple[Answer, ...]:
         """Return the answers to the open decision with what each would do; none if no decision is open."""
-        answers, setting = [], self.game.setting
-        for id, (order, subject) in self.orders().items():
-            kind, option = self._numbers(order)
-            fork, passes, votes = self.game.space.fork(), 1.0, {}
-            if kind == kinds.SUMMIT and subject:
-                odds = np.zeros((len(self.game.names.states), 2))
-                passes = float(calendar_forecasts.read_summit(self.game.space.fork().world, setting, option - 1, odds))
-                votes = self._odds_by_ally(odds)
-            ask = [*self.entry.asks].index(subject) if subject and kind != kinds.SUMMIT else -1
-            calendar_forecasts.suppose(fork.world, setting, kind, option, ask)
-            answers.append(Answer(id, order, subject, self._outlook_in(fork), self._outcomes_in(fork), passes, votes))
-        return tuple(answers)
+        return self._answers_in(self.game.space, self.orders())
+
+    @slow_query
+    def prospects(self) -> Callable[[], Prospects]:
+        """Return `outlook` and `answers` together, for a screen that must not compute them while it draws."""
+        space, orders, decision = self.game.space.fork(), self.orders(), self.decision()
+        serial = decision.serial if decision is not None else 0
+        return lambda: Prospects(serial, self._outlook_in(space.fork()), self._answers_in(space, orders))
+
+    def consequences(self) -> list[Consequence]:
+        """Return what has followed from today's answers, in order. Once time has passed, it is in the chronicle instead."""
+        world, states, followed = self.game.space.world, self.game.names.states, []
+        for serial in range(world.now["chronicle_drained"].item(0), world.now["chronicle_written"].item(0)):
+            event = world.chronicle[serial % len(world.chronicle)]
+            kind, who, whom, subject, detail = (int(event[name]) for name in ("kind", "who", "whom", "subject", "detail"))
+            if kind in ABOUT_ASKS:
+                followed.append(Consequence(EVENTS[kind].name, states[whom], [*self.entry.asks][subject]))
+            elif kind in (kinds.E_SUMMIT_PASSED, kinds.E_SUMMIT_FAILED):
+                followed.append(Consequence(EVENTS[kind].name, "", [*self.entry.motions][subject]))
+            elif kind == kinds.E_SUMMIT_VOTE:
+                followed.append(Consequence(EVENTS[kind].name, states[who], kinds.CHOICES[detail]))
+            elif kind == kinds.E_WENT_ABROAD:
+                followed.append(Consequence(EVENTS[kind].name, states[whom], ""))
+        return followed
+
+    def members(self) -> dict[str, bool]:
+        """Return the allies and the former allies that have asks, each with whether it is a member today."""
+        allies = self._allies()
+        former = (ask.entry.holder for ask in self.asks())
+        return {state: state in allies for state in (*filter(allies.__contains__, self.entry.allies), *allies, *former)}
+
+    def crisis(self) -> int:
+        """Return the serial of the announced crisis, or 0 before it has begun."""
+        return int(self.game.space.world.events["crisis"][self.game.setting.calendar_plan["event"].item(0)])
+
+    def is_upheld(self) -> bool | None:
+        """Return whether the council has made or refused the ruling in the open crisis, or None if it has done neither."""
+        crises, serial = self.game.space.world.crises, self.crisis()
+        rulings = crises["ruling"][crises["serial"] == serial].tolist() if serial > 0 else []
+        return rulings[0] == law.UPHELD if rulings and rulings[0] != law.UNRULED else None
 
     def advice(self, resolve: float = 1.0) -> str:
         """Return the move id that the rule of thumb chooses, or "" without a decision. `resolve` scales `calendar_resolve`."""
@@ -232,6 +284,23 @@ class Calendar(Subject):
         space, setting, is_open = self.game.space.fork(), self.game.setting, self.stage == "open"
         return lambda: forecast_crisis(fork_without_script(space, setting)) if is_open else None
 
+    @slow_query
+    def stakes_if_kept(self, ask: str) -> Callable[[], CrisisStakes]:
+        """Return `stakes` as they would be if an owed pledge were kept, which may send defenders away."""
+        space, setting, index = self.game.space.fork(), self.game.setting, [*self.entry.asks].index(ask)
+
+        def compute() -> CrisisStakes:
+            calendar_forecasts.suppose(space.world, setting, kinds.CALL, calendars.KEEP, index)
+            return forecast_crisis(fork_without_script(space, setting))
+
+        return compute
+
+    @slow_query
+    def crisis_forecast(self) -> Callable[[], Rehearsed | None]:
+        """Return what the crisis will cost if ministers and commanders take over today; None unless it is under way."""
+        space, setting, is_under_way = self.game.seen_by(self.seat).fork(), self.game.setting, self.stage == "crisis"
+        return lambda: rehearse_rest(fork_without_script(space, setting)) if is_under_way else None
+
     def expected_outcomes(self, stakes: CrisisStakes | None, answer: Answer | None = None) -> Outcomes:
         """Return the outcomes to expect if the crisis came today, or after an answer. Without `stakes`, those that stand."""
         outcomes = answer.outcomes if answer else self.outcomes()
@@ -239,6 +308,20 @@ class Calendar(Subject):
             return outcomes
         expected = stakes.expected((answer.after if answer else self.outlook()).troops)
         return Outcomes(expected.security, max(0.0, outcomes.office - expected.office_lost), outcomes.independence)
+
+    def _answers_in(self, space: StateBuffer, orders: Mapping[str, tuple[Order, str]]) -> tuple[Answer, ...]:
+        answers, setting = [], self.game.setting
+        for id, (order, subject) in orders.items():
+            kind, option = self._numbers(order)
+            fork, passes, votes = space.fork(), 1.0, {}
+            if kind == kinds.SUMMIT and subject:
+                odds = np.zeros((len(self.game.names.states), 2))
+                passes = float(calendar_forecasts.read_summit(space.fork().world, setting, option - 1, odds))
+                votes = self._odds_by_ally(odds)
+            ask = [*self.entry.asks].index(subject) if subject and kind != kinds.SUMMIT else -1
+            calendar_forecasts.suppose(fork.world, setting, kind, option, ask)
+            answers.append(Answer(id, order, subject, self._outlook_in(fork), self._outcomes_in(fork), passes, votes))
+        return tuple(answers)
 
     def _allies(self) -> list[str]:
         world = self.game.space.world

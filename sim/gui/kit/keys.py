@@ -50,6 +50,7 @@ ACTIONS: tuple[KeyAction, ...] = (
     KeyAction("home", "Map", "Go to the capital", "home"),
     KeyAction("minimap", "Map", "Minimap", "m"),
     KeyAction("council", "Panels", "Council", "c"),
+    KeyAction("calendar", "Panels", "Calendar", "t"),
     KeyAction("diplomacy", "Panels", "Diplomacy", "p"),
     KeyAction("organisation_panel", "Panels", "Organisation", "u"),
     KeyAction("state", "Panels", "Your state", "v"),

@@ -34,7 +34,7 @@ from sim.gui.screens.cards.results import Results
 from sim.gui.screens.common.card_text import format_meter_changes
 from sim.gui.screens.hud.map_layer import MapLayer
 from sim.gui.screens.hud.pending_decisions import draw_waits, waiting
-from sim.gui.view_state import View
+from sim.gui.view_state import CALENDAR, View
 
 EDGE, GAP = 34.0, 18.0
 """The margin at the screen's edge, and the gap between cards."""
@@ -147,7 +147,8 @@ class CardTable:
         if not cabinet.ledger.is_dealt:
             cabinet.deal_cards()
             self.raised, self.dealt_at, self.is_dealing = 0, ui.instant, True
-            view.leave()
+            if cabinet.ledger.hand or view.panel != CALENDAR:  # time passes on the calendar, until there is a card to read
+                view.leave()
             if cabinet.ledger.hand:
                 ui.sounds.append("decision")
         if len(cabinet.ledger.settled) != self.settled:  # move on to a card that still needs an answer

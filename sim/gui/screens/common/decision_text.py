@@ -31,6 +31,9 @@ TITLE_WORDS = {
     "sign": "Do we sign the treaty?",
     "deal": "Do we take the deal?",
     "keep": "Do we keep our word?",
+    "visit": "Whom do we visit?",
+    "call": "A pledge is called",
+    "summit": "What do we table at the summit?",
 }
 ICONS = {
     "appeal": "megaphone", "vote": "gavel", "contribute": "users", "consent": "door-open", "escalate": "swords",

@@ -29,10 +29,11 @@ from sim.gui.screens.hud.sound_cues import SoundTriggers
 from sim.gui.screens.hud.topbar import HEIGHT, top_bar
 from sim.gui.screens.inspectors.ledger import widened
 from sim.gui.screens.inspectors.registry import PANELS
+from sim.gui.screens.summit.screen import SummitScreen
 from sim.gui.screens.voting.council import council_panel
 from sim.gui.screens.voting.stakes_panel import stakes_panel
 from sim.gui.screens.voting.vote_count import draw_count
-from sim.gui.view_state import View
+from sim.gui.view_state import CALENDAR, View
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -56,6 +57,7 @@ class GameScreen:
         self.hearing = SoundTriggers(self.view)
         self.operations = Operations(self.view, self.ground)
         self.endings = BattleEndWatcher(self.view, self.operations.before)
+        self.summit = SummitScreen(self.view)
         self.last = app.now
         self.outliner_open: bool | None = None
         self.tutorial = tutorial
@@ -134,14 +136,17 @@ class GameScreen:
             handover(ui, view, view.handing)
             return
         self.endings.tend()
-        if self.table is not None:
+        self.summit.tend(ui)
+        if self.table is not None and not self.summit.holds_clock:
             self.table.tend(ui)
-        self.operations.tend(bool(view.asked_card) or any(cabinet.is_open for cabinet in view.game.cabinets.values()))
+        is_asked = bool(view.asked_card) or self.summit.holds_clock
+        self.operations.tend(is_asked or any(cabinet.is_open for cabinet in view.game.cabinets.values()))
         if self.sight() != sight:
             self.surprised_at = self.app.now
             ui.deaf_until = ui.instant + STARTLED
         if self.app.now - self.surprised_at < STARTLED:
             ui.ignore_keys("escape")
+        self.summit.keys(ui)
         if self.table is not None:
             self.table.keys(ui)
         self.operations.keys(ui)
@@ -156,10 +161,13 @@ class GameScreen:
             places["cards"] = places["table"]
         view.is_reading = view.dialog is not None or (self.table is not None and bool(self.table.event.card))
         ui.layers.are_covered = view.dialog is not None and view.dialog[0] == AFTERMATH
-        self.ground.draw(ui, places)
-        if not view.hidden:
-            self.panels(ui, places)
-        self.operations.way_back(ui)
+        if self.summit.is_shown:
+            self.summit.draw(ui)
+        else:
+            self.ground.draw(ui, places)
+            if not view.hidden:
+                self.panels(ui, places)
+            self.operations.way_back(ui)
         ui.layers.are_covered = False
         if view.count is not None:
             draw_count(ui, view)
@@ -168,7 +176,8 @@ class GameScreen:
         if self.tutorial is not None and not view.hidden:
             self.tutorial.draw(ui, self, places["free"])
         self.hearing.listen(ui, self.table)
-        draw_messages(ui, view)
+        if not self.summit.is_shown or view.dialog is not None:  # the calendar has its own line for them
+            draw_messages(ui, view)
         self.wishes()
 
     def sight(self) -> tuple[Any, ...]:
@@ -319,7 +328,7 @@ class GameScreen:
         for panel, _, action, _ in OPENINGS:
             if ui.action(action):
                 self.show(panel)
-        for panel in ("ledger", "charts", "handbook"):
+        for panel in ("ledger", "charts", "handbook", CALENDAR):
             if ui.action(panel):
                 self.show(panel)
         if ui.action("quick_save"):
@@ -354,6 +363,9 @@ class GameScreen:
         view = self.view
         if panel == "agenda" and self.table is not None:
             view.leave()  # the cards are on the map
+            return
+        if panel == CALENDAR:
+            self.summit.toggle()
             return
         panel = "actions" if panel == "agenda" else panel
         about: Any = {"state": view.seat or view.game.names.states[0], "organisation": view.focus}.get(panel)

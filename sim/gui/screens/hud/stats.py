@@ -48,6 +48,8 @@ class Stat(NamedTuple):
     """The maximum points, if the value is drawn as diamonds."""
     is_grave: bool = False
     """Whether the value is grave enough for a warning."""
+    go: Callable[[], None] | None = None
+    """What a click does."""
 
 
 def stats(ui: Ui, view: View) -> list[Stat]:
@@ -161,7 +163,8 @@ def draw_stat(ui: Ui, stat: Stat, x: float, step: float) -> None:
         spark(ui, Box(x + step - 40, 26, 28, 13), [*stat.past, stat.value], stat.colour)
     ui.line(x + step - 6, 12, x + step - 6, 44, c.line)
     box = Box(x - 4, 4, step - 6, 46)
-    ui.hit(f"top.{stat.id}", box, text=f"{stat.name} {stat.shown}")
+    if ui.hit(f"top.{stat.id}", box, text=f"{stat.name} {stat.shown}").clicked and stat.go is not None:
+        stat.go()
     explain(ui, f"top.{stat.id}", box, stat.tell)
     ui.focus_ring(f"top.{stat.id}", box)
 
@@ -189,7 +192,8 @@ def draw_tight(ui: Ui, stat: Stat, x: float, spare: float) -> float:
         colour = c.good if (change > 0) == stat.rising else c.bad
         ui.text(x + used + 4, 27, signed(change, 0), 13, colour, "medium")
     box = Box(x - 3, 4, wide - 4, 46)
-    ui.hit(f"top.{stat.id}", box, text=f"{stat.name} {stat.shown}")
+    if ui.hit(f"top.{stat.id}", box, text=f"{stat.name} {stat.shown}").clicked and stat.go is not None:
+        stat.go()
     explain(ui, f"top.{stat.id}", box, stat.tell)
     ui.focus_ring(f"top.{stat.id}", box)
     return wide

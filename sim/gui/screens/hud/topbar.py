@@ -12,9 +12,11 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain, key_cap
 from sim.gui.map.blocs import united_in
 from sim.gui.number_format import format_number
+from sim.gui.screens.common.calendar_text import describe_next_step
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.hud.alerts import alerts, draw_alert
+from sim.gui.screens.hud.calendar_stats import calendar_stats
 from sim.gui.screens.hud.stats import draw_stat, draw_tight, month_stats, stats, tight_width
 from sim.gui.view_state import View
 
@@ -32,6 +34,8 @@ def top_bar(ui: Ui, view: View) -> None:
     left = 58 + (150 if wide < 1250 else 210 if compact and view.game.cabinet is not None else 250 if compact else 340)
     right = clock(ui, view, wide)
     shown = stats(ui, view) if view.game.cabinet is None else month_stats(ui, view, view.game.cabinet)
+    if view.seen.calendar.exists:
+        shown = calendar_stats(ui, view, shown)
     warned = [alert for alert in alerts(view) if view.game.cabinet is None or alert.id in ("crises", "decisions", "motions")]
     alert_room = 46.0 * min(4, len(warned)) + 8
     more = sum(44.0 for stat in shown if stat.capacity)
@@ -40,7 +44,7 @@ def top_bar(ui: Ui, view: View) -> None:
         left = min(left, max(SHORT, round(right - alert_room - whole)))
     room = right - left
     step = max(96.0, min(134.0, (room - alert_room - more) / max(1, len(shown))))
-    is_tight = whole > room - alert_room
+    is_tight = whole > room - alert_room or any(stat.go and ui.text_width(stat.name, 13) > step - 36 for stat in shown)
     needed = sum(tight_width(ui, stat) for stat in shown)
     if is_tight:
         left = max(FLAG_ONLY, min(left, round(right - alert_room - needed)))
@@ -176,6 +180,9 @@ def clock(ui: Ui, view: View, wide: float) -> float:
     x -= room
     ui.text(x, 5, words, 20, c.text, "bold")
     left = view.game.last_day - view.game.day
+    if view.seen.calendar.exists and not view.game.is_past:
+        ui.text(x, 29, describe_next_step(view.seen.calendar), 13, c.third, most=room - 8)
+        return x - 12
     if view.game.cabinet is not None and left > 0 and not view.game.is_past:
         ui.text(x, 29, month_of(view, view.game.cabinet, narrow), 13, c.third, most=room - 8)
         return x - 12

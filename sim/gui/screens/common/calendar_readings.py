@@ -1,0 +1,61 @@
+"""The latest forecasts of a calendar, for its screen and the top bar. All are computed in the background."""
+
+from typing import NamedTuple
+
+from sim.game.forecasting.crisis_rehearsals import CrisisStakes
+from sim.game.view.calendar import Answer, Outcomes, Outlook
+from sim.gui.game_reader import GameQueries
+
+
+class Readings(NamedTuple):
+    """What is known of a calendar today. A forecast is None until its first value arrives.
+
+    Attributes:
+        expected: The outcomes to expect after the crisis.
+        ruling: The chance of the ruling.
+        is_upheld: Whether the council has made or refused the ruling; None until it has voted.
+        answers: The answers to the open decision; none until they have been forecast.
+    """
+
+    outlook: Outlook | None
+    stakes: CrisisStakes | None
+    expected: Outcomes | None
+    ruling: float | None
+    is_upheld: bool | None = None
+    answers: tuple[Answer, ...] = ()
+
+
+def expect(outcomes: Outcomes, outlook: Outlook, stakes: CrisisStakes) -> Outcomes:
+    """Return outcomes less the expected cost of the crisis."""
+    cost = stakes.expected(outlook.troops)
+    return Outcomes(cost.security, max(0.0, outcomes.office - cost.office_lost), outcomes.independence)
+
+
+def read_calendar(view: GameQueries) -> Readings:
+    """Return the readings of the player's calendar. The crisis is not rehearsed again while the clock runs."""
+    calendar = view.seen.calendar
+    if calendar.stage != "open":
+        return read_crisis(view)
+    prospects, decision, query = view.latest(calendar.prospects()), calendar.decision(), calendar.stakes()
+    stakes = (view.background.previous(query) if view.running else None) or view.latest(query)
+    if prospects is None:
+        return Readings(None, stakes, None, None)
+    answers = prospects.answers if decision is not None and decision.serial == prospects.decision else ()
+    expected = expect(calendar.outcomes(), prospects.outlook, stakes) if stakes is not None else None
+    return Readings(prospects.outlook, stakes, expected, prospects.outlook.ruling, None, answers)
+
+
+def read_crisis(view: GameQueries) -> Readings:
+    """Return the readings once the crisis has begun. While the ruling is before the council, its chance is the motion's."""
+    calendar = view.seen.calendar
+    outcomes, is_upheld, ruling = calendar.outcomes(), calendar.is_upheld(), None
+    if calendar.stage == "closed":
+        return Readings(None, None, outcomes, None, is_upheld)
+    cost = view.latest(calendar.crisis_forecast())
+    expected = Outcomes(cost.security, max(0.0, outcomes.office - cost.office_lost), outcomes.independence) if cost else None
+    if is_upheld is None:
+        motions = (view.motion(serial) for serial in view.motions())
+        ruling = next((one.chance for one in motions if one.crisis == calendar.crisis() and one.claim is not None), None)
+        if ruling is None and (prospects := view.latest(calendar.prospects())) is not None:
+            ruling = prospects.outlook.ruling
+    return Readings(None, None, expected, ruling, is_upheld)

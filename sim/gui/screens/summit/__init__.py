@@ -1,0 +1,1 @@
+"""The screen of a calendar: its visits, calls and summits."""

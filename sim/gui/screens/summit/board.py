@@ -1,0 +1,62 @@
+"""Everything that the calendar's screen shows of one position, read before anything is drawn."""
+
+from typing import NamedTuple
+
+from sim.game.forecasting.crisis_rehearsals import CrisisStakes
+from sim.game.view.calendar import Answer, AskView, Calendar, Outcomes, Step
+from sim.gui.screens.common.calendar_readings import Readings, expect, read_calendar
+from sim.gui.screens.common.calendar_text import pledged
+from sim.gui.view_state import View
+
+
+class Board(NamedTuple):
+    """One position of a calendar. It is kept after an answer, so that what followed can be revealed in order.
+
+    Attributes:
+        kind: The kind of the open decision, or "" while time passes.
+        members: Each ally and former ally, with whether it is a member today.
+        call: The pledge that is being called, with its scene.
+        stakes_if_kept: The stakes if that pledge is kept, once they are known.
+        pledged: The points of office and independence that are owed.
+    """
+
+    calendar: Calendar
+    kind: str
+    steps: list[Step]
+    members: dict[str, bool]
+    asks: tuple[AskView, ...]
+    call: tuple[AskView, str] | None
+    readings: Readings
+    stakes_if_kept: CrisisStakes | None
+    pledged: dict[str, float]
+
+    def answer(self, id: str) -> Answer | None:
+        """Return the answer with a move id, or None."""
+        return next((answer for answer in self.readings.answers if answer.id == id), None)
+
+    def expected_after(self, answer: Answer) -> Outcomes | None:
+        """Return the outcomes to expect after an answer, or None until they are known."""
+        stakes = self.stakes_if_kept if answer.id == "call:keep" else self.readings.stakes
+        return expect(answer.outcomes, answer.after, stakes) if stakes is not None else None
+
+    def main_ask(self, state: str) -> AskView | None:
+        """Return the ask on a member's card: the one being called or settled today, else the open one, else the latest."""
+        if self.call is not None and self.call[0].entry.holder == state:
+            return self.call[0]
+        asks = (ask for ask in self.asks if ask.entry.holder == state and ask.status != "withdrawn")
+        today = self.calendar.game.today if self.kind != "visit" else None
+        return max(asks, key=lambda ask: (ask.since == today, ask.status == "offered", ask.since), default=None)
+
+
+def read_board(view: View) -> Board:
+    """Read the player's calendar. A decision opens on the eve of its day, and is not shown while the clock runs through that."""
+    calendar, readings = view.seen.calendar, read_calendar(view)
+    decision = None if view.running or view.game.is_over else calendar.decision()
+    call = calendar.call() if decision is not None else None
+    is_army_sent = call is not None and call[0].entry.bill.troops > 0
+    if_kept = view.latest(calendar.stakes_if_kept(call[0].id)) if call is not None and is_army_sent else readings.stakes
+    return Board(
+        calendar, decision.kind if decision is not None else "", calendar.steps(), calendar.members(), calendar.asks(), call,
+        readings if decision is not None else readings._replace(answers=()), if_kept,
+        {name: pledged(calendar, name) for name in ("office", "independence")},
+    )  # fmt: skip

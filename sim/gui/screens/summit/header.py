@@ -1,0 +1,129 @@
+"""The top of the calendar's screen: the title, the three outcomes, and the timeline up to the announced crisis."""
+
+from datetime import date
+from functools import partial
+
+from sim.game.view.calendar import Outcomes, Step
+from sim.gui.date_format import format_day, format_with_pattern
+from sim.gui.i18n import translate, translate_plural
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.theme import mix_colours
+from sim.gui.kit.tooltips import Tip, TipRow
+from sim.gui.screens.common import calendar_text as text
+from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.canvas import Canvas
+from sim.gui.view_state import View
+
+OUTCOME_WIDTH, OUTCOME_GAP, CRISIS_WIDTH = 205.0, 32.0, 290.0
+LABEL_WIDTH = 130.0
+
+
+def title_of(board: Board) -> str:
+    """Return the screen's title."""
+    ahead = [step for step in board.steps if not step.is_past]
+    if board.kind == "visit":
+        visits = [step for step in board.steps if step.kind == "visit"]
+        return translate("Visit {n} of {all}", n=sum(step.is_past for step in visits) + 1, all=len(visits))
+    if board.kind == "call":
+        return translate("A pledge is called")
+    if board.kind == "summit":
+        return ahead[0].title
+    return translate("Calendar") if ahead else translate("The crisis has begun")
+
+
+def draw_header(canvas: Canvas, view: View, board: Board, title: str, after: Outcomes | None, box: Box) -> None:
+    """Draw the title and the expected outcomes. `after` is what the selected answer would make of them."""
+    c = canvas.colours
+    canvas.fill(Box(0, 0, canvas.page.w, box.bottom), c.bar)
+    canvas.fill(Box(0, box.bottom, canvas.page.w, 1), c.line)
+    x = box.x + canvas.flag(view.flag(view.seat), box.x, 18, 30) + 14
+    left = box.right - 3 * OUTCOME_WIDTH - 2 * OUTCOME_GAP
+    canvas.text(Box(x, 10, left - x - 20, 28), title, 22, c.text, "bold")
+    canvas.text(Box(x, 37, left - x - 20, 20), f"{view.state_name(view.seat)} · {format_day(view.game.today)}", 15, c.second)
+    for name, cell in zip(text.OUTCOME_WORDS, Box(left, 6, box.right - left, 56).columns(3, OUTCOME_GAP), strict=True):
+        draw_outcome(canvas, board, name, after, cell)
+
+
+def draw_outcome(canvas: Canvas, board: Board, name: str, after: Outcomes | None, box: Box) -> None:
+    """Draw one outcome with its bar. The part that is pledged is dimmed."""
+    c, expected, owed = canvas.colours, board.readings.expected, board.pledged.get(name, 0.0)
+    label, shown, hue = translate(text.OUTCOME_WORDS[name]), text.UNKNOWN, getattr(c, text.OUTCOME_HUES[name])
+    track = Box(box.x, box.y + 28, box.w, 5)
+    canvas.box(track, c.pressed, 2.5)
+    if expected is not None:
+        value = getattr(expected, name)
+        shown = text.format_points(value, getattr(after or expected, name))
+        canvas.box(track._replace(w=box.w * value / 100), mix_colours(c.bar, hue, 0.45), 2.5)
+        canvas.box(track._replace(w=box.w * max(0.0, value - owed) / 100), hue, 2.5)
+    used = canvas.text(box._replace(h=26), shown, 22, c.text, "bold", "right")
+    canvas.text(Box(box.x, box.y + 3, box.w - used - 6, 24), label, 16, c.text)
+    note = translate("expected, after the crisis")
+    if name != "security" and board.calendar.stage == "open":
+        note = translate("pledges may cost {n}", n=round(owed)) if owed else translate("nothing is pledged")
+    canvas.text(Box(box.x, box.y + 35, box.w, 18), note, 14, c.second)
+    canvas.hit(f"summit.{name}", box, f"{label} {shown}", tell=partial(text.outcome_tip, board.calendar, board.readings, name))
+
+
+def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
+    """Draw the steps in proportion to time, the occasions of owed pledges, and the announced crisis."""
+    c, today, steps = canvas.colours, view.game.today, board.steps
+    first, last, y = board.calendar.entry.opens, steps[-1].day, box.y + 28
+    start, end = box.x + 36, box.right - CRISIS_WIDTH
+
+    def place(day: date) -> float:
+        return start + (end - start) * min(1.0, max(0.0, (day - first) / (last - first)))
+
+    canvas.fill(Box(start, y - 1, end - start, 2), c.edge)
+    canvas.fill(Box(start, y - 1, place(today) - start, 2), c.gold)
+    for ask in board.asks:
+        for number, day in enumerate(ask.occasions if ask.status == "owed" else ()):
+            canvas.disc(place(day), y - 18, 4.5, c.violet, 1.6)
+            tell = partial(Tip, translate("May be called"), format_day(day), note=board.calendar.say(ask.entry.title))
+            canvas.hit(f"summit.occasion.{ask.id}.{number}", Box(place(day) - 6, y - 24, 12, 12), "", tell=tell, focusable=False)
+    if days := [day for ask in board.asks if ask.status == "owed" for day in ask.occasions]:
+        x = place(min(days)) - 9
+        if x - LABEL_WIDTH > box.x:
+            canvas.text(Box(x - LABEL_WIDTH, y - 26, LABEL_WIDTH, 15), translate("may be called"), 12, c.violet, align="right")
+    places = [place(step.day) for step in steps[:-1]]
+    for index, (step, x) in enumerate(zip(steps, places, strict=False)):
+        gaps = [abs(x - other) for other in places[max(0, index - 1) : index + 2] if other != x]
+        is_now = board.kind == step.kind and step == next(one for one in steps if not one.is_past)
+        draw_step(canvas, step, is_now, x, y, min([LABEL_WIDTH, 2 * (end - x), *gaps]) - 3)
+    if board.kind in ("", "call"):
+        canvas.disc(place(today), y, 7, c.violet if board.kind else c.gold)
+    draw_crisis(canvas, board, Box(end, box.y + 6, CRISIS_WIDTH, box.h - 12))
+
+
+def draw_step(canvas: Canvas, step: Step, is_now: bool, x: float, y: float, room: float) -> None:
+    """Draw a visit as a dot and a summit as a diamond. The name and day are written below if there is room."""
+    c = canvas.colours
+    hue = c.gold if is_now else mix_colours(c.panel, c.gold, 0.55) if step.is_past else c.text
+    if is_now:
+        canvas.disc(x, y, 15, mix_colours(c.panel, c.gold, 0.22))
+    canvas.diamond(x, y, 11, hue) if step.kind == "summit" else canvas.disc(x, y, 7.5 if is_now else 5, hue)
+    name = translate(text.STEP_WORDS[step.kind])
+    when = translate("today") if is_now else format_with_pattern(step.day, "LLL y" if step.kind == "summit" else "d MMM")
+    ink, weight = c.gold if is_now else c.third if step.is_past else c.text, "bold" if step.kind == "summit" else "regular"
+    if canvas.width(name, 11, weight) <= room:
+        canvas.text(Box(x - room / 2, y + 13, room, 18), name, 15, ink, weight, "middle")
+        if canvas.width(when, 11) <= room:
+            canvas.text(Box(x - room / 2, y + 30, room, 16), when, 13, c.third, align="middle")
+    tell = partial(Tip, step.title or name, format_day(step.day))
+    canvas.hit(f"summit.step.{step.kind}.{step.day}", Box(x - 11, y - 8, 22, 20), "", tell=tell, focusable=False)
+
+
+def draw_crisis(canvas: Canvas, board: Board, box: Box) -> None:
+    """Draw the warning of the crisis, with what allied troops would change."""
+    c, calendar, stakes, inner = canvas.colours, board.calendar, board.readings.stakes, box.inset(14, 8)
+    canvas.box(box, mix_colours(c.panel, c.danger, 0.13), 7, c.danger)
+    title, rows = calendar.say(calendar.entry.crisis.title), []
+    canvas.text(inner._replace(h=inner.h / 2), title, 18, mix_colours(c.danger, c.text, 0.25), "bold")
+    words = text.UNKNOWN if calendar.stage == "open" else translate("The crisis has begun")
+    if stakes is not None:
+        alone, helped = round(stakes.alone.security), round(stakes.helped.security)
+        words = translate("Security {alone} alone, {helped} with allied troops", alone=alone, helped=helped)
+        days = (board.steps[-1].day - calendar.game.today).days
+        rows.append(TipRow(translate_plural("in {n} day", "in {n} days", days)))
+    canvas.text(Box(inner.x, inner.centre[1], inner.w, inner.h / 2), words, 15, c.text)
+    note = translate("The game ends with this crisis. Only members that vote yes send troops.")
+    canvas.hit("summit.crisis", box, title, tell=partial(Tip, title, rows=rows, note=note), focusable=False)

@@ -1,0 +1,150 @@
+"""What the calendar's screen asks at a visit, a call and a summit, and what it says between them."""
+
+from typing import NamedTuple
+
+from sim.game.view.calendar import Answer, AskView
+from sim.gui.date_format import format_day, short_day
+from sim.gui.i18n import translate
+from sim.gui.screens.common import calendar_text as text
+from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.members import line_of, quote, warnings_of
+from sim.gui.screens.summit.tiles import Tile
+from sim.gui.view_state import View
+from sim.vocab.number_format import percent
+
+WIDE = 2.2
+"""The weight of a tile with a member's speech."""
+
+
+class Question(NamedTuple):
+    """The lower part of the screen: its heading, its tiles, the rule that matters, and the label of its button."""
+
+    heading: str
+    tiles: list[Tile]
+    rule: str
+    button: str
+
+
+def pose_question(view: View, board: Board, member: str, selected: Answer | None) -> Question:
+    """Return the open decision, or what comes next. `member` is the one whose card was pressed last, or ""."""
+    if board.kind == "visit":
+        return pose_visit(view, board, member, selected)
+    if board.call is not None:
+        return pose_call(view, board, *board.call, selected)
+    if board.kind == "summit":
+        return pose_summit(view, board, selected)
+    return describe_interval(view, board, member)
+
+
+def parameter(view: View, name: str) -> float:
+    """Return one of the game's parameters."""
+    return view.game.setting.parameters[name].item(0)
+
+
+def ruling_figure(board: Board, answer: Answer, label: str = "") -> tuple[str, str]:
+    """Return the chance of the ruling before and after an answer, with its label."""
+    return text.format_shift(board.readings.ruling or 0.0, answer.after.ruling), label or translate("the ruling")
+
+
+def score_figure(board: Board, answer: Answer) -> tuple[str, str]:
+    """Return the expected score before and after an answer, with its label."""
+    before, after = board.readings.expected, board.expected_after(answer)
+    return text.format_points(before.score, after.score) if before and after else text.UNKNOWN, translate("expected score")
+
+
+def member_tile(view: View, board: Board, member: str) -> Tile:
+    """Return a member's own words about its ask. At a visit it is also the answer that pledges the ask."""
+    ask, say, answer = board.main_ask(member), board.calendar.say, board.answer(f"visit:pledge:{member}")
+    if ask is None:
+        return Tile(view.state_name(member), line_of(board, member), weight=WIDE)
+    heading = f"{view.state_name(member)}: {say(ask.entry.title)}"
+    if ask.status not in ("offered", "owed"):
+        after = {"taken": ask.entry.taken, "kept": ask.entry.kept, "broken": ask.entry.broken}.get(ask.status)
+        return Tile(heading, say(after) or translate("It voted against you, so you owe it nothing."), weight=WIDE)
+    figures = [(short_day(ask.occasions[0]), translate("may be called"))] if ask.occasions else []
+    if answer is None or board.readings.outlook is None:
+        return Tile(heading, quote(say(ask.entry.text)), figures, weight=WIDE)
+    before, after = board.readings.outlook.odds.get(member), answer.after.odds.get(member)
+    if before is not None and after is not None:
+        figures.insert(0, (text.format_shift(before.yes, after.yes), translate("its yes")))
+    return Tile(heading, quote(say(ask.entry.text)), [ruling_figure(board, answer), *figures], answer.id, weight=WIDE)
+
+
+def pose_visit(view: View, board: Board, member: str, selected: Answer | None) -> Question:
+    """Return a visit. The members' cards select its pledges."""
+    calendar, abroad, stay = board.calendar, board.answer("visit:abroad"), board.answer("visit:stay")
+    advice = translate("Choose an ally above. A pledge wins it over today, and the bill comes only if the pledge is called.")
+    if not any(ask.status == "offered" and board.members[ask.entry.holder] for ask in board.asks):
+        advice = translate("No ally has an open ask.")
+    tiles = [member_tile(view, board, member) if member else Tile(translate("Make a pledge"), advice, weight=WIDE)]
+    if abroad is not None and (entry := calendar.entry.abroad) is not None:
+        gain = text.format_points((stay or abroad).outcomes.independence, abroad.outcomes.independence)
+        figures = [ruling_figure(board, abroad), (gain, translate("Independence").lower())]
+        tiles.append(Tile(calendar.say(entry.title), calendar.say(entry.text), figures, abroad.id))
+    if stay is not None:
+        words = translate("You pledge nothing, and lose the visit.")
+        tiles.append(Tile(translate("Stay at home"), words, [ruling_figure(board, stay)], stay.id, weight=0.8))
+    rule = translate(
+        "After each visit, {rival} takes one open ask. A pledge is called on each of its occasions with a chance of {chance}.",
+        rival=calendar.say(calendar.entry.rival.name), chance=percent(parameter(view, "calendar_call")),
+    )  # fmt: skip
+    button = next((tile.heading for tile in tiles[1:] if selected and tile.move == selected.id), translate("Give your word"))
+    return Question(translate("You may make one visit"), tiles, rule, button)
+
+
+def pose_call(view: View, board: Board, ask: AskView, scene: str, selected: Answer | None) -> Question:
+    """Return a call: its scene, and what keeping and breaking the pledge do."""
+    holder, keep, refuse = view.state_name(ask.entry.holder), board.answer("call:keep"), board.answer("call:break")
+    tiles = [Tile(f"{holder}: {board.calendar.say(ask.entry.title)}", scene, weight=1.35, hue="violet")]
+    if keep is not None and refuse is not None:
+        broken = [
+            translate("Breaks your word to: {state}", state=view.state_name(state)) for state in dict.fromkeys(ask.conflicts)
+        ]
+        warning = " · ".join((*warnings_of(view, board, ask._replace(conflicts=())), *broken))
+        figures = [ruling_figure(board, keep), score_figure(board, keep)]
+        tiles.append(Tile(translate("Keep your word"), text.describe_bill(ask.entry.bill), figures, keep.id, warning))
+        words = translate("You pay nothing. {state} takes back the support that the pledge won.", state=holder)
+        tiles.append(
+            Tile(translate("Break your word"), words, [ruling_figure(board, refuse), score_figure(board, refuse)], refuse.id)
+        )
+    button = next((tile.heading for tile in tiles if selected and tile.move == selected.id), translate("Give your answer"))
+    rule = translate("A thing that is pledged twice can be delivered only once.") if ask.conflicts else ""
+    return Question(translate("{state} calls in your pledge", state=holder), tiles, rule, button)
+
+
+def pose_summit(view: View, board: Board, selected: Answer | None) -> Question:
+    """Return a summit, with each motion's chance and what it does if it passes."""
+    calendar, tiles = board.calendar, []
+    for answer in sorted(board.readings.answers, key=lambda answer: not answer.subject):
+        if answer.subject:
+            motion = calendar.entry.motions[answer.subject]
+            figures = [
+                (percent(answer.passes), translate("it passes")),
+                ruling_figure(board, answer, translate("the ruling, if it does")),
+            ]
+            tiles.append(Tile(calendar.say(motion.title), calendar.say(motion.text), figures, answer.id))
+        else:
+            left = sum(step.kind == "summit" and not step.is_past for step in board.steps) - 1
+            words = translate("Summits left before the crisis: {n}", n=left) if left else translate("This is the last summit.")
+            tiles.append(Tile(translate("Table nothing"), words, [ruling_figure(board, answer)], answer.id))
+    rule = translate(
+        "A motion that fails costs {n} office. A member that votes no loses what you pledged to it.",
+        n=f"{parameter(view, 'calendar_rebuff'):g}",
+    )
+    button = translate("Table nothing") if selected is not None and not selected.subject else translate("Put it to the vote")
+    return Question(translate("You may table one motion"), tiles, rule, button)
+
+
+def describe_interval(view: View, board: Board, member: str) -> Question:
+    """Return what is shown between decisions: a member's words or the latest news, and the pledges that may be called."""
+    say, step = board.calendar.say, text.next_step(board.calendar)
+    news = "  ·  ".join(message.text for message in view.messages[-3:]) or translate("Choose an ally above to hear it.")
+    tiles = [member_tile(view, board, member) if member else Tile(translate("News"), news, weight=WIDE)]
+    if step is None:
+        return Question(translate("The crisis has begun"), tiles, "", translate("Back to the map"))
+    owed = sorted((ask.occasions[0], say(ask.entry.title)) for ask in board.asks if ask.status == "owed" and ask.occasions)
+    words = " · ".join(f"{title} ({short_day(day)})" for day, title in owed) or translate("Nothing that you owe can be called.")
+    tiles.append(Tile(translate("May be called"), words, weight=1.8, hue="violet"))
+    heading = translate("Next: {step}, {day}", step=step.title or translate(text.STEP_WORDS[step.kind]), day=format_day(step.day))
+    button = translate("Pause") if view.running else translate("Go on")
+    return Question(heading, tiles, translate("Time stops when you are needed."), button)

@@ -1,0 +1,123 @@
+"""What followed an answer, revealed one step at a time before time goes on."""
+
+from collections.abc import Sequence
+
+from sim.game.view.calendar import Answer, Consequence
+from sim.gui.i18n import translate
+from sim.gui.screens.common import calendar_text as text
+from sim.gui.screens.common.icons import signed
+from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.members import VOTE_WORDS
+from sim.gui.screens.summit.questions import parameter, ruling_figure
+from sim.gui.screens.summit.tiles import Tile
+from sim.gui.view_state import View
+
+BEAT = 0.7
+"""Seconds between two steps."""
+
+
+class Report:
+    """The members' votes, then the tiles, of one answer. Until all are revealed, the screen shows the position `before` it."""
+
+    def __init__(self, view: View, before: Board, answer: Answer, followed: Sequence[Consequence], now: float) -> None:
+        self.before, self.answer, self.since = before, answer, now
+        self.position = view.game.branch.number, view.game.day, view.seat
+        self.votes = {one.state: one.subject for one in followed if one.kind == "summit vote" and one.subject in VOTE_WORDS}
+        self.votes = {state: self.votes[state] for state in before.members if state in self.votes}
+        self.followed = [one for one in followed if one.kind != "summit vote"]
+        self.steps = len(self.votes) + len(self.tiles(view, before))
+        self.revealed = 1
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether every step has been revealed."""
+        return self.revealed >= self.steps
+
+    def reveal(self, count: int) -> list[str]:
+        """Reveal the first `count` steps, and return the sounds of the new ones."""
+        count = min(self.steps, max(self.revealed, count))
+        is_decided = self.revealed <= len(self.votes) < count
+        self.revealed = count
+        if not (is_decided and self.followed):
+            return []
+        return ["passed" if self.followed[0].kind == "summit motion passed" else "failed"]
+
+    def shown_votes(self) -> dict[str, str]:
+        """Return the votes that have been revealed."""
+        return dict([*self.votes.items()][: self.revealed])
+
+    def tiles(self, view: View, now: Board) -> list[Tile]:
+        """Return all tiles in order. `now` is the position after the answer."""
+        tiles, calendar, released = [], self.before.calendar, []
+        if self.answer.id == "visit:stay":
+            tiles.append(Tile(translate("You stay at home"), translate("You pledge nothing, and lose the visit.")))
+        for one in self.followed:
+            if one.kind == "pledge released":
+                released.append(f"{view.state_name(one.state)}: {calendar.say(calendar.entry.asks[one.subject].title)}")
+            elif one.kind == "visit abroad" and (entry := calendar.entry.abroad) is not None:
+                tiles.append(Tile(calendar.say(entry.title), calendar.say(entry.text), [ruling_figure(self.before, self.answer)]))
+            elif one.state:
+                tiles += self.ask_tiles(view, one, now)
+            else:
+                tiles.append(self.motion_tile(view, one))
+        if released:
+            tiles.append(Tile(translate("They voted no, so you no longer owe"), " · ".join(released), hue="violet"))
+        return tiles
+
+    def motion_tile(self, view: View, one: Consequence) -> Tile:
+        """Return the result of a summit's vote."""
+        calendar = self.before.calendar
+        title = calendar.say(calendar.entry.motions[one.subject].title)
+        if one.kind == "summit motion passed":
+            return Tile(translate("The motion passes"), title, [ruling_figure(self.before, self.answer)], hue="good")
+        against = ", ".join(view.state_name(state) for state, vote in self.votes.items() if vote == "no")
+        why = translate("Against: {states}", states=against) if against else translate("Too few members voted yes.")
+        cost = signed(-parameter(view, "calendar_rebuff"), 0), translate("Office").lower()
+        return Tile(translate("The motion fails"), title, [cost], warning=why, hue="danger")
+
+    def ask_tiles(self, view: View, one: Consequence, now: Board) -> list[Tile]:
+        """Return the tiles of a pledge that was made, kept or broken, or of an ask that the rival took."""
+        calendar, state = self.before.calendar, view.state_name(one.state)
+        ask, say, figures = calendar.entry.asks[one.subject], calendar.say, self.yes_figures(view, one.state)
+        if one.kind == "pledge made":
+            words = translate("{ask}. If it is called: {bill}.", ask=say(ask.title), bill=text.describe_bill(ask.bill))
+            heading = translate("{state} has your word", state=state)
+            return [Tile(heading, words, [*figures, ruling_figure(self.before, self.answer)], hue="violet")]
+        if one.kind == "ask taken":
+            return [self.rival_tile(view, one, now)]
+        if one.kind == "pledge broken":
+            return [Tile(f"{state}: {translate('You broke your word')}", say(ask.broken), figures, hue="danger")]
+        tiles = [
+            Tile(f"{state}: {translate('You kept your word')}", say(ask.kept), warning=text.describe_bill(ask.bill), hue="good")
+        ]
+        if ask.offends is not None and self.before.members.get(ask.offends):
+            heading = translate("{state} turns away", state=view.state_name(ask.offends))
+            tiles.append(
+                Tile(heading, translate("You have crossed its red line."), self.yes_figures(view, ask.offends), hue="bad")
+            )
+        return tiles
+
+    def rival_tile(self, view: View, one: Consequence, now: Board) -> Tile:
+        """Return the rival's reply, with what it undid of the visit."""
+        calendar, between, after = self.before.calendar, self.answer.after, now.readings.outlook
+        ask, figures = calendar.entry.asks[one.subject], []
+        if after is not None and after != self.before.readings.outlook:  # the forecast of the new position has arrived
+            if one.state in between.odds and one.state in after.odds:
+                figures.append(
+                    (text.format_shift(between.odds[one.state].yes, after.odds[one.state].yes), yes_label(view, one.state))
+                )
+            figures.append((text.format_shift(between.ruling, after.ruling), translate("the ruling")))
+        words = translate("{taken}. You can no longer pledge: {ask}.", taken=calendar.say(ask.taken), ask=calendar.say(ask.title))
+        return Tile(translate("{rival} replies", rival=calendar.say(calendar.entry.rival.name)), words, figures, hue="bad")
+
+    def yes_figures(self, view: View, state: str) -> list[tuple[str, str]]:
+        """Return what the answer did to a member's chance of a yes; nothing if it has no vote."""
+        outlook, after = self.before.readings.outlook, self.answer.after.odds.get(state)
+        if outlook is None or after is None or state not in outlook.odds:
+            return []
+        return [(text.format_shift(outlook.odds[state].yes, after.yes), yes_label(view, state))]
+
+
+def yes_label(view: View, state: str) -> str:
+    """Return the label of a member's chance of a yes."""
+    return translate("{state} votes yes", state=view.state_name(state))

@@ -1,0 +1,259 @@
+"""The calendar's screen: one layout for visits, calls and summits, on which time also passes between them.
+
+The left and right arrows or the number keys select an answer, Enter gives it, and Enter or Space goes on.
+"""
+
+from collections.abc import Callable, Hashable
+from functools import partial
+
+from sim.game.view.calendar import Answer
+from sim.gui.i18n import text_languages, translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.tooltips import Tip
+from sim.gui.screens.common import calendar_text as text
+from sim.gui.screens.summit.board import Board, read_board
+from sim.gui.screens.summit.canvas import Canvas
+from sim.gui.screens.summit.header import draw_header, draw_timeline, title_of
+from sim.gui.screens.summit.members import draw_member
+from sim.gui.screens.summit.questions import Question, pose_question
+from sim.gui.screens.summit.report import BEAT, Report
+from sim.gui.screens.summit.tiles import GAP, draw_tile, place_tiles
+from sim.gui.view_state import CALENDAR, NOTE_SECONDS, View
+
+MARGIN, HEADER, TIMELINE, HEADING, TILES, FOOT = 24.0, 66.0, 80.0, 38.0, 144.0, 62.0
+"""Lengths in page units. The members' cards take the remaining height."""
+WIDEST_CARD, HIGHEST_CARD = 400.0, 400.0
+SPEED = 4
+"""The least speed at which time passes to the next decision."""
+CRISIS_SPEED = 2
+
+
+class SummitScreen:
+    """The screen of the player's calendar. It does nothing in a game without one."""
+
+    def __init__(self, view: View) -> None:
+        self.view = view
+        self.board: Board | None = None
+        self.report: Report | None = None
+        self.selected = ""
+        """The move id of the selected answer."""
+        self.member = ""
+        """The member whose card was pressed last."""
+        self.asked: Hashable = None
+        """Identifies the decision to which the selection belongs."""
+        self.is_greeted = False
+        """Whether the first frame, in which a calendar opens by itself, has passed."""
+        self.is_following = False
+        """Whether the player lets time pass on this screen, which then comes back after a card or a vote."""
+        self.was_interrupted = False
+        """Whether a card or the count of a vote was shown in the last frame."""
+
+    @property
+    def is_shown(self) -> bool:
+        """Whether the screen covers the map."""
+        return self.view.panel == CALENDAR and self.board is not None and not self.view.hidden
+
+    @property
+    def holds_clock(self) -> bool:
+        """Whether a decision or its report is on the screen, so that nothing else may open."""
+        return self.is_shown and self.board is not None and (bool(self.board.kind) or self.report is not None)
+
+    def toggle(self) -> None:
+        """Open or close the screen."""
+        if self.view.panel == CALENDAR:
+            self.is_following = False
+            self.view.leave()
+        elif self.view.seen.calendar.exists:
+            self.view.open(CALENDAR)
+
+    def tend(self, ui: Ui) -> None:
+        """Read the position, and reveal what followed the last answer."""
+        view, calendar = self.view, self.view.seen.calendar
+        if not self.is_greeted and not view.panel and calendar.exists and calendar.stage == "open":
+            view.open(CALENDAR)
+        self.is_greeted = True
+        self.come_back()
+        has_crisis_come = self.board is not None and not self.board.steps[-1].is_past and calendar.stage != "open"
+        if view.panel == CALENDAR and (has_crisis_come or not calendar.exists):
+            view.speed = min(view.speed, CRISIS_SPEED)
+            view.leave()
+        if view.panel != CALENDAR:
+            self.board = self.report = None
+            return
+        if self.report is not None and self.report.position != (view.game.branch.number, view.game.day, view.seat):
+            self.report = None
+        view.messages = [one for one in view.messages if one.kind != "refusal" or view.app.now - one.since < NOTE_SECONDS]
+        self.board = view.read(("board", view.tick(), view.running), partial(read_board, view))
+        if self.asked != (asked := (view.game.branch.number, view.seat, calendar.decision() if self.board.kind else None)):
+            self.asked, self.selected, self.member = asked, "", ""
+        if self.report is not None:
+            view.paused = True
+            beats = self.report.steps if ui.theme.reduced_motion else 1 + int((ui.instant - self.report.since) / BEAT)
+            ui.sounds += self.report.reveal(beats)
+
+    def come_back(self) -> None:
+        """Return to the calendar and let time run when a card has been answered or a vote counted."""
+        view = self.view
+        was_interrupted, self.was_interrupted = self.was_interrupted, view.count is not None or bool(view.asked_card)
+        if not (self.is_following and was_interrupted) or self.was_interrupted or view.dialog is not None:
+            return
+        is_done = view.shown not in view.motions() if view.panel == "council" else not (view.panel or view.paused)
+        if is_done and view.seen.calendar.exists and view.seen.calendar.stage == "open":
+            view.leave()
+            view.open(CALENDAR)
+            self.go_on()
+
+    # -- input --------------------------------------------------------------------------------------------------------
+    def moves(self, board: Board) -> list[str]:
+        """Return the move ids of the answers in the order in which they are shown."""
+        pledges = [f"visit:pledge:{state}" for state in board.members if board.answer(f"visit:pledge:{state}")]
+        return [*pledges, *(tile.move for tile in pose_question(self.view, board, "", None).tiles if tile.move)]
+
+    def select(self, move: str) -> None:
+        """Select an answer. A pledge also brings up its holder's words."""
+        answer = self.board.answer(move) if self.board is not None else None
+        self.selected = move if answer is not None else ""
+        if answer is not None and answer.order.whom:
+            self.member = answer.order.whom
+
+    def keys(self, ui: Ui) -> None:
+        """Handle the keys that select an answer or go on."""
+        board, view = self.board, self.view
+        if board is None or not self.is_shown or view.dialog is not None or view.count is not None or not ui.keys:
+            return
+        if ui.action("menu"):
+            self.toggle()
+        elif not board.kind or self.report is not None:
+            if ui.action("pause"):
+                self.press(ui)
+        else:
+            self.select_by_keys(ui, board)
+
+    def select_by_keys(self, ui: Ui, board: Board) -> None:
+        """Handle the number keys and the arrows."""
+        moves = self.moves(board)
+        for number in range(9):  # while a decision is shown, number keys do not set the speed
+            if ui.take(str(number + 1)) and number < len(moves):
+                self.select(moves[number])
+        if moves and (step := ui.take("right", repeats=True) - ui.take("left", repeats=True)):
+            self.select(moves[(moves.index(self.selected) + step) % len(moves) if self.selected in moves else min(0, step)])
+
+    def press(self, ui: Ui) -> None:
+        """Do what the main button says: give the selected answer, finish the report, or let time pass."""
+        view, board, report = self.view, self.board, self.report
+        if board is None:
+            return
+        if report is not None and not report.is_complete:
+            ui.sounds += report.reveal(report.steps)
+        elif report is None and board.kind:
+            if (answer := board.answer(self.selected)) is not None:
+                self.give(ui, board, answer)
+        elif view.running:
+            view.paused = True
+        else:
+            self.go_on()
+
+    def give(self, ui: Ui, board: Board, answer: Answer) -> None:
+        """Give an answer, and begin the report of what followed. If nothing did, time goes on."""
+        view, calendar = self.view, self.view.seen.calendar
+        known = len(calendar.consequences())
+        if not view.give(answer.order):
+            return
+        view.messages.clear()
+        self.report = Report(view, board, answer, calendar.consequences()[known:], ui.instant)
+        ui.focus = None  # so that Enter goes on
+        if not self.report.steps:
+            self.go_on()
+
+    def go_on(self) -> None:
+        """Let time run to the next decision. Cards and fights that wait are on the map."""
+        view, self.report, self.member = self.view, None, ""
+        cabinet = view.game.cabinets.get(view.seat or "")
+        has_cards = cabinet is not None and cabinet.is_open and cabinet.ledger.is_dealt
+        if has_cards or view.fight_waits or view.game.is_over or view.seen.calendar.stage != "open":
+            view.leave()
+        else:
+            view.speed, view.paused, self.is_following = max(view.speed, SPEED), False, True
+
+    # -- a frame ------------------------------------------------------------------------------------------------------
+    def draw(self, ui: Ui) -> None:
+        """Draw the screen in blocks, which appear one in a frame."""
+        view, now, report, canvas = self.view, self.board, self.report, Canvas(ui)
+        if now is None:
+            return
+        is_revealing = report is not None and not report.is_complete
+        board = report.before if report is not None and is_revealing else now
+        if report is not None and not is_revealing:  # another decision of the same day waits until the report has been read
+            board = now._replace(kind="", call=None, readings=now.readings._replace(answers=()))
+        selected = (report.answer if is_revealing and report.votes else None) if report else board.answer(self.selected)
+        votes = report.shown_votes() if report is not None else {}
+        state = (view.past(), text_languages(), board.kind, self.selected, self.member, report and report.revealed, view.running)
+
+        def stay(id: str, box: Box, draw: Callable[[], object], key: Hashable = None) -> None:
+            is_patient = view.settles or f"summit.{id}" not in ui.layers.blocks
+            ui.layers.retain(f"summit.{id}", canvas.logical(box), (state, key), lambda: draw() and None, view.tick(), is_patient)
+
+        page = canvas.page.inset(MARGIN, 0)
+        high = min(HIGHEST_CARD, page.h - HEADER - TIMELINE - HEADING - TILES - FOOT)
+        header, timeline = page._replace(h=HEADER), Box(page.x, HEADER + 2, page.w, TIMELINE - 2)
+        cards = Box(page.x, timeline.bottom, min(page.w, WIDEST_CARD * len(board.members)), high)
+        lower = Box(page.x, cards.bottom, page.w, page.h - cards.bottom)
+        after = board.expected_after(selected) if selected is not None and not selected.votes else None
+        title = title_of(report.before if report is not None else board)
+        stay("header", canvas.page._replace(h=HEADER), partial(draw_header, canvas, view, board, title, after, header))
+        stay("timeline", timeline, partial(draw_timeline, canvas, view, board, timeline))
+        boxes = cards._replace(x=page.x + (page.w - cards.w) / 2).columns(len(board.members), GAP)
+        for member, box in zip(board.members, boxes, strict=True):
+            stay(member, box, partial(self.draw_card, canvas, board, member, box, selected, votes.get(member, "")))
+        stay("question", lower, partial(self.draw_question, canvas, board, lower), tuple(one.text for one in view.messages))
+
+    def draw_card(self, canvas: Canvas, board: Board, member: str, box: Box, selected: Answer | None, vote: str) -> None:
+        """Draw a member's card. At a visit, pressing it selects the pledge."""
+        is_on = self.selected == f"visit:pledge:{member}" if board.kind else self.member == member and self.report is None
+        if draw_member(canvas, self.view, board, member, box, selected, is_on, vote) and self.report is None:
+            self.member = member
+            if board.kind == "visit":
+                self.choose(canvas.ui, f"visit:pledge:{member}")
+
+    def choose(self, ui: Ui, move: str) -> None:
+        """Select the answer of a pressed card or tile. The focus is released, so that the next Enter gives the answer."""
+        self.select(move)
+        ui.focus = None
+        ui.sounds.append("press")
+
+    def question(self, board: Board) -> tuple[Question, int]:
+        """Return the lower part of the screen, and how many of its tiles are shown."""
+        report = self.report
+        if report is None or self.board is None:
+            question = pose_question(self.view, board, self.member, board.answer(self.selected))
+            return question, len(question.tiles)
+        is_counting = report.revealed <= len(report.votes)
+        heading = translate("The members vote") if is_counting else translate("What followed")
+        button = translate("Go on") if report.is_complete else translate("Show all")
+        return Question(heading, report.tiles(self.view, self.board), "", button), max(0, report.revealed - len(report.votes))
+
+    def draw_question(self, canvas: Canvas, board: Board, box: Box) -> None:
+        """Draw the heading with the chance of the ruling, the tiles, and the buttons."""
+        c, view, (question, shown) = canvas.colours, self.view, self.question(board)
+        line = Box(box.x, box.y + 6, box.w, HEADING - 8)
+        used = 7 + canvas.text(line, text.format_ruling(board.readings), 20, c.text, "bold", "right")
+        ruling = text.describe_ruling(board.calendar, board.readings) + ":"
+        used += canvas.text(Box(line.centre[0] - 60, line.y, line.w / 2 + 60 - used, line.h), ruling, 18, c.second, align="right")
+        canvas.text(line._replace(w=line.w - used - 20), question.heading, 20, c.gold, "bold")
+        row = Box(box.x, box.y + HEADING, box.w, box.h - HEADING - FOOT)
+        for tile, place in [*zip(question.tiles, place_tiles(question.tiles, row), strict=True)][:shown]:
+            if draw_tile(canvas, tile, place, tile.move == self.selected):
+                self.choose(canvas.ui, tile.move)
+        main, side = Box(box.right - 340, row.bottom + 10, 340, 42), Box(box.x, row.bottom + 14, 84, 34)
+        refusals = [one.text for one in view.messages if one.kind == "refusal"]
+        note = Box(side.right + 108, main.y + 6, main.x - side.right - 124, main.h)
+        canvas.paragraph(note, refusals[-1] if refusals else question.rule, 15, c.danger if refusals else c.second)
+        is_unanswered = self.report is None and bool(board.kind) and board.answer(self.selected) is None
+        reason = translate("Choose an answer first: click it, or use the arrow keys.") if is_unanswered else ""
+        if canvas.button("summit.confirm", main, question.button, is_main=True, reason=reason):
+            self.press(canvas.ui)
+        if canvas.button("summit.map", side, translate("Map"), tell=partial(Tip, translate("Map"), canvas.ui.hint(CALENDAR))):
+            self.toggle()
+        if canvas.button("summit.menu", side._replace(x=side.right + 8), translate("Menu")):
+            view.wish = "menu"
