@@ -32,7 +32,7 @@ def check_subject(view: GameQueries, panel: str, subject: str) -> None:
         # The organisation panel would show the one in focus instead. For that one, it says when it will be founded.
         if subject != view.focus and not view.snapshot.organisation("present", subject):
             raise ValueError(f"{subject} does not exist on {view.game.today}: choose another date with --day")
-    elif panel == "handbook":
+    elif panel == "handbook" and subject != "calendar":
         _check_name(subject, "articles", [article.label for article in ARTICLES])
     elif panel in NUMBERED:
         _check_serial(view, panel, subject)

@@ -2,8 +2,7 @@
 
 from typing import NamedTuple
 
-from sim.game.forecasting.crisis_rehearsals import CrisisStakes
-from sim.game.view.calendar import Answer, Outcomes, Outlook
+from sim.game.view.calendar import Answer, CrisisStakes, Outcomes, Outlook
 from sim.gui.game_reader import GameQueries
 
 

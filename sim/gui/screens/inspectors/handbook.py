@@ -14,7 +14,7 @@ from sim.gui.kit.textfield import text_field
 from sim.gui.kit.widgets import button, tabs
 from sim.gui.number_format import exact
 from sim.gui.screens.common.panel import body, head
-from sim.gui.view_state import View
+from sim.gui.view_state import CALENDAR, View
 from sim.living.meters import MIDDLE_RISK
 from sim.report.names import sentence_case
 from sim.vocab.number_format import percent
@@ -29,6 +29,9 @@ STATUS_WORDS = {
 LAW = 1
 """Index of the articles tab."""
 
+CALENDAR_TERMS = ("Calendar", "Visit", "Pledge", "Rival", "Call", "Red line", "Summit", "Outcomes")
+"""The glossary's terms that make up the page on calendars, in the order in which a player meets them."""
+
 UNMODELLED = "Not modelled"
 """Marks a clause, in its English text, as described but not simulated."""
 
@@ -40,6 +43,9 @@ def handbook_panel(ui: Ui, view: View, box: Box) -> None:
     article = next((one for one in ARTICLES if one.label == label), None)
     if article is not None:
         reading(ui, view, box, y, article)
+        return
+    if label == CALENDAR:
+        calendar_page(ui, view, box, y)
         return
     known = ui.memory.get("handbook.tab", 0)
     tab = tabs(
@@ -109,6 +115,21 @@ def reading(ui: Ui, view: View, box: Box, y: float, article: Article) -> None:
         view.shown = None
 
 
+def calendar_page(ui: Ui, view: View, box: Box, y: float) -> None:
+    """Draw the rules of a calendar."""
+    values, glossary = rule_numbers(view), read_glossary()
+    with body(ui, "handbook.calendar", box, y, box.bottom - 52) as flow:
+        for word in CALENDAR_TERMS:
+            flow.words(translate(word, context="glossary"), 16, ui.colours.gold)
+            flow.words(translate(glossary[word], context="glossary", **values), 15, ui.colours.text)
+            flow.y += 6
+    if view.seen.calendar.exists:
+        back = Box(box.x + 16, box.bottom - 44, box.w - 32, 34)
+        if button(ui, "handbook.to.calendar", back, translate("Calendar"), "calendar-days", primary=True):
+            view.leave()
+            view.open(CALENDAR)
+
+
 LINES = 4
 """Lines in a parameter's row for its meaning, range and source."""
 STEP = 18.0
@@ -173,11 +194,13 @@ def rule_numbers(view: View) -> dict[str, str]:
     parameters = game.setting.parameters[0]
     income = float(parameters.influence_regain) / 12
     return {
+        "call_chance": percent(float(parameters.calendar_call)),
         "cards": str(HAND),
         "free_orders": str(FREE_COMMANDS),
         "influence_income": exact(round(income, 1) if game.cabinet is None else season_price(income)),  # as in the top bar
         "middle_risk": percent(MIDDLE_RISK),
         "promise_months": exact(float(parameters.deal_months)),
+        "rebuff": exact(float(parameters.calendar_rebuff)),
         "treasury_loss": percent(1.0 - float(game.space.world.retention["treasury"][0])),
     }
 

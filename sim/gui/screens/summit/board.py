@@ -2,8 +2,7 @@
 
 from typing import NamedTuple
 
-from sim.game.forecasting.crisis_rehearsals import CrisisStakes
-from sim.game.view.calendar import Answer, AskView, Calendar, Outcomes, Step
+from sim.game.view.calendar import Answer, AskView, Calendar, CrisisStakes, Outcomes, Step
 from sim.gui.screens.common.calendar_readings import Readings, expect, read_calendar
 from sim.gui.screens.common.calendar_text import pledged
 from sim.gui.view_state import View

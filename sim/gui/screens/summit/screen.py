@@ -190,9 +190,9 @@ class SummitScreen:
         votes = report.shown_votes() if report is not None else {}
         state = (view.past(), text_languages(), board.kind, self.selected, self.member, report and report.revealed, view.running)
 
-        def stay(id: str, box: Box, draw: Callable[[], object], key: Hashable = None) -> None:
+        def stay(id: str, box: Box, draw: Callable[[], None], key: Hashable = None) -> None:
             is_patient = view.settles or f"summit.{id}" not in ui.layers.blocks
-            ui.layers.retain(f"summit.{id}", canvas.logical(box), (state, key), lambda: draw() and None, view.tick(), is_patient)
+            ui.layers.retain(f"summit.{id}", canvas.logical(box), (state, key), draw, view.tick(), is_patient)
 
         page = canvas.page.inset(MARGIN, 0)
         high = min(HIGHEST_CARD, page.h - HEADER - TIMELINE - HEADING - TILES - FOOT)
@@ -247,7 +247,7 @@ class SummitScreen:
                 self.choose(canvas.ui, tile.move)
         main, side = Box(box.right - 340, row.bottom + 10, 340, 42), Box(box.x, row.bottom + 14, 84, 34)
         refusals = [one.text for one in view.messages if one.kind == "refusal"]
-        note = Box(side.right + 108, main.y + 6, main.x - side.right - 124, main.h)
+        note = Box(side.right + 200, main.y + 6, main.x - side.right - 216, main.h)
         canvas.paragraph(note, refusals[-1] if refusals else question.rule, 15, c.danger if refusals else c.second)
         is_unanswered = self.report is None and bool(board.kind) and board.answer(self.selected) is None
         reason = translate("Choose an answer first: click it, or use the arrow keys.") if is_unanswered else ""
@@ -255,5 +255,8 @@ class SummitScreen:
             self.press(canvas.ui)
         if canvas.button("summit.map", side, translate("Map"), tell=partial(Tip, translate("Map"), canvas.ui.hint(CALENDAR))):
             self.toggle()
-        if canvas.button("summit.menu", side._replace(x=side.right + 8), translate("Menu")):
+        if canvas.button("summit.rules", side._replace(x=side.right + 8), translate("Rules")):
+            view.paused = True
+            view.open("handbook", CALENDAR)
+        if canvas.button("summit.menu", side._replace(x=side.right + 100), translate("Menu")):
             view.wish = "menu"
