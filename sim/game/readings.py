@@ -37,7 +37,7 @@ from sim.report.ruling_view import RulingView, decided
 from sim.report.theatres import TheatreView, dated_place_names, place_names, seen_theatre
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
-from sim.vocab import kinds
+from sim.vocab import calendars, kinds
 from sim.world.buffer import StateBuffer
 
 
@@ -210,6 +210,8 @@ class GameReadings(Bargaining, GameRecord):
     def named_ending(self) -> NamedEnding | None:
         """The first of the scenario's `endings` that holds, once the game is over; otherwise None."""
         if not self.is_over or self.failure is not None:
+            return None
+        if self.space.world.calendar["stage"].item(0) == calendars.OPEN:  # its endings describe a crisis that has not come
             return None
         saved = self.saved_standings
         name = read_ending(self, self.space.world) if saved is None else saved.ending

@@ -18,7 +18,7 @@ from sim.game.turns.questions import CARD, DECISION, VOTE
 from sim.gui.app import App
 from sim.gui.picture_file import save_picture
 from sim.gui.screens.battle.result import NAME as AFTERMATH
-from sim.gui.screens.flow.downfall import ending_of
+from sim.gui.screens.flow.downfall import ending_of, results_of
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.scenario_loader import world_of
 from sim.gui.screenshot_subjects import check_subject
@@ -251,7 +251,7 @@ def preselected_answer(card: DealtCard) -> int:
 
 def advance_to(game: Game, day: date) -> None:
     """Advance to the start of a day without answering anything. If the government falls, continue as its successor."""
-    while game.pass_time(day, answers=False) == THE_END and game.out_of_office is not None:
+    while game.pass_time(day, answers=False) == THE_END and game.out_of_office is not None and not game.is_calendar_over:
         game.out_of_office.follow()
 
 
@@ -377,11 +377,9 @@ def settle_forecasts(app: App, view: View) -> None:
 
 def with_ending(app: App, game: Game) -> App:
     """Show a game's ending once its alternative histories and their maps are ready. Raises ValueError if it has failed."""
-    from sim.gui.screens.flow.epilogue import Epilogue
-
     if game.failure is not None:
         raise ValueError(game.failure.text)
-    ending = Epilogue(app, game)
+    ending = results_of(app, game)
     app.push(ending)
     for _ in range(2):  # the maps are requested only once the histories are known
         ending.wait()

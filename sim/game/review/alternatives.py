@@ -18,7 +18,7 @@ from sim.report.facts import CATEGORIES, FIGHT, FORCE, Fact, Key, facts
 from sim.vocab.theatre import OUTCOMES, RUNNING
 
 GOAL = "goal"
-"""The category of a goal's result. Its key continues with the state and the goal's id."""
+"""The category of a goal's result. Its key continues with the state and the goal's id, and its size is the goal's value."""
 HAPPENED = "happened"
 """The value of a recorded fight whose result the record does not give."""
 NOTABLE = 25.0
@@ -63,7 +63,7 @@ def outcome_of(game: Game) -> Outcome:
     """Return the results of a game up to its present day."""
     found = facts(game.space.world, game.branch.events[: game.seen_events], game.names, game.beginning.start.space.world)
     for state in game.seats.people:
-        found |= {(GOAL, state, goal.name): Fact(goal.result) for goal in game.goals(state)}
+        found |= {(GOAL, state, goal.name): Fact(goal.result, size=goal.value) for goal in game.goals(state)}
     return Outcome(game.snapshot, found, {state: game.score(state) for state in game.seats.people})
 
 
@@ -86,6 +86,11 @@ def _gives_order(game: Game, entry: dict[str, Any]) -> bool:
     card = game.cabinets[entry["state"]].cards.get(entry["card"])
     answer = card.answers.get(entry["answer"]) if card is not None else None
     return answer is not None and answer.order is not None
+
+
+def is_traceable(game: Game) -> bool:
+    """Return False if part of a game was played under an earlier version's rules, which would explain differences too."""
+    return all(frame.origin != "other rules" for frame in game.branch.keyframes)
 
 
 def _is_notable(key: Key, fact: Fact) -> bool:
@@ -125,8 +130,7 @@ class Alternatives:
         self.yours = outcome_of(self._game)
         self.decisions = decision_points(game)
         self._outcomes = {len(self.decisions): self.yours}
-        self.is_traceable = all(frame.origin != "other rules" for frame in game.branch.keyframes)
-        """False if part of the game was played under an earlier version's rules, which would explain differences too."""
+        self.is_traceable = is_traceable(game)
 
     @property
     def ministers(self) -> Outcome:
@@ -187,7 +191,8 @@ class Alternatives:
             game = copy_of(self._game)
             game.speak(self._game.names)
             play_on_from(game, self.decisions[decision])
-            leave_to_ministers(game, self._game.day)
+            # A calendar is scored when its crisis has ended, which may take longer in another history.
+            leave_to_ministers(game, game.last_day + 1 if self._game.is_calendar_over else self._game.day)
             self._outcomes[decision] = outcome_of(game)
         return self._outcomes[decision]
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import Fall
 from sim.game.review.alternatives import play_on_from_deal
+from sim.game.review.calendar_review import graded_seat
 from sim.game.review.downfall import Misstep, last_hold, missteps
 from sim.game.session import Game
 from sim.game.view.cards import past_card_text
@@ -28,6 +29,8 @@ from sim.gui.screens.common.cause_text import ICONS, format_causes
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.common.icons import signed
 from sim.gui.screens.common.meter_tooltips import risk_words
+from sim.gui.screens.flow.calendar_ending import CalendarEnding
+from sim.gui.screens.flow.epilogue import Epilogue
 from sim.vocab.cards import HOME, LEVELS
 
 if TYPE_CHECKING:
@@ -245,7 +248,6 @@ class Downfall:
 
     def go(self, id: str) -> None:
         """Carry out the action of the button `id`."""
-        from sim.gui.screens.flow.epilogue import Epilogue
         from sim.gui.screens.flow.main_menu import OpeningScreen
 
         if id == "turn":
@@ -256,7 +258,7 @@ class Downfall:
         elif id == "leave":
             self.app.pop()
         elif id == "aims":
-            self.app.push(Epilogue(self.app, self.game))
+            self.app.push(results_of(self.app, self.game))
         else:
             self.app.home(OpeningScreen(self.app, self.cabinet.bookmark, "", world=self.game.setup.scenario))
 
@@ -266,9 +268,14 @@ class Downfall:
         self.app.pop()
 
 
+def results_of(app: "App", game: Game) -> CalendarEnding | Epilogue:
+    """Return the screen with a game's results: that of its calendar once it is over, and otherwise the epilogue."""
+    seat = graded_seat(game) if game.is_over else ""
+    return CalendarEnding(app, game, seat) if seat else Epilogue(app, game)
+
+
 def ending_of(app: "App", game: Game) -> "Screen":
-    """Return the report of a failed simulation, the downfall of the last government if none is in office, or the epilogue."""
-    from sim.gui.screens.flow.epilogue import Epilogue
+    """Return the report of a failed simulation, the downfall of the last government if none is in office, or the results."""
     from sim.gui.screens.flow.error_screens import FailureScreen
 
     if game.failure is not None:
@@ -277,7 +284,8 @@ def ending_of(app: "App", game: Game) -> "Screen":
         (one for one in game.cabinets.values() if one.ledger.fallen is not None and game.is_settled),
         key=lambda one: one.ledger.falls[-1].day, default=None,
     )  # fmt: skip
-    return Downfall(app, game, fallen) if fallen is not None else Epilogue(app, game)
+    # Once a calendar has closed, no successor can take over.
+    return Downfall(app, game, fallen) if fallen is not None and not game.is_calendar_over else results_of(app, game)
 
 
 def why_words(cabinet: Cabinet, fall: Fall) -> str:

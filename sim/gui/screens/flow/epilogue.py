@@ -175,22 +175,28 @@ class Epilogue:
     def goal(self, ui: Ui, goal: Goal, place: int, box: Box) -> None:
         """Draw a goal's result and, if the ministers would have had another, the decision that settled it."""
         c = ui.colours
-        colour = {"won": c.good, "lost": c.danger, "open": c.second}[goal.result]
+        is_graded = goal.entry.score is not None
+        colour = c.gold if is_graded else {"won": c.good, "lost": c.danger, "open": c.second}[goal.result]
+        result = (
+            translate("{n} of 100 points", n=f"{100 * goal.value:.0f}") if is_graded else translate(RESULT_WORDS[goal.result])
+        )
         title, key = goal_text(self.game.names, goal, goal.title), (GOAL, self.state, goal.name)
         ui.panel(box, 8)
         ui.fill((box.x, box.y + 10, 4, box.h - 20), colour)
         ui.hit(f"epilogue.goal.{place}", box._replace(h=box.h - 56), text=title, group="epilogue.goals")
         ui.focus_ring(f"epilogue.goal.{place}", box, 8)
-        ui.icon(RESULT_ICONS[goal.result], box.x + 30, box.y + 27, 22, colour, centre=True)
+        ui.icon("target" if is_graded else RESULT_ICONS[goal.result], box.x + 30, box.y + 27, 22, colour, centre=True)
         y = box.y + 12 + ui.paragraph(Box(box.x + 52, box.y + 12, box.w - 64, 48), title, 17, c.text, "bold")
-        used = ui.text(box.x + 52, y, translate(RESULT_WORDS[goal.result]), 14, colour, "medium")
+        used = ui.text(box.x + 52, y, result, 14, colour, "medium")
         ui.text(box.x + 62 + used, y, short_day(goal.decided or goal.day), 14, c.second)
         foot = Box(box.x + 20, box.bottom - 54, box.w - 30, 52)
         if (closing := {"won": goal.won, "lost": goal.lost}.get(goal.result)) is not None:
             ui.paragraph(Box(foot.x, y + 24, foot.w, foot.y - y - 22), goal_text(self.game.names, goal, closing), 14, c.second)
         if not self.histories or goal.is_open:
             return
-        if self.alternatives.ministers.value(key) == goal.result:
+        if is_graded and (other := self.alternatives.ministers.facts.get(key)) is not None:
+            ui.text(foot.x, foot.y + 22, translate("Without you: {n}", n=f"{100 * other.size:.0f}"), 13, c.third, most=foot.w)
+        elif self.alternatives.ministers.value(key) == goal.result:
             ui.text(foot.x, foot.y + 22, translate("The same without you"), 13, c.third, most=foot.w)
         else:
             draw_cause(ui, self.view, f"epilogue.goal.back.{place}", foot, key, self.causes, self.play_on)

@@ -1,0 +1,164 @@
+"""The review of a finished calendar: its outcomes beside those of the ministers and those to expect, and what each ally did."""
+
+from collections import Counter
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.game.core.goals import Goal
+from sim.game.review.alternatives import decision_points, is_traceable, leave_to_ministers, play_on_from
+from sim.game.session import Game
+from sim.game.turns.copies import copy_of
+from sim.game.view.calendar import AskView, Calendar, Outcomes
+from sim.report.ruling_view import RulingView
+from sim.vocab import calendars, kinds
+
+PLEDGED = ("owed", "kept", "broken", "released")
+"""The statuses of an ask that has been pledged."""
+
+
+class Expectation(NamedTuple):
+    """The chance of allied troops on the morning of the crisis, and the outcomes to expect then."""
+
+    troops: float
+    outcomes: Outcomes
+
+
+class CalendarResult(NamedTuple):
+    """How one game ended.
+
+    Attributes:
+        goals: Security, office and independence, as they count in the score.
+        is_forfeited: Whether the seat was lost before the crisis, so that nothing counts.
+        has_fallen: Whether the seat was lost at all. A fall during the crisis costs all office and nothing else.
+    """
+
+    goals: tuple[Goal, ...]
+    score: float
+    is_forfeited: bool
+    has_fallen: bool
+
+
+class AllyRecord(NamedTuple):
+    """What an ally was promised, and what it did in the crisis.
+
+    Attributes:
+        ruling, force: Its votes (`kinds.CHOICES`) on the ruling and on troops; "" if no such vote was held.
+        arrived: Its troops that arrived before the calendar closed.
+        has_sent: Whether it has sent troops, even if they are still on their way.
+    """
+
+    state: str
+    pledges: tuple[AskView, ...]
+    ruling: str
+    force: str
+    arrived: float
+    has_sent: bool
+
+
+def graded_seat(game: Game) -> str:
+    """Return the player whose goals are the three outcomes of the scenario's calendar, or "" if there is none."""
+    entry = game.scenario.calendar
+    if entry is None or entry.state not in game.seats.people:
+        return ""
+    return entry.state if sorted(goal.name for goal in game.goals(entry.state)) == sorted(calendars.OUTCOMES) else ""
+
+
+def result_of(game: Game, seat: str) -> CalendarResult:
+    """Return the result of a game that is over."""
+    has_fallen = game.is_out(seat)
+    is_counted = game.is_calendar_over and bool(game.snapshot.state("present", seat))
+    return CalendarResult(game.goals(seat), game.score(seat), has_fallen and not is_counted, has_fallen)
+
+
+def crisis_day(game: Game) -> int:
+    """Return the day of the announced crisis, as an ordinal."""
+    return int(game.setting.calendar_steps["day"][-1])
+
+
+def expectation_of(game: Game, seat: str) -> Expectation | None:
+    """Rehearse the crisis from its morning. Return None if the game has not passed that morning, or cannot return to it."""
+    day = crisis_day(game)
+    if not game.first_day <= day < game.day:
+        return None
+    chance, past = Calendar(game, seat).chance_at_crisis(), copy_of(game)
+    past.rewind(day)
+    morning = Calendar(past, seat)
+    stakes = morning.stakes().result() if past.day == day else None
+    if stakes is None:
+        return None
+    expected, standing = stakes.expected(chance), morning.outcomes()
+    return Expectation(
+        chance, Outcomes(expected.security, max(0.0, standing.office - expected.office_lost), standing.independence)
+    )
+
+
+class CalendarReview:
+    """Reviews a finished game. It works on a copy, so all but the constructor may run in another thread.
+
+    Attributes:
+        ruling, force: The council's last vote on the ruling, and its deciding vote on troops; None if it held none.
+    """
+
+    def __init__(self, game: Game, seat: str) -> None:
+        """Read the result of `graded_seat(game)`."""
+        self._game, self.seat, calendar = copy_of(game), seat, Calendar(game, seat)
+        self.yours = result_of(game, seat)
+        votes = [one for one in game.rulings if one.event == calendar.entry.crisis.event and one.target == seat and one.votes]
+        on_troops = [one for one in votes if one.claim is None and one.matter == kinds.MATTERS[kinds.USE_OF_FORCE]]
+        self.ruling = next((one for one in reversed(votes) if one.claim is not None), None)
+        self.force = next((one for one in on_troops if one.passed), on_troops[-1] if on_troops else None)
+        self.allies = self._read_allies(game, calendar)
+
+    def _read_allies(self, game: Game, calendar: Calendar) -> list[AllyRecord]:
+        pledges = sorted((ask for ask in calendar.asks() if ask.status in PLEDGED), key=lambda ask: ask.since)
+        ruling, force = _choices(self.ruling), _choices(self.force)
+        arrived, senders = _arrivals(game, self.seat), _senders(game, calendar.entry.crisis.event)
+        known = {*game.snapshot.members(), *ruling, *force, *arrived, *(ask.entry.holder for ask in pledges)} - {self.seat}
+        return [
+            AllyRecord(
+                state, tuple(ask for ask in pledges if ask.entry.holder == state), ruling.get(state, ""), force.get(state, ""),
+                float(arrived[state]), state in senders or state in arrived,
+            )
+            for state in game.names.states
+            if state in known
+        ]  # fmt: skip
+
+    def expectation(self) -> Expectation | None:
+        """Return what the player could expect on the morning of the crisis. This takes longer than a frame."""
+        return expectation_of(self._game, self.seat)
+
+    def without_you(self) -> tuple[CalendarResult, Expectation | None] | None:
+        """Play the same seed to its own end with the ministers alone, and return its result and its expectation.
+
+        Return None if part of the game was played under other rules, which would explain a difference too.
+        """
+        if not is_traceable(self._game):
+            return None
+        game = copy_of(self._game)
+        if decisions := decision_points(game):
+            play_on_from(game, decisions[0])
+        leave_to_ministers(game, game.last_day + 1)
+        return result_of(game, self.seat), expectation_of(game, self.seat)
+
+
+def _choices(ruling: RulingView | None) -> dict[str, str]:
+    return {vote.state: vote.choice for vote in ruling.votes} if ruling is not None else {}
+
+
+def _arrivals(game: Game, seat: str) -> Counter[str]:
+    """Return the troops of each state that have arrived with a force that was mobilised for the seat during the crisis."""
+    forces, troops, first = set(), Counter[str](), crisis_day(game)
+    for event in game.events:
+        if event.day >= first and event.kind == kinds.EVENT_KINDS[kinds.E_MOBILISED] and event.who == seat:
+            forces.add(event.subject)
+        elif event.kind == kinds.EVENT_KINDS[kinds.E_ARRIVED] and event.subject in forces and event.who:
+            troops[event.who] += round(event.value)
+    return troops
+
+
+def _senders(game: Game, event: str) -> set[str]:
+    """Return the states that have a contingent in a force for an event's crisis."""
+    world = game.space.world
+    rows = (world.deployments["serial"] > 0) & (world.deployments["event"] == game.names.event(event))
+    return {game.names.states[state] for state in np.flatnonzero(world.contingents["troops"][rows].sum(axis=0))}

@@ -1,0 +1,173 @@
+"""The ending of a game with a calendar: the three outcomes, the score beside what was to be expected, and the allies."""
+
+from typing import TYPE_CHECKING
+
+from sim.game.core.goals import Goal
+from sim.game.review.calendar_review import CalendarResult, CalendarReview, Expectation
+from sim.game.session import Game
+from sim.game.view.situation import goal_text
+from sim.gui.background import start_background_thread
+from sim.gui.date_format import format_day
+from sim.gui.game_reader import GameQueries
+from sim.gui.i18n import translate
+from sim.gui.illustration_choice import bookmark_scene
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.scenes import NIGHT, draw_night, draw_scene
+from sim.gui.kit.theme import Colour
+from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import bar, button, explain
+from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.flow.calendar_ending_allies import draw_allies
+from sim.gui.screens.flow.epilogue import WAIT, WHITE, Epilogue
+from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.vocab.number_format import percent
+
+if TYPE_CHECKING:
+    from sim.gui.app import App
+
+EVEN_LUCK = 2.5
+"""The points by which a score may differ from the expected one before the ending speaks of luck."""
+PANELS, BUTTONS, GAP = 164.0, 46.0, 12.0
+"""The heights of the row of outcomes and of the buttons, and the gap between all parts."""
+
+
+def headline_of(game: Game, result: CalendarResult) -> tuple[str, str]:
+    """Return the headline and its text: the scenario's named ending, and what a loss of office has cost."""
+    if result.is_forfeited:
+        return translate("Out of office"), translate("You lost office before the crisis, so nothing counts.")
+    ending = game.named_ending
+    words = [scenario_text(ending.text)] if ending is not None and ending.text else []
+    if result.has_fallen:
+        words.append(translate("Your government fell in the crisis: office counts 0, and the other two as they stand."))
+    return scenario_text(ending.title) if ending is not None else translate("The history you made"), " ".join(words)
+
+
+def luck_words(score: float, expected: float) -> str:
+    """Say how the crisis went, compared with what was to be expected on its morning."""
+    if abs(score - expected) < EVEN_LUCK:
+        return translate("The crisis went as expected.")
+    return translate("The crisis went better than expected." if score > expected else "The crisis went worse than expected.")
+
+
+class CalendarEnding:
+    """The last screen of a game whose player followed a calendar."""
+
+    def __init__(self, app: "App", game: Game, seat: str) -> None:
+        """Show a game that is over, for its `graded_seat`."""
+        self.app, self.game, self.seat, self.queries = app, game, seat, GameQueries(app, game)
+        self.review = CalendarReview(game, seat)
+        self.headline = headline_of(game, self.review.yours)
+        self.expected: Expectation | None = None
+        self.ministers: CalendarResult | None = None
+        self.ministers_expected: Expectation | None = None
+        self.error = ""
+        self.thread = start_background_thread(self._compare, "calendar review")
+
+    def _compare(self) -> None:
+        try:
+            self.expected = self.review.expectation()
+            self.ministers, self.ministers_expected = self.review.without_you() or (None, None)
+        except (ValueError, RuntimeError) as error:
+            self.error = str(error)
+
+    def wait(self) -> None:
+        """Wait for the comparisons."""
+        self.thread.join()
+
+    def close(self) -> None:
+        """Do nothing: the comparisons work on a copy, and end by themselves."""
+
+    def draw(self, ui: Ui) -> None:
+        """Draw one frame."""
+        screen, is_comparing = ui.screen, self.thread.is_alive()
+        if is_comparing:
+            ui.beat(WAIT)
+        draw_night(ui)
+        wide = min(1500.0, screen.w - 48)
+        head = Box(0, 0, screen.w, max(150.0, screen.h - 620 if screen.h < 900 else screen.h * 0.31))
+        draw_scene(ui, bookmark_scene(self.game.scenario, self.game.setup.bookmark, self.seat), head, 0, 0.62, NIGHT, 0.5)
+        row = Box((screen.w - wide) / 2, head.bottom + 4, wide, PANELS)
+        self.draw_title(ui, row._replace(y=head.bottom - 142, h=142))
+        score = row._replace(x=row.right - wide * 0.34, w=wide * 0.34)
+        goals = self.review.yours.goals
+        for goal, part in zip(goals, row._replace(w=score.x - GAP - row.x).columns(len(goals), GAP), strict=True):
+            self.draw_outcome(ui, goal, part)
+        self.draw_score(ui, score, is_comparing)
+        buttons = Box(row.x, screen.h - BUTTONS - 16, wide, BUTTONS)
+        draw_allies(ui, self.queries, self.review, Box(row.x, row.bottom + GAP, wide, buttons.y - row.bottom - 2 * GAP))
+        self.draw_buttons(ui, buttons)
+        if ui.take("escape"):
+            self.app.pop()
+
+    def draw_title(self, ui: Ui, box: Box) -> None:
+        """Draw the seat, the date and the named ending."""
+        c, (headline, words) = ui.colours, self.headline
+        who = f"{self.queries.state_name(self.seat)} · {format_day(self.game.today)}"
+        ui.text(box.x, box.y + 6, who.upper(), 15, c.gold, "medium", spacing=1.6, most=box.w)
+        size = ui.fitting(headline, 46, box.w, "bold", 24)
+        ui.text(box.x + 2, box.y + 28, headline, size, NIGHT, "bold", most=box.w)
+        ui.text(box.x, box.y + 26, headline, size, WHITE, "bold", most=box.w)
+        ui.paragraph(Box(box.x, box.y + 90, box.w, 50), words, 18, c.text)
+
+    def draw_outcome(self, ui: Ui, goal: Goal, box: Box) -> None:
+        """Draw one outcome, and below it what the ministers alone would have reached."""
+        c, names, inner = ui.colours, self.game.names, box.inset(16, 12)
+        colours: dict[str, Colour] = {"security": c.good, "office": c.gold, "independence": c.blue}
+        title, points = goal_text(names, goal, goal.title), f"{100 * goal.value:.0f}"
+        ui.panel(box, 8)
+        ui.hit(f"ending.{goal.name}", box, text=f"{title}: {points}", group="ending.outcomes")
+        ui.focus_ring(f"ending.{goal.name}", box, 8)
+        room = inner.w - 8 - ui.text(inner.right, inner.y - 6, points, 34, WHITE, "bold", "right")
+        ui.text(inner.x, inner.y + 8, title, ui.fitting(title, 19, room, "medium"), c.text, "medium", most=room)
+        bar(ui, Box(inner.x, inner.y + 42, inner.w, 8), goal.value, colours[goal.name])
+        if self.ministers is not None:
+            value = next(one.value for one in self.ministers.goals if one.name == goal.name)
+            bar(ui, Box(inner.x, inner.y + 54, inner.w, 4), value, c.third)
+            ui.text(inner.x, inner.y + 62, translate("Without you: {n}", n=f"{100 * value:.0f}"), 15, c.second, most=inner.w)
+        if not self.review.yours.is_forfeited and (closing := goal.won if goal.is_won else goal.lost) is not None:
+            ui.paragraph(Box(inner.x, inner.y + 88, inner.w, 56), goal_text(names, goal, closing), 14, c.text)
+
+    def draw_score(self, ui: Ui, box: Box, is_comparing: bool) -> None:
+        """Draw the score, the expected score and the chance of troops, with and without the player."""
+        c, inner, yours = ui.colours, box.inset(16, 10), self.review.yours
+        ui.panel(box, 8, line=c.gold)
+        rows = (translate("Score"), translate("Expected before the last vote"), translate("Chance of allied troops"))
+        tops, room = (inner.y + 30, inner.y + 66, inner.y + 90), inner.w - 150
+        for label, y, size in zip(rows, tops, (21, 15, 15), strict=True):
+            ui.text(inner.x, y, label, ui.fitting(label, size, room, "medium"), c.text, "medium", most=room)
+        columns = [(translate("You"), yours, self.expected, inner.right - 100, WHITE)]
+        if self.ministers is not None:
+            columns.append((translate("Without you"), self.ministers, self.ministers_expected, inner.right, c.second))
+        for title, result, expected, x, colour in columns:
+            ui.text(x, inner.y, title, 14, c.second, align="right")
+            ui.text(x, inner.y + 17, f"{result.score:.0f}", 34, colour, "bold", "right")
+            cells = (f"{expected.outcomes.score:.0f}", percent(expected.troops)) if expected is not None else ("–", "–")
+            for cell, y in zip(cells, tops[1:], strict=True):
+                ui.text(x, y - 1, cell, 17, colour, "medium", "right")
+        note = self.note(is_comparing)
+        ui.text(inner.x, inner.y + 120, note, ui.fitting(note, 15, inner.w), c.gold, most=inner.w)
+        meaning = translate(
+            "The score is the mean of the three outcomes. The last vote and the fight are partly chance, so the expected score "
+            "says more about your play. Without you, your ministers make no pledges and table nothing."
+        )
+        explain(ui, "ending.score", box, lambda: Tip(translate("Score"), note=meaning))
+
+    def note(self, is_comparing: bool) -> str:
+        """Return the line below the scores."""
+        if is_comparing:
+            return translate("Replaying with your ministers alone …")
+        if self.error or self.expected is None:
+            return self.error
+        return luck_words(self.review.yours.score, self.expected.outcomes.score)
+
+    def draw_buttons(self, ui: Ui, box: Box) -> None:
+        """Draw the ways on: another game, the full comparison of histories, and the main menu."""
+        again, history, _, menu = box.columns(4, GAP)
+        setup = self.game.setup
+        if button(ui, "ending.again", again, translate("Play again"), "play", primary=True, default=True, size=17):
+            self.app.home(OpeningScreen(self.app, setup.bookmark, self.seat, setup.scenario))
+        if button(ui, "ending.history", history, translate("What else you changed"), "git-branch", size=17):
+            self.app.replace(Epilogue(self.app, self.game, self.seat))
+        if button(ui, "ending.menu", menu, translate("Main menu"), "home", size=17):
+            self.app.home(OpeningScreen(self.app))

@@ -1,0 +1,94 @@
+"""The allies in the ending of a calendar: how each voted, whether it came, and what it had been pledged."""
+
+from sim.game.review.calendar_review import AllyRecord, CalendarReview
+from sim.gui.game_reader import GameQueries
+from sim.gui.i18n import translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.flags import flag_code
+from sim.gui.kit.lists import scroll
+from sim.gui.kit.portraits import draw_face
+from sim.gui.number_format import format_number
+from sim.gui.portrait_choice import government_of
+from sim.gui.screens.common.card_text import scenario_text
+
+VOTE_WORDS = {"yes": "for", "no": "against", "abstain": "abstained", "absent": "absent", "barred": "had no vote"}
+PLEDGE_WORDS = {"kept": "Pledge kept", "broken": "Pledge broken", "owed": "Never called", "released": "Pledge released"}
+GAP, NARROWEST, HEAD, VOTE_ROW = 12.0, 180.0, 72.0, 21.0
+"""The gap between cards, their least width, and the heights of a card's head and of one vote in it."""
+
+
+def council_words(review: CalendarReview) -> str:
+    """Say what the council decided in the crisis."""
+    if review.yours.is_forfeited:
+        return translate("Your pledges")
+    if review.force is not None and review.force.passed:
+        return translate("The council voted to send troops.")
+    if review.ruling is not None and not review.ruling.passed:
+        return translate("The council refused the ruling, and sent no troops.")
+    if review.force is not None:
+        return translate("The council refused to send troops.")
+    return translate("Troops were never put to the vote.")
+
+
+def troop_words(ally: AllyRecord) -> str:
+    """Say whether an ally came."""
+    if ally.arrived:
+        return translate("{n} troops came", n=format_number(ally.arrived))
+    return translate("Troops on their way") if ally.has_sent else translate("Did not come")
+
+
+def votes_of(ally: AllyRecord) -> list[tuple[str, str]]:
+    """Return the subject and the ally's choice for each vote that it could have taken part in."""
+    votes = ((translate("On the ruling"), ally.ruling), (translate("On troops"), ally.force))
+    return [(subject, choice) for subject, choice in votes if choice in VOTE_WORDS]
+
+
+def card_height(ui: Ui, ally: AllyRecord, wide: float) -> float:
+    """Return the height that an ally's card needs."""
+    pledges = sum(21 + ui.paragraph_height(wide - 28, scenario_text(ask.entry.title), 14) for ask in ally.pledges)
+    return HEAD + VOTE_ROW * len(votes_of(ally)) + 18 + max(24.0, pledges)
+
+
+def draw_allies(ui: Ui, queries: GameQueries, review: CalendarReview, box: Box) -> None:
+    """Draw the council's decision and a card for each ally. They scroll if they do not fit."""
+    ui.text(box.x, box.y - 2, council_words(review), 19, ui.colours.gold, "medium", most=box.w)
+    area, allies = Box(box.x, box.y + 28, box.w, box.h - 28), review.allies
+    if not allies:
+        return
+    count = max(1, min(len(allies), int((area.w + GAP) // (NARROWEST + GAP))))
+    columns, rows = area.columns(count, GAP), -(-len(allies) // count)
+    high = max(card_height(ui, ally, columns[0].w) for ally in allies)
+    high = max(high, min(area.h, 330.0)) if rows == 1 else high
+    with scroll(ui, "ending.allies", area._replace(w=area.w + 14), rows * (high + GAP) - GAP) as top:
+        for index, ally in enumerate(allies):
+            row, column = divmod(index, count)
+            draw_ally(ui, queries, ally, columns[column]._replace(y=top + row * (high + GAP), h=high), review.yours.is_forfeited)
+
+
+def draw_ally(ui: Ui, queries: GameQueries, ally: AllyRecord, box: Box, is_forfeited: bool) -> None:
+    """Draw one ally's card."""
+    c, game, inner, id = ui.colours, queries.game, box.inset(14, 12), f"ending.ally.{ally.state}"
+    name, troops = queries.state_name(ally.state), "" if is_forfeited else troop_words(ally)
+    ui.panel(box, 8, line=c.good if ally.has_sent else None)
+    ui.hit(id, box, text=f"{name}: {troops}" if troops else name, group="ending.allies")
+    ui.focus_ring(id, box, 8)
+    office, hue = government_of(game.scenario, ally.state, game.setup.bookmark)
+    draw_face(ui, office, getattr(c, hue), inner.x, inner.y, 50, flag_code(ally.state, game.names.words("flags", ally.state)))
+    x, room = inner.x + 60, inner.w - 56
+    ui.text(x, inner.y + 1, name, ui.fitting(name, 19, room, "medium"), c.text, "medium", most=room)
+    ui.text(x, inner.y + 27, troops, ui.fitting(troops, 14, room, least=12), c.good if ally.has_sent else c.second, most=room)
+    y = box.y + HEAD
+    for subject, choice in votes_of(ally):
+        colour = {"yes": c.good, "no": c.bad}.get(choice, c.second)
+        used = ui.text(inner.right, y, translate(VOTE_WORDS[choice]), 15, colour, "bold", "right")
+        ui.text(inner.x, y, subject, 15, c.second, most=inner.w - used - 6)
+        y += VOTE_ROW
+    ui.line(inner.x, y + 5, inner.right, y + 5)
+    y += 11
+    if not ally.pledges:
+        ui.text(inner.x, y, translate("You pledged nothing"), 14, c.third, most=inner.w)
+    for ask in ally.pledges:
+        colour = {"kept": c.good, "broken": c.bad}.get(ask.status, c.violet)
+        ui.text(inner.x, y, translate(PLEDGE_WORDS[ask.status]), 13, colour, "bold", most=inner.w)
+        y += 21 + ui.paragraph(Box(inner.x, y + 17, inner.w, 40), scenario_text(ask.entry.title), 14, c.text)
