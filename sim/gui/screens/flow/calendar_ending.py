@@ -21,6 +21,7 @@ from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.calendar_ending_allies import draw_allies
 from sim.gui.screens.flow.epilogue import WAIT, WHITE, Epilogue
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.vocab.number_format import percent
 
 if TYPE_CHECKING:
@@ -80,21 +81,22 @@ class CalendarEnding:
 
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
+        k = zoom_of(ui)
         screen, is_comparing = ui.screen, self.thread.is_alive()
         if is_comparing:
             ui.beat(WAIT)
         draw_night(ui)
-        wide = min(1500.0, screen.w - 48)
-        head = Box(0, 0, screen.w, max(150.0, screen.h - 620 if screen.h < 900 else screen.h * 0.31))
+        wide = min(1300 * k, screen.w - 48 * k)
+        head = Box(0, 0, screen.w, max(150 * k, screen.h - 570 * k))
         draw_scene(ui, bookmark_scene(self.game.scenario, self.game.setup.bookmark, self.seat), head, 0, 0.62, NIGHT, 0.5)
-        row = Box((screen.w - wide) / 2, head.bottom + 4, wide, PANELS)
-        self.draw_title(ui, row._replace(y=head.bottom - 142, h=142))
+        row = Box((screen.w - wide) / 2, head.bottom + 4 * k, wide, PANELS * k)
+        self.draw_title(ui, row._replace(y=head.bottom - 142 * k, h=142 * k))
         score = row._replace(x=row.right - wide * 0.34, w=wide * 0.34)
         goals = self.review.yours.goals
         for goal, part in zip(goals, row._replace(w=score.x - GAP - row.x).columns(len(goals), GAP), strict=True):
             self.draw_outcome(ui, goal, part)
         self.draw_score(ui, score, is_comparing)
-        buttons = Box(row.x, screen.h - BUTTONS - 16, wide, BUTTONS)
+        buttons = Box(row.x, screen.h - (BUTTONS + 16) * k, wide, BUTTONS * k)
         draw_allies(ui, self.queries, self.review, Box(row.x, row.bottom + GAP, wide, buttons.y - row.bottom - 2 * GAP))
         self.draw_buttons(ui, buttons)
         if ui.take("escape"):
@@ -102,51 +104,55 @@ class CalendarEnding:
 
     def draw_title(self, ui: Ui, box: Box) -> None:
         """Draw the seat, the date and the named ending."""
+        k = zoom_of(ui)
         c, (headline, words) = ui.colours, self.headline
         who = f"{self.queries.state_name(self.seat)} · {format_day(self.game.today)}"
-        ui.text(box.x, box.y + 6, who.upper(), 15, c.gold, "medium", spacing=1.6, most=box.w)
-        size = ui.fitting(headline, 46, box.w, "bold", 24)
-        ui.text(box.x + 2, box.y + 28, headline, size, NIGHT, "bold", most=box.w)
-        ui.text(box.x, box.y + 26, headline, size, WHITE, "bold", most=box.w)
-        ui.paragraph(Box(box.x, box.y + 90, box.w, 50), words, 18, c.text)
+        ui.text(box.x, box.y + 6 * k, who.upper(), 15 * k, c.gold, "medium", spacing=1.6, most=box.w)
+        size = ui.fitting(headline, 46 * k, box.w, "bold", 24 * k)
+        ui.text(box.x + 2, box.y + 28 * k, headline, size, NIGHT, "bold", most=box.w)
+        ui.text(box.x, box.y + 26 * k, headline, size, WHITE, "bold", most=box.w)
+        ui.paragraph(Box(box.x, box.y + 90 * k, box.w, 50 * k), words, 18 * k, c.text)
 
     def draw_outcome(self, ui: Ui, goal: Goal, box: Box) -> None:
         """Draw one outcome, and below it what the ministers alone would have reached."""
-        c, names, inner = ui.colours, self.game.names, box.inset(16, 12)
+        k = zoom_of(ui)
+        c, names, inner = ui.colours, self.game.names, box.inset(16 * k, 12 * k)
         colours: dict[str, Colour] = {"security": c.good, "office": c.gold, "independence": c.blue}
         title, points = goal_text(names, goal, goal.title), f"{100 * goal.value:.0f}"
         ui.panel(box, 8)
         ui.hit(f"ending.{goal.name}", box, text=f"{title}: {points}", group="ending.outcomes")
         ui.focus_ring(f"ending.{goal.name}", box, 8)
-        room = inner.w - 8 - ui.text(inner.right, inner.y - 6, points, 34, WHITE, "bold", "right")
-        ui.text(inner.x, inner.y + 8, title, ui.fitting(title, 19, room, "medium"), c.text, "medium", most=room)
-        bar(ui, Box(inner.x, inner.y + 42, inner.w, 8), goal.value, colours[goal.name])
+        room = inner.w - 8 * k - ui.text(inner.right, inner.y - 6 * k, points, 34 * k, WHITE, "bold", "right")
+        ui.text(inner.x, inner.y + 8 * k, title, ui.fitting(title, 19 * k, room, "medium"), c.text, "medium", most=room)
+        bar(ui, Box(inner.x, inner.y + 42 * k, inner.w, 8 * k), goal.value, colours[goal.name])
         if self.ministers is not None:
             value = next(one.value for one in self.ministers.goals if one.name == goal.name)
-            bar(ui, Box(inner.x, inner.y + 54, inner.w, 4), value, c.third)
-            ui.text(inner.x, inner.y + 62, translate("Without you: {n}", n=f"{100 * value:.0f}"), 15, c.second, most=inner.w)
+            without = translate("Without you: {n}", n=f"{100 * value:.0f}")
+            bar(ui, Box(inner.x, inner.y + 54 * k, inner.w, 4 * k), value, c.third)
+            ui.text(inner.x, inner.y + 62 * k, without, 15 * k, c.second, most=inner.w)
         if not self.review.yours.is_forfeited and (closing := goal.won if goal.is_won else goal.lost) is not None:
-            ui.paragraph(Box(inner.x, inner.y + 88, inner.w, 56), goal_text(names, goal, closing), 14, c.text)
+            ui.paragraph(Box(inner.x, inner.y + 88 * k, inner.w, 56 * k), goal_text(names, goal, closing), 14 * k, c.text)
 
     def draw_score(self, ui: Ui, box: Box, is_comparing: bool) -> None:
         """Draw the score, the expected score and the chance of troops, with and without the player."""
-        c, inner, yours = ui.colours, box.inset(16, 10), self.review.yours
+        k = zoom_of(ui)
+        c, inner, yours = ui.colours, box.inset(16 * k, 10 * k), self.review.yours
         ui.panel(box, 8, line=c.gold)
         rows = (translate("Score"), translate("Expected before the last vote"), translate("Chance of allied troops"))
-        tops, room = (inner.y + 30, inner.y + 66, inner.y + 90), inner.w - 150
-        for label, y, size in zip(rows, tops, (21, 15, 15), strict=True):
+        tops, room = (inner.y + 30 * k, inner.y + 66 * k, inner.y + 90 * k), inner.w - 150 * k
+        for label, y, size in zip(rows, tops, (21 * k, 15 * k, 15 * k), strict=True):
             ui.text(inner.x, y, label, ui.fitting(label, size, room, "medium"), c.text, "medium", most=room)
-        columns = [(translate("You"), yours, self.expected, inner.right - 100, WHITE)]
+        columns = [(translate("You"), yours, self.expected, inner.right - 100 * k, WHITE)]
         if self.ministers is not None:
             columns.append((translate("Without you"), self.ministers, self.ministers_expected, inner.right, c.second))
         for title, result, expected, x, colour in columns:
-            ui.text(x, inner.y, title, 14, c.second, align="right")
-            ui.text(x, inner.y + 17, f"{result.score:.0f}", 34, colour, "bold", "right")
+            ui.text(x, inner.y, title, 14 * k, c.second, align="right")
+            ui.text(x, inner.y + 17 * k, f"{result.score:.0f}", 34 * k, colour, "bold", "right")
             cells = (f"{expected.outcomes.score:.0f}", percent(expected.troops)) if expected is not None else ("–", "–")
             for cell, y in zip(cells, tops[1:], strict=True):
-                ui.text(x, y - 1, cell, 17, colour, "medium", "right")
+                ui.text(x, y - 1, cell, 17 * k, colour, "medium", "right")
         note = self.note(is_comparing)
-        ui.text(inner.x, inner.y + 120, note, ui.fitting(note, 15, inner.w), c.gold, most=inner.w)
+        ui.text(inner.x, inner.y + 120 * k, note, ui.fitting(note, 15 * k, inner.w), c.gold, most=inner.w)
         meaning = translate(
             "The score is the mean of the three outcomes. The last vote and the fight are partly chance, so the expected score "
             "says more about your play. Without you, your ministers make no pledges and table nothing."
@@ -163,11 +169,12 @@ class CalendarEnding:
 
     def draw_buttons(self, ui: Ui, box: Box) -> None:
         """Draw the ways on: another game, the full comparison of histories, and the main menu."""
+        k = zoom_of(ui)
         again, history, _, menu = box.columns(4, GAP)
         setup = self.game.setup
-        if button(ui, "ending.again", again, translate("Play again"), "play", primary=True, default=True, size=17):
+        if button(ui, "ending.again", again, translate("Play again"), "play", primary=True, default=True, size=17 * k):
             self.app.home(OpeningScreen(self.app, setup.bookmark, self.seat, setup.scenario))
-        if button(ui, "ending.history", history, translate("What else you changed"), "git-branch", size=17):
+        if button(ui, "ending.history", history, translate("What else you changed"), "git-branch", size=17 * k):
             self.app.replace(Epilogue(self.app, self.game, self.seat))
-        if button(ui, "ending.menu", menu, translate("Main menu"), "home", size=17):
+        if button(ui, "ending.menu", menu, translate("Main menu"), "home", size=17 * k):
             self.app.home(OpeningScreen(self.app))

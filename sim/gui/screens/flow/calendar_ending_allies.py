@@ -11,6 +11,7 @@ from sim.gui.kit.portraits import draw_face
 from sim.gui.number_format import format_number
 from sim.gui.portrait_choice import government_of
 from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.flow.page_zoom import zoom_of
 
 VOTE_WORDS = {"yes": "for", "no": "against", "abstain": "abstained", "absent": "absent", "barred": "had no vote"}
 PLEDGE_WORDS = {"kept": "Pledge kept", "broken": "Pledge broken", "owed": "Never called", "released": "Pledge released"}
@@ -46,20 +47,22 @@ def votes_of(ally: AllyRecord) -> list[tuple[str, str]]:
 
 def card_height(ui: Ui, ally: AllyRecord, wide: float) -> float:
     """Return the height that an ally's card needs."""
-    pledges = sum(21 + ui.paragraph_height(wide - 28, scenario_text(ask.entry.title), 14) for ask in ally.pledges)
-    return HEAD + VOTE_ROW * len(votes_of(ally)) + 18 + max(24.0, pledges)
+    k = zoom_of(ui)
+    pledges = sum(21 * k + ui.paragraph_height(wide - 28 * k, scenario_text(ask.entry.title), 14 * k) for ask in ally.pledges)
+    return (HEAD + VOTE_ROW * len(votes_of(ally)) + 18) * k + max(24 * k, pledges)
 
 
 def draw_allies(ui: Ui, queries: GameQueries, review: CalendarReview, box: Box) -> None:
     """Draw the council's decision and a card for each ally. They scroll if they do not fit."""
-    ui.text(box.x, box.y - 2, council_words(review), 19, ui.colours.gold, "medium", most=box.w)
-    area, allies = Box(box.x, box.y + 28, box.w, box.h - 28), review.allies
+    k = zoom_of(ui)
+    ui.text(box.x, box.y - 2, council_words(review), 19 * k, ui.colours.gold, "medium", most=box.w)
+    area, allies = Box(box.x, box.y + 28 * k, box.w, box.h - 28 * k), review.allies
     if not allies:
         return
-    count = max(1, min(len(allies), int((area.w + GAP) // (NARROWEST + GAP))))
+    count = max(1, min(len(allies), int((area.w + GAP) // (NARROWEST * k + GAP))))
     columns, rows = area.columns(count, GAP), -(-len(allies) // count)
     high = max(card_height(ui, ally, columns[0].w) for ally in allies)
-    high = max(high, min(area.h, 330.0)) if rows == 1 else high
+    high = max(high, min(area.h, 330 * k)) if rows == 1 else high
     with scroll(ui, "ending.allies", area._replace(w=area.w + 14), rows * (high + GAP) - GAP) as top:
         for index, ally in enumerate(allies):
             row, column = divmod(index, count)
@@ -68,27 +71,35 @@ def draw_allies(ui: Ui, queries: GameQueries, review: CalendarReview, box: Box) 
 
 def draw_ally(ui: Ui, queries: GameQueries, ally: AllyRecord, box: Box, is_forfeited: bool) -> None:
     """Draw one ally's card."""
-    c, game, inner, id = ui.colours, queries.game, box.inset(14, 12), f"ending.ally.{ally.state}"
+    k = zoom_of(ui)
+    c, game, inner, id = ui.colours, queries.game, box.inset(14 * k, 12 * k), f"ending.ally.{ally.state}"
     name, troops = queries.state_name(ally.state), "" if is_forfeited else troop_words(ally)
     ui.panel(box, 8, line=c.good if ally.has_sent else None)
     ui.hit(id, box, text=f"{name}: {troops}" if troops else name, group="ending.allies")
     ui.focus_ring(id, box, 8)
     office, hue = government_of(game.scenario, ally.state, game.setup.bookmark)
-    draw_face(ui, office, getattr(c, hue), inner.x, inner.y, 50, flag_code(ally.state, game.names.words("flags", ally.state)))
-    x, room = inner.x + 60, inner.w - 56
-    ui.text(x, inner.y + 1, name, ui.fitting(name, 19, room, "medium"), c.text, "medium", most=room)
-    ui.text(x, inner.y + 27, troops, ui.fitting(troops, 14, room, least=12), c.good if ally.has_sent else c.second, most=room)
-    y = box.y + HEAD
+    draw_face(ui, office, getattr(c, hue), inner.x, inner.y, 50 * k, flag_code(ally.state, game.names.words("flags", ally.state)))
+    x, room = inner.x + 60 * k, inner.w - 56 * k
+    ui.text(x, inner.y + 1, name, ui.fitting(name, 19 * k, room, "medium"), c.text, "medium", most=room)
+    ui.text(
+        x,
+        inner.y + 27 * k,
+        troops,
+        ui.fitting(troops, 14 * k, room, least=12 * k),
+        c.good if ally.has_sent else c.second,
+        most=room,
+    )
+    y = box.y + HEAD * k
     for subject, choice in votes_of(ally):
         colour = {"yes": c.good, "no": c.bad}.get(choice, c.second)
-        used = ui.text(inner.right, y, translate(VOTE_WORDS[choice]), 15, colour, "bold", "right")
-        ui.text(inner.x, y, subject, 15, c.second, most=inner.w - used - 6)
-        y += VOTE_ROW
-    ui.line(inner.x, y + 5, inner.right, y + 5)
-    y += 11
+        used = ui.text(inner.right, y, translate(VOTE_WORDS[choice]), 15 * k, colour, "bold", "right")
+        ui.text(inner.x, y, subject, 15 * k, c.second, most=inner.w - used - 6 * k)
+        y += VOTE_ROW * k
+    ui.line(inner.x, y + 5 * k, inner.right, y + 5 * k)
+    y += 11 * k
     if not ally.pledges:
-        ui.text(inner.x, y, translate("You pledged nothing"), 14, c.third, most=inner.w)
+        ui.text(inner.x, y, translate("You pledged nothing"), 14 * k, c.third, most=inner.w)
     for ask in ally.pledges:
         colour = {"kept": c.good, "broken": c.bad}.get(ask.status, c.violet)
-        ui.text(inner.x, y, translate(PLEDGE_WORDS[ask.status]), 13, colour, "bold", most=inner.w)
-        y += 21 + ui.paragraph(Box(inner.x, y + 17, inner.w, 40), scenario_text(ask.entry.title), 14, c.text)
+        ui.text(inner.x, y, translate(PLEDGE_WORDS[ask.status]), 13 * k, colour, "bold", most=inner.w)
+        y += 21 * k + ui.paragraph(Box(inner.x, y + 17 * k, inner.w, 40 * k), scenario_text(ask.entry.title), 14 * k, c.text)
