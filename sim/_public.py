@@ -23,7 +23,7 @@ PUBLIC: dict[str, dict[str, str]] = {
         "sim.game.turns.table": "Table",
         "sim.game.turns.questions": "Question Move IllegalMove KINDS",
         "sim.game.core.failure": "SimulationError",
-        "sim.game.turns.baselines": "RandomPlayer autopilot judgement",
+        "sim.game.turns.baselines": "RandomPlayer autopilot judgement planner",
         "sim.game.turns.search": "Search",
         "sim.game.session": "Game AdvanceResult Order AN_ANSWER AN_EVENT AT_THE_DAY A_FAULT THE_END next_month",
         "sim.game.storage.saves": "save load replay listing info SaveInfo Replayed SaveError ENDING",

@@ -10,7 +10,7 @@ if TYPE_CHECKING:  # for editors and type checkers
     from sim.game.session import A_FAULT, AN_ANSWER, AN_EVENT, AT_THE_DAY, THE_END, AdvanceResult, Game, Order, next_month
     from sim.game.storage.autosaves import autosave
     from sim.game.storage.saves import ENDING, Replayed, SaveError, SaveInfo, info, listing, load, replay, save
-    from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
+    from sim.game.turns.baselines import RandomPlayer, autopilot, judgement, planner
     from sim.game.turns.questions import KINDS, IllegalMove, Move, Question
     from sim.game.turns.search import Search
     from sim.game.turns.table import Table

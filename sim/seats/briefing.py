@@ -3,8 +3,10 @@
 from datetime import date
 
 from sim.game.session import Game
+from sim.game.turns.calendar_descriptions import describe_outcomes, outcome_facts
 from sim.game.turns.descriptions import goal_facts, state_name
 from sim.game.turns.questions import Description
+from sim.game.view.calendar import Calendar
 from sim.game.view.situation import Situation, describe_story, localise
 from sim.utils.messages import Message, translatable
 from sim.utils.translation import translate, translate_message
@@ -30,6 +32,21 @@ ON_NUMBERS = translatable((
     'After an offer, "accepts 80%" is the chance that it is accepted. If it is, "keeps it 70%" is the chance that the state '
     'votes as promised, and "passing +10" is the change in the motion\'s chance, in percentage points.',
 ))  # fmt: skip
+CALENDAR_RULES = translatable((
+    "Your score, from 0 to 100, is the mean of security, office and independence when the announced crisis has ended. Allied "
+    "troops protect your security, and a defeat also costs office.",
+    "At a visit you may pledge what one ally asks for, which wins it over at once. Your rival then meets another ally's ask, "
+    "and that ally cools. Each act brings new asks and ends with a summit.",
+    "A pledge costs nothing until it is called, which may never happen. Then you keep it and pay its bill, or break it and lose "
+    "what it won. You may pledge the same thing to two allies, but only one can have it.",
+    "At a summit you may table one motion that makes the ruling easier. A rejection costs office, and frees you from your "
+    "pledges to those who voted no.",
+    "In the crisis you appeal, and the council votes. If you pass, your ministers ask for the troops that you have prepared for.",
+))  # fmt: skip
+ON_CALENDAR_NUMBERS = Message(
+    '"Ruling" is the chance that the council would rule for you if the crisis came today, and "troops" the chance that allies '
+    "would then come. A move shows them before and after it, without your rival's reply."
+)
 FALLS = translatable({
     "overthrow": "Your government was overthrown on {day}.",
     "coup": "Your government was removed by a coup on {day}.",
@@ -62,7 +79,10 @@ def briefing(game: Game, seat: str, numbers: bool) -> str:
         lines.append(translate("Other players govern {states}; the computer governs the rest.", language, states=others))
     else:
         lines.append(translate("The computer governs all other states.", language))
-    lines += [translate(rule, language) for rule in (*RULES, *(ON_NUMBERS if numbers else ()))]
+    rules, on_numbers = RULES, ON_NUMBERS
+    if Calendar(game, seat).exists:
+        rules, on_numbers = (RULES[0], *CALENDAR_RULES), (ON_CALENDAR_NUMBERS,)
+    lines += [translate(rule, language) for rule in (*rules, *(on_numbers if numbers else ()))]
     return "\n".join(filter(None, lines))
 
 
@@ -80,8 +100,13 @@ def outcome(game: Game, seat: str) -> Description:
     if (named := game.named_ending) is not None:
         lines.append(" ".join(localise(game.names, text).rstrip(".") + "." for text in (named.title, named.text) if text))
     goals, score = [goal_facts(game, goal) for goal in situation.goals()], round(situation.score(), 1)
-    lines += [translate(RESULTS[goal["result"]], language, **goal) for goal in goals]
+    facts = {"score": score, "goals": goals, "fall": fall.cause if fall is not None else None}
+    if (calendar := Calendar(game, seat)).exists:
+        lines.append(describe_outcomes(calendar))
+        facts["calendar"] = {"stage": calendar.stage, "outcomes": outcome_facts(calendar.outcomes())}
+    else:
+        lines += [translate(RESULTS[goal["result"]], language, **goal) for goal in goals]
     lines.append(
         translate("Score of {state} ({id}): {score:g} of 100.", language, state=state_name(game, seat), id=seat, score=score)
     )
-    return Description("\n".join(lines), {"score": score, "goals": goals, "fall": fall.cause if fall is not None else None})
+    return Description("\n".join(lines), facts)

@@ -7,9 +7,11 @@ from typing import Any, Literal, NamedTuple
 
 from sim.game.core.failure import Failure
 from sim.game.turns import descriptions
+from sim.game.turns.baselines import best_offers
 from sim.game.turns.questions import FORECASTS, PASS, VOTE, Description, IllegalMove, Move, Question
 from sim.game.turns.saved_schedule import read_note
 from sim.game.turns.table import Table
+from sim.game.view.calendar import Calendar
 from sim.game.view.law import Law
 from sim.scenario.errors import quote
 from sim.seats import briefing, explanation
@@ -24,6 +26,8 @@ STRIKES = 2
 """The illegal moves in a row after which a seat passes."""
 MEMBERS_LISTED = 6
 """The most computer states whose offers a view lists unasked. A council of 30 has some 400 offers."""
+OFFERS_LISTED = 3
+"""The most offers that a view lists unasked to a seat that follows a calendar."""
 
 
 class SeatError(ValueError):
@@ -154,11 +158,12 @@ class SeatSession:
             parts = [briefing.outcome(game, who)]
         elif question.seat != who:
             waiting = translate("It is the turn of {seat}.", self.language, seat=question.seat)
-            parts = [descriptions.situation(game, who), Description(waiting, {})]
+            parts = [self._switched(descriptions.situation(game, who)), Description(waiting, {})]
         else:
             listed, others = (question.moves, question.initiatives) if initiatives else (short_list(self.table, question), ())
             moves = (*listed, *others)
-            parts = [descriptions.situation(game, who), self._switched(question.matter), self._listing(question, listed, others)]
+            situation = self._switched(descriptions.situation(game, who))
+            parts = [situation, self._switched(question.matter), self._listing(question, listed, others)]
             if self.numbers and question.stakes:
                 parts.insert(-1, Description(question.stakes, {}))
         for part in parts:
@@ -289,7 +294,10 @@ class SeatSession:
                 hidden = ("acceptance",) if facts.get("to_player") else ()  # it would be the answer of that player's ministers
                 shown = {key: value for key, value in facts.items() if key not in hidden}
                 entries.append({"id": move.id, "category": move.category, "text": text, **shown})
-        if unlisted := len(question.moves) - len(listed):
+        unlisted = len(question.moves) - len(listed)
+        if unlisted and Calendar(self.game, question.seat).exists:
+            lines.append(translate("Further ways to bargain, listed with the initiatives: {n}.", language, n=unlisted))
+        elif unlisted:
             lines.append(
                 translate(
                     "{n} more moves lobby or make offers to members that are likelier to vote yes. They are legal too.",
@@ -341,9 +349,15 @@ class SeatSession:
 
 
 def short_list(table: Table, question: Question) -> tuple[Move, ...]:
-    """Return a question's moves, with lobbying and offers only for other players and the members least likely to vote yes."""
+    """Return a question's moves, with lobbying and offers only for other players and the members least likely to vote yes.
+
+    A seat that follows a calendar wins votes by its pledges. It is shown only the best offers, and only for its own motions.
+    """
     if question.kind != VOTE:
         return question.moves
+    if Calendar(table.game, question.seat).exists:
+        is_own = question.matter.facts["motion"]["proposer"] == question.seat
+        return (*question.answers, *(best_offers(table, "yes")[:OFFERS_LISTED] if is_own else ()))
     leanings = question.matter.facts["motion"]["yes"]
     computers = sorted((state for state in leanings if state not in table.seats), key=leanings.get)
     skipped = computers[MEMBERS_LISTED:]

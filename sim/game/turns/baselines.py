@@ -1,4 +1,4 @@
-"""Baseline players for a `Table`: random, autopilot and judgement. The fourth is `sim.game.turns.search.Search`."""
+"""Baseline players for a `Table`: random, autopilot, judgement and planner. The fifth is `sim.game.turns.search.Search`."""
 
 from random import Random
 
@@ -6,6 +6,7 @@ from sim.game.session import Game
 from sim.game.turns.bargains import made_today
 from sim.game.turns.questions import FIGHT, PASS, VOTE, Move, Question
 from sim.game.turns.table import Table
+from sim.game.view.calendar import DECISIONS, Calendar
 
 INFLUENCE, MONEY = 0.8, 1.0
 """What judgement gives for a point of influence and for a month of budget, in points of a meter at 50."""
@@ -44,15 +45,38 @@ def judgement(table: Table, bargains: bool = True) -> Move:
 
     Cards are answered for the meter that is in most trouble. Votes follow the ministers' advice and, with `bargains`, the best
     offer for the same side is made first. Other decisions, and fights, are left to ministers and commanders.
+
+    In a calendar it follows the rule of thumb of computer states, makes no offers before the crisis, and then asks for the troops
+    that it has prepared for.
     """
     question = open_question(table)
+    calendar = Calendar(table.game, question.seat)
+    stage = calendar.stage if calendar.exists else ""
+    if is_calendar_question(question):
+        return next(move for move in question.answers if move.id == calendar.advice())
+    if stage == "crisis" and any(move.category == "appeal" for move in question.answers):
+        return next((move for move in question.answers if move.option == calendar.entry.crisis.measure), question.answers[0])
     if question.kind == VOTE:
         side = advised_side(table)
-        offers = best_offers(table, side) if bargains else []
+        offers = best_offers(table, side) if bargains and stage != "open" else []
         return offers[0] if offers else question.move(f"vote:{side}") or question.answers[0]
     if question.kind == FIGHT:
         return question.answers[0]
     return max(question.answers, key=lambda move: printed_worth(table.game, question.seat, move))
+
+
+def planner(table: Table) -> Move:
+    """Answer a calendar's visits, calls and summits by simulating the rest of it, and everything else as `judgement` does."""
+    question = open_question(table)
+    if not is_calendar_question(question):
+        return judgement(table)
+    values = Calendar(table.game, question.seat).plan().result()
+    return max(question.answers[1:], key=lambda move: values[move.id])
+
+
+def is_calendar_question(question: Question) -> bool:
+    """Return whether a question is a calendar's visit, call or summit."""
+    return any(move.order is not None and move.order.kind in DECISIONS for move in question.answers)
 
 
 def advised_side(table: Table) -> str:

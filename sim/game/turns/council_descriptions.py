@@ -2,8 +2,10 @@
 
 from sim.game.cards.ledger import season_price
 from sim.game.session import Game
+from sim.game.turns.calendar_descriptions import describe_matter
 from sim.game.turns.fight_descriptions import describe_reaction, describe_reaction_option, describe_request
 from sim.game.turns.questions import Description, Facts
+from sim.game.view import calendar
 from sim.game.view.bargains import Offer
 from sim.game.view.council import Action, Council
 from sim.game.view.fights import Fights
@@ -26,6 +28,8 @@ BALLOTS = {
 
 def describe_decision(game: Game, decision: OpenDecision) -> Description:
     """Describe a decision that has no card."""
+    if decision.kind in calendar.DECISIONS:
+        return describe_matter(calendar.Calendar(game, str(decision.state)))
     language = game.names.language
     facts = {"decision": decision.kind, "organisation": decision.organisation, "subject": decision.subject}
     if decision.kind in ("deal", "keep"):

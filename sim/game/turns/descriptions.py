@@ -7,8 +7,10 @@ from sim.game.cards.hand import DealtCard
 from sim.game.cards.hand import Offer as CardOffer
 from sim.game.core.goals import Goal
 from sim.game.session import Game
+from sim.game.turns.calendar_descriptions import describe_position
 from sim.game.turns.council_descriptions import describe_decision
 from sim.game.turns.questions import Description, Facts
+from sim.game.view.calendar import Calendar
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import (
@@ -31,7 +33,11 @@ def state_name(game: Game, state: str) -> str:
 
 
 def situation(game: Game, seat: str) -> Description:
-    """Describe the date and a seat's meters, resources, indicators, open goals and debts."""
+    """Describe the date and a seat's meters, resources, indicators, open goals and debts.
+
+    In the text of a seat that follows a calendar, its position replaces the meters and the graded goals.
+    """
+    calendar = Calendar(game, seat)
     seen, names, language = Situation(game, seat), game.names, game.names.language
     debts = [{"deal": deal.number, "text": deal.text.rstrip("."), "until": deal.due.isoformat()} for deal in seen.debts()]
     facts: dict[str, Any] = {
@@ -43,10 +49,10 @@ def situation(game: Game, seat: str) -> Description:
     if seat in game.cabinets:
         resources = seen.resources()
         readings = (f"{translate(METER_NAMES[name], language)} {level:.0f}" for name, level in seen.shown_meters().items())
+        lines[0] += "" if calendar.exists else f" {', '.join(readings)}."
         lines[0] += " " + translate(
-            "{meters}. Influence {influence}. Money {money} (1 is {million} million USD).", language,
-            meters=", ".join(readings), influence=format_points(resources.shown_influence, language),
-            money=format_points(resources.money, language),
+            "Influence {influence}. Money {money} (1 is {million} million USD).", language,
+            influence=format_points(resources.shown_influence, language), money=format_points(resources.money, language),
             million=format_number(resources.month_money, language, int(resources.month_money < 10)),
         )  # fmt: skip
         meters = {name: round(float(level), 1) for name, level in seen.meters().items()}
@@ -58,13 +64,14 @@ def situation(game: Game, seat: str) -> Description:
         ]
         lines.append(" ".join("{label}: {text}.".format(**one) for one in facts["indicators"]))
     for goal, shown in zip(seen.goals(), facts["goals"], strict=True):
-        if goal.is_open:
+        if goal.is_open and not (calendar.exists and goal.entry.score is not None):
             line = translate("Goal (weight {weight:g}): {title}. {condition}.", language, **shown)
             lines.append(f"{line} {describe_deadline(names, goal, shown['due'])}")
     lines += [
         translate("You still owe your part of this deal, which runs until {until}: {text}.", language, **one) for one in debts
     ]
-    return Description("\n".join(lines), facts)
+    general = Description("\n".join(lines), facts)
+    return general.then(describe_position(calendar)) if calendar.exists else general
 
 
 def goal_facts(game: Game, goal: Goal) -> Facts:

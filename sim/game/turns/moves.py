@@ -56,9 +56,10 @@ def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
 
 def calendar_moves(seen: calendar.Calendar) -> Iterator[Move]:
     """Yield the answers to a visit, a call or a summit."""
-    for id, (order, _) in seen.orders().items():
-        describe = partial(calendar_descriptions.describe_answer, seen, id)
-        yield Move(id, "decision", partial(seen.game.give, order), describe, order, ends_turn=True, option=order.option)
+    for id, (order, subject) in seen.orders().items():
+        make, describe = partial(seen.game.give, order), partial(calendar_descriptions.describe_answer, seen, id)
+        numbers = partial(calendar_descriptions.answer_numbers, seen, order.kind, subject)
+        yield Move(id, "decision", make, describe, order, ends_turn=True, option=order.option, estimate=numbers)
 
 
 def lawful(game: Game, decision: OpenDecision, moves: Iterable[Move]) -> Iterator[Move]:

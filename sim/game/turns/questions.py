@@ -22,7 +22,7 @@ ALLIANCE = frozenset(("vote", "offer", "appeal", "contingent", "clause", "member
 Facts = Mapping[str, Any]
 """Plain data that can be written as JSON."""
 FORECASTS = frozenset(
-    ("chance", "works", "fails", "if_left", "effects", "acceptance", "gain", "yes", "ministers_yes", "ends", "advice")
+    ("chance", "works", "fails", "if_left", "effects", "acceptance", "gain", "yes", "ministers_yes", "ends", "advice", "outlook")
 )
 """The keys of facts that hold printed effects and chances, as opposed to the situation and prices."""
 
