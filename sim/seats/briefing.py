@@ -1,6 +1,7 @@
 """What a seat reads before its first question and after its last."""
 
 from datetime import date
+from typing import Any
 
 from sim.game.session import Game
 from sim.game.turns.calendar_descriptions import describe_outcomes, outcome_facts
@@ -100,7 +101,7 @@ def outcome(game: Game, seat: str) -> Description:
     if (named := game.named_ending) is not None:
         lines.append(" ".join(localise(game.names, text).rstrip(".") + "." for text in (named.title, named.text) if text))
     goals, score = [goal_facts(game, goal) for goal in situation.goals()], round(situation.score(), 1)
-    facts = {"score": score, "goals": goals, "fall": fall.cause if fall is not None else None}
+    facts: dict[str, Any] = {"score": score, "goals": goals, "fall": fall.cause if fall is not None else None}
     if (calendar := Calendar(game, seat)).exists:
         lines.append(describe_outcomes(calendar))
         facts["calendar"] = {"stage": calendar.stage, "outcomes": outcome_facts(calendar.outcomes())}
