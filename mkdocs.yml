@@ -42,6 +42,7 @@ nav:
       - how-to/write-cards.md
       - how-to/write-goals.md
       - how-to/write-a-campaign.md
+      - how-to/write-a-calendar.md
       - how-to/make-a-mod.md
       - how-to/translate-a-scenario.md
       - how-to/add-a-language.md

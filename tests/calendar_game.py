@@ -25,7 +25,7 @@ class Play:
     """Celia's game, from its first visit."""
 
     def __init__(self, *overrides: str, seed: int = 1) -> None:
-        self.table = Table.start(FIVE, "CEL", "eve", seed=seed, overrides=overrides)
+        self.table = Table.start(FIVE, "CEL", "eve", seed=seed, ask=["decision"], overrides=overrides)
         self.game = self.table.game
         self.view = Calendar(self.game, "CEL")
 

@@ -37,7 +37,8 @@ SIZES = {
 }  # fmt: skip
 SETTING_SIZES = {"Q": len(TREND_NAMES), "T": 2, "L": 1, "G": 1, "H": 1, "E": 2, "I": 4, "W": 1, "c": 1, "J": 1, "w": 1, "j": 1,
                  "h": 1, "A": 1, "g": 1, "f": 1, "y": 1, "x": 1, "reference_inputs": 1, "goal_definitions": 1, "goal_wants": 1,
-                 "routes": 1, "stocks": 1, "supplies": 1, "budgets": 1, "garrisons": 1, "asks": 1, "calendar_steps": 1}  # fmt: skip
+                 "routes": 1, "stocks": 1, "supplies": 1, "budgets": 1, "garrisons": 1,
+                 "asks": 1, "calendar_steps": 1}  # fmt: skip
 
 
 class Small(NamedTuple):

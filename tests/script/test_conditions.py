@@ -317,7 +317,7 @@ OF_CALENDAR = (
 
 @pytest.fixture(scope="module")
 def calendar():
-    measures = ", ".join(f"m{index}: {{title: M, expression: '{text}'}}" for index, text in enumerate(OF_CALENDAR))
+    measures = ", ".join(f"m{index}: {{title: M, unit: share, expression: '{text}'}}" for index, text in enumerate(OF_CALENDAR))
     play = calendar_game.Play(calendar_game.FRIENDS, f"measures={{{measures}}}")
     return play.answer(
         "visit:pledge:ARD", "visit:pledge:BOR", "summit:table:observers", "call:keep", "call:break", "visit:pledge:BOR"

@@ -3,7 +3,7 @@
 from datetime import date
 
 import pytest
-from calendar_game import ENEMIES, FIVE, FRIENDS, WITH_RIVAL, Play
+from calendar_game import ENEMIES, FIVE, FRIENDS, WITH_RIVAL, Play, leans
 
 from sim.engine.run import Run
 from sim.game.storage import saves
@@ -46,7 +46,11 @@ def test_the_calendar_closes_on_its_last_day_while_the_fight_goes_on():
 
 
 def test_the_computer_follows_a_calendar_that_nobody_plays():
-    start, seen, digests = build(load(FIVE, [WITH_RIVAL])), set(), []
+    start, seen, digests = (
+        build(load(FIVE, [WITH_RIVAL, leans(ARD=1, BOR=1, DUN=1, EST=1), "parameters.calendar_resolve=60"])),
+        set(),
+        [],
+    )
     for seed in (1, 2, 3, 1):
         run = Run(start, seed)
         events, _ = run.finish()

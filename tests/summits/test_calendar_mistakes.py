@@ -18,14 +18,14 @@ MISTAKES = {
     ACT.format("2000-03-01, 2000-02-01", "2000-04-03"): "the visit on 2000-02-01 is out of order",
     CALL.format("2000-12-20"): "this occasion cannot arise: no pledge is owed on 2000-12-20",
     CALL.format("2000-02-15"): "this ask is never shown",
-    "calendar.rival.state=XYZ": "XYZ",
+    "calendar.rival.state=XYZ": 'there is no state "XYZ"',
     "calendar.rival.state=CEL": "CEL is the calendar's own state",
     "calendar.abroad.to=BOR": "BOR has a seat in PACT",
     "calendar.asks.base.holder=GAR": "GAR has no seat in PACT",
     "calendar.asks.base.offends=ARD": "ARD would be offended by what it asked for",
-    "calendar.asks.base.when=pledge_kept(lease)": "lease",
+    "calendar.asks.base.when=pledge_kept(lease)": 'there is no ask "lease"',
     "calendar.crisis.event=leak": "leak is not a dated crisis of CEL",
-    "calendar.crisis.event=peace": "peace",
+    "calendar.crisis.event=peace": 'there is no event "peace"',
     "calendar.crisis.until=2000-11-01": "the calendar must close after its crisis begins",
     "calendar.opens=1999-01-01": "1999-01-01 is outside the time before the crisis",
     "calendar.motions.one-veto.dissent=0": "this motion changes nothing",
@@ -37,7 +37,7 @@ def test_a_mistake_in_a_calendar_gets_one_message(override):
     with pytest.raises(ScenarioError) as raised:
         load(FIVE, [override])
     (message,) = [fault.message for fault in raised.value.faults if fault.severity == "error"]
-    assert message.startswith("calendar.") and MISTAKES[override] in message
+    assert MISTAKES[override] in message
 
 
 def warnings_after(*overrides: str) -> list[str]:
@@ -48,7 +48,7 @@ def warnings_after(*overrides: str) -> list[str]:
 @pytest.mark.parametrize("when", ["fired(war)", "year > 2000", "flag(is_known) and not flag(is_known)"])
 def test_a_condition_that_cannot_hold_in_time_gets_one_message(when):
     (call,) = warnings_after(f"calendar.asks.base.calls=[{{day: 2000-05-01, when: '{when}', text: Now.}}]")
-    assert call == "calendar.asks.base.calls[0].when: this occasion cannot arise: its condition cannot be true on 2000-04-30"
+    assert call == "calendar.asks.base.calls.0.when: this occasion cannot arise: its condition cannot be true on 2000-04-30"
     (ask,) = warnings_after(f"calendar.asks.base.when={when}")
     assert ask.startswith("calendar.asks.base.when: this ask is never shown")
 

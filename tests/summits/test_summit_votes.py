@@ -3,8 +3,11 @@
 from itertools import product
 from math import prod
 
+import numpy as np
 import pytest
 from calendar_game import ALLIES, ENEMIES, FRIENDS, Play, leans
+
+from sim.engine.calendar_forecasts import read_outlook
 
 
 def dissent(play: Play) -> int:
@@ -46,11 +49,10 @@ def test_one_member_other_than_the_leading_power_defends_its_veto():
 
 @pytest.mark.parametrize("tolerated", [0, 1, 2])
 def test_the_chance_of_the_ruling_is_the_sum_over_all_votes_that_carry_it(tolerated):
-    outlook = Play(f"organisations.PACT.charter.dissent={tolerated}", leans(ARD=1)).reach("visit").view.outlook()
-    total = 0.0
-    for noes in product((False, True), repeat=len(ALLIES)):
-        if not noes[0] and sum(noes) <= tolerated:
-            total += prod(
-                outlook.odds[ally].no if no else 1 - outlook.odds[ally].no for ally, no in zip(ALLIES, noes, strict=True)
-            )
-    assert 0.01 < total < 0.99 and outlook.ruling == pytest.approx(total)
+    game = Play(f"organisations.PACT.charter.dissent={tolerated}", leans(ARD=3, BOR=2, DUN=2, EST=1)).reach("visit").game
+    odds = np.zeros((len(game.names.states), 2))
+    ruling, _ = read_outlook(game.space.fork().world, game.setting, odds)
+    chances_of_no = [odds[game.names.state(voter), 1] for voter in (*ALLIES, "CEL")]  # the leading power is the first
+    carrying = (noes for noes in product((0, 1), repeat=5) if not noes[0] and sum(noes) <= tolerated)
+    total = sum(prod(chance if no else 1 - chance for chance, no in zip(chances_of_no, noes, strict=True)) for noes in carrying)
+    assert 0.01 < total < 0.99 and ruling == pytest.approx(total)
