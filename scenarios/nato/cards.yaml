@@ -559,7 +559,7 @@ cards:
     calls: trust
     since: 2008-09-01
     until: 2009-02-28
-    when: 'member(EST, NATO)'
+    when: 'member(EST, NATO) and not by_ballot(NATO, use_of_force)'
     once: true
     place: Tallinn
     speaker: {office: foreign minister}

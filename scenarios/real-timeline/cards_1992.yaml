@@ -1818,7 +1818,7 @@ cards:
     calls: trust
     since: 1994-05-01
     until: 1994-08-31
-    when: 'in_force(CSTO) and member(me, CSTO)'
+    when: 'in_force(CSTO) and member(me, CSTO) and not by_ballot(CSTO, use_of_force)'
     once: true
     place: Moscow
     speaker: {office: foreign minister}

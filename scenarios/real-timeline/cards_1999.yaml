@@ -470,7 +470,7 @@ cards:
     calls: trust
     since: 1999-11-01
     until: 2001-03-31
-    when: 'member(me, CSTO) and in_force(CSTO) and fired(batken_1999)'
+    when: 'member(me, CSTO) and in_force(CSTO) and fired(batken_1999) and not by_ballot(CSTO, use_of_force) and not troops_allowed(CSTO, revolt)'
     past: {member: true}
     once: true
     place: Moscow

@@ -627,7 +627,7 @@ cards:
     calls: trust
     since: 2010-04-01
     until: 2010-07-31
-    when: 'fired(kyrgyz_april_2010) and not fired(amendments_2010) and member(me, CSTO)'
+    when: 'fired(kyrgyz_april_2010) and not fired(amendments_2010) and member(me, CSTO) and not troops_allowed(CSTO, revolt)'
     past: {member: true}
     opens: true
     once: true

@@ -50,6 +50,9 @@ cards:
             - enlist: {of: kyrgyz_june_2010, men: 2000}
             - shift: {grievance: [UZB, KGZ], by: 0.12}
     leave: {answer: call, says: "Ask the council for peacekeepers."}
+    variants:
+      - when: "troops_allowed(CSTO, revolt)"
+        text: "Kyrgyz and Uzbek crowds are killing each other in Osh, and your army cannot separate them. The amended charter allows troops in a crisis at home. You can ask for peacekeepers, ask for equipment, or rely on your own reservists."
 
   a-vote-in-the-ashes:
     bookmark: four-nights-in-june
@@ -279,7 +282,7 @@ cards:
     calls: trust
     since: 2010-08-01
     until: 2010-11-30
-    when: 'fired(kyrgyz_june_2010) and not fired(amendments_2010) and member(me, CSTO)'
+    when: 'fired(kyrgyz_june_2010) and not fired(amendments_2010) and member(me, CSTO) and not by_ballot(CSTO, use_of_force) and not troops_allowed(CSTO, revolt)'
     past: {member: true}
     opens: true
     once: true
@@ -359,6 +362,9 @@ cards:
           do:
             - shift: {debt: [BLR, KGZ], by: 0.2}
     leave: {answer: drop, says: "Try him in his absence."}
+    variants:
+      - when: "by_ballot(CSTO, use_of_force) or by_ballot(CSTO, aid)"
+        text: "The president whom you overthrew lives in a villa in Belarus, your ally, which refuses to hand him over. The families of those shot in April demand that you expel its ambassador. Belarus can be outvoted now, but you may still need its vote."
 
   a-finn-counts-the-dead:
     bookmark: four-nights-in-june
@@ -939,6 +945,9 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.06}
             - shift: {opinion: [UZB, CSTO], by: -0.05}
     leave: {answer: absent, says: "Neither sign nor block it."}
+    variants:
+      - when: "troops_allowed(CSTO, revolt)"
+        text: "The charter already allows troops for crises inside a member state. In December the allies mean to go further, and act without those who object. You fear Russian soldiers in the Fergana Valley, and can still veto that reform. Moscow will pay for your silence."
 
   twenty-five-men-in-uniform:
     bookmark: four-nights-in-june
@@ -1420,6 +1429,9 @@ cards:
             - shift: {grievance_with: [KGZ, CSTO], by: 0.15}
             - shift: {credibility: CSTO, by: -0.05}
     leave: {answer: lawyers, says: "Call it an internal matter."}
+    variants:
+      - when: "troops_allowed(CSTO, revolt)"
+        text: "Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The amended charter allows troops against riots. You can ask the council, or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in Osh."
 
   the-fence-at-kant:
     bookmark: four-nights-in-june

@@ -489,6 +489,9 @@ cards:
           do:
             - enlist: {of: syunik_2021, men: 600}
     leave: {says: "The foreign minister decides whom to ask.", threat: 3}
+    variants:
+      - when: "troops_allowed(CSTO, border)"
+        text: "Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. The border was never marked, but the amended charter allows troops even there. Now the council must vote to send them."
 
   a-third-friend:
     bookmark: forty-four-days

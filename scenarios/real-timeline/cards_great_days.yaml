@@ -47,6 +47,9 @@ cards:
             - shift: {grievance_with: [KGZ, CSTO], by: 0.1}
             - shift: {credibility: CSTO, by: -0.03}
     leave: {says: "Ministers will call it an internal affair.", answer: lawyers}
+    variants:
+      - when: "troops_allowed(CSTO, revolt)"
+        text: "Mobs are killing Uzbeks in southern Kyrgyzstan, and its interim president asks you for troops. The amended charter allows them, if the council agrees. Your paratroopers could be there in six hours, without the council, and Uzbekistan would object."
 
   men-without-badges:
     bookmark: five-days-in-august
