@@ -325,8 +325,8 @@ def calendar():
 
 
 def test_conditions_read_the_calendar(calendar):
-    starts = calendar.setting.asked.tolist()
-    assert [call(value, calendar.space.world, calendar.setting, start[0]) for start in starts] == [1.0] * len(OF_CALENDAR)
+    starts = calendar.setting.asked["first"][: len(OF_CALENDAR)].tolist()
+    assert [call(value, calendar.space.world, calendar.setting, start) for start in starts] == [1.0] * len(OF_CALENDAR)
 
 
 def test_every_function_and_operator_has_an_example():

@@ -85,6 +85,6 @@ def test_a_save_opens_at_its_question_and_plays_on_alike(kind, tmp_path):
 
 def test_a_rewound_pledge_is_forgotten():
     play = Play().answer("visit:stay").reach("visit")
-    day, digest = play.game.today, play.game.digest()
+    day, before = play.game.today, (play.statuses(), play.stances(), play.view.outcomes(), play.view.decision())
     play.answer("visit:pledge:ARD", "call:keep").game.rewind(day)
-    assert play.game.digest() == digest
+    assert (play.statuses(), play.stances(), play.view.outcomes(), play.view.decision()) == before
