@@ -18,8 +18,11 @@ from sim.game.turns.questions import CARD, DECISION, VOTE
 from sim.gui.app import App
 from sim.gui.picture_file import save_picture
 from sim.gui.screens.battle.result import NAME as AFTERMATH
+from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.downfall import ending_of, results_of
+from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.scenario_loader import world_of
 from sim.gui.screenshot_subjects import check_subject
 from sim.gui.settings import Settings
@@ -49,8 +52,11 @@ PANELS = (
     "charts",
 )
 DIALOGS = ("menu", "settings", "save", "load", "decision", "amend", "count", "handover")
-SCREENS = ("opening", "start", "briefing", "tutorial")
-"""Full screens: the opening screen, the same with the list of scenarios or with the first day selected, and a tutorial step."""
+SCREENS = ("featured", "opening", "start", "briefing", "tutorial")
+"""Full screens: the featured starts, free play, the list of scenarios, a briefing, and a tutorial step.
+
+The briefing of a scenario that is not a featured start is free play with its first day selected.
+"""
 CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath")
 """Screens of a card game, whose bookmark is named after a colon.
 
@@ -96,6 +102,11 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     )  # fmt: skip
     app = App(wanted.size, headless=True, settings=settings)
     app.now = 10.0
+    start = next((one for one in featured_starts() if one.world.id == wanted.scenario), None) if name == "briefing" else None
+    if name == "featured" or start is not None:
+        app.push(OpeningScreen(app) if start is None else Briefing(app, start))
+        app.settle(3)
+        return app
     if name in ("opening", "start", "briefing"):
         return opening_screen(app, wanted, FIRST_DAY if name == "briefing" else about, name == "start")
     if name == "operations" and not about:
@@ -150,8 +161,6 @@ def game_of(wanted: ScreenshotRequest) -> Game:
 
 def opening_screen(app: App, wanted: ScreenshotRequest, bookmark: str, is_listing: bool = False) -> App:
     """Show the opening screen with a scenario's starts, or the list of all scenarios. Raises ValueError for a wrong bookmark."""
-    from sim.gui.screens.flow.main_menu import OpeningScreen
-
     chosen = bookmark_in(start_of(wanted.scenario, (), "scripted", False).scenario, bookmark)
     screen = OpeningScreen(app, bookmark and chosen, wanted.seat or "", wanted.scenario)
     screen.is_listing = is_listing

@@ -129,6 +129,7 @@ def play(bookmark: str, months: int, display: str) -> Path:
     with tempfile.TemporaryDirectory() as folder:
         player = Player(Path(folder), display)
         try:
+            player.click("opening.free", seconds=120)
             player.wait("Begin as ", 120)
             player.click(f"opening.mark.{bookmark}", seconds=60)
             time.sleep(1)

@@ -24,7 +24,7 @@ def main(folder: str) -> None:
         began = time.monotonic()
         player = Player(Path(home), display, program=(str(program),))
         try:
-            player.wait("Begin as ", 120)
+            player.wait("#opening.tutorial [", 120)
             opened = time.monotonic() - began
             player.click("opening.tutorial", seconds=60)
             player.wait("Shots across the sound", 120)

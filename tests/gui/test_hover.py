@@ -91,6 +91,7 @@ def test_what_a_click_opens_is_not_covered_by_a_tooltip_of_what_was_clicked():
 
 def test_enter_begins_the_game_after_a_state_was_clicked():
     stage = Stage(OpeningScreen)
+    stage.click("opening.free")
     stage.until(lambda: stage.ui.place_of("opening.seat.KAZ") is not None)
     stage.click("opening.seat.KAZ")
     start = stage.app.top

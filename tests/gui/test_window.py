@@ -36,7 +36,8 @@ def test_menu_save_and_load_in_a_real_window(player, tmp_path):
 
 def test_the_first_month_in_a_real_window(player):
     """From the first screen to the second month: a day, a card, an answer."""
-    player.wait("Begin as ")
+    player.wait("#opening.free [")
+    player.click("opening.free", until="Begin as ")
     player.click("opening.mark.bloody-january", until="Begin as Kazakhstan")
     player.key("Return", until="#table.start [")
     player.click("table.card.0", until="#event.give [")

@@ -31,6 +31,7 @@ def dealt(stage: Stage) -> GameScreen:
 
 def test_the_opening_begins_a_game_and_a_month_is_played_by_keyboard():
     stage = Stage(OpeningScreen)
+    stage.click("opening.free")
     stage.until(lambda: stage.app.top.scenario is not None)
     stage.app.top.seed = "3"
     for title in ("Six Signatures", "Bloody January", "An Ocean Away"):
@@ -89,6 +90,7 @@ def test_what_a_card_says_is_all_there_is_to_know(monkeypatch):
 
 def test_other_worlds_are_one_step_away_and_so_is_the_way_back():
     stage = Stage(OpeningScreen)
+    stage.click("opening.free")
     stage.until(lambda: stage.app.top.scenario is not None)
     stage.until(lambda: "siberia" in stage.app.top.read)
     stage.click("opening.world.siberia")
@@ -112,6 +114,7 @@ def test_the_screens_are_drawn_without_a_window():
 
 def test_the_cards_of_another_world_are_reached_from_the_list_of_worlds():
     stage = Stage(OpeningScreen)
+    stage.click("opening.free")
     stage.click("opening.worlds")
     stage.until(lambda: "ecowas" in stage.app.top.listed.loaded)
     stage.step(count=2)
@@ -145,6 +148,7 @@ def test_no_card_covers_the_button_that_starts_the_month_and_no_line_of_it_anoth
 def test_two_people_share_the_screen_month_by_month():
     """Each has a hand of his own; the month begins when both have planned it, and nobody sees the other's cards."""
     stage = Stage(OpeningScreen, size=(1280, 800), reduced_motion=True)
+    stage.click("opening.free")
     stage.until(lambda: stage.app.top.scenario is not None)
     stage.app.top.seed = "3"
     stage.click("opening.mark.bloody-january")

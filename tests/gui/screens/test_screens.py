@@ -39,6 +39,7 @@ def view_of(stage):
 
 def test_start_screen_offers_worlds_states_and_begins(tmp_path):
     stage = Stage(OpeningScreen, size=(1600, 900))
+    stage.click("opening.free")
     opening = stage.app.top
     stage.click("opening.worlds")
     stage.until(lambda: opening.scenario is not None and "ballot-2010" in opening.listed.loaded)
@@ -364,6 +365,7 @@ def test_palettes_and_text_sizes_draw(stage):
 
 def test_an_observer_starts_on_the_first_day_and_reads_how_time_passes():
     stage = Stage(OpeningScreen, size=(1920, 1080))
+    stage.click("opening.free")
     stage.until(lambda: stage.ui.place_of("opening.watch") is not None)
     stage.click("opening.watch")
     stage.click("opening.begin")

@@ -18,8 +18,10 @@ from sim.gui.kit.theme import Colour
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, button, explain
 from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.calendar_ending_allies import draw_allies
 from sim.gui.screens.flow.epilogue import WAIT, WHITE, Epilogue
+from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.vocab.number_format import percent
@@ -167,13 +169,22 @@ class CalendarEnding:
             return self.error
         return luck_words(self.review.yours.score, self.expected.outcomes.score)
 
+    def play_again(self) -> None:
+        """Go to the briefing of the same start, or to free play if it is not featured."""
+        setup = self.game.setup
+        start = next((one for one in featured_starts() if (one.world.id, one.bookmark) == (setup.scenario, setup.bookmark)), None)
+        if start is None:
+            self.app.home(OpeningScreen(self.app, setup.bookmark, self.seat, setup.scenario))
+        else:
+            self.app.home(OpeningScreen(self.app))
+            self.app.push(Briefing(self.app, start))
+
     def draw_buttons(self, ui: Ui, box: Box) -> None:
         """Draw the ways on: another game, the full comparison of histories, and the main menu."""
         k = zoom_of(ui)
         again, history, _, menu = box.columns(4, GAP)
-        setup = self.game.setup
         if button(ui, "ending.again", again, translate("Play again"), "play", primary=True, default=True, size=17 * k):
-            self.app.home(OpeningScreen(self.app, setup.bookmark, self.seat, setup.scenario))
+            self.play_again()
         if button(ui, "ending.history", history, translate("What else you changed"), "git-branch", size=17 * k):
             self.app.replace(Epilogue(self.app, self.game, self.seat))
         if button(ui, "ending.menu", menu, translate("Main menu"), "home", size=17 * k):

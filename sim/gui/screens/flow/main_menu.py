@@ -1,4 +1,4 @@
-"""The opening screen, where the player chooses a world, a start, a game length and one or more states."""
+"""The opening screen, with the featured starts and, under free play, any world, start, game length and states."""
 
 import secrets
 import threading
@@ -27,6 +27,7 @@ from sim.gui.own_scenarios import own_folder, own_scenarios
 from sim.gui.save_slots import cards_seen
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.map_preview import Previews
+from sim.gui.screens.flow.featured_page import draw_featured_page
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu_countries import details, options_dialog, stars
 from sim.gui.screens.flow.main_menu_entries import menu
@@ -48,7 +49,8 @@ if TYPE_CHECKING:
     from sim.gui.app import App
 
 FIRST = "bloody-january"
-"""The bookmark that is chosen at first."""
+"""The bookmark that is chosen at first in free play."""
+EDGE, GAP = 38.0, 32.0
 LENGTH_WORDS = {"hour": "An hour", "evening": "An evening", "campaign": "A campaign"}
 LENGTH_ICONS = {"hour": "hourglass", "evening": "moon", "campaign": "calendar-days"}
 
@@ -60,9 +62,12 @@ HEAT_WORDS = {1: "uneasy", 2: "dangerous", 3: "war"}
 class OpeningScreen:
     """The first screen."""
 
-    def __init__(self, app: "App", bookmark: str = "", seat: str = "", world: str = WORLD) -> None:
-        """Preselect a scenario (an id or a path), one of its bookmarks and a state."""
+    def __init__(self, app: "App", bookmark: str = "", seat: str = "", world: str = "") -> None:
+        """Show the featured starts or, given a scenario (an id or a path), free play with a bookmark and a state preselected."""
         self.app = app
+        self.is_featuring = not (world or bookmark)
+        """Whether the featured starts are shown instead of free play. No scenario is loaded for them."""
+        world = world or WORLD
         self.read: dict[str, Scenario] = {}
         """The loaded scenarios by id."""
         self.summaries: dict[str, ScenarioSummary] = {}
@@ -99,7 +104,7 @@ class OpeningScreen:
         self.previews = Previews()
         self.closed = False
         self.thread: threading.Thread | None = None
-        """Loads scenarios. It starts on the first frame, so not while this screen is hidden under another."""
+        """Loads scenarios. It starts on the first frame of free play, so not while this screen is hidden under another."""
 
     def _load(self) -> None:
         """Load the selected scenario, then the featured ones."""
@@ -141,7 +146,7 @@ class OpeningScreen:
         """Select a scenario and show its starts."""
         if world != self.world:
             self.world, self.chosen, self.seat, self.beside, self.watching = world, "", "", set(), False
-        self.is_listing = False
+        self.is_listing = self.is_featuring = False
 
     def choose_start(self, bookmark: str) -> None:
         """Select a bookmark of the selected scenario."""
@@ -158,17 +163,29 @@ class OpeningScreen:
     # -- a frame ------------------------------------------------------------------------------------------------------
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
+        screen = ui.screen
+        draw_night(ui)
+        left = max(230.0, min(312.0, screen.w * 0.162))
+        menu(ui, self, Box(EDGE, 40, left, screen.h - 64))
+        page = Box(EDGE + left + GAP, 40, screen.w - 2 * EDGE - left - GAP, screen.h - 76)
+        if self.is_featuring:
+            draw_featured_page(ui, self, page)
+        else:
+            self.free_play(ui, page)
+        if self.dialog == "options" and options_dialog(ui, self):
+            self.dialog = ""
+        if (self.dialog == "settings" and draw_settings(ui, self.app)) or (self.dialog == "load" and draw_load(ui, self.app)):
+            self.dialog = ""
+
+    def free_play(self, ui: Ui, page: Box) -> None:
+        """Draw the choice of any world, start and state."""
         is_missing = self.world not in self.read and self.world not in self.faults
         if self.thread is None or (is_missing and not self.thread.is_alive()):
             self.thread = start_background_thread(self._load, "opening")
         screen = ui.screen
-        draw_night(ui)
-        edge, gap = 38.0, 32.0
-        left = max(230.0, min(312.0, screen.w * 0.162))
         right = max(300.0, min(413.0, screen.w * 0.218))
-        menu(ui, self, Box(edge, 40, left, screen.h - 64))
-        middle = Box(edge + left + gap, 40, screen.w - 2 * edge - left - right - 2 * gap, screen.h - 64)
-        chosen = Box(screen.w - edge - right, 40, right, screen.h - 76)
+        middle = page._replace(w=page.w - right - GAP, h=screen.h - 64)
+        chosen = page._replace(x=page.right - right, w=right)
         row = middle._replace(h=84.0 if screen.h > 900 else 56.0)
         featured_worlds(ui, self, row)
         middle = Box(middle.x, row.bottom + 12, middle.w, middle.bottom - row.bottom - 12)
@@ -184,10 +201,6 @@ class OpeningScreen:
         else:
             words = self.faults.get(self.world) or translate("Loading …")
             ui.text(middle.centre[0], middle.centre[1], words, 17, ui.colours.second, align="middle", most=middle.w)
-        if self.dialog == "options" and options_dialog(ui, self):
-            self.dialog = ""
-        if (self.dialog == "settings" and draw_settings(ui, self.app)) or (self.dialog == "load" and draw_load(ui, self.app)):
-            self.dialog = ""
 
     @property
     def last(self) -> SaveInfo | None:
@@ -235,6 +248,10 @@ class OpeningScreen:
             y += 54
         if self.watching:
             ui.text(box.x, y, translate("You watch; the computer governs every state."), 17, c.second, most=box.w)
+            return
+        if scenario.calendar is not None and scenario.calendar.state in (self.seat, *self.beside):
+            self.length = LENGTHS[0]
+            ui.text(box.x, y, translate("The game ends with its announced crisis."), 17, c.second, most=box.w)
             return
         ui.text(box.x, y, translate("How long have you got?"), 21, c.text, "medium", most=box.w)
         chosen = marks[self.chosen]

@@ -28,6 +28,7 @@ class MenuState(Protocol):
     crises: int
     uncertain: bool
     is_listing: bool
+    is_featuring: bool
     dialog: str
 
     @property

@@ -20,7 +20,7 @@ from sim.scenario.models.schema import Scenario
 from sim.utils.translation import languages
 
 WORLD = "real-timeline"
-"""The default scenario of the opening screen."""
+"""The default scenario of free play."""
 FEATURED = {
     WORLD: ("pass", "The real timeline"),
     "siberia": ("bay", "An Ocean Away"),
@@ -33,11 +33,14 @@ CARD, PICTURE, GAP, TILE_WIDE = 246.0, 108.0, 14.0, 250.0
 
 
 def featured_worlds(ui: Ui, opening: MenuState, box: Box) -> None:
-    """Draw the row of featured scenarios, and the button that lists all of them."""
+    """Draw the way back to the featured starts, the row of main worlds, and the button that lists all of them."""
     ids = [id for id in FEATURED if id in opening.worlds]
     if opening.world not in ids:
         ids = [*ids[: len(FEATURED) - 1], opening.world]
-    *parts, last = box.columns(len(ids) + 1, 10)
+    back = box._replace(w=40)
+    if button(ui, "opening.featured", back, icon="arrow-left", tell=lambda: Tip(translate("Featured starts"))):
+        opening.is_featuring = True
+    *parts, last = box._replace(x=back.right + 10, w=box.w - back.w - 10).columns(len(ids) + 1, 10)
     for id, part in zip(ids, parts, strict=True):
         featured_tile(ui, opening, id, part)
     words = translate("All {n}", n=len(opening.worlds))

@@ -1,0 +1,91 @@
+"""The first page of the opening screen: the featured starts, the alternate worlds and the way to free play."""
+
+from sim.gui.i18n import translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.flags import flag_code
+from sim.gui.kit.scenes import NIGHT, draw_scene
+from sim.gui.kit.theme import Colour
+from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import explain
+from sim.gui.place_names import localised_name
+from sim.gui.screens.flow.briefing import Briefing
+from sim.gui.screens.flow.featured_starts import FeaturedStart, featured_starts, world_title
+from sim.gui.screens.flow.page_zoom import zoom_of
+from sim.gui.screens.flow.protocols import MenuState
+from sim.gui.screens.flow.scenario_picker import FEATURED, WORLD
+from sim.scenario.errors import ScenarioError
+
+ALTERNATE_WORLDS = ("siberia", "preserved-ussr")
+GAP = 14.0
+
+
+def draw_featured_page(ui: Ui, opening: MenuState, box: Box) -> None:
+    """Draw the featured starts above the other ways to play. Enter opens the first."""
+    c, k = ui.colours, zoom_of(ui)
+    try:
+        featured, worlds = featured_starts(), [world_title(id) for id in ALTERNATE_WORLDS if id in opening.worlds]
+    except (ScenarioError, ValueError, OSError) as error:  # free play and the saves stay within reach
+        featured, worlds = (), []
+        ui.paragraph(box._replace(y=box.y + 60 * k), str(error).splitlines()[0], 17, c.bad)
+    question = translate("What will you pledge now, so that they come when it is your turn?")
+    ui.text(box.x, box.y, question, ui.fitting(question, 25 * k, box.w, "medium"), c.text, "medium", most=box.w)
+    others = Box(box.x, box.bottom - 196 * k, box.w, 196 * k)
+    starts = Box(box.x, box.y + 44 * k, box.w, others.y - box.y - 44 * k - 1.5 * GAP)
+    for start, part in zip(featured, starts.columns(max(1, len(featured)), GAP), strict=False):
+        if draw_start(ui, start, part, start is featured[0]):
+            opening.app.push(Briefing(opening.app, start))
+    tiles = [(world.id, localised_name(world.title), localised_name(world.summary)) for world in worlds]
+    free = translate("Any state from 1992 on, other treaties and your own scenarios. Play alone, take turns, or only watch.")
+    tiles.append((WORLD, translate("Free play"), free))
+    for (id, title, text), part in zip(tiles, others.columns(len(tiles), GAP), strict=True):
+        if draw_world(ui, id, title, text, part):
+            opening.choose_world(id)
+
+
+def draw_fitted(ui: Ui, box: Box, text: str, size: float, colour: Colour, weight: str = "regular") -> float:
+    """Draw wrapped text, as much smaller as its box demands, and truncated if that is not enough. Return the height used."""
+    while size > 14 and ui.paragraph_height(box.w, text, size, weight) > box.h:
+        size -= 1
+    step = ui.line_height(size) + 2 * ui.growth(size)
+    lines = ui.lines_within(max(1, int((box.h + 0.5) // step)), text, box.w, size, weight)
+    for index, line in enumerate(lines):
+        ui.text(box.x, box.y + step * index, line, size, colour, weight, most=box.w + 2)
+    return step * len(lines)
+
+
+def draw_start(ui: Ui, start: FeaturedStart, box: Box, is_default: bool) -> bool:
+    """Draw a featured start, and return whether it was chosen."""
+    c, k, id, title = ui.colours, zoom_of(ui), f"opening.start.{start.world.id}", localised_name(start.world.title)
+    hit = ui.hit(id, box, text=title, state="on" if is_default else "", group="opening.starts", default=is_default)
+    ui.box(box, c.panel, 9, c.gold if is_default or hit.hovered else c.line, 2.4 if is_default else 1.0)
+    below = (226 if box.w < 600 * k else 146) * k
+    scene = Box(box.x + 2, box.y + 2, box.w - 4, max(60 * k, box.h - below))
+    draw_scene(ui, start.mark.scene, scene, 8, 0.35)
+    x, wide, y = box.x + 16 * k, box.w - 32 * k, scene.bottom - 50 * k
+    ui.flag(flag_code(start.state, day=start.mark.day), x, y + 14 * k, 24 * k)
+    for shift, colour in ((2, NIGHT), (0, c.gold if is_default else c.text)):
+        ui.text(x + wide + shift, y + shift, str(start.mark.day.year), 38 * k, colour, "bold", "right")
+    y = scene.bottom + 4 * k
+    y += draw_fitted(ui, Box(x, y, wide, 62 * k), title, 22 * k, c.text, "bold") + 6 * k
+    foot = Box(x + 26 * k, box.bottom - 48 * k, wide - 26 * k, 42 * k)
+    draw_fitted(ui, Box(x, y, wide, foot.y - y - 10 * k), localised_name(start.world.summary), 16 * k, c.second)
+    ui.line(x, foot.y - 8 * k, x + wide, foot.y - 8 * k)
+    ui.icon("siren", x, foot.y + 1, 18 * k, c.bad)
+    draw_fitted(ui, foot, localised_name(start.crisis.title), 15 * k, c.bad, "medium")
+    ui.focus_ring(id, box, 9)
+    return hit.clicked
+
+
+def draw_world(ui: Ui, world: str, title: str, text: str, box: Box) -> bool:
+    """Draw a tile that leads to a world's starts, and return whether it was chosen."""
+    c, k = ui.colours, zoom_of(ui)
+    id, inner = "opening.free" if world == WORLD else f"opening.world.{world}", box.inset(16 * k, 12 * k)
+    hit = ui.hit(id, box, text=title, group="opening.others")
+    ui.box(box, c.panel, 9, c.gold if hit.hovered else c.line)
+    draw_scene(ui, FEATURED[world][0], box.inset(2), 8, 0.0, c.panel, 0.84)
+    used = draw_fitted(ui, inner._replace(h=52 * k), title, 19 * k, c.text, "bold") + 4 * k
+    draw_fitted(ui, inner._replace(y=inner.y + used, h=inner.h - used), text, 14 * k, c.text)
+    ui.focus_ring(id, box, 9)
+    explain(ui, id, box, lambda: Tip(title, note=text))
+    return hit.clicked

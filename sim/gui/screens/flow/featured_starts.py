@@ -1,0 +1,75 @@
+"""What the start screen leads with. It is read from each scenario's own files, without loading or building the scenario."""
+
+import re
+from functools import cache
+from typing import Any, NamedTuple
+
+from sim.scenario.merging.extends import Layer, translate_texts
+from sim.scenario.models.bookmarks import BookmarkEntry
+from sim.scenario.models.calendars import ActEntry, AnnouncedCrisis, RivalEntry
+from sim.scenario.reader.catalogues import catalogues_of
+from sim.scenario.reader.discovery import MAIN_FILE, find, shipped
+from sim.scenario.reader.merged_source import read_scenario
+
+CALENDAR = re.compile(rb"^calendar:", re.MULTILINE)
+SECTIONS = ("title", "summary", "bookmarks", "calendar")
+
+
+class WorldTitle(NamedTuple):
+    """A shipped scenario's id, with its title and summary as written and translated."""
+
+    id: str
+    title: Any
+    summary: Any
+
+
+class FeaturedStart(NamedTuple):
+    """A shipped scenario with a calendar, and the bookmark at which the calendar's state is played."""
+
+    world: WorldTitle
+    state: str
+    bookmark: str
+    mark: BookmarkEntry
+    rival: RivalEntry
+    crisis: AnnouncedCrisis
+    acts: tuple[ActEntry, ...]
+
+
+def _read(id: str, sections: tuple[str, ...]) -> dict[str, Any]:
+    """Return a shipped scenario's own data with translations. Included files that have none of the sections are skipped."""
+    file = find(id)
+    written = read_scenario(file, sections.__contains__)
+    translate_texts(written, (Layer(written, (), catalogues=catalogues_of(file)),))
+    return written.data
+
+
+def _has_calendar(id: str) -> bool:
+    file = find(id)
+    return any(CALENDAR.search(one.read_bytes()) for one in (file.parent.glob("*.yaml") if file.name == MAIN_FILE else [file]))
+
+
+@cache
+def world_title(id: str) -> WorldTitle:
+    """Return the title and summary of a shipped scenario. Raises ScenarioError if its file cannot be read."""
+    data = _read(id, ("title", "summary"))
+    return WorldTitle(id, data.get("title", id), data.get("summary"))
+
+
+def _start_of(id: str) -> FeaturedStart | None:
+    """Return a scenario's featured start, or None if it has no bookmark of its own for its calendar's state."""
+    data = _read(id, SECTIONS)
+    calendar = data.get("calendar", {})
+    for name, mark in data.get("bookmarks", {}).items():
+        if calendar.get("state") in mark.get("seats", ()):
+            return FeaturedStart(
+                WorldTitle(id, data.get("title", id), data.get("summary")), calendar["state"], name,
+                BookmarkEntry.model_validate(mark), RivalEntry.model_validate(calendar.get("rival")),
+                AnnouncedCrisis.model_validate(calendar.get("crisis")), tuple(map(ActEntry.model_validate, calendar["acts"])),
+            )  # fmt: skip
+    return None
+
+
+@cache
+def featured_starts() -> tuple[FeaturedStart, ...]:
+    """Return the featured starts in the order of their ids. Raises ScenarioError or ValueError for a damaged file."""
+    return tuple(start for id in shipped() if _has_calendar(id) and (start := _start_of(id)) is not None)

@@ -1,0 +1,64 @@
+"""The start screen leads with the featured starts, without loading them, and each is one click from its briefing."""
+
+import pytest
+from gui.stage import Stage
+
+from sim.gui.kit.painter import CUT
+from sim.gui.place_names import localised_name
+from sim.gui.screens.flow import featured_page, main_menu
+from sim.gui.screens.flow.briefing import Briefing
+from sim.gui.screens.flow.featured_starts import featured_starts
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.loading import Loading
+from sim.gui.screens.flow.main_menu import OpeningScreen
+
+
+@pytest.fixture(autouse=True)
+def own_home(tmp_path, monkeypatch):
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+
+
+def cut_texts(stage: Stage) -> list[str]:
+    return [note.text for note in stage.ui.notes if note.state == CUT]
+
+
+def test_enter_opens_the_first_briefing_and_then_its_game():
+    stage = Stage(OpeningScreen, size=(1280, 720))
+    assert stage.app.top.thread is None and stage.note("opening.start.armenia-2020").state == "on"
+    stage.key("return")
+    assert isinstance(stage.app.top, Briefing) and stage.has("6 visits") and stage.has("the council must call it aggression")
+    briefing = stage.app.top
+    briefing.thread.join()
+    stage.step()
+    assert stage.app.top is briefing, "the game waits for the reader"
+    stage.key("return")
+    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    game = stage.app.top.game
+    assert (game.seats.people, game.setup.bookmark) == (("ARM",), "ceasefire")
+    assert (briefing.start.mark, briefing.start.crisis) == (game.scenario.bookmarks["ceasefire"], game.scenario.calendar.crisis)
+    stage.app.close()
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+def test_no_text_is_cut(monkeypatch, language):
+    monkeypatch.setattr(Loading, "_work", lambda _: None)
+    stage = Stage(OpeningScreen, size=(1280, 720), language=language)
+    assert not cut_texts(stage)
+    for start in featured_starts():
+        stage.click(f"opening.start.{start.world.id}")
+        assert stage.has(localised_name(start.crisis.title)) and not cut_texts(stage)
+        stage.key("escape")
+
+
+def test_free_play_stays_within_reach_of_a_damaged_start(monkeypatch):
+    def damaged():
+        raise ValueError("calendar.yaml is damaged")
+
+    monkeypatch.setattr(featured_page, "featured_starts", damaged)
+    monkeypatch.setattr(main_menu.OpeningScreen, "_load", lambda _: None)
+    stage = Stage(OpeningScreen, size=(1280, 720))
+    assert stage.has("calendar.yaml is damaged")
+    stage.click("opening.free")
+    assert stage.has("The real timeline")
+    stage.click("opening.featured")
+    assert stage.has("Free play")
