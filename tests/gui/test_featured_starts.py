@@ -26,7 +26,8 @@ def test_enter_opens_the_first_briefing_and_then_its_game():
     stage = Stage(OpeningScreen, size=(1280, 720))
     assert stage.app.top.thread is None and stage.note("opening.start.armenia-2020").state == "on"
     stage.key("return")
-    assert isinstance(stage.app.top, Briefing) and stage.has("6 visits") and stage.has("the council must call it aggression")
+    assert isinstance(stage.app.top, Briefing) and stage.has("6 visits")
+    assert "the council must call it aggression" in " ".join(stage.ui.texts())
     briefing = stage.app.top
     briefing.thread.join()
     stage.step()
