@@ -23,7 +23,7 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.scenario_loader import world_of
 from sim.gui.screenshot_subjects import check_subject
 from sim.gui.settings import Settings
-from sim.gui.view_state import View
+from sim.gui.view_state import CALENDAR, View
 from sim.scenario.load import outlines
 from sim.scenario.models.cards import first_deal
 from sim.scenario.models.schema import Scenario
@@ -51,12 +51,13 @@ PANELS = (
 DIALOGS = ("menu", "settings", "save", "load", "decision", "amend", "count", "handover")
 SCREENS = ("opening", "start", "briefing", "tutorial")
 """Full screens: the opening screen, the same with the list of scenarios or with the first day selected, and a tutorial step."""
-CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath")
+CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath", "calendar")
 """Screens of a card game, whose bookmark is named after a colon.
 
 `table` is the month's cards, `card` the first of them opened (`card:NAME` opens a named card), and `ending` the epilogue.
 `downfall` is the loss of office after leaving everything to ministers, `operations` the state's battle with the most promising
-order drafted, and `aftermath` the result of its first battle.
+order drafted, and `aftermath` the result of its first battle. `calendar` is the calendar's screen, with the first answer
+selected if a decision is due.
 """
 PATIENCE = 900.0
 """Timeout in seconds for a forecast, generous enough for a busy machine."""
@@ -225,6 +226,8 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     app.push(screen)
     if name == "operations":
         return with_a_fight(app, screen)
+    if name == "calendar":
+        return with_calendar(app, screen)
     if name == "aftermath":
         return after_a_fight(app, screen)
     if is_named and (game.cabinet.cards[about].is_called or not game.cabinet.is_open):
@@ -239,6 +242,20 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     for ticket in game.foresight.forecaster.tickets:
         ticket.result()
     screen.ground.wait()
+    app.settle(4)
+    return app
+
+
+def with_calendar(app: App, screen: GameScreen) -> App:
+    """Show the calendar's screen. Raises ValueError if the state follows no calendar."""
+    view, summit = screen.view, screen.summit
+    if not view.seen.calendar.exists:
+        raise ValueError(f"{view.seat} follows no calendar in this start of {view.game.scenario.id}")
+    view.schedule.ask = frozenset()  # nothing else may open over the screenshot
+    view.open(CALENDAR)
+    app.settle(2)
+    if summit.board is not None and (moves := summit.moves(summit.board)):
+        summit.select(moves[0])
     app.settle(4)
     return app
 

@@ -22,6 +22,7 @@ from sim.gui.kit.scenes import picture
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import towns_in, translate_place
+from sim.gui.screens.cards import calendar_box
 from sim.gui.screens.cards.card_detail import EventCard
 from sim.gui.screens.cards.card_map import CardMap, cards_height
 from sim.gui.screens.cards.card_tile import draw_card
@@ -269,7 +270,8 @@ class CardTable:
             self.scenes = scenes
             start_background_thread(lambda: [*map(picture, scenes)], "scenes")
         boxes = self.places(ui, area) if deals else []
-        aims = self.watch.place(ui, right)
+        has_calendar = self.seen.calendar.exists
+        aims = right._replace(h=calendar_box.HEIGHT) if has_calendar else self.watch.place(ui, right)
         strip = Box(left.right + 24, area.y + 14, aims.x - left.right - 48, 2 * 50.0)
         if not view.guided and not view.fight_waits and waiting(view):
             stay(ui, "table.waits", strip, lambda: draw_waits(ui, view, strip))
@@ -283,7 +285,8 @@ class CardTable:
                 ui, area, hand, boxes, (cards, left, aims._replace(h=own.bottom - aims.y) if acts else aims), self.raised
             )
         stay(ui, "table.month", left, lambda: month_box(self, ui, left))
-        stay(ui, "table.aims", aims, lambda: goals_box(self.watch, ui, aims))
+        draw_aims = partial(calendar_box.calendar_box, ui, view) if has_calendar else partial(goals_box, self.watch, ui)
+        stay(ui, "table.aims", aims, lambda: draw_aims(aims))
         if acts:
             stay(ui, "table.own", own, lambda: self.own_moves(ui, own))
         if deals:

@@ -38,8 +38,10 @@ class GoalWatch:
         return [goal for goal in goals if goal.is_open or goal in decided]
 
     def start_forecast(self) -> None:
-        """Start a forecast if the game is paused at a new position."""
+        """Start a forecast if the game is paused at a new position. A calendar forecasts its own outcomes."""
         view = self.view
+        if view.seen.calendar.exists:
+            return
         if view.paused and not view.game.is_over and any(goal.is_open for goal in self.situation.goals()):
             self.odds = view.read(("goal odds", self.state), self.situation.forecast_goals)
 

@@ -3,7 +3,7 @@
 from functools import partial
 
 from sim.game.view.calendar import Answer, AskView, Odds
-from sim.gui.i18n import translate
+from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
@@ -23,6 +23,9 @@ VOTE_WORDS = {"yes": "Votes yes", "no": "Votes no", "abstain": "Abstains"}
 VOTE_HUES = {"yes": "good", "no": "bad", "abstain": "second"}
 ROOMY = 190.0
 """The width from which a card has a large portrait and the member's own line. A narrower one has the line in its tooltip."""
+ASK_HEIGHT = 126.0
+MOST_NOTES = 3
+"""The notes that fit below an ask. The card's tooltip has them all."""
 LIKELY_VETO = 0.25
 """The chance of a no from which a card is marked."""
 
@@ -48,10 +51,10 @@ def warnings_of(view: View, board: Board, ask: AskView) -> list[str]:
 
 
 def notes_of(board: Board, state: str) -> list[tuple[str, str]]:
-    """Return a member's earlier pledges and its red lines, each with the name of its colour."""
+    """Return a member's earlier pledges and its red lines that can still matter, each with the name of its colour."""
     say, main = board.calendar.say, board.main_ask(state)
-    owed = (ask for ask in board.asks if ask.entry.holder == state and ask.status == "owed" and ask != main)
-    lines = (ask for ask in board.asks if ask.entry.offends == state and ask.status in ("offered", "owed"))
+    owed = (ask for ask in board.asks if ask.entry.holder == state and ask.status == "owed" and ask.occasions and ask != main)
+    lines = (ask for ask in board.asks if ask.entry.offends == state and ask.status in ("offered", "owed") and ask.occasions)
     return [
         *((translate("You owe: {ask}", ask=say(ask.entry.title)), "violet") for ask in owed),
         *((translate("Red line: {ask}", ask=say(ask.entry.title)), "danger") for ask in lines),
@@ -80,7 +83,11 @@ def draw_member(
     if selected is not None:
         odds, after = (selected.votes.get(state),) * 2 if is_motion else (odds, selected.after.odds.get(state))
     edge = c.gold if is_on else c.bad if after is not None and after.no >= LIKELY_VETO else c.line
-    tell = None if is_roomy else partial(member_tip, view, board, state)
+    notes = notes_of(board, state)
+    if len(notes) > MOST_NOTES:
+        notes[MOST_NOTES - 1 :] = [(translate_plural("{n} more", "{n} more", len(notes) - MOST_NOTES + 1), "second")]
+    has_line = is_roomy and len(notes) < 2
+    tell = None if has_line else partial(member_tip, view, board, state)
     hit = canvas.hit(f"summit.member.{state}", box, view.state_name(state), is_on, tell)
     fill = mix_colours(c.bar, c.gold, 0.09) if is_on else c.raised if hit.hovered else c.bar
     canvas.box(box, fill, 8, getattr(c, VOTE_HUES[vote]) if vote else edge, 2 if vote or is_on else 1)
@@ -101,15 +108,15 @@ def draw_member(
     else:
         canvas.paragraph(Box(inner.x, y, inner.w, 34), describe_absence(board, state), 15, c.bad if outlook else c.second)
     y += 36
-    if is_roomy:
+    if has_line:
         canvas.paragraph(Box(inner.x, y, inner.w, 50), line_of(board, state), 13, c.second)
         y += 52
-    notes = notes_of(board, state)
-    ask_box = Box(inner.x, y, inner.w, inner.bottom - y - (34 if is_roomy else 62))
+    ask_box = Box(inner.x, y, inner.w, min(ASK_HEIGHT * (1.0 if is_roomy else 1.2), inner.bottom - y - 32))
     draw_ask(canvas, view, board, board.main_ask(state), ask_box)
-    foot = Box(inner.x, ask_box.bottom + 4, inner.w, box.bottom - ask_box.bottom - 7)
-    if notes:
-        canvas.paragraph(foot, " · ".join(words for words, _ in notes), 14, mix_colours(getattr(c, notes[0][1]), c.text, 0.25))
+    y = ask_box.bottom + 4
+    for left, (words, tint) in zip(range(len(notes), 0, -1), notes, strict=True):
+        foot = Box(inner.x, y, inner.w, (box.bottom - 3 - y) / left)
+        y += canvas.paragraph(foot, words, 14, mix_colours(getattr(c, tint), c.text, 0.25))
     return hit.clicked
 
 

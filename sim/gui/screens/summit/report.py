@@ -11,6 +11,7 @@ from sim.gui.screens.summit.members import VOTE_WORDS
 from sim.gui.screens.summit.questions import parameter, ruling_figure
 from sim.gui.screens.summit.tiles import Tile
 from sim.gui.view_state import View
+from sim.vocab.number_format import percent
 
 BEAT = 0.7
 """Seconds between two steps."""
@@ -63,6 +64,14 @@ class Report:
         if released:
             tiles.append(Tile(translate("They voted no, so you no longer owe"), " · ".join(released), hue="violet"))
         return tiles
+
+    def tabled_tile(self) -> Tile:
+        """Return the motion on which the members are voting."""
+        calendar = self.before.calendar
+        motion = calendar.entry.motions[self.answer.subject]
+        return Tile(
+            calendar.say(motion.title), calendar.say(motion.text), [(percent(self.answer.passes), translate("it passes"))]
+        )
 
     def motion_tile(self, view: View, one: Consequence) -> Tile:
         """Return the result of a summit's vote."""

@@ -231,7 +231,9 @@ class SummitScreen:
         is_counting = report.revealed <= len(report.votes)
         heading = translate("The members vote") if is_counting else translate("What followed")
         button = translate("Go on") if report.is_complete else translate("Show all")
-        return Question(heading, report.tiles(self.view, self.board), "", button), max(0, report.revealed - len(report.votes))
+        if is_counting:
+            return Question(heading, [report.tabled_tile()], "", button), 1
+        return Question(heading, report.tiles(self.view, self.board), "", button), report.revealed - len(report.votes)
 
     def draw_question(self, canvas: Canvas, board: Board, box: Box) -> None:
         """Draw the heading with the chance of the ruling, the tiles, and the buttons."""

@@ -1,0 +1,123 @@
+"""A calendar is played through its screen, which shows what the model does."""
+
+import pytest
+from gui.stage import Stage
+
+from sim.game.session import Game
+from sim.game.turns.questions import DECISION
+from sim.gui import screenshot
+from sim.gui.i18n import choose
+from sim.gui.kit.painter import CUT
+from sim.gui.screens.common.calendar_text import format_shift
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.summit.members import VOTE_WORDS
+from sim.gui.view_state import CALENDAR
+from sim.vocab import kinds
+from sim.vocab.number_format import percent
+
+
+@pytest.fixture
+def begin(monkeypatch):
+    """Return a function that opens the Armenian start, in which every pledge is called and forecasts are small."""
+    monkeypatch.setattr("sim.game.forecasting.crisis_rehearsals.forecast_crisis.__defaults__", (2,))
+    monkeypatch.setattr("sim.game.forecasting.crisis_rehearsals.rehearse_rest.__defaults__", (2,))
+    stages = []
+
+    def begin(**settings) -> Stage:
+        game = Game.start("armenia-2020", 1, {"ARM": "person"}, bookmark="ceasefire", overrides=("parameters.calendar_call=1",))
+        stages.append(Stage(lambda app: GameScreen(app, game), size=(1280, 720), **settings))
+        stages[-1].app.top.view.schedule.ask = frozenset({DECISION})
+        return stages[-1]
+
+    yield begin
+    for stage in stages:
+        stage.app.close()
+    choose("en")
+
+
+def says(stage: Stage, text: str) -> bool:
+    return " ".join(text.split()) in " ".join(" ".join(stage.ui.texts()).split())  # wrapping makes some spaces unbreakable
+
+
+def run_to_decision(stage: Stage) -> str:
+    """Let the running clock reach the calendar's next decision, and return its kind; "" if the crisis comes first."""
+    screen = stage.app.top
+    view = screen.view
+    while not screen.summit.holds_clock and view.seen.calendar.stage == "open":
+        if view.asked_card or view.dialog:  # other business is left to ministers
+            view.asked_card, view.dialog, view.paused, screen.table.event.card = "", None, False, ""
+        assert view.running
+        view.go(min(view.game.day + 90, view.seen.calendar.steps()[-1].day.toordinal() + 1))
+        stage.frame()
+    stage.step(count=2)
+    return screen.summit.board.kind if screen.summit.is_shown else ""
+
+
+def test_a_visit_shows_its_effect_and_the_rivals_reply_before_time_goes_on(begin):
+    stage = begin()
+    view = stage.app.top.view
+    calendar, day = view.seen.calendar, view.game.day
+    for key in ("return", "space", "escape", "space"):  # no key loses the visit
+        stage.key(key)
+    assert (view.panel, view.game.day, view.running) == (CALENDAR, day, False)
+    answer = next(one for one in calendar.answers() if one.id == "visit:pledge:KAZ")
+    stage.click("summit.member.KAZ")
+    assert says(stage, calendar.say(calendar.entry.asks[answer.subject].text))
+    assert says(stage, format_shift(calendar.outlook().ruling, answer.after.ruling))
+    stage.key("return")
+    assert says(stage, "Kazakhstan has your word") and not says(stage, "Baku replies")
+    stage.step(count=2, seconds=1.0)
+    statuses = {ask.status: ask for ask in calendar.asks()}
+    assert statuses["owed"].id == answer.subject
+    assert says(stage, "Baku replies") and says(stage, calendar.say(statuses["taken"].entry.taken))
+    assert (view.game.day, view.running) == (day, False)
+    stage.key("return")
+    assert view.running and view.panel == CALENDAR
+
+
+def test_a_calendar_is_played_to_its_crisis_by_the_keyboard(begin):
+    stage = begin(reduced_motion=True)
+    view, asked = stage.app.top.view, []
+    calendar = view.seen.calendar
+    while kind := run_to_decision(stage):
+        asked.append(kind)
+        call = calendar.call()
+        assert call is None or says(stage, call[1])
+        stage.key("right")
+        assert not [note.text for note in stage.ui.notes if note.state == CUT]
+        stage.key("return")
+        assert call is None or says(stage, calendar.say(call[0].entry.kept))
+        votes = [one.subject for one in calendar.consequences() if one.kind == "summit vote"]
+        assert bool(votes) == (kind == "summit")
+        for vote, words in VOTE_WORDS.items():
+            assert stage.ui.texts().count(words) == votes.count(vote)
+        stage.key("return")
+    assert (asked.count("visit"), asked.count("summit")) == (6, 3) and "call" in asked
+    assert stage.note("top.independence").text == f"Independence {calendar.outcomes().independence:.0f}"
+    assert stage.note("top.security").text != "Security 100", "the fight has yet to be counted, but its cost is forecast"
+    assert stage.note("top.ruling").text.endswith("%")
+
+
+def test_the_map_keeps_the_ruling_and_the_meters_and_a_former_member_has_no_odds(begin):
+    stage = begin(reduced_motion=True)
+    view = stage.app.top.view
+    stage.key("t")
+    assert stage.note("top.ruling").text == f"Ruling {percent(view.seen.calendar.outlook().ruling)}"
+    assert all(stage.note(f"table.meter.{meter}") for meter in ("threat", "home", "trust"))
+    view.game.space.world.seats["status"][view.snapshot.focus, view.game.names.state("TJK")] = kinds.LEFT
+    view.game.pass_time(view.game.day + 1, answers=False)
+    stage.click("table.calendar")
+    assert says(stage, "Has left the alliance: no vote")
+    assert sum(text.startswith("veto ") for text in stage.ui.texts()) == 4
+    stage.click("summit.rules")
+    assert says(stage, "is called with a chance of 100 %")
+
+
+def test_the_screenshot_of_a_summit_is_whole_in_russian(begin):
+    wanted = screenshot.ScreenshotRequest("armenia-2020", 1, "2021-03-15", None, "calendar", (1280, 720), language="ru")
+    app = screenshot.render_screen(wanted)
+    assert app.top.summit.selected == "summit:table:observers" and app.ui.place_of("summit.confirm") is not None
+    assert not [note.text for note in app.ui.notes if note.state == CUT]
+    app.close()
+    with pytest.raises(ValueError, match="VAL follows no calendar"):
+        screenshot.render_screen(screenshot.ScreenshotRequest("tutorial", seat="VAL", panel="calendar"))
