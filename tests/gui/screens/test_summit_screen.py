@@ -50,6 +50,7 @@ def run_to_decision(stage: Stage) -> str:
         view.go(min(view.game.day + 90, view.seen.calendar.steps()[-1].day.toordinal() + 1))
         stage.frame()
     stage.step(count=2)
+    stage.past_the_scenes()  # a fight may have ended on the way
     return screen.summit.board.kind if screen.summit.is_shown else ""
 
 
