@@ -45,7 +45,8 @@ def run_to_decision(stage: Stage) -> str:
     view = screen.view
     while not screen.summit.holds_clock and view.seen.calendar.stage == "open":
         if view.asked_card or view.dialog:  # other business is left to ministers
-            view.asked_card, view.dialog, view.paused, screen.table.event.card = "", None, False, ""
+            view.asked_card, view.dialog, view.paused = "", None, False
+            screen.table.event.card = screen.table.event.was_open = ""
         assert view.running
         view.go(min(view.game.day + 90, view.seen.calendar.steps()[-1].day.toordinal() + 1))
         stage.frame()
