@@ -10,13 +10,16 @@ from pathlib import Path
 from sim.utils.cache_dirs import read_checksummed, usable_folder, write_checksummed
 
 PACKAGE = Path(__file__).resolve().parent.parent
-RULE_FLOORS = ("compiler", "vocab", "world", "charter", "dynamics", "judgement", "script", "theatre", "living", "bargaining")
+RULE_FLOORS = (
+    "compiler", "vocab", "world", "charter", "dynamics", "judgement", "script", "theatre", "living", "bargaining", "summits",
+)  # fmt: skip
 """The packages that determine the behaviour of compiled code: the functions, their tables and the compiler."""
 RULE_FILES = (
     "engine/day.py", "engine/batch_loop.py", "engine/branches.py", "engine/crisis_rollouts.py", "engine/motions.py",
     "engine/harvest.py", "engine/crisis_rows.py", "engine/look_ahead.py", "orders/edits.py",
     "engine/quotes.py", "orders/deal_orders.py",
     "orders/prices.py", "orders/initiatives.py", "engine/risks.py", "engine/council_days.py",
+    "engine/calendar_forecasts.py", "orders/calendar_orders.py",
 )  # fmt: skip
 """Files in higher layers that also contain compiled functions."""
 

@@ -25,10 +25,12 @@ COLUMNS = 5
 def write_odds(world: WorldRows, setting: SettingRows, row: int, into: Shares) -> None:
     """Write each voter's chances of a yes and of a no on the motion in a row. Other states get -1."""
     for state in range(world.states.shape[0]):
-        into[state, 0], into[state, 1] = -1.0, -1.0
+        into[state, 0] = -1.0
+        into[state, 1] = -1.0
         if row >= 0 and has_a_say(world, row, state):
             yes, bearable = odds(world, setting, row, state, world.votes[row, state].utility)
-            into[state, 0], into[state, 1] = yes, 1.0 - bearable
+            into[state, 0] = yes
+            into[state, 1] = 1.0 - bearable
 
 
 @entry
@@ -97,8 +99,11 @@ def discard_events(world: WorldRows) -> None:
 def write_result(world: WorldRows, chance: float, results: Shares, run: int) -> None:
     """Write one row of results."""
     outcomes = world.outcomes[world.calendar[0].state]
-    results[run, CHANCE], results[run, SECURITY], results[run, OFFICE] = chance, outcomes.security, outcomes.office
-    results[run, INDEPENDENCE], results[run, TROOPS_AWAY] = outcomes.independence, outcomes.troops_away
+    results[run, CHANCE] = chance
+    results[run, SECURITY] = outcomes.security
+    results[run, OFFICE] = outcomes.office
+    results[run, INDEPENDENCE] = outcomes.independence
+    results[run, TROOPS_AWAY] = outcomes.troops_away
 
 
 @entry

@@ -10,9 +10,9 @@ import numpy as np
 
 from sim.compiler.tables import Tables
 from sim.world.fields import Table
-from sim.world.layout_tables import WORLD
 from sim.world.parameters import SETTING
 from sim.world.records import record
+from sim.world.tables.order import WORLD
 
 
 class World(Tables):

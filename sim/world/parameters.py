@@ -5,7 +5,6 @@ range, and `article4 calibrate` estimates it from the historical record. The evi
 """
 
 from sim.world.fields import Field, real
-from sim.world.layout_tables import setting_tables
 from sim.world.params.bargaining import BARGAINING_PARAMETERS
 from sim.world.params.calendars import CALENDAR_PARAMETERS
 from sim.world.params.charter import CHARTER_PARAMETERS
@@ -17,6 +16,7 @@ from sim.world.params.history import HISTORY_PARAMETERS
 from sim.world.params.judgement import JUDGEMENT_PARAMETERS
 from sim.world.params.script import SCRIPT_PARAMETERS
 from sim.world.params.theatre import THEATRE_PARAMETERS
+from sim.world.tables.order import setting_tables
 
 PARAMETERS: tuple[Parameter, ...] = (
     *CHARTER_PARAMETERS,

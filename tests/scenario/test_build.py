@@ -21,9 +21,9 @@ from sim.scenario.validation.sizes import NEW_DISPUTES, bytes_needed, sizes
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER, add_months
 from sim.world.layout import WORLD
-from sim.world.layout_tables import setting_tables
 from sim.world.parameters import PARAMETERS, parameter_fields
 from sim.world.rng import hash_id
+from sim.world.tables.order import setting_tables
 from sim.world.tables.polity import CHARTERS
 from sim.world.tables.setting import T_GDP, T_STABILITY, T_SUPPORT
 

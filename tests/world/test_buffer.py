@@ -8,9 +8,9 @@ import pytest
 
 from sim.world import layout
 from sim.world.buffer import empty_setting, empty_world, plan
-from sim.world.layout_tables import setting_tables
 from sim.world.parameters import PARAMETERS, parameter_fields
 from sim.world.records import record
+from sim.world.tables.order import setting_tables
 
 SIZES = {
     letter: 3 for table in (*layout.WORLD, *setting_tables(parameter_fields())) for letter in table.shape if not letter.isdigit()

@@ -15,8 +15,8 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import explained
 from sim.script.opcodes import OPCODES
 from sim.vocab import kinds
-from sim.world.layout_tables import WORLD
 from sim.world.parameters import SETTING
+from sim.world.tables.order import WORLD
 from sim.world.tables.quantities import RESOURCE_SORTS
 from sim.world.tables.setting import TREND_NAMES
 

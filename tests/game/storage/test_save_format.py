@@ -20,8 +20,8 @@ from sim.orders.order import Order
 from sim.scenario.reader.discovery import shipped
 from sim.vocab import deals, kinds
 from sim.world.law import clause_name
-from sim.world.layout_tables import WORLD
 from sim.world.tables.history import SPARE
+from sim.world.tables.order import WORLD
 from sim.world.tables.questions import COPY
 
 RELEASED = Path(__file__).parents[2] / "released"
