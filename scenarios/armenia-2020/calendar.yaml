@@ -67,13 +67,13 @@ calendar:
             that an abstention will be taken as an unfriendly act.
       kept: "Your ambassador votes no. Three Western ministers cancel their visits."
       broken: "Your ambassador is at lunch during the vote. Moscow has the seating plan."
-      taken: "Baku signs a declaration of alliance with Moscow"
+      taken: "Baku promises Moscow its silence in New York"
     syria:
       holder: RUS
       thing: brigade
       title: "Your brigade for Syria"
       text: >-
-        You sent us doctors and sappers for Aleppo, and we were touched. A coalition looks better with infantry in it. Yours
+        You sent doctors and sappers to Aleppo, and we were touched. A coalition looks better with infantry in it. Yours
         would guard a few roads.
       bill: {independence: 4, troops: 0.2}
       calls:
@@ -245,7 +245,7 @@ calendar:
       thing: post
       title: "The secretary general's post"
       text: >-
-        Thirty years in this alliance, and we get the exercises and the dust. Give us your claim to the top job. We have a
+        All these years in this alliance, and we get the exercises and the dust. Give us your claim to the top job. We have a
         general who needs to be out of town.
       bill: {office: 4}
       calls:
@@ -268,8 +268,8 @@ calendar:
         - day: 2021-05-03
           when: "fired(kyrgyz_tajik_2021)"
           text: >-
-            The truce at Batken needs a buffer by the weekend. The mothers of your conscripts have buried enough sons this
-            year, and have come to tell you so.
+            The truce at Batken needs a buffer by the weekend. The mothers of your conscripts have buried enough sons
+            already, and have come to tell you so.
         - day: 2022-08-22
           text: >-
             Both sides are digging in at Batken, and Bishkek wants your brigade now. Your own scouts count new tents behind

@@ -51,7 +51,7 @@ bookmarks:
     title: "After the Ceasefire"
     line: "What will you pledge, so that they come?"
     story: >-
-      Karabakh is lost, and Baku now speaks of a corridor through Syunik. It will attack by the autumn of 2022. Alone you
+      The war is lost, and Baku now speaks of a corridor through Syunik. It will attack by the autumn of 2022. Alone you
       cannot hold the border. Five allies can send troops, and each of them can veto.
     scene: drones
     heat: 2
