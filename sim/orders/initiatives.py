@@ -12,6 +12,7 @@ from sim.charter.charter_19_membership import move_refusal
 from sim.compiler import entry
 from sim.orders import deal_orders
 from sim.orders.ask import Ask, check_whom
+from sim.orders.calendar_orders import check_no_calendar
 from sim.orders.edits import REFERS, Refusal, field_value_error, is_ring_full
 from sim.orders.prices import (
     free_influence,
@@ -90,7 +91,7 @@ def check_option(ask: Ask, *lawful: int) -> Refusal | None:
 
 def check_lobby(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
     """Check lobbying: spending influence on another state's vote on a pending motion."""
-    refusal = check_option(ask, 1) or check_whom(space, ask)
+    refusal = check_no_calendar(space, ask.state) or check_option(ask, 1) or check_whom(space, ask)
     if refusal:
         return refusal
     if open_motion_index(space, ask.subject) < 0:
@@ -178,7 +179,7 @@ def check_text(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None
     """Check a charter amendment: by a member, of a charter in force, in range, not already pending, and affordable."""
     if ask.organisation < 0:
         return Refusal(None, "an organisation must be chosen")
-    refusal = check_standing(space, ask) or check_clause_value(space, ask)
+    refusal = check_no_calendar(space, ask.state) or check_standing(space, ask) or check_clause_value(space, ask)
     if refusal:
         return refusal
     motions = space.world.proposals
