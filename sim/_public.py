@@ -32,6 +32,7 @@ PUBLIC: dict[str, dict[str, str]] = {
     },
     "sim.seats": {"sim.seats.session": "SeatSession View Played SeatError"},
     "sim.seats.article4_v0": {"sim.seats.article4_v0": "env raw_env split SEAT_FEATURES QUESTION_FEATURES MOVE_FEATURES"},
+    "sim.seats.summits_v0": {"sim.seats.summits_v0": "env raw_env SEAT_FEATURES MOVE_FEATURES"},
     "sim.benchmark": {
         "sim.benchmark.runner": "run_benchmark",
         "sim.benchmark.observation": "Observation",

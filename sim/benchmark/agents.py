@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from sim.benchmark.errors import BenchmarkError
-from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
+from sim.game.turns.baselines import RandomPlayer, autopilot, judgement, planner
 from sim.game.turns.search import Search
 from sim.game.turns.table import Player
 from sim.utils.user_code import UserCodeError, load_object, source_of
@@ -17,6 +17,7 @@ BASELINES: dict[str, Callable[[int], Player]] = {
     "random": RandomPlayer,
     "autopilot": lambda _seed: autopilot,
     "judgement": lambda _seed: judgement,
+    "planner": lambda _seed: planner,
     "search": lambda _seed: Search(SEARCH_ROLLOUTS),
 }
 """Creates each baseline's player from a game's seed."""

@@ -27,10 +27,11 @@ def rules_digest() -> str:
 
 
 def scenario_digest(suite: Suite) -> str:
-    """Return the SHA-256 of a suite's scenario in English and of the world on each starting day, which follows the record."""
-    firsts = {case.bookmark: case for case in suite.cases[: len(suite.starts)]}
-    games = [case.start().game for case in firsts.values()]
-    digest = hashlib.sha256(json.dumps(remove_translations(json.loads(games[0].beginning.scenario_text))).encode())
+    """Return the SHA-256 of a suite's scenarios in English and of the world on each starting day, which follows the record."""
+    firsts = {(case.scenario, case.bookmark): case for case in suite.cases[: len(suite.starts)]}
+    games, digest = [case.start().game for case in firsts.values()], hashlib.sha256()
+    for text in dict.fromkeys(game.beginning.scenario_text for game in games):
+        digest.update(json.dumps(remove_translations(json.loads(text))).encode())
     for game in games:
         digest.update(game.digest().encode())
     return digest.hexdigest()

@@ -31,12 +31,13 @@ class Suite:
 
     Attributes:
         name: The name with its version, as recorded in results.
+        scenario: The scenario of all starts, or one for each.
         starts: Bookmarks of `scenario`, each with a seat.
         first_seed: The seed of the first game. Every game has its own, so that games are independent.
     """
 
     name: str
-    scenario: str
+    scenario: str | tuple[str, ...]
     starts: tuple[tuple[str, str], ...]
     rounds: int
     first_seed: int
@@ -44,10 +45,9 @@ class Suite:
     @property
     def cases(self) -> list[Case]:
         """The games, round by round, so that the first few already cover many starts."""
-        return [
-            Case(self.scenario, bookmark, seat, seed)
-            for seed, (bookmark, seat) in enumerate(self.starts * self.rounds, self.first_seed)
-        ]
+        scenarios = [self.scenario] * len(self.starts) if isinstance(self.scenario, str) else self.scenario
+        starts = [*zip(scenarios, self.starts, strict=True)] * self.rounds
+        return [Case(scenario, *start, seed) for seed, (scenario, start) in enumerate(starts, self.first_seed)]
 
 
 STARTS_V1 = (
@@ -56,11 +56,18 @@ STARTS_V1 = (
     ("bloody-january", "RUS"), ("four-nights-in-june", "UZB"), ("forty-four-days", "BLR"),
     ("five-days-in-august", "KAZ"), ("who-renews", "KGZ"), ("six-signatures", "ARM"),
 )  # fmt: skip
+SCENARIOS_V2 = ("armenia-2020",)
+STARTS_V2 = (("ceasefire", "ARM"),)
 SUITES = {
     suite.name: suite
-    for suite in (Suite("v1", "real-timeline", STARTS_V1, 20, 10_001), Suite("quick-v1", "real-timeline", STARTS_V1, 1, 20_001))
+    for suite in (
+        Suite("v1", "real-timeline", STARTS_V1, 20, 10_001),
+        Suite("quick-v1", "real-timeline", STARTS_V1, 1, 20_001),
+        Suite("v2", SCENARIOS_V2, STARTS_V2, 300 // len(STARTS_V2), 30_001),
+        Suite("quick-v2", SCENARIOS_V2, STARTS_V2, 12 // len(STARTS_V2), 40_001),
+    )
 }
-"""The suites share no seed, so an agent can be developed on `quick-v1` and then measured on `v1`."""
+"""The suites share no seed, so an agent can be developed on a quick one and then measured on the full one."""
 
 
 def suite_named(name: str) -> Suite:

@@ -1,4 +1,4 @@
-"""Seats for programs: the game as a PettingZoo environment, as JSON lines and as an MCP server."""
+"""Seats for programs: the game as PettingZoo and Gymnasium environments, as JSON lines and as an MCP server."""
 
 from typing import TYPE_CHECKING
 

@@ -93,6 +93,8 @@ GROUPS = {
     "deployment": Group("deployment:measure_deployment", {"deployment": BALANCE}),
     "battles": Group("battles:measure_battles", {"battles": BALANCE}),
     "baselines": Group("players:measure_baselines", {"baselines": "docs/how-to/benchmark.md"}),
+    "ladder": Group("skill:measure_ladder", {"ladder": "docs/how-to/benchmark.md"}),
+    "learner": Group("skill:measure_learner", {"learner": "docs/how-to/play-from-a-program.md"}),
     "speed": Group(
         "speed:measure_speed", {"headline-speed": "README.md", "runs": PERFORMANCE, "batches": PERFORMANCE}, is_timed=True
     ),

@@ -104,6 +104,14 @@ def test_released_suites_do_not_change_and_name_playable_seats():
     assert all(case.seat in bookmarks[case.bookmark].seats for case in V1 + QUICK)
 
 
+def test_the_second_suite_plays_calendars_on_seeds_of_its_own():
+    full, quick = SUITES["v2"].cases, SUITES["quick-v2"].cases
+    assert (len(full), len(quick), len({case.seed for case in V1 + QUICK + full + quick})) == (300, 12, 564)
+    for name, bookmark, seat in {case[:3] for case in full + quick}:
+        scenario = load(name).scenario
+        assert scenario.calendar.state == seat and seat in scenario.bookmarks[bookmark].seats
+
+
 def test_an_agent_that_passes_plays_the_autopilots_games_and_each_is_a_save(passed):
     out, summary = passed
     autopilot = summary.against[0]
@@ -178,7 +186,7 @@ def test_a_failure_names_the_agent_seed_day_and_question(agents, tmp_path, name,
         (["no_such_module:play"], "ModuleNotFoundError"),
         (["{}:pases"], "did you mean passes?"),
         (["{}:NUMBER"], "an agent is a function or class"),
-        (["random", "--suite", "v9"], "the suites are v1, quick-v1"),
+        (["random", "--suite", "v9"], "the suites are v1, quick-v1, v2, quick-v2"),
         (["random", "--against", "serch"], "cannot compare with serch: name one of"),
     ],
 )

@@ -27,14 +27,18 @@ SHOWN_DIGITS = 12
 def command(
     agent: Annotated[
         str,
-        typer.Argument(help="random, autopilot, judgement or search; or your function or class, FILE.py:NAME or MODULE:NAME."),
+        typer.Argument(
+            help="random, autopilot, judgement, planner or search; or your function or class, FILE.py:NAME or MODULE:NAME."
+        ),
     ],
-    suite: Annotated[str, typer.Option(help="The games to play: quick-v1 (12) or v1 (240).")] = "quick-v1",
+    suite: Annotated[
+        str, typer.Option(help="The games to play: quick-v1 (12), v1 (240), quick-v2 (12) or v2 (300).")
+    ] = "quick-v1",
     games: Annotated[int | None, typer.Option(min=1, help="Play only this many of the suite's first games.")] = None,
     masked: Annotated[bool, typer.Option("--masked", help="Hide names and years from the agent.")] = False,
     against: Annotated[
         list[str] | None,
-        typer.Option(metavar="WHAT", help="Also compare with search, which is slow, or with a result folder. Repeatable."),
+        typer.Option(metavar="WHAT", help="Also compare with planner, search (slow) or a result folder. Repeatable."),
     ] = None,
     jobs: Annotated[int, typer.Option(min=0, max=256, help="Number of processes; 0 for one per core.")] = 1,
     out: Annotated[Path | None, typer.Option(help="Result folder; by default one in benchmarks/, named after the agent.")] = None,

@@ -1,0 +1,76 @@
+"""A calendar's decision as actions and numbers from -1 to 1. None tells more than the seat's screen.
+
+The actions, the names and their order are part of the environment's version: changing them makes it `summits_v1`.
+"""
+
+from math import log
+
+import numpy as np
+
+from sim.game.view.calendar import DECISIONS, Answer, Calendar
+from sim.scenario.models.calendars import CalendarEntry
+from sim.vocab import calendars
+
+DECLINE = "decline"
+"""The first action, which is always legal: stay at home, break the pledge that is called, or table nothing."""
+DECLINING = ("visit:stay", "call:break", "summit:nothing")
+SEAT_FEATURES = (
+    "kind_visit", "kind_call", "kind_summit", "steps_left", "security", "office", "independence", "ruling", "troops",
+    "owed_office", "owed_independence", "owed_defenders",
+)  # fmt: skip
+MOVE_FEATURES = (
+    "chance", "troops", "troops_factor", "office", "independence", "defenders",
+    "owed_office", "owed_independence", "owed_defenders", "offends", "conflicts", "ally_yes", "ally_no",
+)  # fmt: skip
+FLOOR = 0.01
+"""Added to both chances of troops before their ratio is taken, which keeps it finite."""
+
+
+def actions_of(entry: CalendarEntry) -> tuple[str, ...]:
+    """Return the name of each action of a calendar. All but `DECLINE` are move ids."""
+    holders = sorted({ask.holder for ask in entry.asks.values()})
+    motions, pledges = (f"summit:table:{id}" for id in entry.motions), (f"visit:pledge:{state}" for state in holders)
+    return (DECLINE, "call:keep", "visit:abroad", *motions, *pledges)
+
+
+def seat_features(seen: Calendar) -> np.ndarray:
+    """Return the `SEAT_FEATURES`. Without an open decision, only the outcomes are set."""
+    values = {name: value / calendars.FULL for name, value in seen.outcomes()._asdict().items()}
+    if (decision := seen.decision()) is not None:
+        steps, outlook = [step for step in seen.steps() if step.kind in DECISIONS], seen.outlook()
+        bills = [ask.entry.bill for ask in seen.asks() if ask.status == "owed"]
+        values |= {
+            f"kind_{decision.kind}": 1.0, "steps_left": sum(not step.is_past for step in steps) / len(steps),
+            "ruling": outlook.ruling, "troops": outlook.troops, "owed_defenders": sum(bill.troops for bill in bills),
+            "owed_office": sum(bill.office for bill in bills) / calendars.FULL,
+            "owed_independence": sum(bill.independence for bill in bills) / calendars.FULL,
+        }  # fmt: skip
+    return _vector(SEAT_FEATURES, values)
+
+
+def move_features(seen: Calendar, answer: Answer) -> np.ndarray:
+    """Return the `MOVE_FEATURES` of an answer. The changes by a summit's motion are means over its adoption and rejection."""
+    before, outcomes, passes = seen.outlook(), seen.outcomes(), answer.passes
+    rebuff = min(outcomes.office, float(seen.game.setting.parameters["calendar_rebuff"][0]))
+    values = {
+        "chance": passes, "troops": passes * (answer.after.troops - before.troops),
+        "troops_factor": passes * log((answer.after.troops + FLOOR) / (before.troops + FLOOR)) / log(1.0 + 1.0 / FLOOR),
+        "office": (passes * (answer.outcomes.office - outcomes.office) - (1.0 - passes) * rebuff) / calendars.FULL,
+        "independence": passes * (answer.outcomes.independence - outcomes.independence) / calendars.FULL,
+    }  # fmt: skip
+    if answer.order.option in ("pledge", "keep"):
+        ask = next(one for one in seen.asks() if one.id == answer.subject)
+        bill = ask.entry.bill
+        values |= {"offends": float(ask.entry.offends is not None), "conflicts": float(bool(ask.conflicts))}
+        if (odds := before.odds.get(ask.entry.holder)) is not None:
+            values |= {"ally_yes": odds.yes, "ally_no": odds.no}
+        if answer.order.option == "keep":
+            values["defenders"] = -bill.troops
+        else:
+            owed = {"owed_office": bill.office / calendars.FULL, "owed_independence": bill.independence / calendars.FULL}
+            values |= {**owed, "owed_defenders": bill.troops}
+    return _vector(MOVE_FEATURES, values)
+
+
+def _vector(names: tuple[str, ...], values: dict[str, float]) -> np.ndarray:
+    return np.array([values.get(name, 0.0) for name in names], np.float32).clip(-1.0, 1.0)

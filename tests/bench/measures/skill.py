@@ -1,0 +1,50 @@
+"""Whether the featured starts rank skill: the baselines on suite v2, and the example of a learner."""
+
+import runpy
+from itertools import pairwise
+
+from bench.measures.figure import ROOT, Figure, number, scaled, table
+
+from sim.benchmark.agents import Agent
+from sim.benchmark.games import Task, play
+from sim.benchmark.suites import SUITES
+from sim.benchmark.summary import Estimate
+
+LADDER = ("random", "autopilot", "judgement", "planner")
+TRAINING_GAMES, TEST_GAMES = 100, 40
+
+
+def estimate(values: list[float], sign: str = "") -> str:
+    """Format the mean of at least two values with its 95 % Student interval."""
+    result = Estimate.of(values)
+    return f"{number(result.mean, 1, sign)} ± {result.margin:.1f}"
+
+
+def measure_ladder(scale: float) -> dict[str, Figure]:
+    """Play the first rounds of suite v2 by each baseline, and pair it with the one below."""
+    suite = SUITES["v2"]
+    cases = suite.cases[: len(suite.starts) * scaled(suite.rounds, scale)]
+    scores = {name: [play(Task(Agent(name), case)).score for case in cases] for name in LADDER}
+    leads = {high: [a - b for a, b in zip(scores[high], scores[low], strict=True)] for low, high in pairwise(LADDER)}
+    rows = [
+        (
+            f"`{name}`",
+            estimate(scores[name]),
+            estimate(leads[name], "+") if name in leads else "",
+            *(number(Estimate.of(scores[name][start :: len(suite.starts)]).mean) for start in range(len(suite.starts))),
+        )
+        for name in LADDER
+    ]
+    head = ("Player", "Score", "Lead over the row above", *(seat for _, seat in suite.starts))
+    clear = sum(lead.mean > lead.margin for lead in map(Estimate.of, leads.values()))
+    method = f"{len(cases)} of the {len(suite.cases)} games of `v2`. Leads that exceed their interval: {clear} of {len(leads)}."
+    return {"ladder": Figure(table(head, rows), method)}
+
+
+def measure_learner(scale: float) -> dict[str, Figure]:
+    """Train the example's learner, and compare it with passing on other seeds."""
+    training, test = scaled(TRAINING_GAMES, scale), scaled(TEST_GAMES, scale)
+    learner, passing = runpy.run_path(str(ROOT / "docs/examples/linear_learner.py"))["compare"](training, test)
+    row = (estimate(learner.tolist()), estimate(passing.tolist()), estimate((learner - passing).tolist(), "+"))
+    method = f"`armenia-2020`: {training} training games, then {test} other seeds. Intervals are 95 %, paired for the lead."
+    return {"learner": Figure(table(("Learner", "Passing", "Lead"), [row]), method)}
