@@ -13,6 +13,8 @@ remove: [cards, events.moscow_baku_2022]  # here Baku courts whom it chooses
 include: [calendar.yaml]
 
 parameters:
+  bargaining: 0  # visits are the only currency
+  routine_business: 0
   calendar_pledge: 3.2
   calendar_rival: 1.0
 
@@ -51,7 +53,7 @@ bookmarks:
     title: "After the Ceasefire"
     line: "What will you pledge, so that they come?"
     story: >-
-      Karabakh is lost, and Baku now speaks of a corridor through Syunik. It will attack by the autumn of 2022. Alone you
+      The war is lost, and Baku now speaks of a corridor through Syunik. It will attack by the autumn of 2022. Alone you
       cannot hold the border. Five allies can send troops, and each of them can veto.
     scene: drones
     heat: 2
