@@ -83,6 +83,7 @@ def test_every_check_can_find_something():
     silent = {one.__name__ for one in CHECKS}
     texts = [path.read_text(encoding="utf-8") for path in BROKEN if path.parent == BAD]
     texts += [text for _, text in (*WARNED, *CAMPAIGN_ERRORS)]
+    texts += [(TESTS / "summits" / "five.yaml").read_text(encoding="utf-8").replace("day: 2000-09-04", "day: 2001-01-01")]
     for text in texts:
         scenario, written = validated_text(text)
         if scenario is None:
@@ -246,6 +247,8 @@ def test_every_key_that_holds_an_id_is_a_reference():
     defines |= {path for path in found if path[0] == "cards" and {"order", "promise", "whom", "speaker"} & {*path}}
     defines |= {path for path in found if path[0] == "retired"}  # ids that no longer exist
     defines |= {("choices", "*"), ("bookmarks", "*", "scene")}  # `check_choices`, and a picture or a shipped scene
+    # A calendar's ids are looked up when it is compiled: tests/summits/test_calendar_mistakes.py
+    defines |= {path for path in found if path[0] == "calendar"}
     assert found - known <= defines | {path for path in found if "do" in path}
     assert not {pattern for pattern in known if pattern not in found}
 

@@ -8,6 +8,7 @@ from random import Random
 
 import numpy as np
 import pytest
+from calendar_game import FIVE
 
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.turns.table import Table
@@ -46,6 +47,7 @@ def choices(game, seat):
         "state": other, "whom": other, "request": ["leave"], "level": ["threat", "home", "trust"],
         "organisation": [names.organisations[game.snapshot.focus]], "status": [kinds.LEFT], "matter": [kinds.USE_OF_FORCE],
         "decision": [one for one in waiting if one.kind == "appeal"], "option": ["peacekeepers"], "force": forces,
+        "text": [None], "stakes": [None], "ask": [ask.id for ask in view.calendar.asks()][:1] if view.calendar.exists else [],
         "order": [one.order for one in view.council.reforms() if one.refusal is None][:1],
     }  # fmt: skip
 
@@ -87,6 +89,8 @@ def differences(table, left_out, compared):
     for part in SUBJECTS:
         own, other = (getattr(SeatView(one, seat), part) for one in (game, blind))
         assert isinstance(own, Subject)
+        if part == "calendar" and not own.exists:
+            continue
         for name, method in inspect.getmembers(own, inspect.ismethod):
             if name.startswith("_") or name in NOT_COMPARED or name in left_out:
                 continue
@@ -117,6 +121,11 @@ def check_game(world, seat, bookmark, moves, every, left_out=()):
 def test_every_view_equals_its_blind_copy():
     compared = check_game("real-timeline", "ARM", "forty-four-days", 8, 100, SLOWEST)
     assert all(compared[name] for name in ("meters", "terms", "battlefield", "charter"))
+
+
+def test_every_view_of_a_calendar_equals_its_blind_copy():
+    compared = check_game(FIVE, "CEL", "eve", 6, 100, SLOWEST[1:])
+    assert all(compared[name] for name in ("outlook", "answers", "advice", "plan", "stakes"))
 
 
 @pytest.mark.release
