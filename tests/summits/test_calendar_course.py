@@ -6,6 +6,7 @@ import pytest
 from calendar_game import ENEMIES, FIVE, FRIENDS, WITH_RIVAL, Play, leans
 
 from sim.engine.run import Run
+from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.table import Table
 from sim.scenario.build import build
@@ -60,6 +61,15 @@ def test_the_computer_follows_a_calendar_that_nobody_plays():
         digests.append(run.space.digest())
     assert {kinds.E_PLEDGED, kinds.E_ASK_TAKEN, kinds.E_PLEDGE_KEPT, kinds.E_SUMMIT_VOTE} <= seen
     assert digests[0] == digests[3] != digests[1]
+
+
+def test_a_computer_player_leaves_its_calendar_to_the_rule_of_thumb():
+    statuses = []
+    for level in ("judgement", "objectives"):
+        game = Game.start(FIVE, 1, {"CEL": level}, overrides=[leans(ARD=1, BOR=1, DUN=1, EST=1)])
+        game.advance(date(2000, 3, 10))
+        statuses.append(game.space.world.asks["status"].tolist())
+    assert statuses[0] == statuses[1] and calendars.OWED in statuses[0]
 
 
 def test_looking_ahead_changes_nothing():

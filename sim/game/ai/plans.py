@@ -15,6 +15,7 @@ from sim.engine import motions
 from sim.game.core.protocols import Played
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order
 from sim.game.diplomacy.motion_view import MotionFork
+from sim.orders.calendar_orders import NOT_OPEN
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.orders.prices import free_influence, open_motion_index
@@ -51,9 +52,10 @@ def plans_on(game: Played, decision: OpenDecision) -> list[Plan]:
     """Return the plans for a decision: each useful answer and, for a motion that concerns the state, a yes with levers.
 
     In a game from a bookmark votes have no plans. They follow interests and promises, so that offers can move them. Like
-    the other computer states, the AI does not bargain over a ruling.
+    the other computer states, the AI does not bargain over a ruling. A calendar's decisions are left to its rule of thumb,
+    because these rollouts do not see the announced crisis.
     """
-    if decision.kind == "vote" and game.setup.bookmark:
+    if (decision.kind == "vote" and game.setup.bookmark) or kinds.DECISION_KINDS.index(decision.kind) in NOT_OPEN:
         return []
     found = [Plan((order_of(decision, option),)) for option in options_of(decision)]
     if len(found) == 1:
