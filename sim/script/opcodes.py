@@ -299,7 +299,7 @@ EXERCISE = effect(
 SESSION = effect("session", ("a: organisation",), "an extraordinary session tomorrow")
 VACANCY = effect("vacancy", ("a: organisation", "b: 0 chair, 1 secretary"), "an office falls vacant before the term ends")
 OFFICE = effect(
-    "office",
+    "pass_office",
     ("a: organisation", "b: 0 chair, 1 secretary general", "c: state"),
     "an office passes to a state as a documented fact",
 )

@@ -29,6 +29,7 @@ from sim.game.storage import saves
 from sim.game.turns.copies import copy_of
 from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
 from sim.game.turns.table import Table
+from sim.game.view.calendar import DECISIONS, Calendar
 from sim.gui import app
 from sim.gui.screens.flow import dialogs, game_screen, scenario_loader
 from sim.gui.screens.flow.tutorial_steps import STATE
@@ -176,6 +177,20 @@ def play_moves(table: Table) -> None:
         table.play(next((move for move in question.answers if move.id.rpartition(":")[2] in EAGER), PASS))
 
 
+def play_calendar() -> None:
+    """Pledge and table all that a calendar allows, read each new kind of its decisions, and draw its screen."""
+    table = Table.start("armenia-2020", "ARM", "ceasefire", ask=(DECISION,))
+    seen = Calendar(table.game, "ARM")
+    while (question := table.question) is not None and set(DECISIONS) - USED["orders"]:
+        decision = seen.decision()
+        if decision is not None and decision.kind not in USED["orders"]:
+            assert question.text and seen.advice() and seen.plan().result()
+            USED["orders"].add(decision.kind)
+        table.play(PASS if decision is None else question.answers[-1])
+    render_screen(ScreenshotRequest("armenia-2020", 1, None, "ARM", "calendar", (800, 600))).close()
+    USED["opened"].add("calendar")
+
+
 def draw_screens() -> None:
     """Render whatever else `article4 shot` can show."""
     scenario_loader.shipped = lambda: ("tutorial",)  # reading all scenarios for their list takes seconds, and simulates nothing
@@ -222,6 +237,7 @@ if __name__ == "__main__":
         record_drawing(table)
     if len(sys.argv) > 1:
         program.SHIPPED = Path(sys.argv[1])
+    play_calendar()
     revisit(play_tutorial())
     play_moves(Table.start("tutorial", (STATE, "BRE"), "first-quarter"))
     play_moves(Table.start("real-timeline", "KAZ", "bloody-january"))
