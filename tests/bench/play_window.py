@@ -130,7 +130,7 @@ def play(bookmark: str, months: int, display: str) -> Path:
         player = Player(Path(folder), display)
         try:
             player.click("opening.free", seconds=120)
-            player.wait("Begin as ", 120)
+            player.click("opening.free", seconds=120)
             player.click(f"opening.mark.{bookmark}", seconds=60)
             time.sleep(1)
             player.tool("key", "Return")

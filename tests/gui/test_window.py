@@ -19,7 +19,7 @@ def player(tmp_path, display):
 
 
 def test_menu_save_and_load_in_a_real_window(player, tmp_path):
-    player.wait("Where do you start?")
+    player.wait("What will you pledge now")
     player.click("opening.tutorial", until="#table.start [")
     player.key("Escape", until="#menu.save [")  # the first press may close what lies on the map
     player.click("menu.save")
