@@ -19,6 +19,7 @@ from sim.scenario.reader.discovery import shipped
 
 ROOT = Path(__file__).resolve().parents[2]
 MINIMAL = (ROOT / "tests/worlds/minimal.yaml").read_text(encoding="utf-8")
+CALENDAR = (ROOT / "tests/summits/five.yaml").read_text(encoding="utf-8")
 
 
 def changed(old: str, new: str, text: str = MINIMAL) -> str:
@@ -60,6 +61,7 @@ CASES = (
     ("flag-never-set", changed("pairs:", "flags: {open: false}\npairs:").replace('"member(BET, PACT)"', '"flag(open)"')),
     ("flag-never-read", changed("pairs:", "flags: {open: false}\npairs:").replace(
         "      - leader:", "      - set: {flag: open, to: true}\n      - leader:")),
+    ("ask-never-arises", changed("today > '2000-04-01'", "stability(BOR) < -1", CALENDAR)),
     ("flag-unused", changed("pairs:", "flags: {open: false}\npairs:")),
     ("event-cannot-fire", changed('"affinity(BET, GAM) < 0"', '"stability(BET) < -1"')),
     ("condition-always-true", changed('"affinity(BET, GAM) < 0"', '"stability(BET) >= 0"')),
