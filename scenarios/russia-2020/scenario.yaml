@@ -1,0 +1,112 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# A featured start: Russia from December 2020 to an invented appeal to its allies in October 2022. See README.md.
+format: 4
+id: russia-2020
+title: "Russia: who owes you a war?"
+summary: "For thirty years the allies have asked and Moscow has answered. In 22 months it will be the other way round."
+briefing: >-
+  The invasion of Ukraine is decided, and it will go badly. By the autumn of 2022 Kyiv will strike back, across a border that you
+  have blurred yourself. Your allies may send troops only if they call that an attack on Russia, and any one of them can veto.
+extends: real-timeline
+replace: [bookmarks, endings, measures, expect]
+remove: [cards]
+include: [calendar.yaml]
+
+events:
+  valuyki_2022:
+    title: "Ukraine strikes back towards Valuyki"
+    at: 2022-10-17
+    crisis:
+      kind: aggression
+      target: RUS
+      by: UKR
+      intensity: 0.6
+      external: 1.0
+      clarity: 0.6
+      delimited: false
+      self_inflicted: true
+      enough: 0.7
+      men: 9000
+      troops: regulars
+      holders: 4000
+      places:
+        troitske: {kind: town, name: Troitske, at: [38.3, 49.9], worth: 0.2, status: held, inhabitants: 7000}
+        urazovo: {kind: villages, name: Urazovo, at: [38.05, 50.08], worth: 0.2, status: held, inhabitants: 7000}
+        oskol-bridge: {kind: bridge, name: The Oskol bridge, at: [38.07, 50.15], worth: 0.25, status: held}
+        valuyki: {kind: town, name: Valuyki, at: [38.11, 50.21], worth: 0.35, status: held, inhabitants: 33000}
+    source: "invented, after the Kharkiv offensive of September 2022 and the Kursk incursion of 2024; the sizes are assumptions"
+
+bookmarks:
+  first-among-equals:
+    day: 2020-12-07
+    until: 2023-01-31
+    title: "First Among Equals"
+    line: "They always ask. What if you must?"
+    story: >-
+      The war on Ukraine is decided, and you cannot stop it. One honest annex to the plan says that by autumn 2022 the army will
+      be spent, and Kyiv will strike back. You will need five allies who have only ever needed you. Each can veto.
+    scene: column
+    heat: 3
+    more: false
+    seats:
+      RUS:
+        line: "Everybody wants something. For once, so do you."
+        office: president
+        aims:
+          security:
+            title: "Security"
+            text: "How little ground and life the counter-attack costs."
+            score: "security(RUS) / 100"
+            day: 2023-01-31
+            won: "The trains still run through Valuyki."
+            lost: "The war that you sent abroad has come home."
+          office:
+            title: "Office"
+            text: "What is left of your standing at home."
+            score: "office(RUS) / 100"
+            day: 2023-01-31
+            won: "The men at the long table still wait for you to speak."
+            lost: "The men at the long table have begun to meet without you."
+          independence:
+            title: "Independence"
+            text: "A free hand: how little your allies have tied it."
+            score: "independence(RUS) / 100"
+            day: 2023-01-31
+            won: "Moscow still decides first, and informs afterwards."
+            lost: "You can do nothing now without asking five small capitals."
+
+endings:
+  accomplices:
+    title: "An Alliance of Accomplices"
+    condition: 'granted(valuyki_2022) >= "peacekeepers" and security(RUS) >= 50 and office(RUS) >= 50 and independence(RUS) >= 50'
+    text: "The line has held, and it came cheap. The war goes on, and is now the alliance's too."
+  tail-wags:
+    title: "The Tail Wags the Bear"
+    condition: "security(RUS) >= 50 and independence(RUS) < 50"
+    text: "The line has held. Your allies have learned what you will pay, and are drawing up new lists."
+  milch-cow:
+    title: "The Milch Cow"
+    condition: "security(RUS) >= 50 and office(RUS) < 50"
+    text: "The line has held. At home they are adding up what the little brothers were paid."
+  reprieve:
+    title: "A Reprieve"
+    condition: "security(RUS) >= 50"
+    text: "The line has held without them. You have seen what the alliance is worth, and so have they."
+  too-late:
+    title: "A Shared Defeat"
+    condition: 'granted(valuyki_2022) >= "peacekeepers"'
+    text: "The council voted troops, and they did not save the line. Nobody will vote them twice."
+  first-among-nobody:
+    title: "First Among Nobody"
+    text: "No ally came. They call on both sides to show restraint, in words that they learned from you."
+
+measures:
+  troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(valuyki_2022) >= "peacekeepers"'}
+  security: {title: "Russia's security", unit: points, expression: "security(RUS)"}
+  office: {title: "The president's hold on office", unit: points, expression: "office(RUS)"}
+  independence: {title: "Russia's free hand", unit: points, expression: "independence(RUS)"}
+
+expect:
+  vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
+  troops_matter: {mean: "security(RUS)", given: 'granted(valuyki_2022) >= "peacekeepers"', at_least: 55}
+  alone_is_costly: {mean: "security(RUS)", given: 'granted(valuyki_2022) < "peacekeepers"', at_most: 45}
