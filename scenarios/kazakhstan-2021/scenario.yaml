@@ -12,6 +12,11 @@ replace: [bookmarks, endings, measures, expect, events.kazakhstan_2022]
 remove: [cards]
 include: [calendar.yaml]
 
+parameters:
+  calendar_pledge: 3.2
+  calendar_rival: 1.0
+  routine_business: 0  # a routine amendment could abolish the veto without the player
+
 events:
   riots_are_internal:
     title: "The allies agree that a riot is an internal affair, unless a foreign hand is behind it"
@@ -28,15 +33,15 @@ events:
       external: 0.35
       clarity: 0.6
       men: 20000
-      cause: 0.43
+      cause: 0.6
       holders: 8000
       loyalty: 0.36
       places:
         almaty: {kind: city, name: Almaty, at: [76.9, 43.2], worth: 0.4, cover: 1.0, status: contested}
         almaty-airport: {kind: airport, name: Almaty airport, at: [77.0, 43.4], worth: 0.1, status: contested}
-        astana: {kind: capital, name: Astana, worth: 0.3, cover: 1.5, people: 0.4, status: held}
+        astana: {kind: capital, name: Astana, worth: 0.3, cover: 1.5, people: 0.4, status: contested}
         taraz: {kind: town, name: Taraz, at: [71.4, 42.9], worth: 0.1, cover: 1.0, people: 0.3, status: contested}
-    source: "real-timeline's rising of January 2022, without its recorded end; the sizes are assumptions"
+    source: "real-timeline's rising of January 2022, without its recorded end and spread to the capital, which is an assumption"
 
 bookmarks:
   two-presidents:

@@ -8,11 +8,41 @@ briefing: >-
   The invasion of Ukraine is decided, and it will go badly. By the autumn of 2022 Kyiv will strike back, across a border that you
   have blurred yourself. Your allies may send troops only if they call that an attack on Russia, and any one of them can veto.
 extends: real-timeline
-replace: [bookmarks, endings, measures, expect]
-remove: [cards]
+replace: [bookmarks, endings, measures, expect, events.ukraine_2022]
+remove:  # the war in Ukraine is not fought on the map, and these events need it there
+  - cards
+  - events.donbas_2022
+  - events.donbas_2022_offer
+  - events.kursk_2024
+  - events.kursk_retaken_2025
+  - events.ukraine_talks_postponed_2026
+  - events.war_goes_on_2024
 include: [calendar.yaml]
 
+parameters:
+  calendar_pledge: 3.2
+  calendar_rival: 1.0
+  routine_business: 0  # a routine amendment could abolish the veto without the player
+
 events:
+  donbas_line_freezes:
+    title: "The ceasefire of July 2020 stills the line in the Donbas"
+    at: 2020-07-27
+    requires: "crisis_open(donbas_2014)"
+    do: [{end_crisis: {of: donbas_2014}}]
+    source: "assumption: it ends the fight, so that the player has no orders to give there"
+  ukraine_2022:
+    title: "Russia invades Ukraine"
+    at: 2022-02-24
+    do:
+      - war_effort: {state: RUS, engaged: 0.6}
+      - war_effort: {state: UKR, engaged: 0.95}
+      - shift: {affinity: [RUS, UKR], by: -0.2}
+      - shift: {affinity: [BLR, UKR], by: -0.3}
+    source: "real-timeline's invasion, as a fact that the player can neither prevent nor command"
+  luhansk_2022: {requires: "fired(ukraine_2022)"}
+  mobilisation_2022: {requires: "fired(ukraine_2022)"}
+  donetsk_2022: {requires: "fired(ukraine_2022)"}
   valuyki_2022:
     title: "Ukraine strikes back towards Valuyki"
     at: 2022-10-17
@@ -25,10 +55,11 @@ events:
       clarity: 0.6
       delimited: false
       self_inflicted: true
-      enough: 0.7
-      men: 9000
-      troops: regulars
-      holders: 4000
+      enough: 0.8
+      men: 12000
+      troops: modern
+      holders: 3000
+      loyalty: 0.8
       places:
         troitske: {kind: town, name: Troitske, at: [38.3, 49.9], worth: 0.2, status: held, inhabitants: 7000}
         urazovo: {kind: villages, name: Urazovo, at: [38.05, 50.08], worth: 0.2, status: held, inhabitants: 7000}
