@@ -18,12 +18,15 @@ from sim.game.turns.questions import CARD, DECISION, VOTE
 from sim.gui.app import App
 from sim.gui.picture_file import save_picture
 from sim.gui.screens.battle.result import NAME as AFTERMATH
-from sim.gui.screens.flow.downfall import ending_of
+from sim.gui.screens.flow.briefing import Briefing
+from sim.gui.screens.flow.downfall import ending_of, results_of
+from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.scenario_loader import world_of
 from sim.gui.screenshot_subjects import check_subject
 from sim.gui.settings import Settings
-from sim.gui.view_state import View
+from sim.gui.view_state import CALENDAR, View
 from sim.scenario.load import outlines
 from sim.scenario.models.cards import first_deal
 from sim.scenario.models.schema import Scenario
@@ -49,14 +52,18 @@ PANELS = (
     "charts",
 )
 DIALOGS = ("menu", "settings", "save", "load", "decision", "amend", "count", "handover")
-SCREENS = ("opening", "start", "briefing", "tutorial")
-"""Full screens: the opening screen, the same with the list of scenarios or with the first day selected, and a tutorial step."""
-CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath")
+SCREENS = ("featured", "opening", "start", "briefing", "tutorial")
+"""Full screens: the featured starts, free play, the list of scenarios, a briefing, and a tutorial step.
+
+The briefing of a scenario that is not a featured start is free play with its first day selected.
+"""
+CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath", "calendar")
 """Screens of a card game, whose bookmark is named after a colon.
 
 `table` is the month's cards, `card` the first of them opened (`card:NAME` opens a named card), and `ending` the epilogue.
 `downfall` is the loss of office after leaving everything to ministers, `operations` the state's battle with the most promising
-order drafted, and `aftermath` the result of its first battle.
+order drafted, and `aftermath` the result of its first battle. `calendar` is the calendar's screen, with the first answer
+selected if a decision is due.
 """
 PATIENCE = 900.0
 """Timeout in seconds for a forecast, generous enough for a busy machine."""
@@ -96,6 +103,11 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     )  # fmt: skip
     app = App(wanted.size, headless=True, settings=settings)
     app.now = 10.0
+    start = next((one for one in featured_starts() if one.world.id == wanted.scenario), None) if name == "briefing" else None
+    if name == "featured" or start is not None:
+        app.push(OpeningScreen(app) if start is None else Briefing(app, start))
+        app.settle(3)
+        return app
     if name in ("opening", "start", "briefing"):
         return opening_screen(app, wanted, FIRST_DAY if name == "briefing" else about, name == "start")
     if name == "operations" and not about:
@@ -150,8 +162,6 @@ def game_of(wanted: ScreenshotRequest) -> Game:
 
 def opening_screen(app: App, wanted: ScreenshotRequest, bookmark: str, is_listing: bool = False) -> App:
     """Show the opening screen with a scenario's starts, or the list of all scenarios. Raises ValueError for a wrong bookmark."""
-    from sim.gui.screens.flow.main_menu import OpeningScreen
-
     chosen = bookmark_in(start_of(wanted.scenario, (), "scripted", False).scenario, bookmark)
     screen = OpeningScreen(app, bookmark and chosen, wanted.seat or "", wanted.scenario)
     screen.is_listing = is_listing
@@ -225,6 +235,8 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     app.push(screen)
     if name == "operations":
         return with_a_fight(app, screen)
+    if name == "calendar":
+        return with_calendar(app, screen)
     if name == "aftermath":
         return after_a_fight(app, screen)
     if is_named and (game.cabinet.cards[about].is_called or not game.cabinet.is_open):
@@ -243,6 +255,20 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     return app
 
 
+def with_calendar(app: App, screen: GameScreen) -> App:
+    """Show the calendar's screen. Raises ValueError if the state follows no calendar."""
+    view, summit = screen.view, screen.summit
+    if not view.seen.calendar.exists:
+        raise ValueError(f"{view.seat} follows no calendar in this start of {view.game.scenario.id}")
+    view.schedule.ask = frozenset()  # nothing else may open over the screenshot
+    view.open(CALENDAR)
+    app.settle(2)
+    if summit.board is not None and (moves := summit.moves(summit.board)):
+        summit.select(moves[0])
+    app.settle(4)
+    return app
+
+
 def preselected_answer(card: DealtCard) -> int:
     """Return the answer to preselect in a screenshot: the first risky one."""
     risky = [place for place, offer in enumerate(card.offers) if offer.entry.fails is not None and not offer.refusal]
@@ -251,7 +277,7 @@ def preselected_answer(card: DealtCard) -> int:
 
 def advance_to(game: Game, day: date) -> None:
     """Advance to the start of a day without answering anything. If the government falls, continue as its successor."""
-    while game.pass_time(day, answers=False) == THE_END and game.out_of_office is not None:
+    while game.pass_time(day, answers=False) == THE_END and game.out_of_office is not None and not game.is_calendar_over:
         game.out_of_office.follow()
 
 
@@ -377,11 +403,9 @@ def settle_forecasts(app: App, view: View) -> None:
 
 def with_ending(app: App, game: Game) -> App:
     """Show a game's ending once its alternative histories and their maps are ready. Raises ValueError if it has failed."""
-    from sim.gui.screens.flow.epilogue import Epilogue
-
     if game.failure is not None:
         raise ValueError(game.failure.text)
-    ending = Epilogue(app, game)
+    ending = results_of(app, game)
     app.push(ending)
     for _ in range(2):  # the maps are requested only once the histories are known
         ending.wait()
