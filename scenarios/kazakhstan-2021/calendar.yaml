@@ -21,11 +21,11 @@ calendar:
     title: "Fly to Ankara"
     text: "Drones, and a toast to the Turkic world. Moscow asks for a map of that world."
   allies:
-    RUS: {lean: 0, line: "We have known your predecessor for thirty years. You, we are still reading."}
-    BLR: {lean: 0, line: "I had a square full of them too. I took a rifle and flew over it. Did I call you?"}
-    ARM: {lean: 0, line: "A crowd brought me to power. And when we called this alliance, it asked for a map."}
-    KGZ: {lean: 0, line: "We have thrown out three presidents, and nobody sent a soldier. You get used to it."}
-    TJK: {lean: 0, line: "A country should have one Leader of the Nation. Kindly tell me which of you it is."}
+    RUS: {lean: -1.3, line: "We have known your predecessor for thirty years. You, we are still reading."}
+    BLR: {lean: -1.1, line: "I had a square full of them too. I took a rifle and flew over it. Did I call you?"}
+    ARM: {lean: 0.8, line: "A crowd brought me to power. And when we called this alliance, it asked for a map."}
+    KGZ: {lean: -1.3, line: "We have thrown out three presidents, and nobody sent a soldier. You get used to it."}
+    TJK: {lean: -1.4, line: "A country should have one Leader of the Nation. Kindly tell me which of you it is."}
   motions:
     watch-list: {title: "A joint watch on foreign agitators", text: "A foreign hand becomes easier to see", ease: 1.0, stance: 0.8}
     one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}

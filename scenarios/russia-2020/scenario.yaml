@@ -8,7 +8,7 @@ briefing: >-
   The invasion of Ukraine is decided, and it will go badly. By the autumn of 2022 Kyiv will strike back, across a border that you
   have blurred yourself. Your allies may send troops only if they call that an attack on Russia, and any one of them can veto.
 extends: real-timeline
-replace: [bookmarks, endings, measures, expect, events.ukraine_2022]
+replace: [bookmarks, endings, measures, expect, events.ukraine_2022, events.luhansk_2022, events.donetsk_2022]
 remove:  # the war in Ukraine is not fought on the map, and these events need it there
   - cards
   - events.donbas_2022
@@ -40,9 +40,27 @@ events:
       - shift: {affinity: [RUS, UKR], by: -0.2}
       - shift: {affinity: [BLR, UKR], by: -0.3}
     source: "real-timeline's invasion, as a fact that the player can neither prevent nor command"
-  luhansk_2022: {requires: "fired(ukraine_2022)"}
+  # article4: ignore[seizure-without-crisis] the invasion is not fought on the map
+  luhansk_2022:
+    title: "Russia takes the last large town of the Luhansk region"
+    at: 2022-07-03
+    do: [{occupy: {piece: UA-LUHANSK, by: RUS}}]
+    source: "as in real-timeline"
   mobilisation_2022: {requires: "fired(ukraine_2022)"}
-  donetsk_2022: {requires: "fired(ukraine_2022)"}
+  # article4: ignore[seizure-without-crisis] the invasion is not fought on the map
+  donetsk_2022:
+    title: "Russia declares the Donetsk region annexed"
+    at: 2022-09-30
+    do: [{occupy: {piece: UA-DONETSK, by: RUS}}]
+    source: "as in real-timeline"
+  allies_fear_defeat:
+    title: "Russia's poorer allies begin to fear its defeat"
+    after: mobilisation_2022
+    do:
+      - shift: {stance: [KGZ, RUS], by: 1.0}
+      - shift: {stance: [BLR, RUS], by: 0.6}
+      - shift: {stance: [ARM, RUS], by: 0.3}
+    source: "assumption: it offsets most of what the war and the quarrels of September take from their will to help"
   valuyki_2022:
     title: "Ukraine strikes back towards Valuyki"
     at: 2022-10-17
