@@ -12,6 +12,7 @@ from sim.world.deals import NO_OR_YES, is_vote, log_deal, open_deal, refuse, set
 from sim.world.pools import open_decision, proposal_slot
 from sim.world.rng import L_DEAL, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
+from sim.world.visits import use_visit
 
 ANSWER_DAYS = 7
 """Days that a played state has to answer an offer that no other decision depends on."""
@@ -90,9 +91,10 @@ def appraise(world: WorldRows, setting: SettingRows, deal: int) -> None:
 
 @rule
 def submit(world: WorldRows, setting: SettingRows, deal: int) -> None:
-    """Put an offer to the other state. A computer state answers at once; a played one gets a decision."""
+    """Put an offer to the other state, which uses a visit. A computer state answers at once; a played one gets a decision."""
     record, get = world.deals[deal], world.promises[deal, deals.GET]
     other = record.taker if record.proposer == record.giver else record.giver
+    use_visit(world, record.proposer)
     if world.states[other].played == 0:
         conclude(world, setting, deal, reply(world, deal, other))
         return

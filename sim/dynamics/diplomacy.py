@@ -12,6 +12,7 @@ from sim.world.memberships import move_affinity, register_for_decay
 from sim.world.pools import clear_vote, close_decision, close_vote_decisions, crisis_slot, proposal_slot
 from sim.world.queries import is_in_voting_body
 from sim.world.rng import L_MEDIATION, derive_key, random_uniform
+from sim.world.visits import use_visit, visits_left
 
 PRESSURE_SIGN = -1.0
 MILLION = 1.0e6
@@ -68,11 +69,14 @@ def pay_money(world, state, millions):
 
 @rule
 def lobby(world, setting, question):
-    """Spend influence on one member's vote on a pending motion. The lobbying state then owes it a favour."""
+    """Spend a visit and influence on one member's vote on a pending motion. The lobbying state then owes it a favour."""
     decision = world.decisions[question]
     motion = proposal_slot(world, decision.subject)
-    if motion < 0 or decision.whom < 0 or not pay_influence(world, decision.state, decision.value):
+    if motion < 0 or decision.whom < 0 or visits_left(world, decision.state) == 0:
         return
+    if not pay_influence(world, decision.state, decision.value):
+        return
+    use_visit(world, decision.state)
     world.votes[motion, decision.whom].lobbied += decision.value
     pair = world.pairs[decision.state, decision.whom]
     pair.debt = clamp(pair.debt + setting.parameters[0].lobby_debt, -1.0, 1.0)

@@ -14,6 +14,7 @@ from sim.vocab.calendar import week_of
 from sim.world.pools import open_decision
 from sim.world.queries import is_member, is_ruling
 from sim.world.rng import L_LOBBY, L_MEDIATION, L_PRESSURE, derive_key, partial_key, random_uniform, uniform_for_key
+from sim.world.visits import visits_left
 
 MONTH = 1.0 / 12.0
 BUDGET_STEP = len(kinds.PRESSURES)
@@ -182,7 +183,7 @@ def work_on_motion(world, setting, motion, sponsor):
         return  # no influence is spent on declarations
     if chance_to_pass(world, setting, motion, worth) < p.amend_doubt and proposal.burden == 1.0:
         act(world, sponsor, kind=kinds.AMEND, subject=proposal.serial, organisation=proposal.organisation, value=p.amend_burden)
-    affordable = world.states[sponsor].influence >= p.lobby_cost + p.lobby_reserve
+    affordable = world.states[sponsor].influence >= p.lobby_cost + p.lobby_reserve and visits_left(world, sponsor) > 0
     if affordable and doubt >= p.lobby_doubt_low:
         u = random_uniform(
             world.now[0].seed, L_LOBBY, proposal.occasion, world.states[sponsor].number, world.states[voter].number

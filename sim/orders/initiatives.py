@@ -8,6 +8,7 @@ from collections.abc import Callable
 
 import numpy as np
 
+from sim.charter.charter_13_council import coming_session
 from sim.charter.charter_19_membership import move_refusal
 from sim.compiler import entry
 from sim.orders import deal_orders
@@ -24,6 +25,7 @@ from sim.orders.prices import (
     today,
 )
 from sim.orders.troop_orders import check_command
+from sim.orders.visits import check_no_calendar, check_visit
 from sim.utils.messages import Message
 from sim.vocab import calendars, contingents, deals, kinds, law, questions, theatre
 from sim.vocab.calendar import week_of
@@ -89,8 +91,8 @@ def check_option(ask: Ask, *lawful: int) -> Refusal | None:
 
 
 def check_lobby(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
-    """Check lobbying: spending influence on another state's vote on a pending motion."""
-    refusal = check_option(ask, 1) or check_whom(space, ask)
+    """Check lobbying: spending a visit and influence on another state's vote on a pending motion."""
+    refusal = check_no_calendar(space, ask.state) or check_option(ask, 1) or check_whom(space, ask)
     if refusal:
         return refusal
     if open_motion_index(space, ask.subject) < 0:
@@ -103,7 +105,8 @@ def check_lobby(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | Non
     favour = favour_after(space, ask)
     if field_value_error(LOBBIED, favour):
         return Refusal(None, "further lobbying would not move this government")
-    return refuse_if_unaffordable(ask.value, free_influence(space, setting, ask.state), "influence points")
+    refusal = refuse_if_unaffordable(ask.value, free_influence(space, setting, ask.state), "influence points")
+    return refusal or check_visit(space, ask.state)
 
 
 LOBBIED = next(field for field in VOTES.fields if field.name == "lobbied")
@@ -159,6 +162,8 @@ def check_postponement(space: StateBuffer, setting: Setting, ask: Ask) -> Refusa
     rule = (int(row.organisation), law.SESSION)
     if ask.state not in (int(row.proposer), int(space.world.organisations["chair"][int(row.organisation)])):
         return Refusal(None, "only the proposer or the chair can postpone a vote", rule)
+    if int(row.business) == deals.AMENDMENT:
+        return Refusal(None, "an amendment is decided at the session, and cannot be postponed", rule)
     longest = int(setting.parameters["postponement_days"][0]) - (int(row.deadline) - int(row.opened))
     if ask.value != int(ask.value) or not 1 <= ask.value <= longest:
         return Refusal(None, Message("it can be postponed by 1 to {} days, not by {:g}", max(0, longest), ask.value), rule)
@@ -178,16 +183,17 @@ def check_text(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None
     """Check a charter amendment: by a member, of a charter in force, in range, not already pending, and affordable."""
     if ask.organisation < 0:
         return Refusal(None, "an organisation must be chosen")
-    refusal = check_standing(space, ask) or check_clause_value(space, ask)
+    refusal = check_no_calendar(space, ask.state) or check_standing(space, ask) or check_clause_value(space, ask)
     if refusal:
         return refusal
     motions = space.world.proposals
-    same = (motions["serial"] > 0) & (motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["matter"] == kinds.AMENDMENT)
-    same &= (motions["organisation"] == ask.organisation) & (motions["subject"] == ask.subject)
-    if same.any():
+    waiting = (motions["serial"] > 0) & (motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["matter"] == kinds.AMENDMENT)
+    if (waiting & (motions["organisation"] == ask.organisation) & (motions["subject"] == ask.subject)).any():
         return Refusal(
             None, Message("an amendment of {} is pending", clause_name(ask.subject)), (ask.organisation, law.AMENDMENT)
         )
+    if (waiting & (motions["proposer"] == ask.state)).any():
+        return Refusal(None, "this state already has an amendment waiting for the session")
     if lacks_motion_capacity(space):
         return Refusal(None, "too many motions are pending")
     price = float(setting.parameters["lobby_cost"][0])
@@ -226,13 +232,13 @@ def lacks_motion_capacity(space: StateBuffer) -> bool:
 
 @entry
 def enter_amendment(world: World, setting: Setting, state: int, organisation: int, clause: int, value: float) -> None:
-    """Open a motion to amend a clause, at the cost of lobbying one vote.
+    """Open a motion to amend a clause at the council's next session, at the cost of lobbying one vote.
 
     Its random numbers are keyed by clause, proposer and week, so an immediate retry has the same result.
     """
     now, group = world.now[0], world.organisations[organisation]
     world.states[state].influence -= setting.parameters[0].lobby_cost
-    deadline = now.day + max(1, int(world.charters[organisation].days))
+    deadline = coming_session(world, setting, organisation)
     occasion = derive_key(derive_key(group.number, clause, 0), week_of(now.day), world.states[state].number)
     none = kinds.NO_INSTRUMENT
     motion = open_proposal(
@@ -259,14 +265,21 @@ def enter_amendment(world: World, setting: Setting, state: int, organisation: in
 def check_press(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
     """Check pressure: a gas cut or trade ban on another state. Its only price is lost affinity."""
     refusal = check_option(ask, kinds.GAS_CUT, kinds.TRADE_BAN) or check_whom(space, ask)
-    return refusal or check_strength(ask)
+    return refusal or check_strength(ask) or check_no_calendar_for_ally(space, ask)
 
 
 def check_pay(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
     """Check a reward: a price discount or aid for another state, paid from the treasury."""
     refusal = check_option(ask, kinds.PRICE_DISCOUNT, kinds.GIVE_AID) or check_whom(space, ask) or check_strength(ask)
     price = price_of_reward(space, setting, ask.whom, ask.value)
+    refusal = refusal or check_no_calendar_for_ally(space, ask)
     return refusal or refuse_if_unaffordable(price, free_money(space, setting, ask.state), "million USD")
+
+
+def check_no_calendar_for_ally(space: StateBuffer, ask: Ask) -> Refusal | None:
+    """Refuse a reward or pressure with which a state that has a calendar would move a vote in its council."""
+    is_ally = int(space.world.seats["status"][int(space.world.now["focus"][0]), ask.whom]) in kinds.IN
+    return check_no_calendar(space, ask.state) if is_ally else None
 
 
 def check_strength(ask: Ask) -> Refusal | None:
