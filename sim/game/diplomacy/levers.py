@@ -109,7 +109,7 @@ def offers(reading: MotionFork, setting: Setting, names: Names, state: str) -> l
         if voter == catalogue.index:
             continue
         for lobby in (catalogue.lobby(serial, voter, step) for step in LOBBY_STEPS):
-            found.append((lobby.order, lobby.label, influence(lobby.price.influence, Message(", a favour owed"))))
+            found.append((lobby.order, lobby.label, influence(lobby.price.influence, Message(", a visit and a favour owed"))))
         for aid in catalogue.affordable_aid(voter, REWARD, otherwise=REWARD_STEP):
             found.append((aid.order, aid.label, LeverCost(aid.price.text, aid.price.money, "money")))
         for press in (catalogue.pressure(voter, option, PRESSURE) for option in SANCTIONS):

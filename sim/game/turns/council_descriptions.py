@@ -60,10 +60,10 @@ def describe_action(game: Game, action: Action) -> Description:
     numbers, order, label = action_numbers(game, action), action.order, action.label
     influence, cost = numbers["influence"], action.price.text
     if influence:
-        sentence = Message("costs {:g} influence, and a favour owed" if order.kind == "lobby" else "costs {:g} influence")
+        sentence = Message("costs a visit, {:g} influence and a favour owed" if order.kind == "lobby" else "costs {:g} influence")
         cost = sentence.fill(float(influence))
     if order.kind == "propose" or order.option == "table_amendment":
-        label = Message("propose: {}" if order.kind == "propose" else "propose an amendment: {}", label)
+        label = Message("propose: {}" if order.kind == "propose" else "propose an amendment for the next session: {}", label)
     label, cost = (translate_message(one, game.names.language) for one in (label, cost))
     return Description(f"{label} ({cost})", {"whom": order.whom, "price": cost, **numbers})
 
@@ -146,6 +146,8 @@ def describe_motion(council: Council, serial: int) -> Description:
         )
     lines = [opening, Message("Rule: {}.", motion.rule.text), *describe_legal_position(motion)]
     lines += [one.warning for one in council.promises(serial, seat)]
+    if council.calendar_refusal() is None:
+        lines.append(Message("Visits left for offers and lobbying: {}.", council.visits()))
     if players := [*filter(council.is_player, leanings)]:
         lines.append(Message("The ballots of other players ({}) are sealed until the count.", ", ".join(players)))
     others = [
@@ -165,7 +167,7 @@ def describe_motion(council: Council, serial: int) -> Description:
     text, plain = (
         translate_message(join_messages("\n", [*lines, last]), names.language) for last in (join_messages(" ", odds), voters)
     )
-    return Description(text, {"motion": facts, "promised": promise_facts(council, serial)}, plain)
+    return Description(text, {"motion": facts, "promised": promise_facts(council, serial), "visits": council.visits()}, plain)
 
 
 def describe_stakes(council: Council, serial: int) -> str:

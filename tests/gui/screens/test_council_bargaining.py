@@ -54,7 +54,7 @@ def test_a_deal_is_made_by_clicks_and_binds_the_vote(alone):
     stage, view, serial = alone
     select(stage, "KAZ")
     before = next(one.yes for one in view.motion(serial).voters if one.state == "KAZ")
-    stage.click("council.terms.2")
+    assert stage.has("Visits left: 4 of 4")
     stage.click(enabled(stage, "council.offer.KAZ.")[0])
     deal = view.game.deals("RUS")[-1]
     assert (deal.taker, deal.get, deal.subject, deal.stage) == ("KAZ", "yes", serial, "agreed")
@@ -86,7 +86,6 @@ def test_the_next_player_sees_nothing_of_the_last_ones_ballot_or_side(together):
 def test_a_deal_is_made_by_keys_and_a_second_enter_does_not_call_the_vote(alone):
     stage, view, serial = alone
     select(stage, "KAZ")
-    stage.click("council.terms.2")
     for _ in range(60):
         if not (stage.ui.focus or "").startswith("council.offer."):
             stage.key("tab")
@@ -168,7 +167,7 @@ def test_a_reform_is_tabled_from_the_diplomacy_panel_with_its_likely_support(tog
 
 def test_a_member_is_paid_to_stay(alone):
     stage, view, _ = alone
-    for id in ("council.diplomacy", "diplomacy.tab.1", "diplomacy.state.ARM", "diplomacy.terms.2"):
+    for id in ("council.diplomacy", "diplomacy.tab.1", "diplomacy.state.ARM"):
         stage.click(id)
     stage.click(enabled(stage, "diplomacy.offer.ARM.")[0])
     deal = view.game.deals("RUS")[-1]
