@@ -19,6 +19,7 @@ def staged(seats, **settings):
     game.space.world.procedures["rule"][:] = kinds.CONSENSUS
     game.space.world.deals["stage"][:], game.space.world.deals["number"][:] = deals.FREE, 0
     game.space.world.promises["status"][:] = deals.NOT_OWED
+    game.space.world.pairs["debt"][game.names.state("KAZ"), game.names.state("RUS")] = 1.0  # so that it takes the first offer
     assert game.give(Order("RUS", "propose", "exercise")) is None
     stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), reduced_motion=True, **settings)
     view = stage.app.top.view
@@ -98,6 +99,7 @@ def test_a_deal_is_made_by_keys_and_a_second_enter_does_not_call_the_vote(alone)
 def test_a_refusal_gives_its_reason_and_only_better_terms_have_a_chance(alone):
     stage, view, serial = alone
     game, stingy = view.game, Order("RUS", "offer", "money_for_no", serial, 1e-6, "KAZ")
+    game.space.world.pairs["grievance"][game.names.state("KAZ"), game.names.state("RUS")] = 1.0  # or it takes no cash for a nay
     select(stage, "KAZ")
     stage.click("council.side.no")
     assert view.give(stingy) and game.deals("RUS")[-1].stage == "refused"
