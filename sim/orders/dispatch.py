@@ -145,6 +145,8 @@ def order(
 
 def answer_calendar(space: StateBuffer, setting: Setting, ask: Ask, row: int, by: int) -> Refusal | None:
     """Answer and apply the visit, call or summit in a row of `decisions`, which is -1 if none is open."""
+    if row >= 0 and space.world.decisions["serial"][row] != space.world.calendar["pending"][0]:
+        row = -1  # the compiled rules trust its subject as an index
     refusal = calendar_orders.check_calendar_answer(space, setting, ask, row) or answer(space, row, ask, by)
     if refusal is None:
         space.world.decisions["whom"][row] = ask.whom

@@ -117,6 +117,9 @@ ASKED = {
     "sign": Message("sign the treaty"),
     "deal": Message("answer an offer"),
     "keep": Message("keep a promise"),
+    "visit": Message("make a visit"),
+    "call": Message("answer a call on a pledge"),
+    "summit": Message("table a motion at the summit"),
 }
 """The label of each decision kind. `vote` needs none."""
 

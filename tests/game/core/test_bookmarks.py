@@ -28,4 +28,5 @@ def test_a_world_without_a_record_has_lived_by_its_governments_judgement(world):
             game.pass_time(game.day + 100, answers=False)
             has_chosen = any(event.kind == "option chosen" and event.who == state for event in game.events)
             has_card = game.cabinet.ledger.dealt.keys() & game.scenario.cards.keys()
-            assert has_card or has_chosen, f"{state} meets nothing of the scenario's own in its first season"
+            has_visited = any(event.kind == "ask taken" and event.who == state for event in game.events)  # the rival's reply
+            assert has_card or has_chosen or has_visited, f"{state} meets nothing of the scenario's own in its first season"

@@ -38,6 +38,7 @@ TITLE_WORDS = {
 ICONS = {
     "appeal": "megaphone", "vote": "gavel", "contribute": "users", "consent": "door-open", "escalate": "swords",
     "renew": "pen", "membership": "handshake", "sign": "signature", "choose": "split", "deal": "handshake", "keep": "signature",
+    "visit": "handshake", "call": "signature", "summit": "gavel",
 }  # fmt: skip
 
 OPTION_WORDS = {
