@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from sim.gui.app import App
 
 EVEN_LUCK = 2.5
-"""The points by which a score may differ from the expected one before the ending speaks of luck."""
+"""The points by which a score may differ from the expected one before the ending attributes it to chance."""
 PANELS, BUTTONS, GAP = 164.0, 46.0, 12.0
 """The heights of the row of outcomes and of the buttons, and the gap between all parts."""
 
