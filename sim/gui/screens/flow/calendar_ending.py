@@ -29,7 +29,7 @@ from sim.vocab.number_format import percent
 if TYPE_CHECKING:
     from sim.gui.app import App
 
-EVEN_LUCK = 2.5
+CHANCE_MARGIN = 2.5
 """The points by which a score may differ from the expected one before the ending attributes it to chance."""
 PANELS, BUTTONS, GAP = 164.0, 46.0, 12.0
 """The heights of the row of outcomes and of the buttons, and the gap between all parts."""
@@ -48,7 +48,7 @@ def headline_of(game: Game, result: CalendarResult) -> tuple[str, str]:
 
 def luck_words(score: float, expected: float) -> str:
     """Say how the crisis went, compared with what was to be expected on its morning."""
-    if abs(score - expected) < EVEN_LUCK:
+    if abs(score - expected) < CHANCE_MARGIN:
         return translate("The crisis went as expected.")
     return translate("The crisis went better than expected." if score > expected else "The crisis went worse than expected.")
 
