@@ -154,8 +154,9 @@ def test_an_event_about_an_ended_state_is_dropped_and_a_mixed_one_loses_only_tha
 
 def test_the_operands_that_are_states_are_recognised():
     masks = {row.name: mask for row, mask in zip(opcodes.OPCODES, opcodes.STATE_OPERANDS, strict=True)}
-    wanted = {"crisis": 6, "ceasefire": 3, "guests": 1, "join": 1, "exercise": 2, "office": 4, "propose": 4, "pressure": 3}
+    wanted = {"crisis": 6, "ceasefire": 3, "guests": 1, "join": 1, "exercise": 2, "pass_office": 4, "propose": 4}
     wanted |= {"recognition": 2, "unit": 4, "land": 4, "merge": 3, "affinity": 3, "opinion": 1, "cohesion": 0, "end_game": 0}
+    wanted |= {"pressure": 3, "office": 1}
     assert {name: masks[name] for name in wanted} == wanted
 
 
