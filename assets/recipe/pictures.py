@@ -24,7 +24,7 @@ PICTURES = {
     "card": screenshot.ScreenshotRequest("real-timeline", 3, panel="card:bloody-january"),
     "operations": screenshot.ScreenshotRequest("real-timeline", 2, "2022-01-07", panel="operations:bloody-january"),
     "council": KAZAKHSTAN._replace(panel="council"),
-    "tutorial": screenshot.ScreenshotRequest("tutorial", panel="tutorial:deal"),
+    "tutorial": screenshot.ScreenshotRequest("kyrgyzstan-2000", panel="tutorial:visit"),
     "verdict": screenshot.ScreenshotRequest("real-timeline", panel="verdict"),
 }
 """What is drawn, by the name of its file."""

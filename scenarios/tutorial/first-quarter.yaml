@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The game's tutorial: two months in which Valden answers cards, votes, buys a vote, fights and sends troops to an ally.
-# The advice that goes with it is in `sim/gui/screens/flow/tutorial_steps.py`.
+# A short game: two months in which Valden answers cards, votes, buys a vote, fights and sends troops to an ally.
 
 bookmarks:
   first-quarter:

@@ -117,7 +117,7 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     if name in CARDS:
         return with_cards(app, wanted, name, about)
     if name == "tutorial":
-        return tutorial_step(app, about or "answer")
+        return tutorial_step(app, about or "stakes")
     game = game_of(wanted)
     if name == "verdict":
         return with_ending(app, game)
@@ -334,16 +334,16 @@ def after_a_fight(app: App, screen: GameScreen) -> App:
 def tutorial_step(app: App, wanted: str) -> App:
     """Follow the tutorial's prompts until the advice `wanted` first appears."""
     from sim.gui.screens.flow.tutorial import Tutorial, begin
-    from sim.gui.screens.flow.tutorial_steps import FORMER_PIECES, PIECES
+    from sim.gui.screens.flow.tutorial_steps import FORMER_LESSONS, LESSONS
 
     if wanted.isdecimal() and int(wanted) >= 1:  # the first release numbered its steps, and had more of them
-        number, wanted = wanted, [*PIECES][min(int(wanted), len(PIECES)) - 1]
+        number, wanted = wanted, [*LESSONS][min(int(wanted), len(LESSONS)) - 1]
         warn_deprecated(f"`--panel tutorial:{number}`", f"use `--panel tutorial:{wanted}`")
-    if wanted in FORMER_PIECES:
-        former, wanted = wanted, FORMER_PIECES[wanted]
+    if wanted in FORMER_LESSONS:
+        former, wanted = wanted, FORMER_LESSONS[wanted]
         warn_deprecated(f"`--panel tutorial:{former}`", f"use `--panel tutorial:{wanted}`")
-    if wanted not in PIECES:
-        raise ValueError(f"the tutorial has no advice {wanted!r}; it has {', '.join(PIECES)}")
+    if wanted not in LESSONS:
+        raise ValueError(f"the tutorial has no advice {wanted!r}; it has {', '.join(LESSONS)}")
     tutorial = Tutorial()
     screen = GameScreen(app, begin(), tutorial)
     app.push(screen)

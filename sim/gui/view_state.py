@@ -75,8 +75,6 @@ class View(NotificationState):
         """The card that presents a pending decision, until it is answered or dismissed."""
         self.beside = False
         """Whether the stakes of a vote have their own panel next to the council."""
-        self.guided = False
-        """Whether the tutorial controls what opens."""
         self.is_reading = False
         """Whether a card or dialog is open, which disables hovering on the map."""
         self.fight_waits = False

@@ -1,56 +1,45 @@
-"""List the seeds that suit the tutorial, for when a change of the rules has spoilt `tutorial_steps.SEED`.
+"""Measure the tutorial's advice against other ways to play it: `python tests/bench/bench_tutorial.py [--seeds N]`.
 
-    python tests/bench/bench_tutorial.py [--seeds N]
-
-A seed suits if the advice wins every goal with one offer of its own, which both sides honour, and one from another state, and the
-ministers alone win fewer. Fights are left to commanders here, so confirm a seed with `tests/gui/screens/test_tutorial.py`.
+The advice is the answer that the planner values most, and the opposite advice the one that it values least. Every player then
+asks for troops and leaves the fight to commanders. An expected score is the mean over the dice of the crisis; a thrown score is
+that of the seed's own dice. To beat is to lead by more than a point.
 """
 
 import argparse
+from random import Random
+from statistics import fmean
 
-from sim.game.review.alternatives import Alternatives
-from sim.game.turns.questions import CARD, DECISION, HAND, PASS, VOTE
-from sim.game.turns.table import Table
-from sim.game.view.council import Council
-from sim.gui.screens.flow.tutorial_choices import advised_answer, advised_offer, advised_vote, needs_offer
-from sim.gui.screens.flow.tutorial_steps import BOOKMARK, SCENARIO, STATE
+from summit_players import idle, planner
+from summit_targets import Start, beats, expected, play_to_crisis
 
-
-def follow(seed: int) -> tuple[Table, list[str]]:
-    """Play the tutorial as advised, and return the finished table and the moves."""
-    table, moves = Table.start(SCENARIO, STATE, BOOKMARK, seed, ask=(HAND, CARD, DECISION, VOTE)), []
-    game, council = table.game, Council(table.game, STATE)
-    while (question := table.question) is not None:
-        if question.kind == VOTE:
-            serial = int(question.turn.subject)
-            while needs_offer(council.motion(serial), STATE):
-                offer = advised_offer(council, serial, council.offers(serial).result())
-                if offer is None or game.give(offer.order) is not None:
-                    break
-                moves.append(f"offer:{offer.whom}")
-            table.refresh()
-            wanted = [f"vote:{advised_vote(game, serial, STATE)}"]
-        else:
-            places = [(card, advised_answer(game, card)) for card in game.cabinets[STATE].hand]
-            wanted = [f"{card.name}:{card.offers[place].name}" for card, place in places if place is not None]
-        moves.append(next((move for move in wanted if question.move(move) is not None), PASS))
-        table.play(moves[-1])
-    return table, moves
+from sim.gui.screens.flow.featured_starts import TUTORIAL
 
 
-def main() -> None:
-    """Print a line for each seed."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--seeds", type=int, default=30)
-    for seed in range(1, parser.parse_args().seeds + 1):
-        table, moves = follow(seed)
-        advised, alone = table.score(STATE), Alternatives(table.game).ministers.scores[STATE]
-        offers = [move for move in moves if move.startswith("offer:")]
-        suits = alone < advised == 100 and offers == ["offer:COS"] and {"asked-deal:yes", "asked-contribute:send"} <= set(moves)
-        bought = [deal for deal in table.game.deals(STATE) if deal.proposer == STATE]
-        suits = suits and [(deal.give_status, deal.get_status) for deal in bought] == [("kept", "kept")]
-        print(f"{seed:3} advice {advised:3.0f}, ministers {alone:3.0f}, {len(moves):2} moves{', suits' if suits else ''}")
+def opposite(seen):
+    values = seen.plan().result()
+    return min(values, key=values.get)
+
+
+def at_random(seen):
+    return Random(f"{seen.game.setup.seed} {seen.game.day}").choice([*seen.orders()])
+
+
+def scores(start, seed, player):
+    """Return the expected and the thrown score of one game."""
+    table = play_to_crisis(start.table(seed), player)
+    mean = expected(table).score
+    return mean, table.play_out(idle).score(start.calendar.state)
 
 
 if __name__ == "__main__":
-    main()
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--seeds", type=int, default=60)
+    parser.add_argument("--first", type=int, default=2000, help="the first seed; the start was tuned on 1 to 10")
+    given, start = parser.parse_args(), Start(TUTORIAL)
+    seeds = range(given.first, given.first + given.seeds)
+    advised = [*zip(*(scores(start, seed, planner()) for seed in seeds), strict=True)]
+    print(f"advice: expected {fmean(advised[0]):.1f}, thrown {fmean(advised[1]):.1f}", flush=True)
+    for name, player in {"opposite": opposite, "idle": idle, "random": at_random}.items():
+        others = zip(*(scores(start, seed, player) for seed in seeds), strict=True)
+        pairs = zip(("expected", "thrown"), advised, others, strict=True)
+        print(f"{name}:", ", ".join(f"{kind} {fmean(other):.1f} (beaten in {beats(own, other)} %)" for kind, own, other in pairs))

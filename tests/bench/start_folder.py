@@ -27,11 +27,12 @@ def main(folder: str) -> None:
             player.wait("#opening.tutorial [", 120)
             opened = time.monotonic() - began
             player.click("opening.tutorial", seconds=60)
-            player.wait("Shots across the sound", 120)
+            player.click("briefing.begin", seconds=60)
+            player.wait("#tutorial.next [", 120)
         finally:
             player.close()
         size = sum(path.stat().st_size for path in program.parent.rglob("*") if path.is_file()) / 1e6
-        print(f"{program}: {size:.0f} MB, first screen after {opened:.1f} s, first card after {time.monotonic() - began:.1f} s")
+        print(f"{program}: {size:.0f} MB, first screen after {opened:.1f} s, first lesson after {time.monotonic() - began:.1f} s")
 
 
 if __name__ == "__main__":

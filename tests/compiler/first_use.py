@@ -27,12 +27,11 @@ from sim.compiler import program
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.copies import copy_of
-from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
+from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS, VOTE
 from sim.game.turns.table import Table
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.gui import app
 from sim.gui.screens.flow import dialogs, game_screen, scenario_loader
-from sim.gui.screens.flow.tutorial_steps import STATE
 from sim.gui.screens.inspectors import registry
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen, settle_forecasts
 from sim.hindcast.questions import ALLIANCES, RECORD
@@ -45,6 +44,7 @@ from sim.vocab import kinds
 ROOT = Path(__file__).parents[2]
 USED: dict[str, set[str]] = defaultdict(set)
 CATEGORIES = {*ALLIANCE, PASS, CARD, DECISION, FIGHT}
+STATE = "VAL"
 DAY_OF_A_FIGHT = "2000-11-15"
 SMALL = "--quiet --jobs 1 --runs"
 COMMAND_LINES = f"""
@@ -84,7 +84,7 @@ play tutorial.article4
 SEAT_REQUESTS = b'{"do": "start"}\n{"do": "look", "initiatives": true}\n{"do": "law"}\n{"do": "play", "move": "pass"}\n'
 
 
-def play_tutorial() -> Game:
+def play_tutorial() -> None:
     """Follow the tutorial's advice to its ending."""
     stage = guided()
     screen = play(stage)
@@ -92,8 +92,15 @@ def play_tutorial() -> Game:
     stage.step(count=2)
     USED["advice"] = set(screen.tutorial.known)
     stage.app.close()
-    saves.save(screen.game, "tutorial.article4")
-    return screen.game
+
+
+def play_short_game() -> Game:
+    """Play a game of two months, asking for troops and sending them, and save it."""
+    table = Table.start("tutorial", STATE, "first-quarter", 18, ask=(CARD, DECISION, VOTE))
+    while (question := table.question) is not None:
+        table.play(next((move for move in question.answers if move.id.rpartition(":")[2] in EAGER), PASS))
+    saves.save(table.game, "tutorial.article4")
+    return table.game
 
 
 def subjects_today(game: Game) -> dict[str, object]:
@@ -238,7 +245,8 @@ if __name__ == "__main__":
     if len(sys.argv) > 1:
         program.SHIPPED = Path(sys.argv[1])
     play_calendar()
-    revisit(play_tutorial())
+    play_tutorial()
+    revisit(play_short_game())
     play_moves(Table.start("tutorial", (STATE, "BRE"), "first-quarter"))
     play_moves(Table.start("real-timeline", "KAZ", "bloody-january"))
     draw_screens()

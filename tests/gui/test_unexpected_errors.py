@@ -9,6 +9,7 @@ from gui.stage import Stage, presses
 
 from sim.cli import main
 from sim.game.battles.battle import Battle
+from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.questions import FIGHT, Turn
 from sim.game.turns.table import Table
@@ -20,7 +21,6 @@ from sim.gui.screens.flow import game_screen
 from sim.gui.screens.flow.error_screens import ErrorScreen, FailureScreen
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
-from sim.gui.screens.flow.tutorial import begin
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen
 
 TESTS = Path(__file__).parents[1]
@@ -54,6 +54,10 @@ def run_until_reported(stage: Stage, monkeypatch) -> None:
         stage.app.run(ErrorScreen)
     stage.app.running = True
     stage.step(count=2)
+
+
+def begin() -> Game:
+    return Game.start("tutorial", 18, {"VAL": "person"}, bookmark="first-quarter")
 
 
 def shown_text(stage: Stage) -> str:

@@ -20,8 +20,10 @@ def player(tmp_path, display):
 
 def test_menu_save_and_load_in_a_real_window(player, tmp_path):
     player.wait("What will you pledge now")
-    player.click("opening.tutorial", until="#table.start [")
-    player.key("Escape", until="#menu.save [")  # the first press may close what lies on the map
+    player.click("opening.tutorial", until="#briefing.begin [")
+    player.click("briefing.begin", until="#tutorial.next [")
+    player.key("Escape", until="#table.calendar [")
+    player.key("Escape", until="#menu.save [")
     player.click("menu.save")
     player.wait("Name of the save")
     player.click("save.do")
@@ -31,7 +33,7 @@ def test_menu_save_and_load_in_a_real_window(player, tmp_path):
     player.click("menu.load")
     player.click("load.rows.0")
     player.click("load.do")
-    player.wait("#table.start [")
+    player.wait("#tutorial.next [")
 
 
 def test_the_first_month_in_a_real_window(player):

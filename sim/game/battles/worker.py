@@ -11,12 +11,9 @@ from sim.orders.order import Order
 class BattleEvaluator:
     """A battle with its background evaluation thread."""
 
-    def __init__(self, battle: Battle, by_staff: tuple[str, ...] = (), threatened: int = -1) -> None:
-        """Start searching for the best order, or for the General Staff's among the kinds `by_staff`.
-
-        An order that helps a `threatened` location takes priority, which teaches beginners to read the reports.
-        """
-        self.battle, self.by_staff, self.threatened = battle, by_staff, threatened
+    def __init__(self, battle: Battle, by_staff: tuple[str, ...] = ()) -> None:
+        """Start searching for the best order, or for the General Staff's among the kinds `by_staff`."""
+        self.battle, self.by_staff = battle, by_staff
         self.best: tuple[Order | None, float] | None = None
         """The best order and its gain in points; None until it is known."""
         self.wanted: deque[tuple[Order, ...]] = deque()
@@ -28,11 +25,7 @@ class BattleEvaluator:
     def find(self) -> None:
         """Find the best order."""
         self.battle.outlook()
-        answer = self.battle.answer_to(self.threatened) if self.threatened >= 0 else None
-        if answer is None and not self.by_staff:
-            self.best = self.battle.best()
-        else:
-            self.best = answer or self.battle.staff_order(self.by_staff), 0.0
+        self.best = (self.battle.staff_order(self.by_staff), 0.0) if self.by_staff else self.battle.best()
 
     def live(self) -> None:
         """Evaluate the most recently requested orders."""

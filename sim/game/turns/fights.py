@@ -7,7 +7,6 @@ from sim.game.battles.battle import MATTERS, STAFF_MAY, Battle, commands_today, 
 from sim.game.session import Game
 from sim.game.turns.questions import FIGHT, Turn
 from sim.orders.order import Order
-from sim.orders.troop_orders import theatre_of
 from sim.report.standoffs import read_standoff
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -28,8 +27,6 @@ class Fights:
     def __init__(self, game: Game) -> None:
         """Start with no turn seen."""
         self.game = game
-        self.only_event = ""
-        """If set, only the fight that this scenario event started is put to players, as in the tutorial."""
         self.steadied: set[tuple[int, int, Turn]] = set()
         self.asked: set[tuple[int, int, Turn]] = set()
         self.lost: dict[tuple[int, int, Turn], frozenset[int]] = {}
@@ -42,14 +39,7 @@ class Fights:
             return
         for seat in seats:
             for serial in game.cached((fights_of, seat), partial(fights_of, game.space, game.names.state(seat))):
-                if not self.only_event or self.event_of(serial) == self.only_event:
-                    yield Turn(seat, FIGHT, serial)
-
-    def event_of(self, serial: int) -> str:
-        """Return the scenario event that started a fight, or "" for a random crisis."""
-        game = self.game
-        event = int(game.space.world.theatres["event"][theatre_of(game.space, serial)])
-        return game.names.events[event] if event >= 0 else ""
+                yield Turn(seat, FIGHT, serial)
 
     def next_day(self, seats: tuple[str, ...]) -> int:
         """Return the day of the next turn in any fight of some seats, or `NEVER`."""
@@ -89,7 +79,7 @@ class Fights:
         if is_paused:
             if not battle.is_party or self._has_seen_standoff(turn):
                 return False
-        elif not self.only_event:
+        else:
             if plain.dead < DEADLY and max(end.value for end in plain.ends.values()) >= CERTAIN:
                 return False
             nights = sum(branch == key[0] and day < game.day and one == turn for branch, day, one in self.asked)

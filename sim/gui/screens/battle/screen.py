@@ -134,7 +134,7 @@ class Operations:
             return
         before, is_same_turn = self.front, self.front_of[:1] == (turn,)
         self.close()
-        front = self.front = BattleView(view.game, serial, state, view.guided)
+        front = self.front = BattleView(view.game, serial, state)
         self.front_of = (turn, view.game.revision)
         if before is not None and (before.serial, before.state) == (serial, state):
             front.unit, front.place = before.unit, before.place
@@ -311,7 +311,7 @@ class Operations:
             prepare(ui, front.theatre)
         turn = self.turn(front.serial, front.state)
         news = self.news.get(turn)
-        if news is not None and not front.orders and not view.guided:  # giving an order dismisses the news
+        if news is not None and not front.orders:  # giving an order dismisses the news
 
             def tell() -> None:
                 if draw_news(ui, news, places["free"]):

@@ -16,8 +16,6 @@ from sim.vocab import theatre as words
 
 FEARED, UNLIKELY = 0.1, 0.05
 """The chance from which an unreported attack is shown as possible, and that below which an alternative one is not drawn."""
-TAUGHT = ("guard", "assault")
-"""The orders that the tutorial teaches."""
 MOST_ENDS = 4
 """The maximum number of outcomes shown."""
 
@@ -37,13 +35,12 @@ class OrderOption(NamedTuple):
 class BattleView(Battlefield):
     """A battlefield with the player's selection and draft. Its outlooks are computed in a background thread."""
 
-    def __init__(self, game: Game, serial: int, state: str, taught: bool = False) -> None:
-        """Load a battle. If `taught`, the best order is limited to tasks at the location reported as the enemy's target."""
+    def __init__(self, game: Game, serial: int, state: str) -> None:
+        """Load a battle."""
         super().__init__(game, serial, state)
         self.serial, self.state = serial, state
         self.is_left = is_left(game, serial, state)
-        may = STAFF_MAY if self.is_left else TAUGHT if taught else ()
-        self.weighing = BattleEvaluator(self.battle, may, self.target if taught and not self.is_left else -1)
+        self.weighing = BattleEvaluator(self.battle, STAFF_MAY if self.is_left else ())
         self.orders: tuple[Order, ...] = ()
         self.chosen = ""
         """The order kind (from `ORDERS`) whose options are shown; empty while the six kinds are shown."""

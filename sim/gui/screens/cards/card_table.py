@@ -273,11 +273,11 @@ class CardTable:
         has_calendar = self.seen.calendar.exists
         aims = right._replace(h=calendar_box.HEIGHT) if has_calendar else self.watch.place(ui, right)
         strip = Box(left.right + 24, area.y + 14, aims.x - left.right - 48, 2 * 50.0)
-        if not view.guided and not view.fight_waits and waiting(view):
+        if not view.fight_waits and waiting(view):
             stay(ui, "table.waits", strip, lambda: draw_waits(ui, view, strip))
         own = Box(aims.x, aims.bottom + 10, aims.w, 40)
         is_clear = not deals or own.bottom < boxes[0].y - RAISED or boxes[-1].right + RAISED < own.x
-        acts = is_clear and not (view.guided or is_preparing)
+        acts = is_clear and not is_preparing
         if deals:  # draw the lines first, so that none crosses the text of a box
             top = area.bottom - cards_height(area) - 36 - RAISED
             cards = Box(boxes[0].x, top, boxes[-1].right - boxes[0].x, area.bottom - top)
@@ -295,7 +295,7 @@ class CardTable:
         elif not self.is_open:
             self.map.look_home(ui, area)
             below = Box(left.x, left.bottom + 10, left.w, min(NEWS_HIGH, area.bottom - left.bottom - 30))
-            if not view.guided and below.h >= LEAST and (news := latest_news(view)):
+            if below.h >= LEAST and (news := latest_news(view)):
                 stay(ui, "table.news", below, lambda: news_box(ui, news, below))
             self.results.draw(ui, area)
 
@@ -335,7 +335,7 @@ def cards_for_display(view: View, cabinet: Cabinet) -> tuple[DealtCard, ...]:
     towns, seed = towns_in(view.game.scenario), view.game.setup.seed
 
     def mixed_up(card: DealtCard) -> tuple[Offer, ...]:
-        if view.guided or cabinet.is_asked(card.name):
+        if cabinet.is_asked(card.name):
             return card.offers
         return tuple(sorted(card.offers, key=lambda offer: unit(seed, "order", card.name, offer.name)))
 

@@ -16,10 +16,12 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.card_text import story_text
-from sim.gui.screens.flow.featured_starts import FeaturedStart
+from sim.gui.screens.flow.featured_starts import TUTORIAL, FeaturedStart
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.routes import game_screen
+from sim.gui.screens.flow.tutorial import Tutorial, set_tutorial_done
+from sim.gui.screens.flow.tutorial import begin as begin_tutorial
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -48,9 +50,13 @@ class Briefing(Loading):
     """Shows a featured start until the player begins it, and then the progress of whatever is left to load."""
 
     def __init__(self, app: "App", start: FeaturedStart) -> None:
-        """Begin to build a game with a random seed. The other governments play as the start was balanced for."""
-        make = partial(Game.start, start.world.id, secrets.randbelow(10**9), {start.state: PERSON}, bookmark=start.bookmark)
-        super().__init__(app, make, partial(game_screen, app), start.mark)
+        """Begin to build the tutorial, or a game with a random seed. The other governments play as the start was balanced for."""
+        if start.world.id == TUTORIAL:
+            set_tutorial_done(app, False)
+            super().__init__(app, begin_tutorial, partial(game_screen, app, tutorial=Tutorial()), start.mark)
+        else:
+            make = partial(Game.start, start.world.id, secrets.randbelow(10**9), {start.state: PERSON}, bookmark=start.bookmark)
+            super().__init__(app, make, partial(game_screen, app), start.mark)
         self.start, self.is_accepted = start, False
 
     def draw(self, ui: Ui) -> None:

@@ -21,7 +21,7 @@ from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.calendar_ending_allies import draw_allies
 from sim.gui.screens.flow.epilogue import WAIT, WHITE, Epilogue
-from sim.gui.screens.flow.featured_starts import featured_starts
+from sim.gui.screens.flow.featured_starts import TUTORIAL, featured_starts, tutorial_start
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.vocab.number_format import percent
@@ -170,9 +170,10 @@ class CalendarEnding:
         return luck_words(self.review.yours.score, self.expected.outcomes.score)
 
     def play_again(self) -> None:
-        """Go to the briefing of the same start, or to free play if it is not featured."""
+        """Go to the briefing of the same start, or to free play if it has none."""
         setup = self.game.setup
-        start = next((one for one in featured_starts() if (one.world.id, one.bookmark) == (setup.scenario, setup.bookmark)), None)
+        starts = (*featured_starts(), tutorial_start())
+        start = next((one for one in starts if (one.world.id, one.bookmark) == (setup.scenario, setup.bookmark)), None)
         if start is None:
             self.app.home(OpeningScreen(self.app, setup.bookmark, self.seat, setup.scenario))
         else:
@@ -183,9 +184,11 @@ class CalendarEnding:
         """Draw the ways on: another game, the full comparison of histories, and the main menu."""
         k = zoom_of(ui)
         again, history, _, menu = box.columns(4, GAP)
-        if button(ui, "ending.again", again, translate("Play again"), "play", primary=True, default=True, size=17 * k):
+        leads = self.game.setup.scenario != TUTORIAL  # after the tutorial, the featured starts come next
+        if button(ui, "ending.again", again, translate("Play again"), "play", primary=leads, default=leads, size=17 * k):
             self.play_again()
         if button(ui, "ending.history", history, translate("What else you changed"), "git-branch", size=17 * k):
             self.app.replace(Epilogue(self.app, self.game, self.seat))
-        if button(ui, "ending.menu", menu, translate("Main menu"), "home", size=17 * k):
+        words = translate("Main menu") if leads else translate("Choose a full game")
+        if button(ui, "ending.menu", menu, words, "home", primary=not leads, default=not leads, size=17 * k):
             self.app.home(OpeningScreen(self.app))

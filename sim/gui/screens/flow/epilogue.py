@@ -35,7 +35,6 @@ from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.common.war_text import headline_words
 from sim.gui.screens.flow.epilogue_maps import AllianceMaps
 from sim.gui.screens.flow.epilogue_table import Row, columns, draw_cause, draw_rows, histories, rows_of
-from sim.gui.screens.flow.tutorial import is_first_quarter
 from sim.gui.settings import save_settings, won_on
 from sim.report.facts import Key
 
@@ -250,8 +249,6 @@ class Epilogue:
             doors.append(("back", translate("Back to the game"), "arrow-left"))
         if other := self.next_player():
             doors.append(("other", translate("How it went for {state}", state=self.view.state_name(other)), "users"))
-        if is_first_quarter(game):
-            doors.append(("real", translate("Play a real day in history"), "arrow-right"))
         if seat := self.other_seat():
             doors.append(("seat", translate("Play it as {state}", state=self.view.state_name(seat)), "flag"))
         if following := self.next_start():
@@ -307,8 +304,6 @@ class Epilogue:
             self.home(self.next_start(), "")
         elif id == "other":
             self.app.replace(Epilogue(self.app, self.game, self.next_player()))
-        elif id == "real":
-            self.home("", "")
         elif id in ("tree", "comparison"):
             self.app.pop()
             view = getattr(self.app.top, "view", None)

@@ -12,6 +12,7 @@ from sim.scenario.reader.discovery import MAIN_FILE, find, shipped
 from sim.scenario.reader.merged_source import read_scenario
 
 CALENDAR = re.compile(rb"^calendar:", re.MULTILINE)
+TUTORIAL = "kyrgyzstan-2000"
 SECTIONS = ("title", "summary", "bookmarks", "calendar")
 
 
@@ -72,4 +73,13 @@ def _start_of(id: str) -> FeaturedStart | None:
 @cache
 def featured_starts() -> tuple[FeaturedStart, ...]:
     """Return the featured starts in the order of their ids. Raises ScenarioError or ValueError for a damaged file."""
-    return tuple(start for id in shipped() if _has_calendar(id) and (start := _start_of(id)) is not None)
+    return tuple(start for id in shipped() if id != TUTORIAL and _has_calendar(id) and (start := _start_of(id)) is not None)
+
+
+@cache
+def tutorial_start() -> FeaturedStart:
+    """Return the tutorial's start, which has its own menu entry. Raises ScenarioError or ValueError for a damaged file."""
+    start = _start_of(TUTORIAL)
+    if start is None:
+        raise ValueError(f"{TUTORIAL} has no bookmark for the state of its calendar")
+    return start

@@ -18,7 +18,6 @@ from sim.gui.screens.flow.downfall import Downfall, ending_of
 from sim.gui.screens.flow.epilogue import remember
 from sim.gui.screens.flow.messages import draw_messages
 from sim.gui.screens.flow.tutorial import Tutorial
-from sim.gui.screens.flow.tutorial_steps import TAUGHT_FIGHT
 from sim.gui.screens.hud.council_layout import council_layout
 from sim.gui.screens.hud.event_log import Log, event_log
 from sim.gui.screens.hud.handover import handover
@@ -61,8 +60,6 @@ class GameScreen:
         self.last = app.now
         self.outliner_open: bool | None = None
         self.tutorial = tutorial
-        self.view.guided = tutorial is not None
-        self.view.schedule.fights.only_event = TAUGHT_FIGHT if tutorial is not None else ""
         self.falls_shown: set[tuple[int, str, int]] = set()
         self.was_over = game.is_over and game.failure is None  # a failure is reported also when its save is opened
         self.opened: tuple[Any, ...] = ()
@@ -107,6 +104,16 @@ class GameScreen:
 
     # -- a frame ------------------------------------------------------------------------------------------------------
     def draw(self, ui: Ui) -> None:
+        """Draw the game, above the tutorial's strip if it has one."""
+        if self.tutorial is None or self.tutorial.left or self.view.hidden:
+            self.draw_game(ui)
+            return
+        self.tutorial.keys(ui)
+        with ui.without_foot(self.tutorial.height(ui)) as strip:
+            self.draw_game(ui)
+        self.tutorial.draw(ui, self, strip)
+
+    def draw_game(self, ui: Ui) -> None:
         """Advance time, handle keys, and draw the map, panels and dialogs."""
         view = self.view
         view.background.collect()
@@ -173,8 +180,6 @@ class GameScreen:
             draw_count(ui, view)
         elif view.dialog is not None:
             draw_dialog(ui, view)
-        if self.tutorial is not None and not view.hidden:
-            self.tutorial.draw(ui, self, places["free"])
         self.hearing.listen(ui, self.table)
         if not self.summit.is_shown or view.dialog is not None:  # the calendar has its own line for them
             draw_messages(ui, view)

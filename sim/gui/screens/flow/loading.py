@@ -24,7 +24,7 @@ from sim.gui.memory_tuning import freeze_gc, release_memory
 from sim.gui.screens.common.card_text import scenario_text, story_text
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.routes import game_screen
-from sim.gui.settings import save_settings
+from sim.gui.screens.flow.tutorial import resume_tutorial
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.reader.cache import forget
@@ -79,19 +79,7 @@ class Loading:
     @classmethod
     def of_save(cls, app: "App", path: Path) -> "Loading":
         """Load a saved game."""
-        from sim.gui.screens.flow.tutorial import resume_tutorial
-
         return cls(app, lambda: saves.load(path), lambda game: game_screen(app, game, resume_tutorial(app.settings, game)))
-
-    @classmethod
-    def of_tutorial(cls, app: "App") -> "Loading":
-        """Load the tutorial."""
-        from sim.gui.screens.flow.tutorial import Tutorial, begin
-
-        app.settings.tutorial_done = False
-        if not app.headless:
-            save_settings(app.settings)
-        return cls(app, begin, lambda game: game_screen(app, game, Tutorial()))
 
     def _work(self) -> None:
         """Compile the simulation if needed, then create the game. Errors are shown on the screen."""

@@ -9,6 +9,8 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import slider
 from sim.gui.save_slots import title_of
 from sim.gui.screens.common.emblem import emblem
+from sim.gui.screens.flow.briefing import Briefing
+from sim.gui.screens.flow.featured_starts import tutorial_start
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.protocols import MenuState
 from sim.vocab.number_format import percent
@@ -81,7 +83,7 @@ def entry(ui: Ui, opening: MenuState, id: str, box: Box, text: str, icon: str, b
     if id == "continue" and last is not None:
         opening.app.push(Loading.of_save(opening.app, last.path))
     elif id == "tutorial":
-        opening.app.push(Loading.of_tutorial(opening.app))
+        opening.app.push(Briefing(opening.app, tutorial_start()))
     elif id == "quit":
         opening.leave()
     else:

@@ -8,7 +8,7 @@ from sim.gui.screens.hud.indicators import STRIP
 from sim.gui.screens.hud.topbar import HEIGHT
 from sim.gui.view_state import NOTE_SECONDS, View
 
-READ_FIRST = ("operations.back.to", "tutorial", "operations.news", "event", "event.before", "panel", "waits.decisions",
+READ_FIRST = ("operations.back.to", "operations.news", "event", "event.before", "panel", "waits.decisions",
               "waits.motions", "table.news")  # fmt: skip
 """Ids of the widgets that notifications must not cover."""
 

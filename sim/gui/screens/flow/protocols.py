@@ -7,6 +7,7 @@ from sim.game.storage.saves import SaveInfo
 from sim.gui.app import App
 from sim.gui.screens.battle.screen import Operations
 from sim.gui.screens.cards.card_table import CardTable
+from sim.gui.screens.summit.screen import SummitScreen
 from sim.gui.view_state import View
 from sim.scenario.models.schema import Scenario
 
@@ -42,20 +43,13 @@ class MenuState(Protocol):
     def leave(self) -> None: ...
 
 
-class TutorialProgress(Protocol):
-    """The lessons that the tutorial has already given."""
-
-    known: list[str]
-
-
 class TutorialHost(Protocol):
     """The part of `sim.gui.screens.flow.game_screen.GameScreen` that the tutorial reads. The members are documented there."""
 
     app: App
     view: View
     operations: Operations
+    summit: SummitScreen
 
     @property
     def table(self) -> CardTable | None: ...
-    @property
-    def tutorial(self) -> TutorialProgress | None: ...

@@ -1,135 +1,106 @@
-"""The ten-minute tutorial: a small card with one piece of advice, and a highlight on the relevant control.
+"""The ten-minute tutorial: a strip below the game with one lesson and one instruction, and a ring around the control to use.
 
-The player can leave it at any time. Nothing is locked: after a different action, the advice adapts to the new situation.
+The game is laid out above the strip, so the advice covers nothing. Nothing is locked, and the player can leave at any time.
 """
 
 import math
 
+from sim.game.core.players import PERSON
 from sim.game.session import Game
+from sim.gui.app import App
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.theme import with_alpha
-from sim.gui.kit.widgets import button
+from sim.gui.kit.theme import mix_colours, with_alpha
 from sim.gui.map.marker_layout import shared
+from sim.gui.screens.flow.featured_starts import TUTORIAL, tutorial_start
 from sim.gui.screens.flow.protocols import TutorialHost
-from sim.gui.screens.flow.tutorial_steps import BOOKMARK, PIECES, SCENARIO, SEED, STATE, Advice, advice
+from sim.gui.screens.flow.tutorial_steps import LESSONS, NEXT, Advice, advice
+from sim.gui.screens.summit.canvas import PAGE, Canvas
 from sim.gui.settings import Settings, save_settings
 
-WIDE, NARROW = 400.0, 330.0
-GAP = 10.0
+STATE = "KGZ"
+SEED = 1
+"""Fixed, so that the manual describes the game that a newcomer sees. The advice does not depend on it."""
+HEIGHT, MARGIN, TITLE_WIDTH, BUTTON_WIDTH = 78.0, 22.0, 150.0, 176.0
+"""Lengths of the strip, in the page units of a `Canvas`."""
 ARROW = 12.0
 """The radius of the arrow beside a marked control."""
-IN_THE_WAY = (
-    "event", "count", "decision", "table.month", "table.aims", "operations.places", "operations.coming", "operations.orders",
-)  # fmt: skip
-"""Ids of the widgets that the advice card avoids."""
 
 
 def begin() -> Game:
     """Start the tutorial game."""
-    return Game.start(SCENARIO, SEED, {STATE: "person"}, bookmark=BOOKMARK)
-
-
-def is_first_quarter(game: Game) -> bool:
-    """Whether a game is the tutorial's."""
-    return (game.setup.scenario, game.setup.bookmark) == (SCENARIO, BOOKMARK)
+    return Game.start(TUTORIAL, SEED, {STATE: PERSON}, bookmark=tutorial_start().bookmark)
 
 
 def resume_tutorial(settings: Settings, game: Game) -> "Tutorial | None":
     """Return a guide for a saved tutorial game, or None if the player left the tutorial or it is another game."""
-    return Tutorial() if is_first_quarter(game) and not settings.tutorial_done else None
+    is_tutorial = game.setup.scenario == TUTORIAL and game.seats.people == (STATE,)
+    return Tutorial() if is_tutorial and not settings.tutorial_done else None
+
+
+def set_tutorial_done(app: App, is_done: bool) -> None:
+    """Store whether saved tutorial games open without advice."""
+    app.settings.tutorial_done = is_done
+    if not app.headless:
+        save_settings(app.settings)
 
 
 class Tutorial:
-    """The tutorial guide, which tracks the advice shown so far."""
+    """The tutorial's guide."""
 
     def __init__(self) -> None:
         self.left = False
+        self.advice = Advice(next(iter(LESSONS)), "")
+        """The advice that is shown."""
         self.known: list[str] = []
-        """The pieces of advice shown so far, in order. The last is the most recent."""
+        """The lessons shown so far, in order."""
+        self.read: set[str] = set()
+        """The lessons without an action that the player has dismissed."""
         self.pointing = ""
-        """The control that is marked."""
+        """The control to press next, or "" while there is none."""
 
-    # -- a frame ------------------------------------------------------------------------------------------------------
-    def draw(self, ui: Ui, screen: TutorialHost, free: Box) -> None:
-        """Draw the current advice and highlight its control."""
-        self.pointing = ""
-        if self.left or screen.view.handing is not None:
-            return
-        now = advice(screen)
-        if now is None:
-            return
-        if now.piece not in self.known:
-            self.known.append(now.piece)
-        target = self.target(ui, now.control)
-        if screen.view.count is not None or screen.view.dialog is not None:
-            with ui.modal():
-                self.card(ui, screen, free, now, target)
-        else:
-            self.card(ui, screen, free, now, target)
-        if target is not None:
-            level = ui.level
-            ui.later(lambda: mark(ui, target, level))
+    def height(self, ui: Ui) -> float:
+        """Return the strip's height in logical pixels."""
+        return round(HEIGHT * min(ui.screen.w / PAGE[0], ui.screen.h / PAGE[1]))
 
-    def target(self, ui: Ui, control: str) -> Box | None:
-        """Where the control is, None while it is not on the screen."""
-        wanted = (control, "count.all") if control == "count.on" else (control,)
-        for found in ui.targets:
-            if found.id in wanted and found.level >= ui.level and found.box.w > 4 and found.box.h > 4:
-                self.pointing = found.id
-                return found.box
-        return None
+    def keys(self, ui: Ui) -> None:
+        """Let the key that goes on elsewhere also dismiss a lesson without an action."""
+        if self.pointing == NEXT and ui.action("pause"):
+            self.read.add(self.advice.lesson)
 
-    def leave(self, screen: TutorialHost) -> None:
-        """Continue the game without the guide."""
-        self.left, screen.view.guided = True, False
-        screen.app.settings.tutorial_done = True
-        if not screen.app.headless:
-            save_settings(screen.app.settings)
+    def draw(self, ui: Ui, screen: TutorialHost, strip: Box) -> None:
+        """Draw the present advice in the strip, and mark what it speaks of."""
+        self.advice = now = advice(screen, self.read, self.advice.lesson)
+        if now.lesson not in self.known:
+            self.known.append(now.lesson)
+        with ui.above_all():  # the strip stays in reach below a dialog
+            self.draw_strip(Canvas(ui), screen, strip)
+            level, boxes = ui.level, {target.id: target.box for target in ui.targets if target.level >= ui.level}
+        self.pointing = next((id for id in now.controls if id in boxes), "")
+        if (marked := boxes.get(now.subject or self.pointing)) is not None:
+            ui.later(lambda: mark(ui, marked, level))
 
-    # -- what is drawn ------------------------------------------------------------------------------------------------
-    def card(self, ui: Ui, screen: TutorialHost, free: Box, now: Advice, target: Box | None) -> None:
-        """Draw the card where it hides neither the control nor what one has to read."""
-        c, piece = ui.colours, PIECES[now.piece]
-        wide = WIDE if ui.screen.w >= 1200 else NARROW
-        text = piece.text() if now.teaches else ""
-        told = ui.paragraph_height(wide - 36, text, 15) if text else -8.0
-        high = 100 + told + ui.paragraph_height(wide - 64, now.words, 16, "medium")
-        others = [box for name in IN_THE_WAY if (box := ui.place_of(name)) is not None]
-        others += [target.box.inset(-30) for target in ui.seen if target.id.startswith("operations.map.")]
-        box = placed(free, ui.screen, wide, high, target, others)
-        ui.panel(box, 10, 255, c.gold)
-        ui.block("tutorial", box)
-        ui.icon("graduation-cap", box.x + 18, box.y + 13, 20, c.gold)
-        ui.text(box.x + 46, box.y + 9, piece.title(), 18, c.text, "bold", most=box.w - 110)
-        ui.text(box.right - 18, box.y + 12, f"{len(self.known)} / {len(PIECES)}", 13, c.third, align="right")
-        y = box.y + 40
-        if text:
-            y += ui.paragraph(Box(box.x + 18, y, box.w - 36, 400), text, 15, c.second) + 8
-        ui.icon("arrow-right", box.x + 18, y + 3, 16, c.gold)
-        ui.paragraph(Box(box.x + 44, y, box.w - 64, 200), now.words, 16, c.text, "medium")
-        foot = Box(box.x + 10, box.bottom - 36, 190, 28)
-        if button(ui, "tutorial.leave", foot, translate("Continue without advice"), size=13, quiet=True):
-            self.leave(screen)
-
-
-def placed(free: Box, screen: Box, wide: float, high: float, target: Box | None, others: list[Box]) -> Box:
-    """Return the candidate position that covers least of the control and, after that, of the other content."""
-    wide = min(wide, screen.w - 2 * GAP)
-    middle = free.x + (free.w - wide) / 2
-    left, right = free.x + GAP, free.right - wide - GAP
-    low, top = free.bottom - high - GAP, free.y + GAP
-    centre = free.y + (free.h - high) / 2
-    places = [(middle, top), (left, centre), (left, low), (right, top), (right, centre), (right, low), (middle, low), (left, top)]
-
-    def hidden(place: tuple[float, float]) -> float:
-        box = Box(*place, wide, high)
-        over = sum(shared(box, other) for other in others)
-        return over + (20.0 * shared(box, target.inset(-24)) + 1e5 * (shared(box, target) > 0) if target is not None else 0.0)
-
-    x, y = min(places, key=hidden)
-    return Box(max(GAP, x), max(GAP, y), wide, high)
+    def draw_strip(self, canvas: Canvas, screen: TutorialHost, strip: Box) -> None:
+        """Draw the lesson's title at the left, its text above the instruction, and the buttons at the right."""
+        c, now, box = canvas.colours, self.advice, Box(*(length / canvas.unit for length in strip))
+        canvas.fill(box, mix_colours(c.bar, c.gold, 0.1))
+        canvas.fill(box._replace(h=2), c.gold)
+        canvas.ui.block("tutorial", strip)
+        inner = box.inset(MARGIN, 7)
+        buttons = inner._replace(x=inner.right - BUTTON_WIDTH, w=BUTTON_WIDTH, h=30)
+        lesson, title = LESSONS[now.lesson], inner._replace(w=TITLE_WIDTH)
+        step = translate("Lesson {n} of {all}", n=[*LESSONS].index(now.lesson) + 1, all=len(LESSONS))
+        canvas.text(title._replace(h=20), step, 13, c.second)
+        canvas.paragraph(title._replace(y=title.y + 21, h=44), lesson.title(), 17, c.gold, "bold")
+        words = Box(title.right + 14, inner.y + 1, buttons.x - title.right - 28, 39)
+        canvas.paragraph(words, lesson.text(), 15, c.text)
+        canvas.text(words._replace(y=words.bottom + 1, h=24), now.words, 16, c.gold, "medium")
+        if NEXT in now.controls and canvas.button(NEXT, buttons, f"{translate('Next')} ({canvas.ui.hint('pause')})"):
+            self.read.add(now.lesson)
+        if canvas.button("tutorial.leave", buttons._replace(y=inner.bottom - 29), translate("Continue without advice")):
+            self.left, self.pointing = True, ""
+            set_tutorial_done(screen.app, True)
 
 
 def mark(ui: Ui, target: Box, level: int) -> None:

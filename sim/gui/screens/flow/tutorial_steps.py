@@ -1,238 +1,264 @@
-"""The tutorial's lessons, each shown when relevant together with the control to use.
+"""The tutorial's lessons, and the instruction for each position.
 
-There is no separate script: the `first-quarter` bookmark provides the situations, and the highlighted control is always a valid
-action. Following every prompt reaches all three goals.
+There is no script. The advised answer is the one that the planner values most, and every number is one that the screen shows.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Set
 from typing import NamedTuple
 
 from sim.game.cards.hand import DealtCard
-from sim.game.view.bargains import Offer
-from sim.game.view.motions import MotionReading
+from sim.game.view.calendar import Answer
 from sim.gui.i18n import translate
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.battle.screen import PANEL as FIGHT
 from sim.gui.screens.cards.card_table import CardTable
-from sim.gui.screens.cards.goal_result import NAME as AIM
-from sim.gui.screens.common.battle_text import ORDER_TITLES, ORDERS
+from sim.gui.screens.common.calendar_text import describe_bill, format_shift
 from sim.gui.screens.flow.protocols import TutorialHost
-from sim.gui.screens.flow.tutorial_choices import advised_answer, advised_offer, advised_vote, needs_offer
-from sim.gui.screens.voting.council_members import expanded_member
-from sim.gui.screens.voting.council_offers import shown_rows, side_of, talks_with
+from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.report import Report
 from sim.gui.screens.voting.own_vote import own_ballot
-from sim.vocab.theatre import PACKED
+from sim.gui.view_state import View
+from sim.vocab.number_format import percent
 
-SCENARIO, BOOKMARK, STATE = "tutorial", "first-quarter", "VAL"
-SEED = 18
-"""With this seed the advice wins every goal, and the ministers alone do not. `tests/bench/bench_tutorial.py` lists such seeds."""
-
-TAUGHT_FIGHT, NIGHTS = "valley-bands", 2
-"""The event whose battle is taught, and the number of turns that the player leads before delegating."""
+NEXT, CONFIRM = "tutorial.next", "summit.confirm"
 
 
 class Lesson(NamedTuple):
-    """A piece of advice: its title and its lesson."""
+    """A rule of the game: its title and its explanation."""
 
     title: Callable[[], str]
     text: Callable[[], str]
 
 
-PIECES: dict[str, Lesson] = {
-    "answer": Lesson(
-        lambda: translate("A card is a decision"),
+LESSONS: dict[str, Lesson] = {
+    "stakes": Lesson(
+        lambda: translate("What is coming"),
         lambda: translate(
-            "Each answer shows its price and what it changes in the world. Your score depends on your three goals. Threat, Home "
-            "and Trust, at the top, show how safe you are."
+            "The game ends with the attack in the red box. Your score is the mean of the three figures at the top: security, "
+            "office and independence."
         ),
     ),
-    "month": Lesson(
-        lambda: translate("Start the month"),
-        lambda: translate("Results arrive as time passes. The game pauses when your answer is needed."),
-    ),
-    "council": Lesson(
-        lambda: translate("The council votes"),
+    "veto": Lesson(
+        lambda: translate("One vote decides"),
         lambda: translate(
-            "You see how each member leans, and why. The chance that the motion passes is at the bottom. Allies remember who "
-            "voted for them."
+            "Troops come only after a ruling of your allies' council, and one veto stops it. Each card shows how likely that "
+            "ally is to vote yes, or to veto."
         ),
     ),
-    "call": Lesson(
-        lambda: translate("You may call for help"),
-        lambda: translate("Your allies vote on an appeal within days. Troops need consensus, so a single nay blocks them."),
-    ),
-    "fight": Lesson(
-        lambda: translate("Hold on until the vote"),
+    "visit": Lesson(
+        lambda: translate("Visit and pledge"),
         lambda: translate(
-            "The red arrow shows the enemy's reported target, and reports can be wrong. Each order previews its effect, and the "
-            "possible outcomes are at the right."
+            "Every ally asks for something, and a visit pledges one of these things. The ally warms to you today, and you pay "
+            "later. Each card shows the gain for the ruling, and the bill."
         ),
     ),
-    "deal": Lesson(
-        lambda: translate("Votes have a price"),
+    "rival": Lesson(
+        lambda: translate("The rival replies"),
         lambda: translate(
-            "Your motion is in doubt, so make a deal. You can pay a member now, or promise something for later. Each offer shows "
-            "the chance that it is accepted. A promised vote is likelier, not certain."
+            "After each visit your rival gives one ally what it asked of you. That ally cools, and you can no longer pledge to "
+            "it. So go first to the ally that you need most."
         ),
     ),
-    "promise": Lesson(
-        lambda: translate("Others bargain too"),
-        lambda: translate("If you accept an offer, you have given your word. You can break it, but every member will resent it."),
-    ),
-    "contingent": Lesson(
-        lambda: translate("Your turn to send troops"),
+    "bill": Lesson(
+        lambda: translate("The bill comes"),
         lambda: translate(
-            "A vote sends nobody: each member decides for itself. Choose your unit, its size and what it may do. The forecast "
-            "shows what your troops would change."
+            "An ally calls in your pledge. Keep it and pay, or break it and lose the support that it won. Here every pledge is "
+            "called; in a full game some never are."
+        ),
+    ),
+    "summit": Lesson(
+        lambda: translate("The summit"),
+        lambda: translate(
+            "You may table one motion that makes the ruling likelier. One veto stops a motion too, and a failure costs office. "
+            "Select a motion to see how each ally would vote on it."
+        ),
+    ),
+    "crisis": Lesson(
+        lambda: translate("Your turn to ask"),
+        lambda: translate(
+            "The attack has begun, and it is too late for pledges. Ask for the troops that you prepared for, and hold on until "
+            "the council has voted."
+        ),
+    ),
+    "ruling": Lesson(
+        lambda: translate("The ruling"),
+        lambda: translate(
+            "The council first rules on the attack. If it agrees with you, it votes on troops, and only those who vote yes send "
+            "any. Your pledges set the odds; the rest is chance."
         ),
     ),
 }  # fmt: skip
-FORMER_PIECES = {"two": "answer", "word": "promise", "refusal": "contingent"}
+FORMER_LESSONS = {
+    "answer": "stakes", "two": "stakes", "month": "stakes", "deal": "visit", "promise": "bill", "word": "bill", "call": "crisis",
+    "fight": "crisis", "council": "ruling", "contingent": "ruling", "refusal": "ruling",
+}  # fmt: skip
 """Lessons of released versions, and the lessons that replace them."""
-TEACHES = {"asked-appeal": "call", "asked-deal": "promise", "asked-keep": "promise"}
-"""Cards that have a lesson of their own."""
 
 
 class Advice(NamedTuple):
-    """The current instruction: its piece of advice, its text and the control to use."""
+    """An instruction.
 
-    piece: str
+    Attributes:
+        controls: The ids of the controls that follow it. The first that is on the screen is meant.
+        subject: The id of the widget to mark, if that is not the control.
+    """
+
+    lesson: str
     words: str
-    control: str
-    teaches: bool = True
-    """Whether to show the lesson too, or only the instruction."""
+    controls: tuple[str, ...] = ()
+    subject: str = ""
 
 
-def advice(screen: TutorialHost) -> Advice | None:
-    """Return the advice for this moment, or None while time passes and where nothing is to be done."""
-    view, table = screen.view, screen.table
+def advice(screen: TutorialHost, read: Set[str], last: str) -> Advice:
+    """Return the advice for this moment.
+
+    Args:
+        read: The lessons without an action that the player has dismissed.
+        last: The lesson shown last, which stays while nothing new is taught.
+    """
+    view, table, summit = screen.view, screen.table, screen.summit
+    if last != "ruling" and view.seen.calendar.stage != "open":
+        last = "crisis"
     if view.count is not None:
-        return aside(screen, translate("The ballots are cast, one by one."), "count.on")
+        return Advice(last, translate("The ballots are cast, one by one."), ("count.on", "count.all"))
     if view.dialog is not None:
-        return in_dialog(screen)
-    if table is None or view.game.is_over or view.game.is_past:
-        return None
+        return in_dialog(view.dialog[0], last)
+    if summit.is_shown and summit.board is not None:
+        return on_calendar(screen, summit.board, read, last)
     if view.panel == "council" and view.shown in view.motions():
-        return in_council(screen)
+        return in_council(view, last)
     if view.panel == FIGHT:
-        return in_fight(screen)
+        return Advice(last, translate("Give the orders yourself, or leave them to your General Staff."), ("operations.staff",))
     if view.panel:
-        return aside(screen, translate("Close this and continue."), "panel.close")
-    if table.covers:
-        return on_table(screen, table)
-    if view.paused:
-        return aside(screen, translate("Let time run."), "top.pause")
+        return Advice(last, translate("Close this and continue."), ("panel.close",))
+    if table is not None and table.covers:
+        return on_table(view, table, last)
+    if view.seen.calendar.stage == "open":
+        return Advice(last, translate("Return to the calendar."), ("table.calendar",))
     if view.fight_waits and screen.operations.is_put_aside:
-        return Advice("fight", translate("Return to the fight."), "operations.back.to", False)
+        return Advice(last, translate("Return to the fight."), ("operations.back.to",))
+    return Advice(last, translate("Let time run."), ("top.pause",)) if view.paused else waiting(last)
+
+
+def waiting(lesson: str) -> Advice:
+    """Return the advice while time passes."""
+    return Advice(lesson, translate("Time stops when you are needed."))
+
+
+def in_dialog(name: str, lesson: str) -> Advice:
+    """Return the advice for a dialog. Those that the player opens, such as the menu, need none."""
+    if name == AFTERMATH:
+        return Advice(lesson, translate("It is over. Read the aftermath, then continue."), (f"{name}.on",))
+    if name == "decision":
+        return Advice(lesson, translate("Leave this to your ministers."), ("decision.later",))
+    return Advice(lesson, "")
+
+
+# -- the calendar -----------------------------------------------------------------------------------------------------
+def on_calendar(screen: TutorialHost, board: Board, read: Set[str], last: str) -> Advice:
+    """Return the advice on the calendar's screen."""
+    view, summit = screen.view, screen.summit
+    if summit.report is not None:
+        return on_report(summit.report)
+    if not board.kind:
+        return waiting(last) if view.running else Advice(last, translate("Let time run."), (CONFIRM,))
+    lesson, plan = "bill" if board.kind == "call" else board.kind, board.calendar.plan()
+    view.latest(plan)  # its value may be that of the previous decision, so the job of this position is read instead
+    is_first = board.kind == "visit" and not board.steps[0].is_past
+    if is_first and not summit.selected and (opening := introduction(board, read)) is not None:
+        return opening
+    values = plan.result() if plan.job().is_done else {}
+    best = board.answer(max(values, key=values.__getitem__)) if values else None
+    if best is None:
+        return Advice(lesson, translate("Your advisers are thinking …"))
+    if summit.selected == best.id:
+        return Advice(lesson, translate("Read what it does, then confirm it."), (CONFIRM,))
+    control = f"summit.member.{best.order.whom}" if best.id.startswith("visit:pledge:") else f"summit.answer.{best.id}"
+    return Advice(lesson, recommendation(view, board, best), (control,))
+
+
+def introduction(board: Board, read: Set[str]) -> Advice | None:
+    """Return the next of the lessons that explain the screen before the first visit, or None once they have been read."""
+    stakes, ruling = board.readings.stakes, board.readings.ruling
+    if "stakes" not in read:
+        if stakes is None:
+            return Advice("stakes", translate("Your advisers are thinking …"))
+        words = translate(
+            "Alone, expect a security of {alone}. With allied troops, expect {helped}.",
+            alone=round(stakes.alone.security), helped=round(stakes.helped.security),
+        )  # fmt: skip
+        return Advice("stakes", words, (NEXT,), "summit.crisis")
+    if "veto" not in read and ruling is not None:
+        words = translate("Today the ruling has a chance of {chance}. Your task is to raise it.", chance=percent(ruling))
+        return Advice("veto", words, (NEXT,), "summit.ruling")
     return None
 
 
-def aside(screen: TutorialHost, words: str, control: str) -> Advice:
-    """Return an instruction that teaches nothing new, under the title of the latest lesson."""
-    known = screen.tutorial.known if screen.tutorial is not None else []
-    return Advice(known[-1] if known else "answer", words, control, False)
+def recommendation(view: View, board: Board, best: Answer) -> str:
+    """Name the advised answer, with the figures that the screen gives for it."""
+    calendar, shift = board.calendar, format_shift(board.readings.ruling or 0.0, best.after.ruling)
+    if best.id.startswith("visit:pledge:"):
+        return translate(
+            "Your advisers would pledge to {state}: the ruling {shift}, for {bill}.",
+            state=view.state_name(best.order.whom), shift=shift, bill=describe_bill(calendar.entry.asks[best.subject].bill),
+        )  # fmt: skip
+    if best.id == "call:keep" and (broken := board.answer("call:break")) is not None:
+        return translate(
+            "Your advisers would keep your word: the ruling has {kept} if you do, and {broken} if you do not.",
+            kept=percent(best.after.ruling), broken=percent(broken.after.ruling),
+        )  # fmt: skip
+    if best.id == "call:break":
+        return translate("Your advisers would break your word: the ruling {shift}, and you save the bill.", shift=shift)
+    if best.id.startswith("summit:table:"):
+        return translate(
+            "Your advisers would table “{motion}”: it passes with a chance of {chance}.",
+            motion=calendar.say(calendar.entry.motions[best.subject].title), chance=percent(best.passes),
+        )  # fmt: skip
+    if board.kind == "summit":
+        return translate("Your advisers would table nothing: no motion is worth the risk.")
+    return translate("Your advisers would choose the marked answer: no pledge is worth its bill.")
 
 
-def in_dialog(screen: TutorialHost) -> Advice | None:
-    """Return the advice for a dialog that the game has opened. Those that the player opens, such as the menu, have none."""
-    name, about = screen.view.dialog
-    if name == AFTERMATH:
-        return aside(screen, translate("It is over. Read the aftermath, then continue."), f"{name}.on")
-    if name == AIM:
-        return aside(screen, translate("One of your goals is decided. Continue."), f"{name}.on")
-    if name == "breach":
-        return aside(screen, translate("Vote as you promised."), "breach.keep")
-    if name != "decision":
-        return None
-    if any(one.serial == about and one.kind == "contribute" for one in screen.view.waiting()):
-        return Advice("contingent", translate("Send your troops."), "decision.yes")
-    return aside(screen, translate("Leave this to your ministers."), "decision.later")
+def on_report(report: Report) -> Advice:
+    """Return the advice while the consequences of an answer are shown."""
+    lesson = {"visit": "rival", "call": "bill", "summit": "summit"}[report.before.kind]
+    return Advice(lesson, translate("Read what followed, then go on."), (CONFIRM,) if report.is_complete else ())
 
 
-def on_table(screen: TutorialHost, table: CardTable) -> Advice | None:
-    """Return the next step at the card table: open a card, answer it, and start the month."""
-    hand, game = table.hand(), screen.view.game
-    for card in hand:
-        if card.name == table.event.card:
-            return on_card(screen, table, card)
-    for place, card in enumerate(hand if table.is_open else ()):
-        if advised_answer(game, card) is not None:
-            return Advice("answer", translate("Open the marked card."), f"table.open.{place}")
-    if not table.is_open or not table.cabinet.ledger.is_dealt:
-        return None
-    return Advice("month", translate("Start the month."), "table.start")
-
-
-def on_card(screen: TutorialHost, table: CardTable, card: DealtCard) -> Advice:
-    """Return the advice for an open card: select the answer, then confirm it."""
-    place = advised_answer(screen.view.game, card)
+# -- the crisis -------------------------------------------------------------------------------------------------------
+def on_table(view: View, table: CardTable, lesson: str) -> Advice:
+    """Return the next step at the card table: answer the open card, or start the month."""
+    card = next((card for card in table.hand() if card.name == table.event.card), None)
+    if card is None:
+        return Advice(lesson, translate("Start the month."), ("table.start",))
+    place = appeal_for_troops(view, card)
     if place is None:
-        words = translate("Leave this to your ministers.") if card.settled is None else translate("Close this and continue.")
-        return aside(screen, words, "event.back")
-    words, control = translate("Give this answer."), "event.give"
-    if table.event.chosen != place:
-        words, control = translate("Choose “{answer}”.", answer=card.say(card.offers[place].entry.title)), f"event.answer.{place}"
-    if table.cabinet.is_asked(card.name) and card.name not in TEACHES:
-        return aside(screen, words, control)
-    return Advice(TEACHES.get(card.name, "answer"), words, control)
+        return Advice(lesson, translate("Choose an answer, or leave this to your ministers."), ("event.back",))
+    if table.event.chosen == place:
+        return Advice(lesson, translate("Read what it does, then confirm it."), ("event.give",))
+    return Advice(
+        lesson, translate("Choose “{answer}”.", answer=card.say(card.offers[place].entry.title)), (f"event.answer.{place}",)
+    )
 
 
-def in_fight(screen: TutorialHost) -> Advice | None:
-    """Return the next step of the General Staff's best order, or advise delegating after a few turns."""
-    front = screen.operations.front
-    if front is None or front.weighing.best is None:
-        return None
-    if front.theatre.turn >= NIGHTS:
-        return Advice("fight", translate("You know the basics. Your General Staff can do the rest."), "operations.staff", False)
-    order = front.weighing.best[0]
-    planned = {(unit.row, unit.task, unit.place) for unit in front.drafted_units()}
-    if order is None or front.orders or (front.unit_of(order), order.option, int(order.value) % PACKED) in planned:
-        return Advice("fight", translate("Start the night."), "operations.begin")
-    unit = front.unit_of(order)
-    if unit >= 0 and unit != front.unit:
-        return Advice("fight", translate("Choose the marked unit."), f"operations.unit.{unit}")
-    for kind in ORDERS:
-        for place, offer in enumerate(front.offers(kind)):
-            if offer.order == order and not offer.refusal:
-                if front.chosen == kind:
-                    return Advice("fight", translate("Choose “{what}”.", what=offer.title), f"operations.option.{place}")
-                return Advice(
-                    "fight", translate("Press “{order}”.", order=translate(ORDER_TITLES[kind])), f"operations.order.{kind}"
-                )
-    return Advice("fight", translate("Start the night."), "operations.begin")
+def appeal_for_troops(view: View, card: DealtCard) -> int | None:
+    """Return the index of the answer that asks for the troops for which the calendar has prepared, or None."""
+    wanted = ("appeal", view.seen.calendar.entry.crisis.measure)
+    for place, offer in enumerate(card.offers if card.settled is None else ()):
+        if (order := offer.entry.order) is not None and (order.kind, order.option) == wanted and not offer.refusal:
+            return place
+    return None
 
 
-def in_council(screen: TutorialHost) -> Advice | None:
-    """Return the next step in the council: make a deal if the player's appeal is in doubt, vote, then call the count."""
-    view = screen.view
+def in_council(view: View, last: str) -> Advice:
+    """Return the next step in the council: vote for help to oneself, then call the count."""
     motion = view.motion(view.shown)
-    offers = view.latest(view.seen.council.offers(motion.serial)) if needs_offer(motion, STATE) else []
-    if view.awaited(motion.serial) or offers is None:
-        return None
-    offer = advised_offer(view.seen.council, motion.serial, offers)
-    if offer is not None and (step := toward_offer(screen, motion, offer)) is not None:
-        return step
-    if offer is not None and view.background.is_busy and not talks_with(screen.app.ui, view, motion, offer.whom).rows:
-        return None  # the offers are not listed yet
-    words, control = translate("Proceed to the count."), "council.call"
-    if motion.has_vote(view.seat) and own_ballot(view, motion) is None and motion.refusal is None:
-        words, control = translate("Cast your own vote."), f"council.vote.{advised_vote(view.game, motion.serial, STATE)}"
-    if screen.tutorial is not None and "council" in screen.tutorial.known[:-1]:
-        return aside(screen, words, control)
-    return Advice("council", words, control)
-
-
-def toward_offer(screen: TutorialHost, motion: MotionReading, offer: Offer) -> Advice | None:
-    """Return the next step towards making an offer, or None if the council screen has it disabled."""
-    view, ui, name = screen.view, screen.app.ui, screen.view.state_name(offer.whom)
-    if expanded_member(ui, view, motion) != offer.whom:
-        return Advice("deal", translate("Select {state}.", state=name), f"council.member.{offer.whom}")
-    if side_of(ui, view, motion) != "yes":
-        return Advice("deal", translate("Win {state} over.", state=name), "council.side.yes")
-    talks = talks_with(ui, view, motion, offer.whom)
-    row = next((row for row in talks.rows if row.order.option == offer.order.option), None)
-    if row is None or row.reason:
-        return None
-    if row not in shown_rows(ui, talks):
-        return Advice("deal", translate("Show all offers."), "council.side.all")
-    return Advice("deal", translate("Make an offer to {state}: “{what}”.", state=name, what=row.label), row.id)
+    is_own = motion.target == view.seat
+    lesson = "ruling" if is_own and motion.crisis == view.seen.calendar.crisis() else last
+    if view.awaited(motion.serial):
+        return Advice(lesson, translate("The members are being sounded out …"))
+    if is_own and motion.has_vote(view.seat) and own_ballot(view, motion) is None and motion.refusal is None:
+        return Advice(lesson, translate("Cast your own vote."), ("council.vote.yes",))
+    return Advice(
+        lesson, translate("Its chance is {chance}. Proceed to the count.", chance=percent(motion.chance)), ("council.call",)
+    )

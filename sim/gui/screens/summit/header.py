@@ -85,13 +85,21 @@ def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
         if x - LABEL_WIDTH > box.x:
             canvas.text(Box(x - LABEL_WIDTH, y - 26, LABEL_WIDTH, 15), translate("may be called"), 12, c.violet, align="right")
     places = [place(step.day) for step in steps[:-1]]
-    for index, (step, x) in enumerate(zip(steps, places, strict=False)):
-        gaps = [abs(x - other) for other in places[max(0, index - 1) : index + 2] if other != x]
+    widths = [max(canvas.width(label, 13) for label in labels_of(step)) for step in steps[:-1]]
+    for index, (step, x, own) in enumerate(zip(steps, places, widths, strict=False)):
+        # Neighbours share the gap between them by the widths of their labels, because a summit's date is the longer one.
+        beside = (other for other in (index - 1, index + 1) if 0 <= other < len(places))
+        rooms = [2 * abs(x - places[other]) * own / (own + widths[other]) for other in beside]
         is_now = board.kind == step.kind and step == next(one for one in steps if not one.is_past)
-        draw_step(canvas, step, is_now, x, y, min([LABEL_WIDTH, 2 * (end - x), *gaps]) - 3)
+        draw_step(canvas, step, is_now, x, y, min([LABEL_WIDTH, 2 * (end - x), *rooms]) - 3)
     if board.kind in ("", "call"):
         canvas.disc(place(today), y, 7, c.violet if board.kind else c.gold)
     draw_crisis(canvas, board, Box(end, box.y + 6, CRISIS_WIDTH, box.h - 12))
+
+
+def labels_of(step: Step) -> tuple[str, str]:
+    """Return the name and the date of a visit or a summit."""
+    return translate(text.STEP_WORDS[step.kind]), format_with_pattern(step.day, "LLL y" if step.kind == "summit" else "d MMM")
 
 
 def draw_step(canvas: Canvas, step: Step, is_now: bool, x: float, y: float, room: float) -> None:
@@ -101,8 +109,8 @@ def draw_step(canvas: Canvas, step: Step, is_now: bool, x: float, y: float, room
     if is_now:
         canvas.disc(x, y, 15, mix_colours(c.panel, c.gold, 0.22))
     canvas.diamond(x, y, 11, hue) if step.kind == "summit" else canvas.disc(x, y, 7.5 if is_now else 5, hue)
-    name = translate(text.STEP_WORDS[step.kind])
-    when = translate("today") if is_now else format_with_pattern(step.day, "LLL y" if step.kind == "summit" else "d MMM")
+    name, when = labels_of(step)
+    when = translate("today") if is_now else when
     ink, weight = c.gold if is_now else c.third if step.is_past else c.text, "bold" if step.kind == "summit" else "regular"
     if canvas.width(name, 11, weight) <= room:
         canvas.text(Box(x - room / 2, y + 13, room, 18), name, 15, ink, weight, "middle")

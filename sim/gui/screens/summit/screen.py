@@ -242,6 +242,7 @@ class SummitScreen:
         used = 7 + canvas.text(line, text.format_ruling(board.readings), 20, c.text, "bold", "right")
         ruling = text.describe_ruling(board.calendar, board.readings) + ":"
         used += canvas.text(Box(line.centre[0] - 60, line.y, line.w / 2 + 60 - used, line.h), ruling, 18, c.second, align="right")
+        canvas.hit("summit.ruling", line._replace(x=line.right - used, w=used), "", focusable=False)
         canvas.text(line._replace(w=line.w - used - 20), question.heading, 20, c.gold, "bold")
         row = Box(box.x, box.y + HEADING, box.w, box.h - HEADING - FOOT)
         for tile, place in [*zip(question.tiles, place_tiles(question.tiles, row), strict=True)][:shown]:

@@ -1,0 +1,115 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# The game's tutorial: Kyrgyzstan between the two raids on Batken. See README.md.
+format: 4
+id: kyrgyzstan-2000
+title: "Kyrgyzstan: before the snow melts"
+summary: "The tutorial. Last summer's raiders will be back in August. You have two visits and one summit to win your allies."
+briefing: >-
+  The fighters who raided Batken in 1999 will return when the passes open. Your allies send troops only if they rule that
+  the raid is directed from abroad, and any one of them can veto that.
+extends: real-timeline
+replace: [bookmarks, endings, measures, expect]
+remove: [cards, events.minsk_memorandum_2000]  # here the procedure for troops is agreed in January
+include: [calendar.yaml]
+
+parameters:
+  bargaining: 0  # visits are the only currency
+  routine_business: 0
+  calendar_call: 1  # every pledge is called, so that no game skips that lesson
+  calendar_spread: 0.5
+  calendar_pledge: 3.4
+  calendar_rival: 0.6
+
+events:
+  troops_procedure_2000:
+    title: "The members agree on how to send troops to one another"
+    at: 2000-01-17
+    requires: "in_force(CSTO)"
+    do:
+      - force: {organisation: CSTO, kind: peacekeepers}
+      - amend: {organisation: CSTO, set: {days: 1}}
+    source: "assumption: without a force of the treaty's own, an appeal against armed bands would go to the Commonwealth"
+  batken_2000:
+    title: "The Islamic Movement of Uzbekistan returns to Batken"
+    at: 2000-08-11
+    crisis:
+      kind: insurgency
+      target: KGZ
+      by: IMU
+      aim: power
+      intensity: 0.6
+      external: 0.45
+      clarity: 0.6
+      men: 4000
+      holders: 2500
+      places:
+        batken: {kind: town, name: Batken, at: [70.8, 40.1], worth: 1.0, cover: 2.0, status: held, inhabitants: 12000}
+    source: "background: the second raid began in August 2000. It is enlarged to an attempt on the district; the sizes are assumptions"
+
+bookmarks:
+  snow:
+    day: 2000-01-24
+    until: 2000-11-30
+    title: "Before the Snow Melts"
+    line: "What will you pledge, so that they come?"
+    story: >-
+      Last summer, fighters from camps across the border held villages in Batken for two months. No ally sent a soldier. They
+      will be back in August, and your army cannot stop them alone. Uzbekistan has left the alliance, and wants none of its
+      troops next door.
+    scene: pass
+    heat: 1
+    more: false
+    seats:
+      KGZ:
+        line: "Two visits, one summit, one vote that counts."
+        office: president
+        aims:
+          security:
+            title: "Security"
+            text: "How little land and life the attack costs."
+            score: "security(KGZ) / 100"
+            day: 2000-11-30
+            won: "Batken brings in its apricots."
+            lost: "The map still calls the valley yours."
+          office:
+            title: "Office"
+            text: "What is left of your standing at home."
+            score: "office(KGZ) / 100"
+            day: 2000-11-30
+            won: "Parliament complains, and passes your budget."
+            lost: "The south no longer listens to Bishkek."
+          independence:
+            title: "Independence"
+            text: "How little you have signed away."
+            score: "independence(KGZ) / 100"
+            day: 2000-11-30
+            won: "Kyrgyzstan's decisions are still made in Bishkek."
+            lost: "Too much is now decided in other capitals."
+
+endings:
+  they-came:
+    title: "This Time They Came"
+    condition: 'security(KGZ) >= 50 and granted(batken_2000) >= "peacekeepers"'
+    text: "The council voted troops, and Batken has held. You paid for that in the spring."
+  too-late:
+    title: "Too Little, Too Late"
+    condition: 'granted(batken_2000) >= "peacekeepers"'
+    text: "The council voted troops, and they did not save the valley."
+  own-strength:
+    title: "By Your Own Strength"
+    condition: "security(KGZ) >= 50"
+    text: "No ally came, and your conscripts held on. Do not count on that twice."
+  alone:
+    title: "An Internal Matter"
+    text: "No ally came. The council follows events in Batken with concern."
+
+measures:
+  troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(batken_2000) >= "peacekeepers"'}
+  security: {title: "Kyrgyzstan's security", unit: points, expression: "security(KGZ)"}
+  office: {title: "The government's hold on office", unit: points, expression: "office(KGZ)"}
+  independence: {title: "Kyrgyzstan's independence", unit: points, expression: "independence(KGZ)"}
+
+expect:
+  troops_can_be_won: {measure: troops_granted, at_least: 0.4}
+  troops_matter: {mean: "security(KGZ)", given: 'granted(batken_2000) >= "peacekeepers"', at_least: 60}
+  alone_is_costly: {mean: "security(KGZ)", given: 'granted(batken_2000) < "peacekeepers"', at_most: 45}
