@@ -46,7 +46,7 @@ Dues: "A member's payments to the common budget. A member in arrears may lose it
 Suspension: "The state remains a member, but has no vote, pays no dues and has no right to help until it is reinstated."
 Seed: "The number that determines all of a game's randomness. The same seed and orders give the same game."
 Calendar: "Some starts announce a crisis on their first day. Visits and summits prepare the council's ruling on it, and the game ends with it."
-Visit: "One move: pledge what an ally asks, seek support outside the alliance, or stay at home. Asks are renewed after each summit but the last."
+Visit: "One move: pledge what an ally asks, seek support outside the alliance, or stay at home. Asks and the outside power's invitation are renewed after each summit but the last."
 Pledge: "Your word to an ally, which wins it over at once. A thing can be pledged twice, but delivering it to one ally breaks your word to the other."
 Rival: "After each visit it meets one open ask, where that hurts you most. That ally cools, and its ask can no longer be pledged."
 Call: "On each of its occasions a pledge is called with a chance of {call_chance}. Keep it and pay the bill, or break it and lose the support that it won."

@@ -17,6 +17,7 @@ parameters:
   routine_business: 0
   calendar_pledge: 3.2
   calendar_rival: 1.0
+  calendar_resolve: 24
 
 events:
   armenia_sept_2022:
@@ -31,9 +32,9 @@ events:
       clarity: 0.6
       delimited: false
       enough: 0.6
-      men: 11000
+      men: 7000
       troops: modern
-      holders: 6000
+      holders: 3000
       places:
         jermuk: {kind: town, name: Jermuk, at: [45.7, 39.8], worth: 0.25, status: held, inhabitants: 4000}
         jermuk-heights: {kind: pass, name: Heights above Jermuk, at: [45.8, 39.9], worth: 0.25, gate: false, status: held}

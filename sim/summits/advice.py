@@ -41,22 +41,30 @@ def is_pledged_elsewhere(world: WorldRows, setting: SettingRows, ask: int) -> bo
 
 
 @rule
+def gain_of_pledge(world: WorldRows, setting: SettingRows, ask: int, present: float, resolve: float) -> float:
+    """Return what pledging an ask adds to the prospect `present`, less the bill and the offence that keeping it may bring."""
+    p, definition = setting.parameters[0], setting.ask_definitions[ask]
+    shift_stance(world, definition.holder, p.calendar_pledge)
+    if definition.offends >= 0:
+        shift_stance(world, definition.offends, -p.calendar_call * p.calendar_red_line)
+    return prospect(world, setting, resolve) - p.calendar_call * bill_of(setting, ask) - present
+
+
+@rule
 def advise_visit(world: WorldRows, setting: SettingRows, legal: int, resolve: float) -> tuple[int, int]:
     """Return the option of a visit, and the member to be pledged or -1. It never pledges one thing twice."""
-    p = setting.parameters[0]
-    option, whom, best = calendars.STAY, -1, prospect(world, setting, resolve)
+    option, whom, best, present = calendars.STAY, -1, 0.0, prospect(world, setting, resolve)
     if (legal >> calendars.ABROAD) & 1 == 1:
         arouse_jealousy(world, setting)
-        worth = prospect(world, setting, resolve) + p.calendar_abroad
-        if worth > best:
-            option, best = calendars.ABROAD, worth
+        gain = prospect(world, setting, resolve) + setting.parameters[0].calendar_abroad - present
+        if gain > best:
+            option, best = calendars.ABROAD, gain
     for member in range(world.states.shape[0]):
         ask = offered_by(world, setting, member)
         if ask >= 0 and not is_pledged_elsewhere(world, setting, ask):
-            shift_stance(world, member, p.calendar_pledge)
-            worth = prospect(world, setting, resolve) - p.calendar_call * bill_of(setting, ask)
-            if worth > best:
-                option, whom, best = calendars.PLEDGE, member, worth
+            gain = gain_of_pledge(world, setting, ask, present, resolve)
+            if gain > best:
+                option, whom, best = calendars.PLEDGE, member, gain
     return option, whom
 
 

@@ -25,9 +25,9 @@ def pending_decision(world: WorldRows) -> int:
 
 @rule
 def visits_available(world: WorldRows, setting: SettingRows) -> int:
-    """Return the lawful options of a visit as a bit mask."""
+    """Return the lawful options of a visit as a bit mask. The outside power receives the state once an act."""
     legal, outsider = 1 << calendars.STAY, setting.calendar_plan[0].outsider
-    if outsider >= 0 and world.states[outsider].present == 1:
+    if outsider >= 0 and world.states[outsider].present == 1 and world.calendar[0].has_flown == 0:
         legal |= 1 << calendars.ABROAD
     for member in range(world.states.shape[0]):
         if offered_by(world, setting, member) >= 0:

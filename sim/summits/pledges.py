@@ -48,6 +48,7 @@ def withdraw_asks(world: WorldRows) -> None:
 def deal_asks(world: WorldRows, setting: SettingRows, last_visit: int) -> None:
     """Begin an act: each member shows one new ask that can still be called after the act's last visit."""
     withdraw_asks(world)
+    world.calendar[0].has_flown = 0
     for member in range(world.states.shape[0]):
         chosen, lowest = -1, 1.0
         for ask in range(world.asks.shape[0] if is_ally(world, member) else 0):
@@ -104,6 +105,7 @@ def arouse_jealousy(world: WorldRows, setting: SettingRows) -> None:
 @rule
 def go_abroad(world: WorldRows, setting: SettingRows) -> None:
     """Visit the outside power."""
+    world.calendar[0].has_flown = 1
     shift_outcomes(world, 0.0, setting.parameters[0].calendar_abroad)
     arouse_jealousy(world, setting)
     log_event(world, kinds.E_WENT_ABROAD, who=world.calendar[0].state, whom=setting.calendar_plan[0].outsider)

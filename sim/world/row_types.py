@@ -1141,6 +1141,7 @@ class CalendarRow:
     next_step: int
     pending: int
     defender: int
+    has_flown: int
     chance: float
 
 

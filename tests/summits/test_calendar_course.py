@@ -66,7 +66,9 @@ def test_the_computer_follows_a_calendar_that_nobody_plays():
 def test_a_computer_player_leaves_its_calendar_to_the_rule_of_thumb():
     statuses = []
     for level in ("judgement", "objectives"):
-        game = Game.start(FIVE, 1, {"CEL": level}, overrides=[leans(ARD=1, BOR=1, DUN=1, EST=1)])
+        game = Game.start(
+            FIVE, 1, {"CEL": level}, overrides=[leans(ARD=1, BOR=1, DUN=1, EST=1), "parameters.calendar_resolve=60"]
+        )
         game.advance(date(2000, 3, 10))
         statuses.append(game.space.world.asks["status"].tolist())
     assert statuses[0] == statuses[1] and calendars.OWED in statuses[0]

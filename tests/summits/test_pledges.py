@@ -28,6 +28,12 @@ def test_a_visit_abroad_wins_independence_and_cools_the_leading_power():
     assert play.stances() == {"ARD": -0.8} and play.view.outcomes() == (100, 70, 63)
 
 
+def test_the_outside_power_receives_one_visit_an_act():
+    play = Play().answer("visit:abroad").reach("visit")
+    assert "visit:abroad" not in play.moves()
+    assert "visit:abroad" in play.answer("visit:stay").reach("visit").moves()
+
+
 def test_a_new_act_withdraws_the_old_asks_and_keeps_the_pledges():
     play = Play("parameters.calendar_call=0").answer("visit:pledge:ARD", "visit:stay").reach("visit")
     assert play.statuses() == {"base": "owed", "silence": "offered"} | dict.fromkeys(("side", "river", "hills"), "withdrawn")
@@ -42,6 +48,13 @@ def test_the_rival_takes_the_ask_that_hurts_most_and_tries_harder_against_good_o
     assert [name for name, status in play.statuses().items() if status == "taken"] == [ask]
     assert chance > 0.1 and play.stances() == pytest.approx(firm | {waverer: 1 - RIVAL * (0.5 + chance)})
     assert f"visit:pledge:{waverer}" not in play.reach("visit").moves()
+
+
+@pytest.mark.parametrize(("dear", "taken"), [("side", "hills"), ("hills", "side")])
+def test_the_rival_takes_the_ask_that_would_have_been_cheap_to_pledge(dear, taken):
+    bills = [f"calendar.asks.{ask}.bill={{office: {90 if ask == dear else 1}}}" for ask in ("side", "hills")]
+    play = Play(WITH_RIVAL, leans(ARD=10, BOR=0, DUN=10, EST=0), *bills).answer("visit:stay")
+    assert play.statuses()[taken] == "taken"
 
 
 def test_the_rival_cannot_take_what_is_pledged():

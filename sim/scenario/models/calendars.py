@@ -48,7 +48,7 @@ class ActEntry(Strict):
 
 
 class AbroadEntry(Strict):
-    """The outside power that a visit can go to instead. It raises independence, and the leading power resents it."""
+    """The outside power that a visit can go to instead, once an act. It raises independence, and the leading power resents it."""
 
     to: Identifier = Field(description="a state outside the alliance")
     title: AnswerTitle

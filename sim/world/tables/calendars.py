@@ -16,6 +16,7 @@ CALENDAR = Table(
         integer("next_step", "0..", "the first of `calendar_steps` that has not begun"),
         integer("pending", "0..", "serial of its open decision; 0 for none"),
         index("defender", "the member that defends its veto at summits"),
+        flag("has_flown", "whether the state has visited the outside power in this act"),
         real("chance", "share", UNIT, "the chance of allied troops on the morning of the crisis"),
     ),
 )

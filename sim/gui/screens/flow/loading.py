@@ -106,7 +106,7 @@ class Loading:
             scene_of(
                 projection_of(game.scenario.map), game.scenario.map.regions
             )  # preload, or the first map would appear seconds late
-            _ = rules_digest(), game.beginning.scenario_text, game.place_names  # each takes longer than a frame
+            _ = rules_digest(), game.beginning.scenario_text, game.place_names, game.events  # each takes longer than a frame
             self.game = game
         except (ScenarioError, SaveError, ValueError, OSError) as error:
             self.fault = str(error)
