@@ -19,13 +19,13 @@ calendar:
     title: "Fly to Washington"
     text: "Radios, boots and praise for your democracy. Moscow reads the praise twice."
   allies:
-    RUS: {lean: 1.8, line: "We have our own mountains to clear. Why should we climb yours?"}
-    BLR: {lean: 2.2, line: "I promised our mothers that no son of theirs would die in Asia again."}
-    KAZ: {lean: 1.5, line: "Your fire is near our fence. But so is Tashkent, and it is touchy."}
-    ARM: {lean: 2.0, line: "We wish you well. We had to look for Batken on the map."}
+    RUS: {lean: 2.1, line: "We have our own mountains to clear. Why should we climb yours?"}
+    BLR: {lean: -0.9, line: "I promised our mothers that no son of theirs would die in Asia again."}
+    KAZ: {lean: 1.0, line: "Your fire is near our fence. But so is Tashkent, and it is touchy."}
+    ARM: {lean: 1.6, line: "We wish you well. We had to look for Batken on the map."}
     TJK: {lean: -2.6, line: "An attack from abroad? From which abroad? Be careful how you answer."}
   motions:
-    observers: {title: "Observers on the passes", text: "They will see where the raiders come from", ease: 1.5, stance: 1.2}
+    observers: {title: "Observers on the passes", text: "They will see where the raiders come from", ease: 2.0, stance: 1.3}
     one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}
   asks:
     airfield:
@@ -50,7 +50,7 @@ calendar:
       text: >-
         I am holding an election, and the West has already decided that it was stolen. They call you an island of democracy.
         So let the island say that my ballot boxes are clean.
-      bill: {office: 3, independence: 3}
+      bill: {office: 2, independence: 2}
       calls:
         - day: 2000-05-02
           text: >-
@@ -96,7 +96,7 @@ calendar:
       text: >-
         The raiders winter in our mountains. We know, and we cannot touch them without restarting our civil war. Say that they
         come from Afghanistan, and we shall say it with you.
-      bill: {office: 5}
+      bill: {office: 4}
       calls:
         - day: 2000-04-10
           text: >-

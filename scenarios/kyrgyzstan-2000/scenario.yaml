@@ -16,9 +16,10 @@ parameters:
   bargaining: 0  # visits are the only currency
   routine_business: 0
   calendar_call: 1  # every pledge is called, so that no game skips that lesson
-  calendar_spread: 0.5
+  calendar_spread: 0.4
   calendar_pledge: 3.4
   calendar_rival: 0.6
+  calendar_resolve: 24
 
 events:
   troops_procedure_2000:
@@ -33,17 +34,21 @@ events:
     title: "The Islamic Movement of Uzbekistan returns to Batken"
     at: 2000-08-11
     crisis:
-      kind: insurgency
+      kind: terror
       target: KGZ
       by: IMU
-      aim: power
+      aim: land
       intensity: 0.6
       external: 0.45
       clarity: 0.6
-      men: 4000
-      holders: 2500
+      men: 4400
+      troops: regulars
+      cause: 0.3
+      holders: 1500
       places:
-        batken: {kind: town, name: Batken, at: [70.8, 40.1], worth: 1.0, cover: 2.0, status: held, inhabitants: 12000}
+        hodja-achkan: {kind: pass, name: Hodja-Achkan pass, at: [71.7, 39.7], worth: 0.3, status: held}
+        sokh: {kind: villages, name: Villages by Sokh, at: [71.1, 39.9], worth: 0.3, status: held, inhabitants: 5000}
+        batken: {kind: town, name: Batken, at: [70.8, 40.1], worth: 0.4, status: held, inhabitants: 12000}
     source: "background: the second raid began in August 2000. It is enlarged to an attempt on the district; the sizes are assumptions"
 
 bookmarks:
@@ -90,14 +95,14 @@ endings:
   they-came:
     title: "This Time They Came"
     condition: 'security(KGZ) >= 50 and granted(batken_2000) >= "peacekeepers"'
-    text: "The council voted troops, and Batken has held. You paid for that in the spring."
+    text: "The council voted troops, and Batken has held."
   too-late:
     title: "Too Little, Too Late"
     condition: 'granted(batken_2000) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the valley."
   own-strength:
     title: "By Your Own Strength"
-    condition: "security(KGZ) >= 50"
+    condition: "security(KGZ) >= 70"
     text: "No ally came, and your conscripts held on. Do not count on that twice."
   alone:
     title: "An Internal Matter"

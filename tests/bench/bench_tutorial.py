@@ -9,14 +9,20 @@ import argparse
 from random import Random
 from statistics import fmean
 
-from summit_players import idle, planner
+from summit_players import idle
 from summit_targets import Start, beats, expected, play_to_crisis
 
 from sim.gui.screens.flow.featured_starts import TUTORIAL
+from sim.gui.screens.flow.tutorial_steps import FUTURES
+
+
+def advised(seen):
+    values = seen.plan(futures=FUTURES).result()
+    return max(values, key=values.get)
 
 
 def opposite(seen):
-    values = seen.plan().result()
+    values = seen.plan(futures=FUTURES).result()
     return min(values, key=values.get)
 
 
@@ -37,9 +43,9 @@ if __name__ == "__main__":
     parser.add_argument("--first", type=int, default=2000, help="the first seed; the start was tuned on 1 to 10")
     given, start = parser.parse_args(), Start(TUTORIAL)
     seeds = range(given.first, given.first + given.seeds)
-    advised = [*zip(*(scores(start, seed, planner()) for seed in seeds), strict=True)]
-    print(f"advice: expected {fmean(advised[0]):.1f}, thrown {fmean(advised[1]):.1f}", flush=True)
+    best = [*zip(*(scores(start, seed, advised) for seed in seeds), strict=True)]
+    print(f"advice: expected {fmean(best[0]):.1f}, thrown {fmean(best[1]):.1f}", flush=True)
     for name, player in {"opposite": opposite, "idle": idle, "random": at_random}.items():
         others = zip(*(scores(start, seed, player) for seed in seeds), strict=True)
-        pairs = zip(("expected", "thrown"), advised, others, strict=True)
+        pairs = zip(("expected", "thrown"), best, others, strict=True)
         print(f"{name}:", ", ".join(f"{kind} {fmean(other):.1f} (beaten in {beats(own, other)} %)" for kind, own, other in pairs))

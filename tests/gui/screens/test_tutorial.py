@@ -1,34 +1,42 @@
-"""The tutorial: following the advice wins every goal, and no other choice leaves the player without a way to the ending."""
+"""The tutorial: its advice wins the ruling and beats the opposite advice, covers nothing, and follows a player who strays."""
 
+import re
 from collections.abc import Callable
 
 import pytest
 from gui.stage import Stage
 
 from sim.game.storage import saves
-from sim.gui.kit.boxes import Box
-from sim.gui.screens.flow.epilogue import Epilogue
+from sim.game.turns.table import Table
+from sim.game.view.calendar import Calendar
+from sim.gui.i18n import choose
+from sim.gui.kit.painter import CUT
+from sim.gui.map.marker_layout import shared
+from sim.gui.screens.flow.briefing import Briefing
+from sim.gui.screens.flow.calendar_ending import CalendarEnding
+from sim.gui.screens.flow.featured_starts import TUTORIAL, featured_starts, tutorial_start
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu import OpeningScreen
-from sim.gui.screens.flow.tutorial import ARROW, Tutorial, arrow_position, begin, resume_tutorial, shared
-from sim.gui.screens.flow.tutorial_steps import PIECES, STATE, advice
+from sim.gui.screens.flow.tutorial import STATE, Tutorial, begin, resume_tutorial
+from sim.gui.screens.flow.tutorial_steps import FORMER_LESSONS, FUTURES, LESSONS, NEXT
 
-PRESSES = 80
+PRESSES = 60
 """More than the tutorial needs; a control that does nothing would use them up."""
 FRAMES = 600
-"""Frames of 0.25 s that may pass without advice: more than a month takes."""
-NEW_SEED = "if the rules have changed, choose a seed with tests/bench/bench_tutorial.py"
+"""Frames of 0.25 s that may pass without a control to press: more than the longest wait takes."""
+NEW_SEED = "if the rules have changed, run tests/bench/bench_tutorial.py, and choose a typical `tutorial.SEED`"
 
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    yield
+    choose("en")
 
 
 def guided(**settings) -> Stage:
-    """The tutorial's first morning, with its cards on the table."""
-    stage = Stage(lambda app: GameScreen(app, begin(), Tutorial()), size=(1000, 620), reduced_motion=True, **settings)
+    """The tutorial's first visit."""
+    stage = Stage(lambda app: GameScreen(app, begin(), Tutorial()), size=(1280, 720), reduced_motion=True, **settings)
     stage.until(lambda: bool(stage.app.top.tutorial.pointing))
     return stage
 
@@ -42,115 +50,94 @@ def play(stage: Stage, deviate: Callable[[str], bool] = lambda control: False) -
         wait_for_advice(stage, screen)
         if stage.app.top is not screen:
             return screen
-    raise AssertionError(f"stuck with {advice(screen)}:\n{stage.ui.dump()}")
+    raise AssertionError(f"stuck with {screen.tutorial.advice}:\n{stage.ui.dump()}")
 
 
 def wait_for_advice(stage: Stage, screen: GameScreen) -> None:
     """Draw frames until something is marked or the game has ended."""
-    view = screen.view
     for _ in range(FRAMES):
         if stage.app.top is not screen or screen.tutorial.pointing:
             return
-        if screen.operations.front is not None:
-            screen.operations.front.weighing.wait()
-        if view.panel == "council" and view.shown in view.motions():
-            stage.until(lambda: not view.awaited(view.shown))
         stage.step(seconds=0.25)
-    raise AssertionError(f"nothing is marked for {advice(screen)}:\n{stage.ui.dump()}")
+    raise AssertionError(f"nothing is marked for {screen.tutorial.advice}:\n{stage.ui.dump()}")
 
 
-def test_following_the_advice_wins_every_goal_and_the_ending_shows_the_difference():
-    stage = guided()
-    screen = play(stage)
-    game, ending = screen.view.game, stage.app.top
-    assert sorted(screen.tutorial.known) == sorted(PIECES), NEW_SEED
-    assert [goal.result for goal in game.goals(STATE)] == ["won"] * 3, NEW_SEED
-    given = {entry["kind"] for entry in game.course.entries if entry["by"] == "person"}
-    assert {"appeal", "vote", "offer", "deal", "contribute"} <= given
-    bought = next(deal for deal in game.deals(STATE) if deal.proposer == STATE)
-    assert (bought.taker, bought.give, bought.give_status, bought.get_status) == ("COS", "troops", "kept", "kept")
-    assert isinstance(ending, Epilogue)
+def check_strip(stage: Stage) -> bool:
+    """Check that the advice is whole, covers no other control, and quotes only numbers that the game shows."""
+    strip, notes = stage.ui.place_of("tutorial"), stage.ui.notes
+    covered = [one.id for one in stage.ui.targets if shared(one.box, strip) > strip.w and not one.id.startswith("tutorial")]
+    assert not covered and not [note.text for note in notes if note.state == CUT and shared(note.box, strip) > 0]
+    shown = set(re.findall(r"\d+", " ".join(note.text for note in notes if note.box.y < strip.y)))
+    assert set(re.findall(r"\d+", stage.app.top.tutorial.advice.words)) <= shown
+    return False
+
+
+@pytest.mark.parametrize("language", ["en", pytest.param("ru", marks=pytest.mark.release)])
+def test_following_the_advice_teaches_every_lesson_and_brings_the_allies(language):
+    stage = guided(language=language)
+    screen = play(stage, lambda control: check_strip(stage))
+    ending = stage.app.top
+    assert screen.tutorial.known == [*LESSONS]
+    assert isinstance(ending, CalendarEnding) and screen.game.named_ending == screen.game.scenario.endings["they-came"], NEW_SEED
     ending.wait()
-    stage.step(count=2)
-    assert stage.has("100 of 100 points") and ending.alternatives.ministers.scores[STATE] < 100, NEW_SEED
-    assert any(row.difference.is_yours for row in ending.rows) and any(ending.causes.values())
-    stage.click("epilogue.real")
+    assert ending.expected.outcomes.score > ending.ministers_expected.outcomes.score + 5
+    stage.key("return")
     assert isinstance(stage.app.top, OpeningScreen)
     stage.app.close()
 
 
-@pytest.mark.extended
-def test_a_player_who_refuses_everything_reaches_the_ending_with_less():
-    stage = guided()
+def expected_score(seed: int, choose_by: Callable) -> float:
+    """Return the score to expect after the summit, for a player who takes the `max` or the `min` of the planner's values."""
+    table = Table.start(TUTORIAL, STATE, tutorial_start().bookmark, seed, ask=("decision",))
+    seen = Calendar(table.game, STATE)
+    while True:
+        values, is_last = seen.plan(futures=FUTURES).result(), seen.decision().kind == "summit"
+        move = choose_by(values, key=values.get)
+        if is_last:
+            return values[move]
+        table.play(move)
 
-    def refuse(control: str) -> bool:
-        if control.startswith("event.") and control != "event.back":
-            answers = [target.id for target in stage.ui.targets if target.id.startswith("event.answer.") and target.focusable]
-            card = stage.app.top.table.event.card
-            stage.click(answers[0] if card == "half-a-town" else answers[-1])
-            stage.click("event.give")
-        elif control.startswith("council.") and control != "council.call":
-            stage.click("council.vote.no")
-            stage.click("council.call")
-        elif control == "decision.yes":
-            stage.click("decision.no")
+
+def test_the_advice_beats_the_opposite_advice():
+    assert all(expected_score(seed, max) > expected_score(seed, min) + 5 for seed in (2000, 2001))
+
+
+@pytest.mark.extended
+def test_a_player_who_chooses_otherwise_and_closes_everything_once_is_led_on_to_the_ending():
+    stage, closed = guided(), set()
+    screen = stage.app.top
+
+    def stray(control: str) -> bool:
+        moment = (screen.game.day, control.partition(".")[0])
+        if control.startswith(("summit.member", "summit.answer")) and screen.summit.is_shown:
+            other = next(move for move in reversed(screen.summit.moves(screen.summit.board)) if move not in control)
+            stage.click(f"summit.answer.{other}")
+            assert screen.tutorial.pointing == control
+            stage.click("summit.confirm")
+        elif control.endswith(".confirm") and moment not in closed:
+            closed.add(moment)
+            stage.now += 1.0  # Esc is ignored just after something has opened
+            stage.key("escape")
         else:
             return False
         return True
 
-    game = play(stage, refuse).view.game
-    assert game.is_over and isinstance(stage.app.top, Epilogue)
-    assert sum(goal.is_won for goal in game.goals(STATE)) < 2
+    assert play(stage, stray).game.is_over and {part for _, part in closed} == {"summit", "war"}
     stage.app.close()
 
 
-def test_a_player_who_closes_everything_once_is_led_on_to_the_ending():
-    stage, closed = guided(), set()
-
-    def close(control: str) -> bool:
-        part = control.partition(".")[0]
-        moment = (stage.app.top.view.game.day, part)
-        if part not in ("event", "council", "operations", "decision") or moment in closed:
-            return False
-        closed.add(moment)
-        stage.now += 1.0  # Esc is ignored just after something has opened
-        stage.key("escape")
-        return True
-
-    assert play(stage, close).view.game.is_over
-    assert {part for _, part in closed} >= {"event", "council", "operations"}
-    stage.app.close()
-
-
-def test_it_can_be_left_at_any_time_and_a_saved_game_is_guided_on(tmp_path):
-    stage = guided()
-    path = saves.save(stage.app.top.view.game, tmp_path / "amid.article4")
+def test_the_menu_starts_it_and_it_can_be_left_and_resumed(tmp_path):
+    assert TUTORIAL not in {start.world.id for start in featured_starts()} and set(FORMER_LESSONS.values()) <= set(LESSONS)
+    stage = Stage(OpeningScreen, size=(1280, 720), tutorial_done=True, reduced_motion=True)
+    stage.click("opening.tutorial")
+    assert isinstance(stage.app.top, Briefing)
+    stage.key("return")
+    stage.until(lambda: isinstance(stage.app.top, GameScreen) and stage.app.top.tutorial.pointing == NEXT)
+    screen = stage.app.top
+    stage.key("space")
+    assert screen.tutorial.advice.lesson == "veto"
+    saved = saves.load(saves.save(screen.game, tmp_path / "amid.article4"))
+    assert resume_tutorial(stage.app.settings, saved) is not None
     stage.click("tutorial.leave")
-    assert stage.app.top.tutorial.left and not stage.has("Continue without advice") and stage.has("2 matters need you.")
-    assert resume_tutorial(stage.app.settings, begin()) is None, "who has left it is not led again"
-    stage.app.settings.tutorial_done = False
-    stage.app.push(Loading.of_save(stage.app, path))
-    stage.until(lambda: isinstance(stage.app.top, GameScreen))
-    assert stage.app.top.tutorial is not None
-    stage.app.close()
-
-
-def test_who_takes_up_the_other_card_first_is_advised_from_there():
-    stage = guided()
-    stage.click("table.open.1")
-    assert stage.app.top.tutorial.pointing == "event.give"
-    stage.click("event.give")
-    assert stage.app.top.tutorial.pointing == "table.open.0"
-    stage.app.close()
-
-
-def test_the_advice_covers_neither_the_marked_control_nor_its_neighbours():
-    stage = guided()
-    stage.click(stage.app.top.tutorial.pointing)
-    marked = stage.ui.place_of(stage.app.top.tutorial.pointing)
-    assert shared(stage.ui.place_of("tutorial"), marked) == 0
-    _, x, y, _, _ = arrow_position(stage.ui, marked.inset(-4), level=0)
-    arrow = Box(x - ARROW, y - ARROW, 2 * ARROW, 2 * ARROW)
-    answers = [target for target in stage.ui.targets if target.id.startswith("event.answer.") and target.focusable]
-    assert len(answers) > 1 and not [target.id for target in answers if shared(arrow, target.box) > 0]
+    assert stage.ui.place_of("tutorial") is None and resume_tutorial(stage.app.settings, saved) is None
     stage.app.close()

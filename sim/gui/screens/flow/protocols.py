@@ -5,9 +5,8 @@ from typing import Protocol
 
 from sim.game.storage.saves import SaveInfo
 from sim.gui.app import App
-from sim.gui.screens.battle.screen import Operations
-from sim.gui.screens.cards.card_table import CardTable
 from sim.gui.screens.summit.screen import SummitScreen
+from sim.gui.screens.war.screen import WarScreen
 from sim.gui.view_state import View
 from sim.scenario.models.schema import Scenario
 
@@ -48,8 +47,5 @@ class TutorialHost(Protocol):
 
     app: App
     view: View
-    operations: Operations
     summit: SummitScreen
-
-    @property
-    def table(self) -> CardTable | None: ...
+    war: WarScreen

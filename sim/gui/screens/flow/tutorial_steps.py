@@ -6,21 +6,22 @@ There is no script. The advised answer is the one that the planner values most, 
 from collections.abc import Callable, Set
 from typing import NamedTuple
 
-from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer
-from sim.gui.i18n import translate
+from sim.gui.i18n import translate, translate_term
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.battle.screen import PANEL as FIGHT
-from sim.gui.screens.cards.card_table import CardTable
 from sim.gui.screens.common.calendar_text import describe_bill, format_shift
 from sim.gui.screens.flow.protocols import TutorialHost
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.report import Report
-from sim.gui.screens.voting.own_vote import own_ballot
+from sim.gui.screens.war.last_vote import LastVote
+from sim.gui.screens.war.question import WarQuestion
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
 
-NEXT, CONFIRM = "tutorial.next", "summit.confirm"
+NEXT, CONFIRM, WAR_CONFIRM = "tutorial.next", "summit.confirm", "war.confirm"
+FUTURES = 32
+"""More than the planner's default, so that the dice of a few imagined summits do not decide the advice."""
 
 
 class Lesson(NamedTuple):
@@ -74,10 +75,10 @@ LESSONS: dict[str, Lesson] = {
         ),
     ),
     "crisis": Lesson(
-        lambda: translate("Your turn to ask"),
+        lambda: translate("Your turn"),
         lambda: translate(
-            "The attack has begun, and it is too late for pledges. Ask for the troops that you prepared for, and hold on until "
-            "the council has voted."
+            "The attack has begun, and it is too late for pledges. A war asks you about allies, reserves and terms. Each answer "
+            "shows the three figures to expect at the end."
         ),
     ),
     "ruling": Lesson(
@@ -116,28 +117,27 @@ def advice(screen: TutorialHost, read: Set[str], last: str) -> Advice:
         read: The lessons without an action that the player has dismissed.
         last: The lesson shown last, which stays while nothing new is taught.
     """
-    view, table, summit = screen.view, screen.table, screen.summit
-    if last != "ruling" and view.seen.calendar.stage != "open":
-        last = "crisis"
+    view, summit, scene = screen.view, screen.summit, screen.war.scene
+    if isinstance(scene, LastVote):
+        return on_last_vote(scene)
+    if scene is not None:
+        return on_war_question(scene)
     if view.count is not None:
         return Advice(last, translate("The ballots are cast, one by one."), ("count.on", "count.all"))
     if view.dialog is not None:
         return in_dialog(view.dialog[0], last)
     if summit.is_shown and summit.board is not None:
         return on_calendar(screen, summit.board, read, last)
-    if view.panel == "council" and view.shown in view.motions():
-        return in_council(view, last)
+    if view.running:
+        return waiting(last)
     if view.panel == FIGHT:
-        return Advice(last, translate("Give the orders yourself, or leave them to your General Staff."), ("operations.staff",))
-    if view.panel:
-        return Advice(last, translate("Close this and continue."), ("panel.close",))
-    if table is not None and table.covers:
-        return on_table(view, table, last)
+        words = translate("Leave the fight to your General Staff, and go on.")
+        return Advice(last, words, ("operations.staff", "operations.clock"))
+    if view.panel or view.asked_card:
+        return Advice(last, translate("Close this and continue."), ("event.back", "panel.close"))
     if view.seen.calendar.stage == "open":
         return Advice(last, translate("Return to the calendar."), ("table.calendar",))
-    if view.fight_waits and screen.operations.is_put_aside:
-        return Advice(last, translate("Return to the fight."), ("operations.back.to",))
-    return Advice(last, translate("Let time run."), ("top.pause",)) if view.paused else waiting(last)
+    return Advice(last, translate("Let time run."), ("operations.back.to", "table.start", "top.pause"))
 
 
 def waiting(lesson: str) -> Advice:
@@ -162,7 +162,7 @@ def on_calendar(screen: TutorialHost, board: Board, read: Set[str], last: str) -
         return on_report(summit.report)
     if not board.kind:
         return waiting(last) if view.running else Advice(last, translate("Let time run."), (CONFIRM,))
-    lesson, plan = "bill" if board.kind == "call" else board.kind, board.calendar.plan()
+    lesson, plan = "bill" if board.kind == "call" else board.kind, board.calendar.plan(futures=FUTURES)
     view.latest(plan)  # its value may be that of the previous decision, so the job of this position is read instead
     is_first = board.kind == "visit" and not board.steps[0].is_past
     if is_first and not summit.selected and (opening := introduction(board, read)) is not None:
@@ -226,39 +226,20 @@ def on_report(report: Report) -> Advice:
 
 
 # -- the crisis -------------------------------------------------------------------------------------------------------
-def on_table(view: View, table: CardTable, lesson: str) -> Advice:
-    """Return the next step at the card table: answer the open card, or start the month."""
-    card = next((card for card in table.hand() if card.name == table.event.card), None)
-    if card is None:
-        return Advice(lesson, translate("Start the month."), ("table.start",))
-    place = appeal_for_troops(view, card)
-    if place is None:
-        return Advice(lesson, translate("Choose an answer, or leave this to your ministers."), ("event.back",))
-    if table.event.chosen == place:
-        return Advice(lesson, translate("Read what it does, then confirm it."), ("event.give",))
-    return Advice(
-        lesson, translate("Choose “{answer}”.", answer=card.say(card.offers[place].entry.title)), (f"event.answer.{place}",)
-    )
+def on_war_question(scene: WarQuestion) -> Advice:
+    """Return the advice on one of a war's questions: the answer whose forecast shows the highest score."""
+    scores = {id: one.outcomes.score for id, one in scene.forecasts().items() if one.outcomes is not None}
+    best = max(scene.answers, key=lambda answer: scores[answer.id], default=None) if scores else None
+    if best is None:
+        return Advice("crisis", translate("Your advisers are thinking …"))
+    if scene.selected == best.id:
+        return Advice("crisis", translate("Read what it does, then confirm it."), (WAR_CONFIRM,))
+    words = translate("Your advisers would choose “{answer}”: it has the best score.", answer=translate_term(best.title))
+    return Advice("crisis", words, (f"summit.answer.{best.id}",))
 
 
-def appeal_for_troops(view: View, card: DealtCard) -> int | None:
-    """Return the index of the answer that asks for the troops for which the calendar has prepared, or None."""
-    wanted = ("appeal", view.seen.calendar.entry.crisis.measure)
-    for place, offer in enumerate(card.offers if card.settled is None else ()):
-        if (order := offer.entry.order) is not None and (order.kind, order.option) == wanted and not offer.refusal:
-            return place
-    return None
-
-
-def in_council(view: View, last: str) -> Advice:
-    """Return the next step in the council: vote for help to oneself, then call the count."""
-    motion = view.motion(view.shown)
-    is_own = motion.target == view.seat
-    lesson = "ruling" if is_own and motion.crisis == view.seen.calendar.crisis() else last
-    if view.awaited(motion.serial):
-        return Advice(lesson, translate("The members are being sounded out …"))
-    if is_own and motion.has_vote(view.seat) and own_ballot(view, motion) is None and motion.refusal is None:
-        return Advice(lesson, translate("Cast your own vote."), ("council.vote.yes",))
-    return Advice(
-        lesson, translate("Its chance is {chance}. Proceed to the count.", chance=percent(motion.chance)), ("council.call",)
-    )
+def on_last_vote(scene: LastVote) -> Advice:
+    """Return the advice while the council votes on the appeal."""
+    if not scene.is_complete:
+        return Advice("ruling", translate("The ballots are cast, one by one."))
+    return Advice("ruling", translate("Read what followed, then go on."), (WAR_CONFIRM,))
