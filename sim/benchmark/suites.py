@@ -21,7 +21,7 @@ class Case(NamedTuple):
         return f"{self.bookmark}-{self.seat}-{self.seed}"
 
     def start(self) -> Table:
-        """Start the game, with every kind of question put to the seat."""
+        """Start the game, with the questions that its start puts by default."""
         return Table.start(self.scenario, self.seat, self.bookmark, self.seed)
 
 

@@ -110,6 +110,7 @@ def render_screen(wanted: ScreenshotRequest) -> App:
         return app
     if name in ("opening", "start", "briefing"):
         return opening_screen(app, wanted, FIRST_DAY if name == "briefing" else about, name == "start")
+    app.settings.nightly_orders = name == "operations"
     if name == "operations" and not about:
         screen = GameScreen(app, game_of(wanted))
         app.push(screen)

@@ -46,6 +46,8 @@ class Settings(BaseModel):
     keys: dict[str, str] = Field(default_factory=dict)
     policies: dict[str, Literal["log", "note", "pause"]] = Field(default_factory=dict)
     snoozed: list[str] = Field(default_factory=list)
+    nightly_orders: bool = False
+    """Whether the player commands every fight turn by turn, instead of being asked about reserves and terms."""
     tutorial_done: bool = False
     rivals: str = ""
     """The last selected AI difficulty (`sim.game.core.players.DIFFICULTIES`); empty for the default."""

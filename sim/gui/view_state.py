@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 from sim.game.auto_speed import is_quiet
 from sim.game.session import AN_ANSWER, AN_EVENT, AT_THE_DAY, Game
 from sim.game.storage.autosaves import Moment
-from sim.game.turns.questions import DECISION, FIGHT, HAND, VOTE, Turn
+from sim.game.turns.questions import DECISION, FIGHT, HAND, VOTE, WAR_KINDS, Turn
 from sim.game.turns.schedule import Schedule, turn_of
 from sim.game.view.calendar import DECISIONS as CALENDAR_DECISIONS
 from sim.gui.i18n import translate, translate_term
@@ -31,6 +31,8 @@ NOTE_SECONDS = 7.0
 """Seconds for which a notification is shown."""
 CALENDAR = "calendar"
 """The panel that presents a calendar's visits, calls and summits."""
+WAR = "war"
+"""The dialog that presents one of a war's questions. Its subject is the topic with the serial of the crisis."""
 
 
 class View(NotificationState):
@@ -85,6 +87,8 @@ class View(NotificationState):
         """Motions whose vote count is shown whichever panel is open."""
         self.schedule = Schedule(game)
         """Decides who is asked what, and when."""
+        self.commands_fights = True
+        """Whether the schedule puts the turns of every fight, as a new one does (`follow_settings`)."""
 
     # -- panels -------------------------------------------------------------------------------------------------------
     def open(self, panel: str, shown: Any = None) -> None:
@@ -125,6 +129,13 @@ class View(NotificationState):
         """The first turn that waits today and has not been presented."""
         return self.read(("turn", self.schedule.closings, frozenset(self.schedule.ask), self.game.is_past), self.schedule.next)
 
+    def follow_settings(self) -> None:
+        """Ask about reserves and terms, unless the player has chosen to command every fight or is being taught to."""
+        commands = self.app.settings.nightly_orders or bool(self.schedule.fights.only_event)
+        if commands != self.commands_fights:
+            ask, self.commands_fights = self.schedule.ask, commands
+            self.schedule.ask = ask.difference(WAR_KINDS) if commands else ask.union(WAR_KINDS)
+
     def has_fight(self) -> bool:
         """Return whether a battle turn is due today and may need orders."""
         return not self.game.is_past and next(self.schedule.due_fights(), None) is not None
@@ -154,12 +165,17 @@ class View(NotificationState):
         """Open the card, council or dialog of one of the current player's turns. It is not put again today.
 
         A calendar's decision is put until it is answered, because a visit or a summit is too scarce to lose to a key press.
+        So are the questions of a war.
         """
         decision = self.schedule.decision_of(turn) if turn.kind == DECISION else None
         if decision is not None and decision.kind in CALENDAR_DECISIONS:
             self.paused = True
             self.leave()
             self.open(CALENDAR)
+            return
+        if turn.kind in WAR_KINDS or (decision is not None and decision == self.seen.wars.appeal()):
+            self.paused = True
+            self.dialog = (WAR, (turn.kind, turn.subject) if decision is None else (decision.kind, decision.subject))
             return
         self.schedule.close(turn)
         if self.is_about_contingent(turn):
@@ -213,6 +229,8 @@ class View(NotificationState):
 
     def counted_on(self) -> int:
         """Return the day after the vote on the displayed motion, which the clock never skips, or else the end of the game."""
+        if self.seen.calendar.exists and self.seen.calendar.stage == "crisis" and self.seen.wars.last_vote() is None:
+            return self.game.day + 1  # its last vote may be today
         rows = self.snapshot.world.proposals
         pending = [
             int(rows["deadline"][p]) + 1 for p in self.snapshot.open_rows("proposals") if int(rows["serial"][p]) == self.shown
@@ -233,6 +251,8 @@ class View(NotificationState):
             self.app.ui.sounds.append("drum" if last.lane == "crises" else "telephone")
         self.note(came.events, came.why == AN_EVENT)
         looked_at = {self.shown} if self.panel == "council" else set()
+        if concerned and (last_vote := self.seen.wars.last_vote()) is not None:
+            looked_at.add(last_vote.serial)
         counted = next((ruling for ruling in concerned if ruling.serial in looked_at | self.to_be_counted), None)
         if counted is not None:
             self.to_be_counted.discard(counted.serial)

@@ -68,6 +68,8 @@ class Article4Env(AECEnv):
             raise ValueError(f"slots must be at least {FEWEST_SLOTS} (to pass, to move and to turn the page), not {slots}")
         if render_mode not in (None, *self.metadata["render_modes"]):
             raise ValueError(f'render_mode must be None, "ansi" or "human", not {render_mode!r}')
+        if unknown := sorted(set(ask) - set(KINDS)):
+            raise ValueError(f"there is no kind of question {unknown[0]!r}; the kinds are {', '.join(KINDS)}")
         self.world, self.bookmark, self.ask, self.options = world, bookmark, tuple(ask), options
         self.has_initiatives, self.slots, self.render_mode = initiatives, slots, render_mode
         self.action_spaces = {seat: spaces.Discrete(slots) for seat in self.possible_agents}

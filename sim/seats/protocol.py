@@ -14,7 +14,6 @@ from sim.game.core.failure import Failure
 from sim.game.core.setup import start_of
 from sim.game.storage.save_file import SaveError
 from sim.game.storage.saves import ENDING
-from sim.game.turns.questions import KINDS
 from sim.game.turns.table import Table
 from sim.scenario.errors import quote
 from sim.scenario.models.bookmarks import BookmarkEntry
@@ -102,7 +101,7 @@ class Options:
     Attributes:
         world: A scenario, or a save to resume.
         saves: The only folder in which files are written.
-        ask: The kinds of question to put; by default all, or those of the save.
+        ask: The kinds of question to put; by default those of `Table`, or of the save.
         language: The language of the game's texts. Descriptions of requests, and errors in their form, stay in English.
     """
 
@@ -128,7 +127,7 @@ class Options:
             table = Table.load(self.world, self.ask)
         else:
             seed = 1 if self.seed is None else self.seed
-            table = Table.start(self.world, self.seats, self.bookmark or FIRST_DAY, seed, self.ask or KINDS, length=self.length)
+            table = Table.start(self.world, self.seats, self.bookmark or FIRST_DAY, seed, self.ask or None, length=self.length)
         return SeatSession(table, self.numbers, self.names, self.language)
 
 

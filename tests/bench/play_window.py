@@ -97,8 +97,9 @@ class Hand:
         said = self.player.screen()
         if "#count" in said or "#menu.go [" in said or "#aftermath.on [" in said or "#aim.on [" in said:
             self.press("Return")
-        elif "#operations.staff [" in said:
-            self.player.click("operations.staff", seconds=20)  # a fight is left to the General Staff
+        elif "#war.confirm [" in said:  # the first answer leaves a war as it is
+            self.player.key("1")
+            self.player.key("Return")
         elif "#event.give [" in said:
             _, answer = self.best_answer()
             self.press(str(answer + 1), "Return")

@@ -23,10 +23,10 @@ MOST_FRAMES = 500
 
 
 class Stage:
-    """An app whose frames are drawn by hand."""
+    """An app whose frames are drawn by hand. Its player commands every fight, unless `nightly_orders` is False."""
 
     def __init__(self, screen=None, size=(1600, 900), **settings):
-        self.app = App(size, headless=True, settings=Settings(**settings))
+        self.app = App(size, headless=True, settings=Settings(**{"nightly_orders": True, **settings}))
         self.now = 10.0
         if screen is not None:
             self.app.push(screen(self.app) if callable(screen) else screen)

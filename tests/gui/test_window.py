@@ -47,8 +47,9 @@ def test_the_first_month_in_a_real_window(player):
     until = time.monotonic() + PATIENCE
     while " February 2022" not in (said := player.screen()):
         assert time.monotonic() < until, said[:4000]
-        if "#operations.staff [" in said:
-            player.click("operations.staff")
+        if "#war.confirm [" in said:
+            player.key("1")
+            player.key("Return")
         elif "#downfall.follow [" in said:  # the seed is random, and under some the government falls
             player.click("downfall.follow")
         elif "choose an answer first" in said:

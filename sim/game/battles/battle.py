@@ -4,8 +4,9 @@ The player is asked only if some order clearly beats the local commanders' plan.
 order of each turn that costs no influence. Forecasts come from `sim.game.forecasting.crisis_outcomes`.
 """
 
+from datetime import date
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 import numpy as np
 
@@ -85,14 +86,35 @@ def pending_commands(space: StateBuffer, serial: int, option: int) -> np.ndarray
     return rows[(rows["serial"] > 0) & (rows["kind"] == kinds.COMMAND) & (rows["subject"] == serial) & (rows["option"] == option)]
 
 
-def given(game: GamePosition, serial: int, state: str) -> list[str]:
-    """Return the player's own commands in a fight so far on this branch, oldest first."""
+def own_commands(game: GamePosition, serial: int, state: str) -> list[dict[str, Any]]:
+    """Return the log entries of the player's own commands in a fight so far on this branch, oldest first."""
     course = game.branch
     past = course.entries[: course.orders_before(game.day) + game.given_today]
     return [
-        entry["option"] for entry in past
+        entry for entry in past
         if entry["kind"] == "command" and entry["state"] == state and entry["subject"] == serial and entry["by"] == "person"
     ]  # fmt: skip
+
+
+def given(game: GamePosition, serial: int, state: str) -> list[str]:
+    """Return the options of `own_commands`."""
+    return [entry["option"] for entry in own_commands(game, serial, state)]
+
+
+def days_of_commands(game: GamePosition, serial: int, state: str) -> set[int]:
+    """Return the days of `own_commands`."""
+    return {date.fromisoformat(entry["day"]).toordinal() for entry in own_commands(game, serial, state)}
+
+
+def is_commanded(game: GamePosition, serial: int, state: str) -> bool:
+    """Return whether a player has taken command of a fight, and has not given it back. Reserves and talks take no command."""
+    orders = [option for option in given(game, serial, state) if option not in ("reinforce", "talks")]
+    return bool(orders) and orders[-1] != HANDED_OVER
+
+
+def is_suing(game: GamePosition, serial: int, state: str) -> bool:
+    """Return whether the last word of a player who leaves a fight to the General Staff was an offer of talks."""
+    return given(game, serial, state)[-1:] == ["talks"] and not is_commanded(game, serial, state)
 
 
 def is_left(game: GamePosition, serial: int, state: str) -> bool:

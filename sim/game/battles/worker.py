@@ -11,10 +11,11 @@ from sim.orders.order import Order
 class BattleEvaluator:
     """A battle with its background evaluation thread."""
 
-    def __init__(self, battle: Battle, by_staff: tuple[str, ...] = (), threatened: int = -1) -> None:
+    def __init__(self, battle: Battle, by_staff: tuple[str, ...] = (), threatened: int = -1, advises: bool = True) -> None:
         """Start searching for the best order, or for the General Staff's among the kinds `by_staff`.
 
-        An order that helps a `threatened` location takes priority, which teaches beginners to read the reports.
+        An order that helps a `threatened` location takes priority, which teaches beginners to read the reports. Unless it
+        `advises`, it seeks no order.
         """
         self.battle, self.by_staff, self.threatened = battle, by_staff, threatened
         self.best: tuple[Order | None, float] | None = None
@@ -22,7 +23,7 @@ class BattleEvaluator:
         self.wanted: deque[tuple[Order, ...]] = deque()
         self.asked: set[tuple[Order, ...]] = set()
         self.pool = ThreadPoolExecutor(1, "operations")
-        self.first = self.pool.submit(self.find)
+        self.first = self.pool.submit(self.find if advises else lambda: None)
         self.jobs = [self.first]
 
     def find(self) -> None:

@@ -5,9 +5,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.engine.calendar_forecasts import COLUMNS, OFFICE, SECURITY, rehearse_crisis
-from sim.engine.day import AT_AN_ERROR, OF_NOBODY, simulate_until
 from sim.game.forecasting.hidden_information import MaskedWorld
-from sim.vocab import calendars
 
 REHEARSALS = 32
 """Fights for each case. Their seeds are fixed, so that a forecast moves only when the position does."""
@@ -44,19 +42,3 @@ def rehearse(masked: MaskedWorld, is_helped: bool, count: int = REHEARSALS) -> R
 def forecast_crisis(masked: MaskedWorld, count: int = REHEARSALS) -> CrisisStakes:
     """Rehearse the crisis without and with troops."""
     return CrisisStakes(rehearse(masked, False, count), rehearse(masked, True, count))
-
-
-def rehearse_rest(masked: MaskedWorld, count: int = REHEARSALS) -> Rehearsed:
-    """Fight a crisis that is under way to its end `count` times, with every decision left to the model."""
-    origin, scratch, state = masked.space, masked.space.fork(), masked.space.world.calendar["state"].item(0)
-    world, results = scratch.world, np.zeros((count, 2))
-    for run in range(count):
-        np.copyto(scratch.buffer, origin.buffer)
-        now = world.now
-        now["seed"] = FIRST_SEED + run
-        while world.calendar["stage"].item(0) == calendars.IN_CRISIS:
-            now["chronicle_drained"], now["rulings_drained"] = now["chronicle_written"], now["rulings_written"]
-            if simulate_until(world, masked.setting, now["day"].item(0) + 1, OF_NOBODY) == AT_AN_ERROR:
-                break
-        results[run] = world.outcomes["security"][state], origin.world.outcomes["office"][state] - world.outcomes["office"][state]
-    return Rehearsed(*results.mean(axis=0).tolist())

@@ -4,9 +4,10 @@ from random import Random
 
 from sim.game.session import Game
 from sim.game.turns.bargains import made_today
-from sim.game.turns.questions import FIGHT, PASS, VOTE, Move, Question
+from sim.game.turns.questions import FIGHT, PASS, VOTE, WAR_KINDS, Move, Question
 from sim.game.turns.table import Table
 from sim.game.view.calendar import DECISIONS, Calendar
+from sim.game.view.wars import Wars
 
 INFLUENCE, MONEY = 0.8, 1.0
 """What judgement gives for a point of influence and for a month of budget, in points of a meter at 50."""
@@ -60,14 +61,21 @@ def judgement(table: Table, bargains: bool = True) -> Move:
         side = advised_side(table)
         offers = best_offers(table, side) if bargains and stage != "open" else []
         return offers[0] if offers else question.move(f"vote:{side}") or question.answers[0]
-    if question.kind == FIGHT:
+    if question.kind in (FIGHT, *WAR_KINDS):
         return question.answers[0]
     return max(question.answers, key=lambda move: printed_worth(table.game, question.seat, move))
 
 
 def planner(table: Table) -> Move:
-    """Answer a calendar's visits, calls and summits by simulating the rest of it, and everything else as `judgement` does."""
+    """Answer a calendar's visits, calls and summits by simulating the rest of it, and its crisis by the printed forecasts.
+
+    It answers everything else as `judgement` does.
+    """
     question = open_question(table)
+    wars, decision = Wars(table.game, question.seat), table.schedule.decision_of(question.turn)
+    is_appeal = decision is not None and decision == wars.appeal()
+    if is_appeal or (question.kind in WAR_KINDS and wars.is_announced(int(question.turn.subject))):
+        return max(question.answers[1:], key=lambda move: move.facts["outlook"]["score"])
     if not is_calendar_question(question):
         return judgement(table)
     values = Calendar(table.game, question.seat).plan().result()

@@ -6,13 +6,14 @@ from functools import partial
 from sim.game.battles.battle import fight
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
-from sim.game.turns import calendar_descriptions, descriptions, fight_descriptions
+from sim.game.turns import calendar_descriptions, descriptions, fight_descriptions, war_descriptions
 from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.council_descriptions import describe_option
 from sim.game.turns.questions import FIGHT, VOTE, Move
 from sim.game.view import calendar
 from sim.game.view.cards import Cards
 from sim.game.view.fights import Fights
+from sim.game.view.wars import Wars
 from sim.orders.dispatch import OpenDecision
 from sim.vocab.cards import DECLINES
 
@@ -60,6 +61,14 @@ def calendar_moves(seen: calendar.Calendar) -> Iterator[Move]:
         make, describe = partial(seen.game.give, order), partial(calendar_descriptions.describe_answer, seen, id)
         numbers = partial(calendar_descriptions.answer_numbers, seen, order.kind, subject)
         yield Move(id, "decision", make, describe, order, ends_turn=True, option=order.option, estimate=numbers)
+
+
+def war_moves(seen: Wars, topic: str, crisis: int) -> Iterator[Move]:
+    """Yield the answers to one of a war's questions."""
+    for answer in seen.options(topic, crisis):
+        order, describe = answer.order, partial(war_descriptions.describe_answer, seen, topic, answer)
+        category, option = ("appeal", order.option) if order.kind == "appeal" else (FIGHT, "")
+        yield Move(answer.id, category, partial(seen.game.give, order), describe, order, True, option, estimate=dict)
 
 
 def lawful(game: Game, decision: OpenDecision, moves: Iterable[Move]) -> Iterator[Move]:

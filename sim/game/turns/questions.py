@@ -13,6 +13,10 @@ from sim.utils.translation import ENGLISH, translate, translate_message
 HAND, CARD, DECISION, VOTE, FIGHT = "hand", "card", "decision", "vote", "fight"
 KINDS = (HAND, CARD, DECISION, VOTE, FIGHT)
 """The kinds of question, in the order of a day: the month's cards, a card due today, a decision, a vote, a turn of a fight."""
+WAR_KINDS = RESERVES, TERMS = "reserves", "terms"
+"""The questions of a war whose turns are left to the General Staff. Beside them, `FIGHT` is put only to a player in command."""
+STAFF_KINDS = (HAND, CARD, DECISION, VOTE, *WAR_KINDS)
+"""The kinds of question for a seat that gives no orders to units."""
 
 PASS = "pass"
 """The id and category of the move that leaves the rest of a question to ministers or commanders."""
@@ -52,7 +56,7 @@ class Turn(NamedTuple):
     """Something that waits for a seat today.
 
     Attributes:
-        kind: One of `KINDS`.
+        kind: One of `KINDS` or `WAR_KINDS`.
         subject: The id of a card, or the serial of a decision, motion or crisis; "" for the month's cards.
     """
 
@@ -139,7 +143,7 @@ class Question:
 
     @property
     def kind(self) -> str:
-        """One of `KINDS`."""
+        """One of `KINDS` or `WAR_KINDS`."""
         return self.turn.kind
 
     @cached_property

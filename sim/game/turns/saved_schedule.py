@@ -18,7 +18,7 @@ Model = TypeVar("Model", bound=BaseModel)
 class SavedSchedule(BaseModel):
     """The fields of `Schedule` and `Fights` that cannot be computed from the game. Keys are (branch, day, turn)."""
 
-    ask: list[Literal["hand", "card", "decision", "vote", "fight"]]
+    ask: list[Literal["hand", "card", "decision", "vote", "fight", "reserves", "terms"]]
     closed: list[Key]
     worth: list[tuple[Key, bool]]
     steadied: list[Key]

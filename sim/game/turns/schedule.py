@@ -2,13 +2,15 @@
 
 from collections.abc import Collection, Iterable, Iterator
 
-from sim.game.battles.battle import next_turn
+from sim.game.battles.battle import is_commanded, next_turn
 from sim.game.cards import dealing
 from sim.game.core.position import next_month
 from sim.game.session import AN_ANSWER, AT_THE_DAY, AdvanceResult, Game
 from sim.game.turns.fights import Fights
-from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, VOTE, Turn
+from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
 from sim.game.turns.votes import is_worth_asking
+from sim.game.turns.wars import due_question, renew_offer
+from sim.game.view.wars import Wars
 from sim.orders.dispatch import OpenDecision
 from sim.world.layout import World
 
@@ -20,10 +22,10 @@ class Schedule:
         """Attach to a game. Kinds of turn that are not in `ask` are left to ministers and commanders.
 
         Raises:
-            ValueError: A kind is not one of `KINDS`.
+            ValueError: A kind is not one of `KINDS` or `WAR_KINDS`.
         """
-        if unknown := sorted(set(ask) - set(KINDS)):
-            raise ValueError(f"there is no kind of question {unknown[0]!r}; the kinds are {', '.join(KINDS)}")
+        if unknown := sorted(set(ask) - {*KINDS, *WAR_KINDS}):
+            raise ValueError(f"there is no kind of question {unknown[0]!r}; the kinds are {', '.join((*KINDS, *WAR_KINDS))}")
         self.game, self.ask = game, frozenset(ask)
         self.fights = Fights(game)
         self.closed: set[tuple[int, int, Turn]] = set()
@@ -45,6 +47,8 @@ class Schedule:
         """Note that a turn needs no more input on `day`, by default today."""
         self.closed.add((self.game.branch.number, day or self.game.day, turn))
         self.closings += 1
+        if turn.kind in WAR_KINDS:
+            self.fights.asked.add(self._key(turn))
         if turn.kind == DECISION:  # it may be the answer to an offer, which the other player wants to know before voting
             for seat in self.seats:
                 self.closed -= {
@@ -60,7 +64,7 @@ class Schedule:
         return next(self.waiting(), None)
 
     def waiting(self) -> Iterator[Turn]:
-        """Yield today's open turns: cards, then decisions, then votes, then fights, each in the order of the seats."""
+        """Yield today's open turns: cards, then decisions, then votes, then wars, each in the order of the seats."""
         game = self.game
         if game.is_past or game.is_over:
             return
@@ -68,6 +72,7 @@ class Schedule:
         yield from self._cards(seats)
         due = [one for seat in seats for one in game.waiting(seat) if one.deadline.toordinal() <= game.day]
         yield from self._decisions(sorted(due, key=lambda one: one.kind == VOTE))
+        yield from self._war_questions(seats)
         yield from self.due_fights()
 
     def _cards(self, seats: tuple[str, ...]) -> Iterator[Turn]:
@@ -92,13 +97,39 @@ class Schedule:
     def _is_put(self, vote: Turn) -> bool:
         key = self._key(vote)
         if key not in self.worth:
-            self.worth[key] = is_worth_asking(self.game, vote.seat, int(vote.subject))
+            self.worth[key] = not self._is_own_appeal(vote) and is_worth_asking(self.game, vote.seat, int(vote.subject))
         return self.worth[key]
+
+    def _is_own_appeal(self, vote: Turn) -> bool:
+        """Return whether a vote is on the seat's appeal in its announced crisis, for which the time to bargain is over."""
+        motions, seen = self.game.space.world.proposals, Wars(self.game, vote.seat)
+        return any(map(seen.is_announced, motions["crisis"][motions["serial"] == vote.subject].tolist()))
+
+    def is_with_staff(self, seat: str, crisis: int) -> bool:
+        """Return whether a seat is asked `WAR_KINDS` about a fight, instead of its turns."""
+        if self.ask.isdisjoint(WAR_KINDS):
+            return False
+        return FIGHT not in self.ask or not is_commanded(self.game, crisis, seat)
+
+    def _fights_with_staff(self, seats: tuple[str, ...]) -> Iterator[Turn]:
+        return (turn for turn in self.fights.of_players(seats) if self.is_with_staff(turn.seat, int(turn.subject)))
+
+    def _war_questions(self, seats: tuple[str, ...]) -> Iterator[Turn]:
+        branch, today = self.game.branch.number, self.game.day
+        for fight in self._fights_with_staff(seats):
+            about = [fight._replace(kind=kind) for kind in WAR_KINDS]
+            passed = [day for number, day, one in self.fights.asked if number == branch and day <= today and one in about]
+            turn = due_question(self.game, fight, passed)
+            if turn is not None and turn.kind in self.ask:
+                yield turn
+            elif turn is not None:
+                self.close(turn)  # so that the other kind follows
 
     def due_fights(self) -> Iterator[Turn]:
         """Yield the open turns of fights that are due today."""
         for turn in self.fights.of_players(self.seats) if FIGHT in self.ask else ():
-            if next_turn(self.game, int(turn.subject)) <= self.game.day and not self.is_closed(turn):
+            is_due = next_turn(self.game, int(turn.subject)) <= self.game.day and not self.is_closed(turn)
+            if is_due and not self.is_with_staff(turn.seat, int(turn.subject)):
                 yield turn
 
     def decision_of(self, turn: Turn) -> OpenDecision | None:
@@ -112,7 +143,9 @@ class Schedule:
             cabinet.put(str(turn.subject))
             return str(turn.subject)
         decision = self.decision_of(turn) if turn.kind == DECISION else None
-        return cabinet.ask(decision) if cabinet is not None and decision is not None else ""
+        if cabinet is None or decision is None or decision == Wars(self.game, turn.seat).appeal():
+            return ""
+        return cabinet.ask(decision)
 
     def advance(self, until: int, stop_for: Iterable[str] = ()) -> AdvanceResult:
         """Like `pass_time`, and also return the new events and rulings."""
@@ -142,7 +175,9 @@ class Schedule:
         if CARD in self.ask:
             until = min([until, *(dealing.next_call(cabinet) for cabinet in cabinets)])
         game.halted_on = game.day
-        if FIGHT in self.ask and seats:
+        for fight in self._fights_with_staff(seats) if TERMS in self.ask and not game.is_past else ():
+            renew_offer(game, fight)
+        if seats and not self.ask.isdisjoint((FIGHT, *WAR_KINDS)):
             until = min(until, max(game.day + 1, self.fights.next_day(seats)))
         return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)), watch=read_military_state)
 

@@ -11,7 +11,7 @@ from sim.game.core.failure import SimulationError
 from sim.game.core.players import PERSON
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.game.turns import descriptions, fight_descriptions, moves
+from sim.game.turns import descriptions, fight_descriptions, moves, war_descriptions
 from sim.game.turns.bargains import initiatives
 from sim.game.turns.copies import copy_of, parts_of
 from sim.game.turns.council_descriptions import describe_decision, describe_motion, describe_stakes
@@ -23,7 +23,9 @@ from sim.game.turns.questions import (
     HAND,
     KINDS,
     PASS,
+    STAFF_KINDS,
     VOTE,
+    WAR_KINDS,
     Description,
     IllegalMove,
     Move,
@@ -35,6 +37,7 @@ from sim.game.turns.schedule import Schedule
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
+from sim.game.view.wars import Wars
 from sim.utils.messages import Message
 from sim.utils.translation import ENGLISH, names_in, require_language, translate
 
@@ -45,6 +48,7 @@ PASSING = {
     HAND: Message("leave all unanswered cards to your ministers"), CARD: Message("leave the card to your ministers"),
     DECISION: Message("leave the decision to your ministers"), VOTE: Message("leave the vote to your ministers"),
     FIGHT: Message("end the turn; units without new orders follow their commanders' plan"),
+    **dict.fromkeys(WAR_KINDS, Message("give no new order")),
 }  # fmt: skip
 """What passing does, by kind of question."""
 
@@ -56,16 +60,20 @@ class Table:
         game: The game, which can be saved at any question. Call `refresh` after changing it other than through `play`.
     """
 
-    def __init__(self, game: Game, ask: Collection[str] = KINDS, language: str | None = None) -> None:
+    def __init__(self, game: Game, ask: Collection[str] | None = None, language: str | None = None) -> None:
         """Attach to a game. It advances when `question` is first read.
 
         Args:
-            ask: The kinds of question to put (`KINDS`). The others are left to ministers and commanders.
+            ask: The kinds of question to put (`KINDS`, "reserves" and "terms"). The others are left to ministers and commanders.
+                By default `KINDS`; if a seat follows a calendar, "reserves" and "terms" take the place of "fight".
             language: The language of all texts, such as "ru". By default the game's, which begins as English.
 
         Raises:
             ValueError: A kind or the language is unknown.
         """
+        if ask is None:
+            calendar = game.scenario.calendar
+            ask = STAFF_KINDS if calendar is not None and calendar.state in game.seats.people else KINDS
         self.game, self.schedule = game, Schedule(game, ask)
         self._question: Question | None = None
         if language is not None:
@@ -78,7 +86,7 @@ class Table:
         seats: str | Iterable[str],
         bookmark: str = FIRST_DAY,
         seed: int = 1,
-        ask: Collection[str] = KINDS,
+        ask: Collection[str] | None = None,
         *,
         language: str = ENGLISH,
         **options: Any,
@@ -93,7 +101,7 @@ class Table:
 
         Args:
             path: A save, written by `save` or by the window.
-            ask: The kinds of question to put. By default those of the table that saved it, or else all.
+            ask: The kinds of question to put. By default those of the table that saved it, or else those of a new table.
             language: The language of all texts. A save does not keep one.
 
         Raises:
@@ -259,8 +267,10 @@ class Table:
             field = fights.battlefield(serial)
             listed = moves.fight_moves(fights, serial) if self.schedule.fights.needs_player(turn, field.battle) else ()
             return listed, partial(fight_descriptions.describe_fight, field)
-        decision = self.schedule.decision_of(turn)
-        assert decision is not None  # the schedule has just found it open
+        decision, wars = self.schedule.decision_of(turn), Wars(game, turn.seat)
+        if decision is None or decision == wars.appeal():
+            topic, crisis = (turn.kind, serial) if decision is None else (decision.kind, decision.subject)
+            return moves.war_moves(wars, topic, crisis), partial(war_descriptions.describe_question, wars, topic, crisis)
         if turn.kind == VOTE:
             return moves.decision_moves(game, decision), partial(describe_motion, Council(game, turn.seat), serial)
         return moves.lawful(game, decision, moves.decision_moves(game, decision)), partial(describe_decision, game, decision)

@@ -133,6 +133,13 @@ class Battlefield:
         return seen._replace(sides=(holder, challenger), formations=(), next_turn=0)
 
     @property
+    def summary(self) -> Message:
+        """Who fights whom, with what troops, and the dead so far."""
+        own, enemy = sum(unit.men for unit in self.units), sum(one.enemies for one in self.locations.values())
+        sentence = Message("Against you: {}, with about {:,.0f} troops. Your side has {:,.0f}. Dead so far: {:,.0f}.")
+        return sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)
+
+    @property
     def enemy_state(self) -> str:
         """The state whose army the seat faces, or "" for a crowd or an armed band."""
         state = int(self._world.theatre_sides["state"][self.battle.slot, 1 - self.battle.side])

@@ -8,8 +8,10 @@ import numpy as np
 
 from sim.engine import calendar_forecasts
 from sim.game.ai.calendar_planner import EVEN, Aim, CalendarPlanner
-from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, forecast_crisis, rehearse_rest
+from sim.game.battles.battle import is_suing
+from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, forecast_crisis
 from sim.game.forecasting.hidden_information import fork_without_script
+from sim.game.forecasting.war_rehearsals import WarPlan, rehearse_war
 from sim.game.view.situation import localise
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
@@ -299,7 +301,14 @@ class Calendar(Subject):
     def crisis_forecast(self) -> Callable[[], Rehearsed | None]:
         """Return what the crisis will cost if ministers and commanders take over today; None unless it is under way."""
         space, setting, is_under_way = self.game.seen_by(self.seat).fork(), self.game.setting, self.stage == "crisis"
-        return lambda: rehearse_rest(fork_without_script(space, setting)) if is_under_way else None
+        names, seat, crisis, office = self.game.names, str(self.seat), self.crisis(), self.outcomes().office
+        plan = WarPlan((), Order(seat, "command", "talks", crisis) if is_suing(self.game, crisis, seat) else None)
+
+        def compute() -> Rehearsed:
+            (ends,) = rehearse_war(fork_without_script(space, setting), names, crisis, [plan])
+            return Rehearsed(float(ends.security.mean()), office - float(ends.office.mean()))
+
+        return compute if is_under_way else lambda: None
 
     def expected_outcomes(self, stakes: CrisisStakes | None, answer: Answer | None = None) -> Outcomes:
         """Return the outcomes to expect if the crisis came today, or after an answer. Without `stakes`, those that stand."""

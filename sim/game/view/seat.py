@@ -7,6 +7,7 @@ from sim.game.view.council import Council
 from sim.game.view.fights import Fights
 from sim.game.view.law import Law
 from sim.game.view.situation import Situation
+from sim.game.view.wars import Wars
 
 
 class SeatView:
@@ -29,6 +30,11 @@ class SeatView:
     def fights(self) -> Fights:
         """Battlefields, orders to troops and contingents."""
         return Fights(self.game, self.seat)
+
+    @property
+    def wars(self) -> Wars:
+        """Reserves, terms and the appeal in an announced crisis, with what each answer leads to."""
+        return Wars(self.game, self.seat)
 
     @property
     def situation(self) -> Situation:

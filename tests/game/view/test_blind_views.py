@@ -17,6 +17,7 @@ from sim.game.view.seat import SeatView
 from sim.game.view.situation import Situation
 from sim.game.view.slow_query import SlowQuery
 from sim.game.view.subject import Subject
+from sim.game.view.wars import TOPICS
 from sim.vocab import kinds
 
 SUBJECTS = [name for name, member in vars(SeatView).items() if isinstance(member, property)]
@@ -32,7 +33,7 @@ NOT_COMPARED = {
         "rewords the result of another query",
     ),
 }
-SLOWEST = ("stakes", "amendment_prospect", "support", "membership_offers", "help_text", "help_as", "troop_offers")
+SLOWEST = ("stakes", "amendment_prospect", "support", "membership_offers", "help_text", "help_as", "troop_offers", "forecasts")
 
 
 def choices(game, seat):
@@ -47,6 +48,7 @@ def choices(game, seat):
         "state": other, "whom": other, "request": ["leave"], "level": ["threat", "home", "trust"],
         "organisation": [names.organisations[game.snapshot.focus]], "status": [kinds.LEFT], "matter": [kinds.USE_OF_FORCE],
         "decision": [one for one in waiting if one.kind == "appeal"], "option": ["peacekeepers"], "force": forces,
+        "topic": TOPICS,
         "text": [None], "stakes": [None], "ask": [ask.id for ask in view.calendar.asks()][:1] if view.calendar.exists else [],
         "order": [one.order for one in view.council.reforms() if one.refusal is None][:1],
     }  # fmt: skip

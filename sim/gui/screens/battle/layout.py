@@ -8,11 +8,14 @@ ROOMY = (1500.0, 800.0)
 """Width and height from which everything has its full size."""
 
 
-def battle_layout(screen: Box, count: int, guests: int, ends: int) -> dict[str, Box]:
-    """Return the battle screen's boxes for `count` locations, `guests` allied contingents and `ends` outcomes."""
+def battle_layout(screen: Box, count: int, guests: int, ends: int, is_watched: bool = False) -> dict[str, Box]:
+    """Return the battle screen's boxes for `count` locations, `guests` allied contingents and `ends` outcomes.
+
+    A fight that `is_watched` has a low bar in place of the orders.
+    """
     wide, high = screen.w, screen.h
     roomy = wide >= ROOMY[0] and high >= ROOMY[1]
-    low = 180.0 if roomy else 148.0 if high >= 640 else 118.0
+    low = 78.0 if is_watched else 180.0 if roomy else 148.0 if high >= 640 else 118.0
     left = 304.0 if roomy else max(176.0, min(270.0, wide * 0.2))
     right = 416.0 if roomy else max(264.0, min(360.0, wide * 0.29))
     top = HEIGHT + GAP

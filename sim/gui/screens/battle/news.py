@@ -30,7 +30,8 @@ def news_of(front: BattleView, before: TheatreView | None) -> News | None:
     """Return a standoff, else the battle's introduction if it is new, else the best location that changed hands, else None."""
     seen = front.theatre
     if seen.standoff is not None:
-        parts = [f"{sentence_case(translate_term(seen.standoff.text))}.", translate("You will not be asked again until it ends.")]
+        parts = [f"{sentence_case(translate_term(seen.standoff.text))}."]
+        parts += [] if front.is_watched else [translate("You will not be asked again until it ends.")]
         return News("hourglass", "gold", translate("The fighting pauses"), " ".join(parts))
     if before is None:
         about = beginning_words(seen, front.is_challenger, front.battle.is_party)

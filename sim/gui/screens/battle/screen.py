@@ -1,12 +1,12 @@
 """The player's battles, played turn by turn on the map.
 
-Time stops for a turn only if an order would make a difference.
-
-A player who hands a battle to the General Staff is not asked about it again. In hot-seat games, each player gives orders in turn
-before the day is simulated.
+A player in command is stopped for a turn only if an order would make a difference. One who leaves a battle to the General Staff
+can watch it here. In hot-seat games, each player gives orders in turn before the day is simulated.
 """
 
-from sim.game.battles.battle import HANDED_OVER, Battle, fight, fights_of, is_left, next_turn
+from typing import Any
+
+from sim.game.battles.battle import HANDED_OVER, TAKEN_OVER, Battle, fight, fights_of, is_left, next_turn
 from sim.game.turns.questions import FIGHT, Turn
 from sim.game.view.fights import Fights
 from sim.gui.i18n import translate, translate_term
@@ -19,6 +19,7 @@ from sim.gui.screens.battle.news import News, draw_news, news_of
 from sim.gui.screens.battle.orders import orders_bar
 from sim.gui.screens.battle.result import prepare
 from sim.gui.screens.battle.side_panels import allies_panel, coming_panel, places_panel
+from sim.gui.screens.battle.staff_bar import staff_bar
 from sim.gui.screens.battle.state import BattleView
 from sim.gui.screens.common.battle_text import ORDERS
 from sim.gui.screens.hud.map_layer import MapLayer
@@ -31,6 +32,8 @@ PANEL = "operations"
 
 PATIENCE = 0.6
 """Seconds that the clock may stall before a message is shown."""
+DAILY_SPEED, LATER_SPEED = 1, 3
+"""The speeds at which a watched fight runs while its turns last a day, and after that."""
 
 
 class Operations:
@@ -40,7 +43,7 @@ class Operations:
         self.view, self.ground = view, ground
         self.map = TheatreMap(ground)
         self.front: BattleView | None = None
-        self.front_of: tuple[object, ...] = ()
+        self.front_of: tuple[Any, ...] = ()
         self.opened: set[tuple[object, ...]] = set()
         """Turns (branch, day, crisis, state) that have been shown."""
         self.stepping = False
@@ -53,6 +56,8 @@ class Operations:
         """The turn being evaluated, and since when."""
         self.drawn: object = None
         """What the last frame showed. One that repeats it has time to load the picture of the aftermath."""
+        self.speeds: tuple[int, int] | None = None
+        """While a fight is watched: the speed to return to, and the one that the fight has set."""
 
     def look_on(self, ground: MapLayer) -> None:
         """Switch to a rebuilt map, for example after a language change."""
@@ -63,6 +68,23 @@ class Operations:
         if self.front is not None:
             self.front.close()
             self.front = None
+
+    def watch(self, serial: int) -> None:
+        """Show a fight that the General Staff commands, at a speed at which it can be followed."""
+        self.view.leave()
+        self.view.open(PANEL, serial)
+        self.speeds = self.speeds or (self.view.speed, 0)
+        self.keep_pace()
+
+    def keep_pace(self) -> None:
+        """Set the speed when the turns of a watched fight change their length, and restore it when the player looks away."""
+        view, front = self.view, self.front
+        if self.speeds is not None and PANEL not in (view.panel, *dict(view.back)):
+            view.speed, self.speeds = self.speeds[0], None
+        elif self.speeds is not None:
+            speed = DAILY_SPEED if front is None or front.theatre.turn_days == 1 else LATER_SPEED
+            if speed != self.speeds[1]:
+                view.speed, self.speeds = speed, (self.speeds[0], speed)
 
     # -- whose turn it is ---------------------------------------------------------------------------------------------
     def due(self) -> tuple[int, str] | None:
@@ -85,6 +107,7 @@ class Operations:
         view, game = self.view, self.view.game
         if self.front is not None:
             self.front.weighing.raise_if_failed()
+        self.keep_pace()
         found = None if waits or game.is_past or game.is_over or not game.seats.people else self.due()
         view.fight_waits = found is not None
         if view.panel != PANEL:
@@ -122,6 +145,9 @@ class Operations:
     def face(self, serial: int, state: str) -> None:
         """Load today's state of a battle, after its commanders have dropped any plan that is worse than holding position."""
         view, due = self.view, Turn(state, FIGHT, serial)
+        if view.schedule.is_with_staff(state, serial):
+            self.follow(serial, state)
+            return
         if next_turn(view.game, serial) <= view.game.day and not view.game.is_past and not view.schedule.fights.is_prepared(due):
             view.latest(correction := Fights(view.game, state).plan_correction(serial))
             if correction.job().is_done:
@@ -144,6 +170,20 @@ class Operations:
         if turn not in self.news:
             self.news[turn] = news_of(front, self.before.get((serial, state)))
 
+    def follow(self, serial: int, state: str) -> None:
+        """Load a battle that the General Staff commands. While the clock runs, that is done once a turn."""
+        view, before, turn = self.view, self.front, self.turn(serial, state)
+        is_same = before is not None and before.is_watched and (before.serial, before.state) == (serial, state)
+        stage = (view.game.branch.number, next_turn(view.game, serial), view.game.seen_rulings, view.game.names.language)
+        if is_same and self.front_of[2] == stage and (view.running or self.front_of[1] == view.game.revision):
+            return
+        self.close()
+        front = self.front = BattleView(view.game, serial, state, is_watched=True)
+        self.front_of = (turn, view.game.revision, stage)
+        if before is not None and is_same and before.theatre.turn < front.theatre.turn:
+            self.before[serial, state] = before.theatre
+        self.news[turn] = news_of(front, self.before.get((serial, state), front.theatre if front.theatre.turn else None))
+
     # -- what the player does -----------------------------------------------------------------------------------------
     def begin(self) -> None:
         """Give the drafted orders, and start the turn if it is due."""
@@ -161,16 +201,25 @@ class Operations:
         view.schedule.close(turn)
         self.go_on(is_due)
 
+    def take_command(self) -> None:
+        """Take a watched battle over from the General Staff."""
+        view, front = self.view, self.front
+        if front is not None and view.give(Order(front.state, "command", TAKEN_OVER, front.serial)):
+            view.paused = True
+
     def leave_to_staff(self) -> None:
         """Hand this battle to the General Staff from now on."""
         view, front = self.view, self.front
         if front is None:
             return
         if view.give(Order(front.state, "command", HANDED_OVER, front.serial)):
-            view.tell(translate("The General Staff commands this fight. You will not be asked again."))
             self.opened.discard(self.turn(front.serial, front.state))
             view.paused = False
-            self.go_on(next_turn(view.game, front.serial) <= view.game.day)
+            if view.commands_fights:
+                view.tell(translate("The General Staff commands this fight. You will not be asked again."))
+                self.go_on(next_turn(view.game, front.serial) <= view.game.day)
+            else:
+                self.watch(front.serial)
 
     def go_on(self, is_due: bool) -> None:
         """Simulate the day of the turn, unless another player must give orders first."""
@@ -192,7 +241,7 @@ class Operations:
             return
         if view.fight_waits and view.panel != PANEL and (ui.action("step_day") or ui.action("step_event")):
             self.stepping = True
-        if front is None:
+        if front is None or front.is_watched:
             return
         if view.panel != PANEL:
             if view.fight_waits and self.is_put_aside and ui.action("pause"):
@@ -283,7 +332,7 @@ class Operations:
         if front is None:
             return {"screen": screen, "map": screen, "free": screen}
         guests = sum(unit.is_guest for unit in front.drafted_units())
-        return battle_layout(screen, len(front.battle.places), guests, len(front.ends()))
+        return battle_layout(screen, len(front.battle.places), guests, len(front.ends()), front.is_watched)
 
     def draw(self, ui: Ui, places: dict[str, Box]) -> None:
         """Draw the fight."""
@@ -301,15 +350,17 @@ class Operations:
             "coming": ((state, front.ordered is None), lambda: coming_panel(ui, self, front, places["coming"])),
             "orders": ((state, progress), lambda: orders_bar(ui, self, front, places["orders"])),
         }
+        if front.is_watched:
+            panels["orders"] = ((position, view.paused), lambda: staff_bar(ui, self, front, places["orders"]))
         for name, (key, draw) in panels.items():
             if name in places:
                 id = f"operations.{name}"
                 is_new = id not in ui.layers.blocks  # new panels appear one per frame, to avoid a stall
                 ui.layers.retain(id, places[name], key, draw, view.tick(), is_new)
         last, self.drawn = self.drawn, (state, progress, self.ground.map.camera)
-        if last == self.drawn and front.weighing.best is not None and not ui.layers.has_new:
+        if last == self.drawn and (front.is_watched or front.weighing.best is not None) and not ui.layers.has_new:
             prepare(ui, front.theatre)
-        turn = self.turn(front.serial, front.state)
+        turn = self.front_of[0] if front.is_watched else self.turn(front.serial, front.state)
         news = self.news.get(turn)
         if news is not None and not front.orders and not view.guided:  # giving an order dismisses the news
 

@@ -196,18 +196,20 @@ def coming_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box
     if not low:
         y += ui.paragraph(Box(x, y, wide, 70), report(operations, front), 14, c.second) + 10
     plain, ordered = front.plain, front.ordered
-    toggle_high = 50.0 if not low else 32.0
+    toggle_high = 0.0 if front.is_watched else 50.0 if not low else 32.0
     bottom = box.bottom - toggle_high - 8
     y = by_morning(ui, front, Box(x, y, wide, 0), plain, ordered, low)
     price = 56.0 + 24 * (seen.aim == "land") if box.w >= 400 else 0.0
     y = ends(ui, front, Box(x, y, wide, bottom - y - price), plain, ordered)
     if price and plain is not None and ordered is not None:
         lives(ui, front, Box(x, y + 4, wide, price), plain, ordered)
+    if front.is_watched:
+        return
     ui.line(x, bottom, box.right - 16, bottom)
     spot = Box(x, bottom + 6, wide, 26)
     if toggle(ui, "operations.staff", spot, translate("Delegate to the General Staff"), False):
         operations.leave_to_staff()
-    if not low:
+    if not low and operations.view.commands_fights:
         ui.text(x + 44, bottom + 30, translate("It plans every turn. You will not be asked again."), 13, c.second, most=wide - 44)
 
 
@@ -252,7 +254,7 @@ def by_morning(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, order
     """Draw the selected location's chances after this turn, with and without the orders. Return the y coordinate below."""
     c, step = ui.colours, 20.0 if low else 25.0
     first, second, wide = box.right - box.w * 0.44, box.right - box.w * 0.2, box.w * 0.18
-    y = box.y
+    y, first = box.y, second if front.is_watched else first  # nobody drafts orders, so there is one column
     ui.text(
         box.x,
         y,
@@ -262,14 +264,15 @@ def by_morning(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, order
         "medium",
         most=first - box.x - 8,
     )
-    ui.text(first, y, translate("current"), 13, c.second, most=wide)
-    ui.text(second, y, translate("ordered"), 13, c.gold, most=wide + 8)
+    if not front.is_watched:
+        ui.text(first, y, translate("current"), 13, c.second, most=wide)
+        ui.text(second, y, translate("ordered"), 13, c.gold, most=wide + 8)
     y += 22
     for status in (2, 1, 0):
         icon, hue = look_of(ui, status)
         ui.icon(icon, box.x, y + 3, 13, hue)
         ui.text(box.x + 24, y, status_label(status, front.is_challenger), 14, c.text, most=first - box.x - 30)
-        for at, outlook in ((first, plain), (second, ordered)):
+        for at, outlook in ((first, plain), (second, ordered))[front.is_watched :]:
             if outlook is None:
                 ui.text(at, y, "…", 14, c.third)
                 continue
@@ -326,8 +329,8 @@ def ends(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, ordered: Ou
     n = next(iter(plain.ends.values())).n
     ui.text(box.right, y, translate("{n} simulations", n=n), 13, c.third, align="right", most=box.w * 0.5)
     y += 24
-    if front.assumption:
-        y += ui.paragraph(Box(box.x, y - 4, box.w, 36), translate_term(front.assumption), 13, c.gold)
+    if front.omission:
+        y += ui.paragraph(Box(box.x, y - 4, box.w, 36), translate_term(front.omission), 13, c.gold)
     found = front.ends()
     high = min(74.0, (box.bottom - y) / max(1, len(found)))
     fits = max(1, int((box.bottom - y) // max(30.0, high)))

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from sim.game.battles.battle import STAFF_MAY, is_left
+from sim.game.battles.battle import STAFF_MAY, is_left, is_suing
 from sim.game.battles.outlook import Outlook
 from sim.game.battles.worker import BattleEvaluator
 from sim.game.session import Game
@@ -12,6 +12,7 @@ from sim.gui.number_format import format_number
 from sim.gui.screens.common.battle_text import ORDER_ICONS, ORDER_TITLES, ORDERS, TASK_ICONS, TASK_TITLES
 from sim.orders.order import Order
 from sim.report.theatres import POGROM
+from sim.utils.messages import Message
 from sim.vocab import theatre as words
 
 FEARED, UNLIKELY = 0.1, 0.05
@@ -37,13 +38,17 @@ class OrderOption(NamedTuple):
 class BattleView(Battlefield):
     """A battlefield with the player's selection and draft. Its outlooks are computed in a background thread."""
 
-    def __init__(self, game: Game, serial: int, state: str, taught: bool = False) -> None:
-        """Load a battle. If `taught`, the best order is limited to tasks at the location reported as the enemy's target."""
+    def __init__(self, game: Game, serial: int, state: str, taught: bool = False, is_watched: bool = False) -> None:
+        """Load a battle. If `taught`, the best order is limited to tasks at the location reported as the enemy's target.
+
+        One that `is_watched` is left to the General Staff, and no order is sought.
+        """
         super().__init__(game, serial, state)
         self.serial, self.state = serial, state
-        self.is_left = is_left(game, serial, state)
+        self.is_left, self.is_watched = is_left(game, serial, state), is_watched
+        self.is_suing = is_watched and is_suing(game, serial, state)
         may = STAFF_MAY if self.is_left else TAUGHT if taught else ()
-        self.weighing = BattleEvaluator(self.battle, may, self.target if taught and not self.is_left else -1)
+        self.weighing = BattleEvaluator(self.battle, may, self.target if taught and not self.is_left else -1, not is_watched)
         self.orders: tuple[Order, ...] = ()
         self.chosen = ""
         """The order kind (from `ORDERS`) whose options are shown; empty while the six kinds are shown."""
@@ -54,9 +59,14 @@ class BattleView(Battlefield):
         self.unit = max(mobile, key=lambda unit: (unit.ready, -unit.row)).row if mobile else -1
         self.place = self.target if self.target >= 0 else self.battle.places[0]
         self.attended = self.target >= 0
-        self.given_up = self.battle.given_up()
+        self.given_up = -1 if is_watched else self.battle.given_up()
 
     # -- what there is ------------------------------------------------------------------------------------------------
+    @property
+    def omission(self) -> str:
+        """What the outlook leaves out: a council's answer, or else an offer of terms that stands."""
+        return self.assumption or (Message("This forecast leaves out your later offers of terms.") if self.is_suing else "")
+
     def status(self, place: int) -> int:
         """Return a location's status for the player's side: 0 lost, 1 contested, 2 held."""
         return self.locations[place].status

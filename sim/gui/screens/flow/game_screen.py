@@ -33,6 +33,7 @@ from sim.gui.screens.summit.screen import SummitScreen
 from sim.gui.screens.voting.council import council_panel
 from sim.gui.screens.voting.stakes_panel import stakes_panel
 from sim.gui.screens.voting.vote_count import draw_count
+from sim.gui.screens.war.screen import WarScreen
 from sim.gui.view_state import CALENDAR, View
 
 if TYPE_CHECKING:
@@ -58,11 +59,13 @@ class GameScreen:
         self.operations = Operations(self.view, self.ground)
         self.endings = BattleEndWatcher(self.view, self.operations.before)
         self.summit = SummitScreen(self.view)
+        self.war = WarScreen(self.view, self.operations)
         self.last = app.now
         self.outliner_open: bool | None = None
         self.tutorial = tutorial
         self.view.guided = tutorial is not None
         self.view.schedule.fights.only_event = TAUGHT_FIGHT if tutorial is not None else ""
+        self.view.follow_settings()
         self.falls_shown: set[tuple[int, str, int]] = set()
         self.was_over = game.is_over and game.failure is None  # a failure is reported also when its save is opened
         self.opened: tuple[Any, ...] = ()
@@ -110,6 +113,7 @@ class GameScreen:
         """Advance time, handle keys, and draw the map, panels and dialogs."""
         view = self.view
         view.background.collect()
+        view.follow_settings()
         if view.game.names.language != chosen["language"]:
             self.speak()
         if view.game.at_table and view.seat != view.game.at_table:  # another player resumed from their ending screen
@@ -141,6 +145,7 @@ class GameScreen:
             self.table.tend(ui)
         is_asked = bool(view.asked_card) or self.summit.holds_clock
         self.operations.tend(is_asked or any(cabinet.is_open for cabinet in view.game.cabinets.values()))
+        self.war.tend(ui)
         if self.sight() != sight:
             self.surprised_at = self.app.now
             ui.deaf_until = ui.instant + STARTLED
@@ -161,7 +166,9 @@ class GameScreen:
             places["cards"] = places["table"]
         view.is_reading = view.dialog is not None or (self.table is not None and bool(self.table.event.card))
         ui.layers.are_covered = view.dialog is not None and view.dialog[0] == AFTERMATH
-        if self.summit.is_shown:
+        if self.war.scene is not None:
+            self.war.draw(ui)
+        elif self.summit.is_shown:
             self.summit.draw(ui)
         else:
             self.ground.draw(ui, places)
@@ -169,21 +176,21 @@ class GameScreen:
                 self.panels(ui, places)
             self.operations.way_back(ui)
         ui.layers.are_covered = False
-        if view.count is not None:
+        if self.war.scene is None and view.count is not None:
             draw_count(ui, view)
-        elif view.dialog is not None:
+        elif self.war.scene is None and view.dialog is not None:
             draw_dialog(ui, view)
         if self.tutorial is not None and not view.hidden:
             self.tutorial.draw(ui, self, places["free"])
         self.hearing.listen(ui, self.table)
-        if not self.summit.is_shown or view.dialog is not None:  # the calendar has its own line for them
+        if self.war.scene is None and (not self.summit.is_shown or view.dialog is not None):  # the calendar has its own line
             draw_messages(ui, view)
         self.wishes()
 
     def sight(self) -> tuple[Any, ...]:
         """Return a key for what is open and would receive key presses."""
         view = self.view
-        return view.panel, view.shown, view.dialog is None, view.asked_card, view.handing
+        return view.panel, view.shown, view.dialog is None, view.asked_card, view.handing, self.war.scene
 
     def shows_a_fall(self) -> bool:
         """Show the downfall screen, once, for a player who has just lost office while others play on. Return True if it did."""

@@ -114,7 +114,7 @@ def switched(app: "App", name: str, value: bool) -> None:
 
 
 def play(ui: Ui, app: "App", area: Box) -> None:
-    """Sound, tooltips, alerts, and the tutorial."""
+    """Draw the settings of sound, tooltips, alerts and fights."""
     s = app.settings
     place = row(ui, area, 0, translate("Sound"))
     if app.sounds.lacking:
@@ -145,6 +145,8 @@ def play(ui: Ui, app: "App", area: Box) -> None:
     if button(ui, "settings.snoozed", box, translate("Show snoozed alerts again"), "bell", size=14, reason=none):
         s.snoozed = []
         app.apply()
+    box, label = row(ui, area, 3, translate("Fights")), translate("Give the orders of each turn myself")
+    switched(app, "nightly_orders", toggle(ui, "settings.nightly", box, label, s.nightly_orders))
 
 
 MESSAGE_WORDS = {

@@ -160,7 +160,10 @@ def lead(ui: Ui, view: View, serial: int, flow: Flow) -> None:
     seat = str(view.seat)
     if serial not in fights_of(view.game.space, view.game.names.state(seat)):
         return
-    if not is_left(view.game, serial, seat):
+    if view.schedule.is_with_staff(seat, serial):
+        if button(ui, "crisis.fight", flow.take(38, 6), translate("Watch the fight"), "swords", primary=True, size=15):
+            view.open("operations", serial)
+    elif not is_left(view.game, serial, seat):
         if button(ui, "crisis.fight", flow.take(38, 6), translate("Command on the map"), "swords", primary=True, size=15):
             view.open("operations", serial)
     elif button(ui, "crisis.lead", flow.take(38, 6), translate("Take command from the staff"), "swords", size=15):

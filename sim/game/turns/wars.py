@@ -1,0 +1,55 @@
+"""When a war that is left to the General Staff asks its government about reserves and terms.
+
+The staff is the model's own rule (`sim.theatre.plans`), so such a war needs no orders but the answers. These are ordinary
+commands, and the record of orders therefore says what has been asked.
+"""
+
+from collections.abc import Iterable
+
+from sim.game.battles.battle import commands_today, days_of_commands, is_suing, next_turn
+from sim.game.session import Game
+from sim.game.turns.questions import RESERVES, TERMS, Turn
+from sim.game.view.wars import Wars
+from sim.orders.order import Order
+from sim.orders.troop_orders import side_of, theatre_of
+from sim.vocab import kinds
+
+SERIOUS = 0.3
+"""The intensity from which a fight asks anything (a judgement). A skirmish is over before an answer could matter."""
+PAUSES = (2, 14, 56)
+"""The least days before each question on terms, counted from the previous question."""
+
+
+def due_question(game: Game, fight: Turn, passed: Iterable[int]) -> Turn | None:
+    """Return the question that a fight puts to its seat before today's turn, or None.
+
+    Args:
+        passed: The days on which a question was closed, possibly without an order.
+    """
+    serial, world = int(fight.subject), game.space.world
+    slot = theatre_of(game.space, serial)
+    is_party = side_of(game.space, slot, game.names.state(fight.seat)) >= 0
+    if not is_party or world.theatres["level"].item(slot) < SERIOUS or next_turn(game, serial) > game.day:
+        return None
+    days, seen = sorted({*passed, *days_of_commands(game, serial, fight.seat)}), Wars(game, fight.seat)
+    if not days and len(seen.options(RESERVES, serial)) > 1:
+        return fight._replace(kind=RESERVES)
+    if len(days) > len(PAUSES) or (days and game.day < days[-1] + PAUSES[len(days) - 1]) or awaits_vote(game, serial):
+        return None
+    return fight._replace(kind=TERMS) if len(seen.options(TERMS, serial)) > 1 else None
+
+
+def awaits_vote(game: Game, crisis: int) -> bool:
+    """Return whether a council has yet to vote on troops for a crisis, or on the ruling that they need."""
+    rows = game.space.world.proposals
+    is_grave = (rows["matter"] == kinds.USE_OF_FORCE) | (rows["claim"] > 0)
+    return bool(((rows["stage"] == kinds.PROPOSAL_OPEN) & (rows["crisis"] == crisis) & is_grave).any())
+
+
+def renew_offer(game: Game, fight: Turn) -> None:
+    """Offer talks for today's turn if the seat's offer of terms stands. An offer lapses after one turn."""
+    serial, seat = int(fight.subject), fight.seat
+    if next_turn(game, serial) <= game.day and is_suing(game, serial, seat):
+        given = (*commands_today(game, serial, seat, "person"), *commands_today(game, serial, seat, "policy"))
+        if all(order.option != "talks" for order in given):
+            game.give(Order(seat, "command", "talks", serial, by="policy"))  # refused if the enemy has offered them first

@@ -1,0 +1,202 @@
+"""The three questions of a war, as one seat knows them: reserves, terms, and the appeal in a calendar's announced crisis."""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.compiler import call
+from sim.game.battles.battle import HANDED_OVER, RESERVES, is_suing
+from sim.game.core.forks import fork_with_orders
+from sim.game.diplomacy.available_orders import answer_order
+from sim.game.forecasting.hidden_information import fork_without_script
+from sim.game.forecasting.war_rehearsals import WarEnds, WarPlan, is_announced, rehearse_war
+from sim.game.view.calendar import Calendar, Outcomes
+from sim.game.view.slow_query import slow_query
+from sim.game.view.subject import Subject, cached_until_change
+from sim.orders.dispatch import OpenDecision
+from sim.orders.order import Order
+from sim.orders.troop_orders import side_of, theatre_of
+from sim.report.ruling_view import RulingView
+from sim.theatre.commands import obey
+from sim.utils.messages import Message, join_messages
+from sim.vocab import kinds, law
+from sim.vocab import theatre as words
+
+TOPICS = ("appeal", "reserves", "terms")
+HEADINGS = {
+    "appeal": Message("What do you ask of your allies?"),
+    "reserves": Message("Do you call up the reserves?"),
+    "terms": Message("Do you offer terms?"),
+}
+WEAKER = {
+    "mission": (Message("Ask only for observers"), Message("No troops come, and no ruling is needed.")),
+    "statement": (Message("Ask only for words of support"), Message("No troops come, and no ruling is needed.")),
+}
+"""The requests that can take the place of one for troops, strongest first."""
+
+
+class WarAnswer(NamedTuple):
+    """An answer to one of the `TOPICS`. `id` is its move id, such as `reserves:all`, and `text` says what it does and costs."""
+
+    id: str
+    order: Order
+    title: Message
+    text: Message
+
+
+class WarForecast(NamedTuple):
+    """What to expect of a fight after an answer, if ministers and the General Staff do the rest.
+
+    Attributes:
+        ground: The seat's share of what is fought over at the end, from 0 to 1.
+        dead: The deaths still to come.
+        settled: The chance that it ends in a settlement.
+        outcomes: What a calendar scores, if this is its announced crisis.
+        falls: In that crisis, the chance that it leaves the government no office at all.
+        granted: The chance that an appeal gets the help that it asks for; None for other answers.
+    """
+
+    ground: float
+    dead: float
+    settled: float
+    outcomes: Outcomes | None
+    falls: float
+    granted: float | None
+
+
+class Wars(Subject):
+    """A seat's answers to the questions of a war, and their forecasts. Crises are given by serial."""
+
+    def is_announced(self, crisis: int) -> bool:
+        """Return whether a crisis is the one that the seat's calendar has announced, and is still under way."""
+        return is_announced(self.game.space, self.game.setting, crisis) and Calendar(self.game, self.seat).exists
+
+    def appeal(self) -> OpenDecision | None:
+        """Return the seat's open decision on an appeal to its alliance in the announced crisis, or None."""
+        game = self.game
+        alliance = game.names.organisations[game.space.world.now["focus"].item(0)]
+        appeals = (one for one in game.waiting(str(self.seat)) if (one.kind, one.organisation) == ("appeal", alliance))
+        return next((one for one in appeals if self.is_announced(one.subject)), None)
+
+    def last_vote(self) -> RulingView | None:
+        """Return the first vote that the alliance has held on the seat's appeal in the announced crisis, or None."""
+        game, calendar = self.game, Calendar(self.game, self.seat)
+        if not calendar.exists or calendar.stage == "open":
+            return None
+        about = calendar.crisis(), game.names.organisations[game.space.world.now["focus"].item(0)]
+        return next((one for one in game.rulings if (one.crisis, one.organisation) == about and one.crisis and one.votes), None)
+
+    @cached_until_change
+    def options(self, topic: str, crisis: int) -> tuple[WarAnswer, ...]:
+        """Return the answers that the seat can give on one of the `TOPICS` today. The first leaves things as they are."""
+        if topic == "appeal":
+            return self._appeals(crisis)
+        slot = theatre_of(self.game.space, crisis)
+        side = side_of(self.game.space, slot, self.game.names.state(self.seat)) if slot >= 0 else -1
+        if side < 0:
+            return ()
+        answers = self._call_ups(crisis, slot, side) if topic == "reserves" else self._terms(crisis)
+        return tuple(answer for answer in answers if self.game.try_order(answer.order) is None)
+
+    @slow_query
+    def forecasts(self, topic: str, crisis: int) -> Callable[[], dict[str, WarForecast]]:
+        """Return the forecast of each of the `options` by its id."""
+        game, answers = self.game, self.options(topic, crisis)
+        space, setting, names, slot = self.sealed_world().fork(), game.setting, game.names, theatre_of(game.space, crisis)
+        is_challenger = slot >= 0 and side_of(space, slot, names.state(self.seat)) == words.CHALLENGER
+        is_scored, known = self.is_announced(crisis), self._chance_of_troops(crisis)
+        plans = [self._plan(answer.order, crisis) for answer in answers]
+
+        def summarise(answer: WarAnswer, ends: WarEnds) -> WarForecast:
+            granted, ground = None, float(ends.ground.mean())
+            if answer.order.kind == "appeal" and answer.order.option != "none":
+                asked = min(kinds.PEACEKEEPERS, kinds.INSTRUMENTS.index(answer.order.option))
+                granted = known if asked == kinds.PEACEKEEPERS and known is not None else float(np.mean(ends.granted >= asked))
+            outcomes = Outcomes(*(float(one.mean()) for one in (ends.security, ends.office, ends.independence)))
+            settled, falls = float(np.mean(ends.outcome == words.SETTLED)), float(is_scored and np.mean(ends.office <= 0.0))
+            ground = 1.0 - ground if is_challenger else ground
+            return WarForecast(ground, float(ends.dead.mean()), settled, outcomes if is_scored else None, falls, granted)
+
+        def compute() -> dict[str, WarForecast]:
+            rehearsed = rehearse_war(fork_without_script(space, setting), names, crisis, plans) if plans else []
+            return {answer.id: summarise(answer, ends) for answer, ends in zip(answers, rehearsed, strict=True)}
+
+        return compute
+
+    def _plan(self, order: Order, crisis: int) -> WarPlan:
+        """Return what the seat does after an answer. An offer of terms stands until it is withdrawn."""
+        talks = self._command("talks", crisis)
+        if order.kind == "command" and order.option != "reinforce":
+            return WarPlan((), talks if order == talks else None)
+        return WarPlan((order,), talks if is_suing(self.game, crisis, str(self.seat)) else None)
+
+    def _crisis_row(self, crisis: int) -> np.ndarray:
+        crises = self.game.space.world.crises
+        return crises[crises["serial"] == crisis]
+
+    def _chance_of_troops(self, crisis: int) -> float | None:
+        """Return the chance that the calendar has computed exactly, unless the council has already heard the case."""
+        is_new = self.is_announced(crisis) and self.last_vote() is None
+        return Calendar(self.game, self.seat).chance_at_crisis() if is_new else None
+
+    def _command(self, option: str, crisis: int, value: float = 0.0) -> Order:
+        return Order(str(self.seat), "command", option, crisis, value)
+
+    def _appeals(self, crisis: int) -> tuple[WarAnswer, ...]:
+        decision, calendar = self.appeal(), Calendar(self.game, self.seat)
+        if decision is None or decision.subject != crisis:
+            return ()
+        troops = Message("Only the members that vote yes send troops.")
+        if (self._crisis_row(crisis)["ruling"] == law.UNRULED).all():
+            needed = Message("The council must {}.", calendar.say(calendar.entry.crisis.ruling))
+            troops = join_messages(" ", (needed, troops, Message("If it refuses, it turns to lesser help.")))
+        weaker = next((option for option in WEAKER if option in decision.options), "")
+        labels = {
+            calendar.entry.crisis.measure: (Message("Ask for troops"), troops),
+            **({weaker: WEAKER[weaker]} if weaker else {}),
+            "none": (Message("Ask for nothing"), Message("You risk no refusal, but get no help.")),
+        }
+        return tuple(
+            WarAnswer(f"appeal:{option}", answer_order(decision, option), *labels[option])
+            for option in labels
+            if option in decision.options
+        )
+
+    def _call_ups(self, crisis: int, slot: int, side: int) -> list[WarAnswer]:
+        reserve = self.game.space.world.theatre_sides["reserve"].item(slot, side)
+        stay = Message("They replace your losses little by little, at no further cost.")
+        answers = [WarAnswer("reserves:none", self._command(HANDED_OVER, crisis), Message("Call up nobody"), stay)]
+        for id, title, share in (("some", Message("Call up a quarter"), RESERVES), ("all", Message("Call up everybody"), 1.0)):
+            order = self._command("reinforce", crisis, float(int(share * reserve)))
+            if self.game.try_order(order) is None:
+                answers.append(WarAnswer(f"reserves:{id}", order, title, self._describe_call_up(order, slot, side)))
+        return answers
+
+    def _describe_call_up(self, order: Order, slot: int, side: int) -> Message:
+        """Say what a call-up costs, by obeying it in a copy of the world."""
+        game, state, readings = self.game, self.game.names.state(self.seat), []
+        for orders in ((), (order,)):
+            world = fork_with_orders(game.space, game.setting, game.names, orders).world
+            call(obey, world, game.setting)
+            will, readiness = world.theatre_sides["will"].item(slot, side), world.states["readiness"].item(state)
+            readings.append(np.array((100 * will, 100 * readiness, world.outcomes["office"].item(state))))
+        will, readiness, office = (readings[0] - readings[1]).tolist()
+        sentences = [
+            Message("{:,.0f} reservists join at once, half of them unfit to attack.", order.value),
+            Message("Morale falls by {:.0f} points, and readiness at home by {:.0f}.", will, readiness),
+        ]
+        return join_messages(" ", sentences + ([Message("It costs {:.0f} office.", office)] if office >= 0.5 else []))
+
+    def _terms(self, crisis: int) -> list[WarAnswer]:
+        has_offered = is_suing(self.game, crisis, str(self.seat))
+        offer = Message(
+            "Your envoys offer talks before every turn, and your troops do not attack. Each refusal costs you morale, and "
+            "encourages the enemy."
+        )
+        fight_on = Message("Your envoys come home." if has_offered else "The General Staff attacks where it can.")
+        answers = [
+            WarAnswer("terms:fight", self._command(HANDED_OVER, crisis), Message("Fight on"), fight_on),
+            WarAnswer("terms:offer", self._command("talks", crisis), Message("Offer terms"), offer),
+        ]
+        return answers[::-1] if has_offered else answers

@@ -1,0 +1,1 @@
+"""The scenes of a war: its three questions, and the last vote of a calendar."""

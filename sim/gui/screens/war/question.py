@@ -1,0 +1,160 @@
+"""The scene of one of a war's questions: the allies or the front above, and the answers with their forecasts below."""
+
+from functools import partial
+
+from sim.game.battles.battle import TAKEN_OVER
+from sim.game.view.battlefield import Battlefield
+from sim.game.view.wars import HEADINGS, WarAnswer, WarForecast
+from sim.gui.i18n import translate, translate_term
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.theme import mix_colours
+from sim.gui.kit.tooltips import Tip
+from sim.gui.number_format import format_number
+from sim.gui.screens.battle.screen import can_lead
+from sim.gui.screens.battle.side_panels import look_of
+from sim.gui.screens.common.battle_text import PLACE_ICONS, PLACE_MEANINGS, format_troops, status_label
+from sim.gui.screens.common.calendar_text import OUTCOME_WORDS, UNKNOWN
+from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.canvas import Canvas
+from sim.gui.screens.summit.tiles import Tile, draw_tile, place_tiles
+from sim.gui.screens.war.allies import draw_ally
+from sim.gui.screens.war.page import FOOT, HEADING, Page
+from sim.gui.view_state import View
+from sim.orders.order import Order
+from sim.report.names import sentence_case
+from sim.vocab.number_format import percent
+
+TILES = 196.0
+"""The height of the answers."""
+NOTABLE = 0.05
+"""The chance from which the fall of the government is shown as a warning."""
+
+
+class WarQuestion:
+    """The scene of one question.
+
+    Attributes:
+        left_for: How the player has left it: "answer", "command" or "map"; "" while it is open.
+    """
+
+    def __init__(self, view: View, topic: str, crisis: int) -> None:
+        """Put a question on one of `wars.TOPICS` about the crisis with this serial."""
+        self.view, self.topic, self.crisis = view, topic, crisis
+        self.selected, self.left_for = "", ""
+
+    @property
+    def answers(self) -> tuple[WarAnswer, ...]:
+        """The answers that can be given."""
+        return self.view.seen.wars.options(self.topic, self.crisis)
+
+    def forecasts(self) -> dict[str, WarForecast]:
+        """Return today's forecasts by answer; none until they have arrived."""
+        query = self.view.seen.wars.forecasts(self.topic, self.crisis)
+        self.view.latest(query)
+        return query.result() if query.job().is_done else {}
+
+    def keys(self, ui: Ui) -> None:
+        """Handle the number keys and the arrows, which select an answer, and the key that leaves for the map."""
+        ids = [answer.id for answer in self.answers]
+        for number in range(9):
+            if ui.take(str(number + 1)) and number < len(ids):
+                self.selected = ids[number]
+        if ids and (step := ui.take("right", repeats=True) - ui.take("left", repeats=True)):
+            self.selected = ids[(ids.index(self.selected) + step) % len(ids) if self.selected in ids else min(0, step)]
+        if ui.action("menu"):
+            self.left_for = "map"
+
+    def draw(self, ui: Ui, board: Board | None) -> None:
+        """Draw the scene. `board` is the calendar whose crisis this is, if any."""
+        self.keys(ui)
+        view, forecasts, page = self.view, self.forecasts(), Page(ui, self.view, None)
+        after = forecasts[self.selected].outcomes if self.selected in forecasts else None
+        page.header(view.crisis_title(view.crisis_place(self.crisis)), board, after)
+        heading, cards, lower = page.divide(HEADING + TILES - 12)
+        field = view.seen.fights.battlefield(self.crisis) if can_lead(view, self.crisis) else None
+        if field is not None:
+            page.stay("summary", heading, partial(page.heading, heading, translate_term(field.summary)))
+        if board is not None and (self.topic == "appeal" or field is None):
+            allies = [state for state, is_member in board.members.items() if is_member]
+            for state, box in zip(allies, page.columns(cards, len(allies)), strict=True):
+                page.stay(state, box, partial(self.draw_ally, page.canvas, board, state, box))
+        elif field is not None:
+            for place, box in zip(field.locations, page.columns(cards, len(field.locations)), strict=True):
+                page.stay(f"place.{place}", box, partial(draw_location, page.canvas, field, place, box))
+        draw = partial(self.draw_answers, page, forecasts, lower, field is not None and self.topic != "appeal")
+        page.stay("answers", lower, draw, (self.selected, bool(forecasts)))
+
+    def draw_ally(self, canvas: Canvas, board: Board, state: str, box: Box) -> None:
+        """Draw an ally with its odds on the ruling, as long as that has not been voted on."""
+        prospects = self.view.latest(board.calendar.prospects()) if board.readings.is_upheld is None else None
+        odds = prospects.outlook.odds.get(state) if prospects is not None else None
+        words = translate("yes {chance}", chance=percent(odds.yes)) if odds else translate("Stays away") if prospects else ""
+        draw_ally(canvas, self.view, board, state, box, words)
+
+    def draw_answers(self, page: Page, forecasts: dict[str, WarForecast], box: Box, can_command: bool) -> None:
+        """Draw the question, its answers and the buttons."""
+        canvas, view, answers = page.canvas, self.view, self.answers
+        line, row = box._replace(h=HEADING - 18), Box(box.x, box.y + HEADING - 12, box.w, TILES)
+        canvas.text(line, translate_term(HEADINGS[self.topic]), 22, canvas.colours.gold, "bold")
+        tiles = [tile_of(answer, forecasts.get(answer.id)) for answer in answers]
+        for tile, place in zip(tiles, place_tiles(tiles, row), strict=True):
+            if draw_tile(canvas, tile, place, tile.move == self.selected):
+                self.selected, canvas.ui.focus = tile.move, None  # so that Enter gives the answer
+        chosen = next((answer for answer in answers if answer.id == self.selected), None)
+        reason = "" if chosen else translate("Choose an answer first: click it, or use the arrow keys.")
+        label = translate_term(chosen.title) if chosen else translate("Give your answer")
+        if page.main_button(box, label, reason) and chosen is not None and view.give(chosen.order):
+            self.left_for = "answer"
+        side = Box(box.x, box.bottom - FOOT + 14, 84, 34)
+        tell = partial(Tip, translate("Map"), canvas.ui.hint("menu"), note=translate("You are asked again when time goes on."))
+        if canvas.button("war.map", side, translate("Map"), tell=tell):
+            self.left_for = "map"
+        side = Box(side.right + 8, side.y, 190, side.h)
+        if can_command:
+            tell = partial(Tip, translate("Take command"), note=translate("Give the orders of each turn yourself."))
+            if canvas.button("war.command", side, translate("Take command"), tell=tell):
+                self.left_for = "command" if view.give(Order(str(view.seat), "command", TAKEN_OVER, self.crisis)) else ""
+        note = translate("The figures are what to expect at the end, if ministers and the General Staff do the rest.")
+        canvas.paragraph(Box(side.right + 16, side.y, box.w - 340 - 314, 40), note, 15, canvas.colours.second)
+
+
+def tile_of(answer: WarAnswer, forecast: WarForecast | None) -> Tile:
+    """Return an answer's tile, with what a calendar scores or else with the course of the fight."""
+    figures, warning = [(UNKNOWN, "")], ""
+    if forecast is not None and (outcomes := forecast.outcomes) is not None:
+        figures = [(f"{getattr(outcomes, name):.0f}", translate(words).lower()) for name, words in OUTCOME_WORDS.items()]
+        figures.append((f"{outcomes.score:.1f}", translate("score")))
+        if forecast.falls >= NOTABLE:
+            warning = translate("Your government falls with a chance of {chance}.", chance=percent(forecast.falls))
+    elif forecast is not None:
+        figures = [
+            (percent(forecast.ground), translate("ground held")), (format_number(forecast.dead), translate("more deaths")),
+            (percent(forecast.settled), translate("settlement")),
+        ]  # fmt: skip
+    title = translate_term(answer.title)
+    if forecast is not None and forecast.granted is not None:
+        title = translate("{request}: {chance}", request=title, chance=percent(forecast.granted))
+    return Tile(title, translate_term(answer.text), figures, answer.id, warning)
+
+
+def draw_location(canvas: Canvas, field: Battlefield, place: int, box: Box) -> None:
+    """Draw a location with who holds it, its share of the stake, and the troops that are there."""
+    c, ui, location, inner = canvas.colours, canvas.ui, field.locations[place], box.inset(16, 14)
+    kind, hue = field.theatre.places[field.battle.places.index(place)].kind, look_of(ui, location.status)[1]
+    canvas.box(box, mix_colours(c.bar, hue, 0.08), 8, hue)
+    x, y = inner.centre[0], inner.y + max(36.0, (inner.h - 190) / 2 + 6)
+    canvas.disc(x, y, 34, mix_colours(c.bar, hue, 0.3))
+    ui.icon(PLACE_ICONS[kind], x * canvas.unit, y * canvas.unit, 34 * canvas.unit, c.text, centre=True)
+    line = Box(inner.x, y + 42, inner.w, 28)
+    canvas.text(line, sentence_case(field.location_name(place)), 21, c.text, "bold", "middle")
+    status = f"{sentence_case(status_label(location.status, field.is_challenger))} · {translate(PLACE_MEANINGS[kind])}"
+    canvas.text(line._replace(y=line.bottom, h=22), status, 16, hue, "medium", "middle")
+    own = sum(unit.men for unit in field.units if unit.stood == place and not unit.arrives)
+    rows = (
+        (translate("Share of what is at stake"), percent(location.worth)), (translate("Our troops there"), format_troops(own)),
+        (translate("Enemy, as last seen"), format_troops(location.enemies)),
+    )  # fmt: skip
+    for number, (label, value) in enumerate(rows):
+        row = Box(inner.x, inner.bottom - 24 * (len(rows) - number), inner.w, 24)
+        canvas.text(row._replace(w=row.w - 8 - canvas.text(row, value, 17, c.text, "bold", "right")), label, 15, c.second)

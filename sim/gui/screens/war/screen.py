@@ -1,0 +1,61 @@
+"""Shows the scene of a war that is due in place of the map, and returns to the fight afterwards."""
+
+from functools import partial
+
+from sim.gui.kit.core import Ui
+from sim.gui.screens.battle.screen import PANEL, Operations, can_lead
+from sim.gui.screens.summit.board import read_board
+from sim.gui.screens.war.last_vote import LastVote
+from sim.gui.screens.war.question import WarQuestion
+from sim.gui.view_state import WAR, View
+
+
+class WarScreen:
+    """Presents `view.dialog` if it is a war's question, and `view.count` if it is a calendar's last vote."""
+
+    def __init__(self, view: View, operations: Operations) -> None:
+        """Begin with no scene."""
+        self.view, self.operations = view, operations
+        self.scene: LastVote | WarQuestion | None = None
+
+    def tend(self, ui: Ui) -> None:
+        """End a scene that the player has left, and begin the one that is due."""
+        view, scene = self.view, self.scene
+        if isinstance(scene, LastVote) and scene.is_closed:
+            view.count = None
+            self.go_on(scene.ruling.crisis)
+        elif isinstance(scene, WarQuestion) and (scene.left_for or not scene.answers):
+            view.dialog = None
+            if scene.left_for == "answer":
+                self.go_on(scene.crisis)
+            elif scene.left_for == "command":
+                view.open(PANEL, scene.crisis)
+        scene, self.scene = self.scene, None
+        if view.count is not None:
+            if isinstance(scene, LastVote) and scene.ruling is view.count:
+                self.scene = scene
+            elif view.count == view.seen.wars.last_vote():
+                self.scene = LastVote(view, view.count, ui.instant)
+        elif view.dialog is not None and view.dialog[0] == WAR:
+            is_same = isinstance(scene, WarQuestion) and (scene.topic, scene.crisis) == view.dialog[1] and not scene.left_for
+            self.scene = scene if is_same else WarQuestion(view, *view.dialog[1])
+        if self.scene is not scene:
+            ui.focus = None
+
+    def go_on(self, crisis: int) -> None:
+        """Put the day's next question, or else let time run while the player watches the fight."""
+        view = self.view
+        if view.ask_next():
+            return
+        view.paused = False
+        if can_lead(view, crisis) and view.schedule.is_with_staff(str(view.seat), crisis):
+            self.operations.watch(crisis)
+
+    def draw(self, ui: Ui) -> None:
+        """Draw the scene."""
+        view, scene = self.view, self.scene
+        read = partial(view.read, ("board", view.tick(), view.running), partial(read_board, view))
+        if isinstance(scene, LastVote):
+            scene.draw(ui, read())
+        elif scene is not None:
+            scene.draw(ui, read() if view.seen.wars.is_announced(scene.crisis) else None)
