@@ -11,15 +11,18 @@ from sim.orders.order import Order
 class BattleEvaluator:
     """A battle with its background evaluation thread."""
 
-    def __init__(self, battle: Battle, by_staff: tuple[str, ...] = ()) -> None:
-        """Start searching for the best order, or for the General Staff's among the kinds `by_staff`."""
+    def __init__(self, battle: Battle, by_staff: tuple[str, ...] = (), advises: bool = True) -> None:
+        """Start searching for the best order, or for the General Staff's among the kinds `by_staff`.
+
+        Unless it `advises`, it seeks no order.
+        """
         self.battle, self.by_staff = battle, by_staff
         self.best: tuple[Order | None, float] | None = None
         """The best order and its gain in points; None until it is known."""
         self.wanted: deque[tuple[Order, ...]] = deque()
         self.asked: set[tuple[Order, ...]] = set()
         self.pool = ThreadPoolExecutor(1, "operations")
-        self.first = self.pool.submit(self.find)
+        self.first = self.pool.submit(self.find if advises else lambda: None)
         self.jobs = [self.first]
 
     def find(self) -> None:
