@@ -20,12 +20,12 @@ calendar:
     text: "Radios, boots and praise for your democracy. Moscow reads the praise twice."
   allies:
     RUS: {lean: 2.1, line: "We have our own mountains to clear. Why should we climb yours?"}
-    BLR: {lean: -0.9, line: "I promised our mothers that no son of theirs would die in Asia again."}
+    BLR: {lean: -0.5, line: "I promised our mothers that no son of theirs would die in Asia again."}
     KAZ: {lean: 1.0, line: "Your fire is near our fence. But so is Tashkent, and it is touchy."}
     ARM: {lean: 1.6, line: "We wish you well. We had to look for Batken on the map."}
-    TJK: {lean: -2.6, line: "An attack from abroad? From which abroad? Be careful how you answer."}
+    TJK: {lean: -3.3, line: "An attack from abroad? From which abroad? Be careful how you answer."}
   motions:
-    observers: {title: "Observers on the passes", text: "They will see where the raiders come from", ease: 2.0, stance: 1.3}
+    observers: {title: "Observers on the passes", text: "They will see where the raiders come from", ease: 2.0, stance: 1.4}
     one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}
   asks:
     airfield:

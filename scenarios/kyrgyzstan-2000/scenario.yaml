@@ -28,7 +28,7 @@ events:
     requires: "in_force(CSTO)"
     do:
       - force: {organisation: CSTO, kind: peacekeepers}
-      - amend: {organisation: CSTO, set: {days: 1}}
+      - amend: {organisation: CSTO, set: {days: 1, votes: {use_of_force: {binds: willing}}}}
     source: "assumption: without a force of the treaty's own, an appeal against armed bands would go to the Commonwealth"
   batken_2000:
     title: "The Islamic Movement of Uzbekistan returns to Batken"
@@ -55,12 +55,12 @@ bookmarks:
   snow:
     day: 2000-01-24
     until: 2000-11-30
-    title: "Before the Snow Melts"
+    title: "Tutorial"
     line: "What will you pledge, so that they come?"
     story: >-
-      Last summer, fighters from camps across the border held villages in Batken for two months. No ally sent a soldier. They
-      will be back in August, and your army cannot stop them alone. Uzbekistan has left the alliance, and wants none of its
-      troops next door.
+      Last summer, fighters from camps across the border held villages in Batken for two months. No ally sent a soldier. The
+      fighters will be back in August, and your army cannot stop them alone. Uzbekistan has left the alliance, and its
+      government in Tashkent wants no allied troops next door.
     scene: pass
     heat: 1
     more: false

@@ -12,7 +12,7 @@ import numpy as np
 
 from sim.script.opcodes import BY_DATE, BY_EVENT
 from sim.script.triggers import cut
-from sim.vocab import kinds
+from sim.vocab import calendars, kinds
 from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer, laid, plan
 from sim.world.layout import Setting
@@ -73,7 +73,9 @@ def open_ends(space: StateBuffer, setting: Setting, today: int) -> None:
     """Remove the scripted end dates of crises, series, disputes, units and bases, and any future start dates."""
     world = space.world
     written = (world.crises["stage"] == kinds.CRISIS_OPEN) & (world.crises["event"] >= 0)
-    for place in np.flatnonzero(written):
+    # A calendar's crisis is announced, and is rehearsed with its own decay before it begins.
+    announced = setting.calendar_plan["event"][0] if world.calendar["stage"][0] == calendars.IN_CRISIS else -1
+    for place in np.flatnonzero(written & (world.crises["event"] != announced)):
         name = DECAYS.get(int(world.crises["kind"][place]), "decay_attack")
         world.crises["decay"][place] = setting.parameters[name][0]
     world.crises["until"][written] = NEVER

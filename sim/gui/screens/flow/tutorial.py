@@ -12,6 +12,7 @@ from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours, with_alpha
+from sim.gui.kit.widgets import button
 from sim.gui.map.marker_layout import shared
 from sim.gui.screens.flow.featured_starts import TUTORIAL, tutorial_start
 from sim.gui.screens.flow.protocols import TutorialHost
@@ -93,10 +94,11 @@ class Tutorial:
         step = translate("Lesson {n} of {all}", n=[*LESSONS].index(now.lesson) + 1, all=len(LESSONS))
         canvas.text(title._replace(h=20), step, 13, c.second)
         canvas.paragraph(title._replace(y=title.y + 21, h=44), lesson.title(), 17, c.gold, "bold")
-        words = Box(title.right + 14, inner.y + 1, buttons.x - title.right - 28, 39)
-        canvas.paragraph(words, lesson.text(), 15, c.text)
+        words = Box(title.right + 14, inner.y, buttons.x - title.right - 28, 41)
+        canvas.paragraph(words, lesson.text(), 16, c.text)
         canvas.text(words._replace(y=words.bottom + 1, h=24), now.words, 16, c.gold, "medium")
-        if NEXT in now.controls and canvas.button(NEXT, buttons, f"{translate('Next')} ({canvas.ui.hint('pause')})"):
+        label, size = f"{translate('Next')} ({canvas.ui.hint('pause')})", round(15 * canvas.unit)
+        if NEXT in now.controls and button(canvas.ui, NEXT, canvas.logical(buttons), label, primary=True, size=size):
             self.read.add(now.lesson)
         if canvas.button("tutorial.leave", buttons._replace(y=inner.bottom - 29), translate("Continue without advice")):
             self.left, self.pointing = True, ""

@@ -49,8 +49,8 @@ LESSONS: dict[str, Lesson] = {
     "visit": Lesson(
         lambda: translate("Visit and pledge"),
         lambda: translate(
-            "Every ally asks for something, and a visit pledges one of these things. The ally warms to you today, and you pay "
-            "later. Each card shows the gain for the ruling, and the bill."
+            "Every ally asks for something, and at a visit you may pledge it to one of them. That ally warms to you today, and "
+            "you pay later. Each card shows the gain and the bill. When the strongest ally warms, the others follow a little."
         ),
     ),
     "rival": Lesson(
@@ -71,7 +71,7 @@ LESSONS: dict[str, Lesson] = {
         lambda: translate("The summit"),
         lambda: translate(
             "You may table one motion that makes the ruling likelier. One veto stops a motion too, and a failure costs office. "
-            "Select a motion to see how each ally would vote on it."
+            "Select one to see how each ally would vote."
         ),
     ),
     "crisis": Lesson(
@@ -199,7 +199,7 @@ def recommendation(view: View, board: Board, best: Answer) -> str:
     calendar, shift = board.calendar, format_shift(board.readings.ruling or 0.0, best.after.ruling)
     if best.id.startswith("visit:pledge:"):
         return translate(
-            "Your advisers would pledge to {state}: the ruling {shift}, for {bill}.",
+            "Your advisers would choose {state}. The ruling: {shift}. The bill: {bill}.",
             state=view.state_name(best.order.whom), shift=shift, bill=describe_bill(calendar.entry.asks[best.subject].bill),
         )  # fmt: skip
     if best.id == "call:keep" and (broken := board.answer("call:break")) is not None:
@@ -222,6 +222,8 @@ def recommendation(view: View, board: Board, best: Answer) -> str:
 def on_report(report: Report) -> Advice:
     """Return the advice while the consequences of an answer are shown."""
     lesson = {"visit": "rival", "call": "bill", "summit": "summit"}[report.before.kind]
+    if not report.is_complete and report.votes:
+        return Advice(lesson, translate("The ballots are cast, one by one."))
     return Advice(lesson, translate("Read what followed, then go on."), (CONFIRM,) if report.is_complete else ())
 
 

@@ -11,6 +11,7 @@ from sim.gui.i18n import text_languages, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import tips_of
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board, read_board
 from sim.gui.screens.summit.canvas import Canvas
@@ -87,6 +88,7 @@ class SummitScreen:
         self.board = view.read(("board", view.tick(), view.running), partial(read_board, view))
         if self.asked != (asked := (view.game.branch.number, view.seat, calendar.decision() if self.board.kind else None)):
             self.asked, self.selected, self.member = asked, "", ""
+            tips_of(ui).hush(ui)  # the pointer rests on the main button, which is disabled again
         if self.report is not None:
             view.paused = True
             beats = self.report.steps if ui.theme.reduced_motion else 1 + int((ui.instant - self.report.since) / BEAT)
