@@ -35,7 +35,7 @@ Peacekeepers: "Troops that separate the sides and guard places, but never attack
 Rapid reaction force: "Units that members have assigned to the alliance in advance. When they arrive depends on the route and on who flies them."
 Guests: "Allied troops in your country. If you ask them to stay after a crisis, they join your next fight, but are unpopular at home."
 Place: "A town, pass or airport at stake in a fight. It is held, contested or lost."
-General Staff: "Commands a fight that you delegate. If you command, {free_orders} orders a turn cost no influence; a new brigade always does."
+General Staff: "Commands your fights, and asks you only about reserves and terms. If you take command, {free_orders} orders a turn cost no influence; a new brigade always does."
 Cohesion: "How far the members of the alliance act together."
 Readiness: "The share of the forces that is fit to move at once."
 Credibility: "How far others believe that the alliance would act."

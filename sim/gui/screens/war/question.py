@@ -112,7 +112,7 @@ class WarQuestion:
             self.left_for = "map"
         side = Box(side.right + 8, side.y, 190, side.h)
         if can_command:
-            tell = partial(Tip, translate("Take command"), note=translate("Give the orders of each turn yourself."))
+            tell = partial(Tip, translate("Take command"), note=translate("You give the orders of each turn."))
             if canvas.button("war.command", side, translate("Take command"), tell=tell):
                 self.left_for = "command" if view.give(Order(str(view.seat), "command", TAKEN_OVER, self.crisis)) else ""
         note = translate("The figures are what to expect at the end, if ministers and the General Staff do the rest.")

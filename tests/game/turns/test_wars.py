@@ -1,0 +1,100 @@
+"""A war that is left to the General Staff asks about allies, reserves and terms, and its forecasts are those of the game."""
+
+import pytest
+from calendar_game import ENEMIES, FIVE, FRIENDS
+
+from sim.game.battles.battle import TAKEN_OVER
+from sim.game.turns.baselines import planner
+from sim.game.turns.questions import KINDS, STAFF_KINDS, WAR_KINDS
+from sim.game.turns.table import Table
+from sim.game.view.seat import SeatView
+from sim.orders.order import Order
+from sim.orders.troop_orders import theatre_of
+
+
+@pytest.fixture(autouse=True)
+def few_rehearsals(monkeypatch):
+    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 12)
+
+
+def at_the_appeal(*overrides: str, ask=None) -> Table:
+    table = Table.start(FIVE, "CEL", "eve", 1, ask, overrides=overrides)
+    while table.question.answers[-1].category != "appeal":
+        table.play("pass")
+    return table
+
+
+def rest_of(table: Table, *moves: str) -> list[str]:
+    """Play to the end with the listed moves where they are legal, and return the kinds of question."""
+    asked = []
+    while (question := table.question) is not None:
+        asked.append(question.kind)
+        table.play(next((move.id for move in question.answers if move.id in moves), "pass"))
+    return asked
+
+
+def commands(table: Table) -> list[tuple[str, str]]:
+    return [(entry["option"], entry["by"]) for entry in table.game.branch.entries if entry["kind"] == "command"]
+
+
+def test_a_calendar_asks_three_things_and_the_staff_fights_as_the_computer_does():
+    table, idle = at_the_appeal(ENEMIES), Table.start(FIVE, "CEL", "eve", 1, ("hand", "card", "decision"), overrides=[ENEMIES])
+    assert table.schedule.ask == set(STAFF_KINDS)
+    assert [move.id for move in table.question.moves] == ["pass", "appeal:collective_defence", "appeal:statement", "appeal:none"]
+    asked = [kind for kind in rest_of(table, "reserves:none", "terms:fight") if kind != "hand"]
+    assert asked[:3] == ["decision", "reserves", "terms"] and set(asked[3:]) <= {"terms"}
+    rest_of(idle)
+    assert SeatView(table.game, "CEL").calendar.outcomes() == SeatView(idle.game, "CEL").calendar.outcomes()
+
+
+def test_other_starts_keep_their_questions():
+    assert Table.start("tutorial", ()).schedule.ask == set(KINDS)
+    assert "fight" in (asked := rest_of(at_the_appeal(ask=KINDS))) and set(asked).isdisjoint(WAR_KINDS)
+
+
+def test_the_appeal_shows_the_chance_of_the_calendar_and_the_planner_asks_friends_for_troops():
+    table = at_the_appeal(FRIENDS)
+    calendar, troops = SeatView(table.game, "CEL").calendar, table.question.move("appeal:collective_defence")
+    assert troops.facts["chance"] == round(calendar.chance_at_crisis(), 3)
+    assert troops.facts["outlook"]["security"] == round(calendar.crisis_forecast().result().security, 1)
+    assert planner(table) is troops
+    assert "Expected: security" in troops.text and "Expected" not in troops.description.plain
+
+
+def test_a_call_up_costs_what_it_says_and_is_not_asked_again_after_loading(tmp_path):
+    table = at_the_appeal(ENEMIES)
+    table.play("pass")
+    game, crisis, move = table.game, table.question.turn.subject, table.question.move("reserves:all")
+    spared = table.clone()
+    text = move.text
+    table.play(move)
+    table.save(tmp_path / "war.article4")
+    assert Table.load(tmp_path / "war.article4").question.kind == "terms"
+    for one in (game, spared.game):
+        one.pass_time(answers=False)
+    assert game.space.world.theatre_sides["reserve"][theatre_of(game.space, crisis), 0] < 1.0
+    without, after = (one.space.world.states["readiness"][game.names.state("CEL")] for one in (spared.game, game))
+    assert without > after and f"readiness at home by {100 * (without - after):.0f}." in text
+
+
+def test_an_offer_of_terms_is_renewed_in_every_turn_until_it_is_withdrawn():
+    table = at_the_appeal(ENEMIES)
+    while table.question.kind != "terms":
+        table.play("pass")
+    game, crisis = table.game, table.question.turn.subject
+    table.play("terms:offer")
+    table.schedule.pass_time(game.day + 2)
+    assert commands(table) == [("talks", "person"), ("talks", "policy")]
+    stay, withdraw = SeatView(game, "CEL").wars.options("terms", crisis)
+    assert stay.id == "terms:offer" and game.give(withdraw.order) is None
+    rest_of(table)
+    assert commands(table)[2:] == [("staff", "person")]
+
+
+def test_a_player_who_takes_command_is_given_the_turns_instead():
+    table = at_the_appeal(ENEMIES, ask=(*KINDS, *WAR_KINDS))
+    table.play("pass")
+    assert table.question.kind == "reserves"
+    assert table.game.give(Order("CEL", "command", TAKEN_OVER, table.question.turn.subject)) is None
+    table.refresh()
+    assert table.question.kind == "fight"

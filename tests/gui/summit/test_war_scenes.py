@@ -1,0 +1,62 @@
+"""The crisis of a calendar in the window: the appeal, the reserves, the last vote, the terms, and the fight that is watched."""
+
+from calendar_game import ENEMIES, FIVE
+from gui.stage import Stage
+
+from sim.game.battles.battle import given
+from sim.game.turns.table import Table
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.war.last_vote import BEAT
+from sim.gui.view_state import WAR
+
+
+def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monkeypatch):
+    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
+    table = Table.start(FIVE, "CEL", "eve", 1, ("decision",), overrides=[ENEMIES, "parameters.calendar_call=1"])
+    while (answers := table.question.answers)[-1].category != "appeal":
+        table.play(next((move for move in answers if move.option in ("pledge", "break")), "pass"))
+    stage = Stage(lambda app: GameScreen(app, table.game), size=(1280, 720), nightly_orders=False)
+    view, calendar = stage.app.top.view, stage.app.top.view.seen.calendar
+    crisis = calendar.crisis()
+
+    def run_until(reached) -> None:
+        for _ in range(40):
+            stage.step(seconds=0.25)
+            if reached():
+                return stage.step(count=2)
+        raise AssertionError(stage.ui.dump())
+
+    try:
+        view.paused = False
+        run_until(lambda: view.dialog == (WAR, ("appeal", crisis)))
+        stage.key("escape")
+        assert view.dialog is None and view.seen.wars.appeal() is not None
+        stage.key("space")
+        run_until(lambda: stage.has("What do you ask of your allies?"))
+        stage.key("1")
+        stage.key("return")
+        run_until(lambda: stage.has("Do you call up the reserves?"))
+        stage.click("summit.answer.reserves:some")
+        stage.click("war.confirm")
+        assert given(view.game, crisis, "CEL") == ["reinforce"] and stage.has("The General Staff commands this fight.")
+
+        run_until(lambda: view.count is not None)
+        broken = [calendar.say(ask.entry.title) for ask in calendar.asks() if ask.status == "broken"]
+        assert broken and all(map(stage.has, broken)) and stage.has("YOU BROKE YOUR WORD")
+        assert not any(map(stage.has, ("Votes no", "Claim rejected", "Threat", "Home", "Trust")))
+        stage.step(seconds=BEAT)
+        assert sum(note.id.startswith("war.ally.") and "%" not in note.text for note in stage.ui.notes) == 1
+        stage.key("return")
+        assert stage.has("Votes no") and stage.has("Claim rejected")
+        stage.key("return")
+
+        run_until(lambda: stage.has("Do you offer terms?"))
+        stage.click("war.command")
+        stage.until(lambda: stage.ui.place_of("operations.begin") is not None)
+        stage.click("operations.staff")
+        assert stage.ui.place_of("operations.command") is not None and view.running
+        stage.app.settings.nightly_orders = True
+        stage.step()
+        assert not view.schedule.is_with_staff("CEL", crisis)
+    finally:
+        stage.app.close()
