@@ -7,6 +7,7 @@ from sim.game.view.calendar import Calendar
 from sim.vocab import calendars
 
 FIVE = str(Path(__file__).parent / "summits" / "five.yaml")
+FIVE_WITH_CARDS = str(Path(FIVE).with_name("five_with_cards.yaml"))
 ALLIES = ("ARD", "BOR", "DUN", "EST")
 PLEDGE, RED_LINE, RIVAL = 2.8, 1.5, 0.8
 WITH_RIVAL = f"parameters.calendar_rival={RIVAL}"

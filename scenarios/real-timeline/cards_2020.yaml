@@ -270,7 +270,7 @@ cards:
     place: capital
     speaker: {office: minister}
     title: "Somebody must be to blame"
-    text: "A crowd has broken into your office and wants to know who gave the land away. You can take the blame, put it on the generals, or put it on allies who sent nothing. Whichever you choose, people will believe it for years."
+    text: "A crowd has broken into your office and wants to know who gave the land away. You can take the blame, put it on the generals, or put it on your allies. Whichever you choose, people will believe it for years."
     stake: "What Armenia learns from the war"
     answers:
       own:

@@ -1390,7 +1390,7 @@ cards:
     place: Rostov-on-Don
     speaker: {office: chief of staff, line: "He had two hundred kilometres to go. The road is very good."}
     title: "After the mutiny"
-    text: "The Wagner mercenaries took Rostov and drove towards Moscow, and no ally offered you a soldier. Their chief, once your caterer, still has 25,000 men. Belarus is willing to take them off your hands, and will not let you forget it."
+    text: "The Wagner mercenaries took Rostov and drove towards Moscow. Their chief, once your caterer, still has 25,000 men. Belarus is willing to take them off your hands, and will not let you forget it."
     stake: "Your authority, at home and among allies"
     answers:
       minsk:

@@ -235,7 +235,7 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
     app.push(screen)
     if name == "operations":
         return with_a_fight(app, screen)
-    if name == "calendar":
+    if name == "calendar" or (is_named and screen.view.seen.calendar_cards.is_own(about)):
         return with_calendar(app, screen)
     if name == "aftermath":
         return after_a_fight(app, screen)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 from sim.game.auto_speed import is_quiet
 from sim.game.session import AN_ANSWER, AN_EVENT, AT_THE_DAY, Game
 from sim.game.storage.autosaves import Moment
-from sim.game.turns.questions import DECISION, FIGHT, HAND, VOTE, Turn
+from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, VOTE, Turn
 from sim.game.turns.schedule import Schedule, turn_of
 from sim.game.view.calendar import DECISIONS as CALENDAR_DECISIONS
 from sim.gui.i18n import translate, translate_term
@@ -153,13 +153,12 @@ class View(NotificationState):
     def present(self, turn: Turn) -> None:
         """Open the card, council or dialog of one of the current player's turns. It is not put again today.
 
-        A calendar's decision is put until it is answered, because a visit or a summit is too scarce to lose to a key press.
+        A calendar's decision or card is put until it is answered, because a visit or a summit is too scarce to lose to a key press.
         """
         decision = self.schedule.decision_of(turn) if turn.kind == DECISION else None
-        if decision is not None and decision.kind in CALENDAR_DECISIONS:
-            self.paused = True
-            self.leave()
-            self.open(CALENDAR)
+        is_card = turn.kind == CARD and self.seen.calendar_cards.is_own(self.schedule.card_of(turn))
+        if is_card or (decision is not None and decision.kind in CALENDAR_DECISIONS):
+            self.stop_at_calendar()
             return
         self.schedule.close(turn)
         if self.is_about_contingent(turn):
@@ -170,6 +169,12 @@ class View(NotificationState):
             self.open("council", turn.subject)
         else:
             self.dialog = ("decision", turn.subject)
+
+    def stop_at_calendar(self) -> None:
+        """Pause, and show the calendar's screen in place of any panel."""
+        self.paused = True
+        self.leave()
+        self.open(CALENDAR)
 
     def is_about_contingent(self, turn: Turn) -> bool:
         """Return whether a turn is a request for troops without a card of the scenario's own, and so gets the full dialog."""
@@ -189,6 +194,16 @@ class View(NotificationState):
         self.changed_at = self.app.now
         if self.game.branch.number != branch:
             self.tell(translate("You changed the past: this is now {name}.", name=self.game.branch.name), "info")
+        return True
+
+    def answer_card(self, card: str, answer: str) -> bool:
+        """Like `give`, for an answer to a card in hand. "" leaves the card to ministers."""
+        cabinet = self.game.cabinets[str(self.seat)]
+        refusal = cabinet.take(card, answer) if answer else cabinet.leave(card)
+        if refusal is not None:
+            self.tell(translate_term(refusal.text), "refusal")
+            return False
+        self.changed_at = self.app.now
         return True
 
     # -- time ---------------------------------------------------------------------------------------------------------

@@ -419,6 +419,12 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "a card's result names troops, a base, a treaty, land, money or a council's decision that no effect brings about",
         "add the effect, state the fact under the outcome's `when`, or reword the result",
     ),
+    CodeInfo(
+        "card-unscored",
+        "meaning",
+        "an answer to a calendar's card moves neither an outcome nor an ally's stance, or costs influence, which is not charged",
+        "shift `office`, `independence` or an ally's `stance`",
+    ),
     CodeInfo("card-part-unused", "meaning", "an answer or wording of a card waits for an impossible answer", "correct `past`"),
     CodeInfo("no-crisis", "meaning", "a crisis is referenced by an event that opens none", "name the event that does"),
     CodeInfo("no-choice", "meaning", "a choice is referenced by an event that offers none", "name the event that does"),

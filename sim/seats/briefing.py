@@ -57,7 +57,7 @@ FALLS = translatable({
 OTHER_FALL = Message("Your government lost office on {day}.")
 RESULTS = translatable({
     "won": "Goal reached (weight {weight:g}): {title}.", "lost": "Goal missed (weight {weight:g}): {title}.",
-    "open": "Goal undecided (weight {weight:g}): {title}.",
+    "open": "Goal undecided (weight {weight:g}): {title}.", "graded": "Goal met to {n} % (weight {weight:g}): {title}.",
 })  # fmt: skip
 
 
@@ -106,7 +106,9 @@ def outcome(game: Game, seat: str) -> Description:
         lines.append(describe_outcomes(calendar))
         facts["calendar"] = {"stage": calendar.stage, "outcomes": outcome_facts(calendar.outcomes())}
     else:
-        lines += [translate(RESULTS[goal["result"]], language, **goal) for goal in goals]
+        for goal, shown in zip(situation.goals(), goals, strict=True):
+            result = RESULTS[goal.result if goal.entry.score is None else "graded"]
+            lines.append(translate(result, language, n=round(100 * goal.value), **shown))
     lines.append(
         translate("Score of {state} ({id}): {score:g} of 100.", language, state=state_name(game, seat), id=seat, score=score)
     )

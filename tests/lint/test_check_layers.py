@@ -20,6 +20,7 @@ from sim.scenario.reader.discovery import shipped
 ROOT = Path(__file__).resolve().parents[2]
 MINIMAL = (ROOT / "tests/worlds/minimal.yaml").read_text(encoding="utf-8")
 CALENDAR = (ROOT / "tests/summits/five.yaml").read_text(encoding="utf-8")
+CALENDAR_CARDS = (ROOT / "tests/summits/five_with_cards.yaml").read_text(encoding="utf-8").partition("extends: five.yaml")[2]
 
 
 def changed(old: str, new: str, text: str = MINIMAL) -> str:
@@ -62,6 +63,7 @@ CASES = (
     ("flag-never-read", changed("pairs:", "flags: {open: false}\npairs:").replace(
         "      - leader:", "      - set: {flag: open, to: true}\n      - leader:")),
     ("ask-never-arises", changed("today > '2000-04-01'", "stability(BOR) < -1", CALENDAR)),
+    ("card-unscored", CALENDAR + CALENDAR_CARDS.replace("{office: me, by: 1}", "{legitimacy: me, by: 0.1}")),
     ("flag-unused", changed("pairs:", "flags: {open: false}\npairs:")),
     ("event-cannot-fire", changed('"affinity(BET, GAM) < 0"', '"stability(BET) < -1"')),
     ("condition-always-true", changed('"affinity(BET, GAM) < 0"', '"stability(BET) >= 0"')),

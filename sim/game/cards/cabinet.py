@@ -108,7 +108,8 @@ class Cabinet(Advisers):
         refused = self.give_orders(name, answer, whom)
         if refused is not None:
             return refused
-        influence, treasury = float(entry.costs.influence), float(entry.costs.treasury)
+        costs = self.own_price(name, answer)
+        influence, treasury = float(costs.influence), float(costs.treasury)
         act = Act(
             self.state, name, answer, "taken", whom, influence=influence, treasury=treasury,
             million=treasury * self.month_money if treasury else 0.0, chance=chance,

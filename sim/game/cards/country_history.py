@@ -1,6 +1,6 @@
 """A state's history in this game as card conditions see it: appeals, allies' help and deaths."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 import numpy as np
@@ -15,7 +15,7 @@ from sim.world.rng import hash_id
 
 OUT = (kinds.E_LEFT, kinds.E_NOT_RENEWED, kinds.E_EXPELLED)
 """The events that end a membership."""
-RELEVANT = frozenset((*OUT, kinds.E_APPEAL, kinds.E_ARRIVED, kinds.E_OUTCOME))
+RELEVANT = frozenset((*OUT, kinds.E_APPEAL, kinds.E_ANSWERED, kinds.E_ARRIVED, kinds.E_OUTCOME))
 """The events that card conditions read."""
 GIVEN_UP = (words.TERRITORY_LOST, words.GOVERNMENT_FALLEN)
 """The outcomes that are a defeat for the holder."""
@@ -48,6 +48,8 @@ class Past(NamedTuple):
     """Whether allied troops are currently in the country."""
     fallen: frozenset[int] = frozenset()
     """The numbers of the locations that an attacker currently holds, in any fight."""
+    refused: bool = False
+    """Whether its latest appeal for troops was refused, and none have come since it was made."""
 
     def has(self, entry: PastEntry | None, answers: Mapping[str, str]) -> bool:
         """Return whether a card's history condition holds. `answers` has the last answer to each card."""
@@ -57,6 +59,7 @@ class Past(NamedTuple):
             entry.member in (None, self.member)
             and entry.left in (None, self.left)
             and entry.called in (None, self.called)
+            and entry.refused in (None, self.refused)
             and self.came.issuperset(entry.came)
             and self.sent.issuperset(entry.sent)
             and (not entry.stayed_away or (self.called and self.came.isdisjoint(entry.stayed_away)))
@@ -109,7 +112,8 @@ def past_of(game: GamePosition, state_index: int, events: Iterable[np.record] | 
     focus = int(world.now["focus"][0])
     member = int(world.seats["status"][focus, state_index]) in (*kinds.IN, kinds.SIGNATORY)
     left, called, came, sent, dead, fight, lost = False, False, set(), set(), 0.0, "", False
-    for row in game.branch.events[: game.seen_events] if events is None else events:
+    events = [*game.branch.events[: game.seen_events]] if events is None else [*events]
+    for row in events:
         kind = int(row["kind"])
         if kind in OUT and int(row["who"]) == state_index and int(row["organisation"]) == focus:
             left = not member
@@ -132,4 +136,21 @@ def past_of(game: GamePosition, state_index: int, events: Iterable[np.record] | 
     places, is_running = world.theatre_places, (world.theatres["crisis"] > 0)[:, np.newaxis]
     fallen = frozenset(places["number"][is_running & (places["worth"] > 0.0) & (places["status"] == words.LOST)].tolist())
     guests = has_guests(world, state_index)
-    return Past(called, frozenset(came), round(dead), member, left, fight, lost, frozenset(sent), guests, fallen)
+    refused = was_refused(state_index, events)
+    return Past(called, frozenset(came), round(dead), member, left, fight, lost, frozenset(sent), guests, fallen, refused)
+
+
+def was_refused(state_index: int, events: Sequence[np.record]) -> bool:
+    """Return `Past.refused`."""
+    is_refused = False
+    for row in reversed(events):
+        kind, is_own = int(row["kind"]), int(row["who"]) == state_index
+        if kind == kinds.E_ARRIVED and int(row["whom"]) == state_index:
+            return False
+        if kind == kinds.E_ANSWERED and is_own and int(row["value"]) in kinds.TROOPS:
+            if int(row["detail"]) in kinds.TROOPS:
+                return False
+            is_refused = True
+        elif kind == kinds.E_APPEAL and is_own and int(row["detail"]) in kinds.TROOPS:
+            break
+    return is_refused

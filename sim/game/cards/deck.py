@@ -25,12 +25,19 @@ class SeatDeck(NamedTuple):
     generic: dict[str, CardEntry]
 
 
+def plays_calendar(scenario: Scenario, bookmark: str, state: str) -> bool:
+    """Return whether a state that is played from a bookmark follows the scenario's calendar."""
+    return scenario.calendar is not None and scenario.calendar.is_played_by(state, scenario.bookmarks[bookmark].day)
+
+
 def select_cards(scenario: Scenario, begun: Begun, state: str) -> SeatDeck:
     """Return a state's cards for a bookmark: its own, the generic ones, and one for each of the scenario's choices."""
     own = {name: card for name, card in scenario.cards.items() if card.is_for(begun.bookmark, state)}
     saved = begun.cards.get(state, {})
     generic = with_saved_cards(generic_cards(), saved, scenario.cards)
-    wants_more = scenario.bookmarks[begun.bookmark].more and scenario.states[state].territory  # they assume a country
+    # generic cards assume a country, and move nothing that a calendar scores
+    wants_more = scenario.bookmarks[begun.bookmark].more and scenario.states[state].territory
+    wants_more = wants_more and not plays_calendar(scenario, begun.bookmark, state)
     more = {name: card for name, card in generic.items() if wants_more or name.startswith(ASKED) or name in saved}
     cards: dict[str, CardEntry] = {**choice_cards(scenario), **more, **own}
     retired = {name for name, card in saved.items() if isinstance(card, FoundCard) and card.retired}

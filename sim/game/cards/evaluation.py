@@ -16,8 +16,9 @@ from sim.game.cards.roles import Roles
 from sim.game.cards.subjects import possible_subjects
 from sim.orders.card_actions import POINT, Act
 from sim.orders.dispatch import OpenDecision
-from sim.scenario.models.cards import AnswerEntry, CardEntry
+from sim.scenario.models.cards import AnswerEntry, CardEntry, Price
 from sim.utils.messages import Message
+from sim.vocab import calendars
 from sim.vocab.cards import ASKED, INITIATIVES, LEFT
 
 MINISTERS = 0.6
@@ -73,6 +74,8 @@ class Advisers(Government):
     def find_subject(self, name: str, roles: Roles | None = None) -> str | None:
         """Return the state for which a card's facts hold today ("" if it is about none), or None if it cannot be dealt."""
         card, script = self.cards[name], self.script
+        if self.has_calendar and not name.startswith(ASKED) and self.game.space.world.calendar["stage"][0] > calendars.OPEN:
+            return None
         if card.past is not None and not self.past.has(card.past, self.card_log.answers):
             return None
         if (card.calm or card.minor) and not name.startswith(ASKED) and self.past.fight in ("on", "lost"):
@@ -133,9 +136,14 @@ class Advisers(Government):
             return NO_ORDER
         return self.game.cached(("card order", self.state, name, answer, whom), lambda: order_of(self, entry, whom))
 
+    def own_price(self, name: str, answer: str) -> Price:
+        """Return the price of an answer without that of its order."""
+        costs = self.cards[name].answers[answer].costs
+        return Price(treasury=costs.treasury) if self.has_calendar else costs
+
     def cost(self, name: str, answer: str, whom: str) -> tuple[float, float]:
         """Return the full price of an answer, with that of its order, in influence points and months of funds."""
-        costs, order = self.cards[name].answers[answer].costs, self.order_for(name, answer, whom)
+        costs, order = self.own_price(name, answer), self.order_for(name, answer, whom)
         return costs.influence + order.influence / POINT, costs.treasury + order.money / self.month_money
 
     def price_of(self, order: Mapping[str, Any]) -> float:

@@ -1,6 +1,7 @@
 """What a government knows when it considers its cards: the deck, its ledger, its history and its open decisions."""
 
 from sim.game.cards.country_history import History, Past
+from sim.game.cards.deck import plays_calendar
 from sim.game.cards.ledger import CardLog, Funds, Ledger
 from sim.game.cards.record import GameRecord
 from sim.orders.dispatch import OpenDecision
@@ -13,6 +14,7 @@ class Government:
 
     Attributes:
         cards, own, dealable, generic_cards: See `SeatDeck`.
+        has_calendar: Whether it follows a calendar. Its cards then come only before the crisis, and cost no influence.
         calls: (day, card) for the cards that appear on a fixed date.
         aftermaths: The cards that appear after a fight, the scenario's first.
         sequels: The follow-up cards, which appear some days after another card is answered.
@@ -28,6 +30,7 @@ class Government:
         self.start = game.scenario.bookmarks[self.bookmark].seats[state]
         self.script, self.ledger_builder = game.scripts[state], game.ledger_builders[state]
         self.cards, self.own, self.dealable, self.generic_cards = game.decks[state]
+        self.has_calendar = plays_calendar(game.scenario, self.bookmark, state)
         self.calls = sorted((card.comes.toordinal(), name) for name, card in self.cards.items() if card.comes is not None)
         own_first = dict.fromkeys([*(name for name in game.scenario.cards if name in self.own), *self.cards])
         self.aftermaths = [name for name in own_first if self.cards[name].after_fight]

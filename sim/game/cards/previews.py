@@ -43,7 +43,7 @@ def presented(cabinet: Advisers, name: str, whom: str) -> DealtCard:
     offers = []
     for answer, entry in (cabinet.answers(name, whom) if settled is None else card.answers).items():
         influence, months = cabinet.cost(name, answer, whom)
-        works, fails = (changes(cabinet, outcome_act(cabinet, name, answer, way, whom)) for way in ("works", "fails"))
+        works, fails = (shown_changes(cabinet, outcome_act(cabinet, name, answer, way, whom)) for way in ("works", "fails"))
         offers.append(
             Offer(
                 answer, entry, influence, months, game.today + timedelta(days=entry.days), cabinet.chance(card, entry, whom),
@@ -55,8 +55,8 @@ def presented(cabinet: Advisers, name: str, whom: str) -> DealtCard:
     spot = spot_of(game.scenario, card) or spot_in(cabinet, whom or cabinet.state, card.place)
     spot = spot._replace(name=localised_text(game.scenario.map.name_on({"en": spot.name}, game.today), spot.name))
     return DealtCard(
-        name, card, spot, whom, placeholders(cabinet, name, card, whom), tuple(offers), changes(cabinet, left), left.treasury,
-        settled, game.names.text_languages, effects_of(cabinet, left),
+        name, card, spot, whom, placeholders(cabinet, name, card, whom), tuple(offers), shown_changes(cabinet, left),
+        left.treasury, settled, game.names.text_languages, effects_of(cabinet, left),
     )  # fmt: skip
 
 
@@ -103,6 +103,11 @@ def changes(cabinet: Advisers, act: Act | None) -> Moves:
         for one in (space, before):
             call(apply_due_initiatives, one.world, game.setting)
     return read_meters(space.world, game.setting, index).since(read_meters(before.world, game.setting, index))
+
+
+def shown_changes(cabinet: Advisers, act: Act | None) -> Moves:
+    """Return the `changes` that a card prints. A calendar does not score the meters, so its cards print none."""
+    return changes(cabinet, None if cabinet.has_calendar else act)
 
 
 def has_initiative(cabinet: Advisers, act: Act) -> bool:

@@ -4,9 +4,10 @@ from random import Random
 
 from sim.game.session import Game
 from sim.game.turns.bargains import made_today
-from sim.game.turns.questions import FIGHT, PASS, VOTE, Move, Question
+from sim.game.turns.questions import CARD, FIGHT, HAND, PASS, VOTE, Move, Question
 from sim.game.turns.table import Table
 from sim.game.view.calendar import DECISIONS, Calendar
+from sim.game.view.calendar_cards import CalendarCards
 
 INFLUENCE, MONEY = 0.8, 1.0
 """What judgement gives for a point of influence and for a month of budget, in points of a meter at 50."""
@@ -54,6 +55,8 @@ def judgement(table: Table, bargains: bool = True) -> Move:
     stage = calendar.stage if calendar.exists else ""
     if is_calendar_question(question):
         return next(move for move in question.answers if move.id == calendar.advice())
+    if question.kind in (HAND, CARD) and (card := (cards := CalendarCards(table.game, question.seat)).waiting()):
+        return question.move(cards.advice_on(card)) or question.answers[0]
     if stage == "crisis" and any(move.category == "appeal" for move in question.answers):
         return next((move for move in question.answers if move.option == calendar.entry.crisis.measure), question.answers[0])
     if question.kind == VOTE:

@@ -5,6 +5,7 @@ from typing import Any
 
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.calendar import Answer, AskView, Calendar, Odds, Outcomes, Outlook
+from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.scenario.models.calendars import AskEntry
 from sim.utils.messages import translatable
 from sim.utils.translation import translate
@@ -210,6 +211,17 @@ def describe_answer(seen: Calendar, id: str) -> Description:
     else:
         effects = translate("Effect: {works}.", language, works=changes) if changes else ""
     return _join((*_describe_act(seen, answer), _forecast(effects)), facts, " ")
+
+
+def describe_card_effects(seen: CalendarCards, card: str, answer: str | None) -> Description:
+    """Describe what an answer to a card changes, or for None what leaving it does."""
+    pairs, names = zip(seen.options(card), seen.forecasts(card).result(), strict=True), seen.game.names
+    option, forecast = next(pair for pair in pairs if pair[0].answer == answer)
+    before = {**_outlook_facts(seen.outlook()), **outcome_facts(seen.outcomes())}
+    after = {**_outlook_facts(forecast.after), **outcome_facts(forecast.outcomes)}
+    stances = describe_shifts(option.works._replace(outcomes={}), names)
+    text = "; ".join(filter(None, (stances, *_describe_changes(seen, forecast))))
+    return Description(text, {"outlook": {"before": before, "after": after, "stances": dict(option.works.stances)}})
 
 
 def _describe_act(seen: Calendar, answer: Answer) -> list[str]:

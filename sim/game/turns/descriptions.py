@@ -7,10 +7,11 @@ from sim.game.cards.hand import DealtCard
 from sim.game.cards.hand import Offer as CardOffer
 from sim.game.core.goals import Goal
 from sim.game.session import Game
-from sim.game.turns.calendar_descriptions import describe_position
+from sim.game.turns.calendar_descriptions import describe_card_effects, describe_position
 from sim.game.turns.council_descriptions import describe_decision
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.calendar import Calendar
+from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import (
@@ -96,22 +97,29 @@ def list_effects(effects: Iterable[str], language: str) -> str:
 
 def cards(seen: Cards, only: str = "") -> Description:
     """Describe the unanswered cards in hand, or the card `only`."""
-    language = seen.game.names.language
+    calendar, language = CalendarCards(seen.game, seen.seat), seen.game.names.language
     hand = [card for card in ([seen.card(only)] if only else seen.hand()) if card.settled is None]
     facts = [
-        {"id": card.name, "title": card.say(card.entry.title), "text": card.say(card.entry.text), "if_left": changes(card.left)}
+        {
+            "id": card.name, "title": card.say(card.entry.title), "text": card.say(card.entry.text),
+            "if_left": changes(seen.changes_if_left(card.name) if calendar.is_own(card.name) else card.left),
+        }
         for card in hand
-    ]
+    ]  # fmt: skip
     plain = [f"{translate('Card [{id}] {title}', language, **one)}\n{one['text']}" for one in facts]
-    full = [f"{text}\n{describe_if_left(card, language)}" for text, card in zip(plain, hand, strict=True)]
+    full = [f"{text}\n{describe_if_left(calendar, card)}" for text, card in zip(plain, hand, strict=True)]
     return Description("\n".join(full), {"cards": facts}, "\n".join(plain))
 
 
-def describe_if_left(card: DealtCard, language: str) -> str:
+def describe_if_left(calendar: CalendarCards, card: DealtCard) -> str:
     """Describe what happens to a card that is left to ministers."""
+    language = calendar.game.names.language
     if card.name.startswith(ASKED):
         return translate("If you pass: your ministers decide.", language)
-    effects = list_effects((*card.left_effects, describe_cost_if_left(card, language)), language)
+    if calendar.is_own(card.name):
+        effects = list_effects((describe_card_effects(calendar, card.name, None).text,), language)
+    else:
+        effects = list_effects((*card.left_effects, describe_cost_if_left(card, language)), language)
     text = card.say(card.entry.leave.says).rstrip(".")
     return translate("If you pass: {result}.", language, result=f"{text} ({effects})" if text else effects)
 
@@ -148,6 +156,12 @@ def answer(seen: Cards, name: str, answer: str) -> Description:
     label = card.say(entry.title) + (f" ({', '.join(terms)})." if terms else ".")
     on_success, on_failure = describe_outcomes(offer, language)
     good, ill = (*offer.effects[int(is_appeal) :], on_success), (*offer.effects_on_failure, on_failure)
+    facts = {**answer_numbers(seen, name, answer), "effects": list(offer.effects)}
+    if (calendar := CalendarCards(seen.game, seen.seat)).is_own(name):
+        scored = describe_card_effects(calendar, name, answer)
+        fails = next(one.fails for one in calendar.options(name) if one.answer == answer)
+        good, ill = (scored.text,), (describe_shifts(fails, seen.game.names) if fails else "",)
+        facts |= scored.facts
     values = {"chance": chance, "works": list_effects(good, language), "fails": list_effects(ill, language)}
     if is_appeal and not any((*good, *ill)):
         effects = translate("The council grants it with chance {chance}.", language, chance=chance)
@@ -161,7 +175,6 @@ def answer(seen: Cards, name: str, answer: str) -> Description:
     if outlook.prospect is not None and outlook.prospect.against and not outlook.instead:
         notes.append(translate("{state} would block it.", language, state=state_name(seen.game, outlook.prospect.against)))
     later = translate("Later: {text}", language, text=card.say(entry.later)) if entry.later is not None else ""
-    facts = {**answer_numbers(seen, name, answer), "effects": list(offer.effects)}
     return Description(" ".join(filter(None, (label, effects, *notes, later))), facts, f"{label} {later}".rstrip())
 
 

@@ -2,6 +2,7 @@
 
 from sim.game.session import Game
 from sim.game.view.calendar import Calendar
+from sim.game.view.calendar_cards import CalendarCards
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
@@ -49,3 +50,8 @@ class SeatView:
     def calendar(self) -> Calendar:
         """Visits, pledges, summits and the three outcomes, in a start that has a calendar."""
         return Calendar(self.game, self.seat)
+
+    @property
+    def calendar_cards(self) -> CalendarCards:
+        """The cards of a start that has a calendar, with what each answer does to the outcomes and the allies."""
+        return CalendarCards(self.game, self.seat)

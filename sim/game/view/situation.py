@@ -192,6 +192,8 @@ def describe_deadline(names: Names, goal: Goal, day: str) -> str:
 
 
 def describe_result(names: Names, goal: Goal) -> str:
-    """Say that a decided goal was reached or missed."""
+    """Say that a decided goal was reached or missed, or how far a graded one was."""
     title = goal_text(names, goal, goal.title)
+    if goal.entry.score is not None:
+        return translate("{what}: {n} of 100", names.language, what=title, n=round(100 * goal.value))
     return translate("Goal reached: {what}" if goal.is_won else "Goal missed: {what}", names.language, what=title)

@@ -1,13 +1,18 @@
-"""Check that the conditions of a calendar's asks and calls can hold when they are read."""
+"""Check that the conditions of a calendar's asks and calls can hold when they are read, and that its cards matter."""
 
+from collections.abc import Iterable
 from datetime import date, timedelta
 from functools import partial
 
 from sim.lint.context import LintContext
-from sim.lint.finding import CERTAIN
+from sim.lint.finding import CERTAIN, LIKELY
 from sim.lint.passes.goals import known_between
 from sim.lint.reachability import Reachability
 from sim.scenario.bytecode.satisfiability import is_possible
+from sim.scenario.models.effects.entry import EffectEntry
+from sim.scenario.models.effects.quantities import Set, Shift
+from sim.vocab.calendars import OUTCOMES
+from sim.vocab.cards import ASKED, ME
 
 DAY = timedelta(days=1)
 
@@ -29,6 +34,37 @@ def occasions_that_never_arise(view: LintContext) -> None:
                 hint = "give it a later day, or look for parts that contradict each other"
                 path = ("calendar", "asks", name, "calls", index, "when")
                 view.tell("ask-never-arises", path, message, hint, confidence=CERTAIN)
+
+
+def cards_without_stakes(view: LintContext) -> None:
+    """Report the answers to a calendar's cards that move nothing that it scores, or that have a price in influence."""
+    scenario, calendar = view.scenario, view.scenario.calendar
+    if calendar is None:
+        return
+    starts = [name for name, bookmark in scenario.bookmarks.items() if calendar.is_played_by(calendar.state, bookmark.day)]
+    for name, card in scenario.cards.items():
+        if name.startswith(ASKED) or not any(card.is_for(start, calendar.state) for start in starts):
+            continue
+        for key, answer in card.answers.items():
+            path = ("cards", name, "answers", key)
+            if not _is_scored((*answer.works.do, *(answer.fails.do if answer.fails else ())), calendar.state):
+                message = "this answer moves nothing that the calendar scores, so the player is shown no effect"
+                hint = "shift `office: me`, `independence: me` or `stance: [ALLY, me]`"
+                view.tell("card-unscored", path, message, hint, confidence=LIKELY, at_key=True)
+            elif answer.costs.influence:
+                message, hint = "a calendar's cards cost no influence", "remove the price, or shift `office: me` instead"
+                view.tell("card-unscored", (*path, "costs"), message, hint, confidence=CERTAIN)
+
+
+def _is_scored(effects: Iterable[EffectEntry], state: str) -> bool:
+    """Return whether any effect changes an outcome of a state, or a stance on it."""
+    for body in (effect.body() for effect in effects):
+        if isinstance(body, Set) or (isinstance(body, Shift) and body.by):
+            (quantity,) = body.quantities()
+            subject = getattr(body, quantity)
+            if (subject[1] if quantity == "stance" else subject if quantity in OUTCOMES else "") in (ME, state):
+                return True
+    return False
 
 
 def _can_hold(view: LintContext, condition: str, day: date) -> bool:

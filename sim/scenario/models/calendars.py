@@ -1,5 +1,6 @@
 """Schema of a calendar: the visits, asks and summits by which one state prepares for an announced crisis."""
 
+from datetime import date
 from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator
@@ -129,3 +130,7 @@ class CalendarEntry(Strict):
         default_factory=dict, description="what can be tabled at its summits"
     )
     asks: Annotated[dict[Identifier, AskEntry], Field(min_length=1, max_length=64)] = Field(description="what members want")
+
+    def is_played_by(self, state: str, first_day: date) -> bool:
+        """Return whether a game of a state that begins on a day is a game of this calendar."""
+        return state == self.state and self.opens <= first_day <= self.crisis.until

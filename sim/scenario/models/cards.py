@@ -83,6 +83,7 @@ class PastEntry(Strict):
     member: bool | None = Field(None, description="whether it is a member of the alliance in focus today, or has signed")
     left: bool | None = Field(None, description="whether it has since left that alliance and not returned")
     called: bool | None = Field(None, description="whether it has asked an alliance for troops")
+    refused: bool | None = Field(None, description="whether its latest appeal for troops was refused, and none have come since")
     came: list[Identifier] = Field(default_factory=list, description="states whose troops have come to it")
     stayed_away: list[Identifier] = Field(default_factory=list, description="states whose troops did not come when it called")
     sent: list[Identifier] = Field(default_factory=list, description="states to which its own troops have gone")

@@ -6,9 +6,10 @@ import pytest
 from game.cards.written_cards import does, in_hand
 
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.country_history import Past
+from sim.game.cards.country_history import past_of
 from sim.game.cards.dealing import wording
 from sim.game.session import Game
+from sim.vocab import kinds
 
 
 def cabinet_of(seat: str, bookmark: str) -> Cabinet:
@@ -37,11 +38,29 @@ def test_a_card_knows_that_the_charter_now_allows_troops(seat, bookmark, card, c
     assert "charter allows troops" in after["en"] and after["ru"] != before["ru"]
 
 
-@pytest.mark.parametrize(("helped", "guests", "is_dealt"), [(0, False, True), (1, False, False), (0, True, False)])
-def test_allies_who_came_are_not_blamed_for_an_earlier_refusal(monkeypatch, helped, guests, is_dealt):
+ASKS, REFUSES, GRANTS = (kinds.E_APPEAL, kinds.PEACEKEEPERS), (kinds.E_ANSWERED, kinds.MISSION), (kinds.E_ANSWERED, kinds.PEACEKEEPERS)
+COMES = (kinds.E_ARRIVED, 0)
+
+
+@pytest.mark.parametrize(
+    ("story", "is_dealt"),
+    [
+        ((ASKS, REFUSES), True),
+        ((ASKS, GRANTS, COMES, ASKS, REFUSES), True),
+        ((ASKS, REFUSES, ASKS), False),
+        ((ASKS, REFUSES, ASKS, GRANTS), False),
+        ((ASKS, COMES, REFUSES), False),
+    ],
+)
+def test_allies_are_blamed_only_for_the_latest_appeal(monkeypatch, story, is_dealt):
     cabinet = cabinet_of("ARM", "forty-four-days")
-    world = cabinet.game.space.world
-    seat = int(world.now["focus"][0]), cabinet.state_index
-    world.seats["asked"][seat], world.seats["helped"][seat], world.seats["grievance"][seat] = 2, helped, 0.3
-    monkeypatch.setattr(Cabinet, "past", Past(True, frozenset(), 0, guests=guests))
+    world, me = cabinet.game.space.world, cabinet.state_index
+    world.seats["grievance"][int(world.now["focus"][0]), me] = 0.3
+    ally = cabinet.game.names.state("RUS")
+    events = [
+        {"kind": kind, "detail": detail, "value": kinds.PEACEKEEPERS}
+        | ({"who": ally, "whom": me} if kind == kinds.E_ARRIVED else {"who": me, "whom": -1})
+        for kind, detail in story
+    ]
+    monkeypatch.setattr(Cabinet, "past", past_of(cabinet.game, me, events))
     assert (cabinet.find_subject("nobody-came") is not None) == is_dealt

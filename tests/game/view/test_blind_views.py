@@ -8,11 +8,12 @@ from random import Random
 
 import numpy as np
 import pytest
-from calendar_game import FIVE
+from calendar_game import FIVE_WITH_CARDS
 
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.turns.table import Table
 from sim.game.view.battlefield import Battlefield
+from sim.game.view.calendar import Calendar
 from sim.game.view.seat import SeatView
 from sim.game.view.situation import Situation
 from sim.game.view.slow_query import SlowQuery
@@ -89,10 +90,12 @@ def differences(table, left_out, compared):
     for part in SUBJECTS:
         own, other = (getattr(SeatView(one, seat), part) for one in (game, blind))
         assert isinstance(own, Subject)
-        if part == "calendar" and not own.exists:
+        if isinstance(own, Calendar) and not own.exists:
             continue
         for name, method in inspect.getmembers(own, inspect.ismethod):
             if name.startswith("_") or name in NOT_COMPARED or name in left_out:
+                continue
+            if part == "calendar_cards" and hasattr(Calendar, name):  # compared under `calendar`
                 continue
             compared.setdefault(name, 0)
             for arguments in arguments_of(name, method, game, seat, values, fights):
@@ -124,8 +127,8 @@ def test_every_view_equals_its_blind_copy():
 
 
 def test_every_view_of_a_calendar_equals_its_blind_copy():
-    compared = check_game(FIVE, "CEL", "eve", 6, 100, SLOWEST[1:])
-    assert all(compared[name] for name in ("outlook", "answers", "advice", "plan", "stakes"))
+    compared = check_game(FIVE_WITH_CARDS, "CEL", "eve", 6, 100, SLOWEST[1:])
+    assert all(compared[name] for name in ("outlook", "answers", "advice", "plan", "stakes", "forecasts"))
 
 
 @pytest.mark.release

@@ -1,6 +1,7 @@
 """A calendar is played through its screen, which shows what the model does."""
 
 import pytest
+from calendar_game import FIVE_WITH_CARDS
 from gui.stage import Stage
 
 from sim.game.session import Game
@@ -123,3 +124,35 @@ def test_the_screenshot_of_a_summit_is_whole_in_russian(begin):
     app.close()
     with pytest.raises(ValueError, match="VAL follows no calendar"):
         screenshot.render_screen(screenshot.ScreenshotRequest("tutorial", seat="VAL", panel="calendar"))
+
+
+def test_cards_are_answered_on_the_calendar_and_no_key_loses_one(monkeypatch):
+    monkeypatch.setattr("sim.game.forecasting.crisis_rehearsals.forecast_crisis.__defaults__", (2,))
+    game = Game.start(FIVE_WITH_CARDS, 1, {"CEL": "person"}, bookmark="eve", overrides=("cards.square.when=office(me) < 70",))
+    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), reduced_motion=True)
+    view, calendar = stage.app.top.view, stage.app.top.view.seen.calendar
+    for key in ("1", "return", "return"):
+        stage.key(key)
+    for scene, effect, result, office in (
+        ("Students march", "Office −1 · Warmer: Ardia", "Banned.", 69),  # on its day  # noqa: RUF001
+        ("It has heard", "Office +3 · Cooler: Ardia", "Spoken.", 72),  # with the month
+    ):
+        while stage.app.top.summit.board.kind != "card":
+            if stage.app.top.summit.holds_clock:
+                for key in ("left", "return", "return"):
+                    stage.key(key)
+            else:
+                view.go(game.day + 30)
+                stage.step(count=2)
+        day = game.day
+        for key in ("escape", "space"):
+            stage.key(key)
+        stage.step(count=3)
+        assert (view.panel, game.day) == (CALENDAR, day) and says(stage, scene) and says(stage, effect)
+        stage.key("1")
+        stage.key("return")
+        assert says(stage, result) and calendar.outcomes().office == office
+        stage.key("return")
+        stage.step(count=2)
+    assert not game.cabinet.is_open and view.panel == CALENDAR
+    stage.app.close()

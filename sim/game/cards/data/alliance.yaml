@@ -257,9 +257,8 @@ say-it-aloud:
   leave: *no-motion
 
 nobody-came:
-  # The counts run from the scenario's first day, so `asked > helped` would hold an old refusal against allies who have since come.
-  when: member(me, alliance) and not leads(me, alliance) and asked(me, alliance) > 0 and helped(me, alliance) == 0 and grievance_with(me, alliance) > 0.15
-  past: {called: true, guests: false}
+  when: member(me, alliance) and not leads(me, alliance) and grievance_with(me, alliance) > 0.15
+  past: {refused: true, guests: false}
   rate: 0.25
   calls: home
   speaker: {office: minister, line: "People want a name. It need not be yours."}

@@ -21,8 +21,8 @@ def describe_foresight() -> str:
 
 
 def answer_words(view: View, situation: Situation, card: str, answer: str) -> str:
-    """Name the goal whose chance an answer changes most. Returns "" if the government has no open goal."""
-    if not any(goal.is_open for goal in situation.goals()):
+    """Name the goal whose chance an answer changes most. Returns "" without an open goal, and in a calendar."""
+    if view.seen.calendar.exists or not any(goal.is_open for goal in situation.goals()):
         return ""
     cases = (card, None), (card, answer)
     left, given = (view.read(("answer odds", situation.state, case), partial(situation.forecast_goals, case)) for case in cases)

@@ -96,7 +96,8 @@ class CardTable:
     def covers(self) -> bool:
         """Whether the cards are visible, that is, waiting and not covered by anything else."""
         view = self.view
-        return (self.is_open or bool(view.asked_card)) and not view.panel and view.count is None and not view.hidden
+        is_waiting = (self.is_open and not self.cabinet.has_calendar) or bool(view.asked_card)
+        return is_waiting and not view.panel and view.count is None and not view.hidden
 
     def hand(self) -> tuple[DealtCard, ...]:
         """The cards on the table."""
@@ -133,6 +134,9 @@ class CardTable:
         if not self.is_open or view.game.is_past or view.game.is_over:
             self.was_running = None
             return
+        if cabinet.has_calendar:
+            self.tend_calendar(ui)
+            return
         if self.was_running is None:
             self.was_running, view.paused = not view.paused, True
             self.due = fallen_due(cabinet)
@@ -160,6 +164,18 @@ class CardTable:
             running = self.was_running
             self.start_month()
             view.paused = not running
+
+    def tend_calendar(self, ui: Ui) -> None:
+        """Send a month's cards to the calendar's screen whenever time should go on, and start the month once none is left."""
+        view, is_new = self.view, not self.cabinet.card_log.is_dealt
+        self.cabinet.deal_cards()
+        if not self.seen.calendar_cards.waiting():
+            is_paused = view.paused
+            self.start_month()
+            view.paused = is_paused
+        elif is_new or not view.paused:
+            ui.sounds.append("telephone")
+            view.stop_at_calendar()
 
     def ask(self) -> None:
         """Keep the game paused until the pending decision's card is answered or left to the ministers."""

@@ -2,9 +2,11 @@
 
 from typing import NamedTuple
 
+from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer, AskView, Calendar, CrisisStakes, Outcomes, Step
+from sim.game.view.calendar_cards import Option
 from sim.gui.screens.common.calendar_readings import Readings, expect, read_calendar
-from sim.gui.screens.common.calendar_text import pledged
+from sim.gui.screens.common.calendar_text import UNKNOWN, format_points, pledged
 from sim.gui.view_state import View
 
 
@@ -12,11 +14,12 @@ class Board(NamedTuple):
     """One position of a calendar. It is kept after an answer, so that what followed can be revealed in order.
 
     Attributes:
-        kind: The kind of the open decision, or "" while time passes.
+        kind: The kind of the open decision, "card" for a card, or "" while time passes.
         members: Each ally and former ally, with whether it is a member today.
         call: The pledge that is being called, with its scene.
         stakes_if_kept: The stakes if that pledge is kept, once they are known.
         pledged: The points of office and independence that are owed.
+        card, options: The card that waits, and the answers that it offers.
     """
 
     calendar: Calendar
@@ -28,6 +31,8 @@ class Board(NamedTuple):
     readings: Readings
     stakes_if_kept: CrisisStakes | None
     pledged: dict[str, float]
+    card: DealtCard | None = None
+    options: tuple[Option, ...] = ()
 
     def answer(self, id: str) -> Answer | None:
         """Return the answer with a move id, or None."""
@@ -37,6 +42,11 @@ class Board(NamedTuple):
         """Return the outcomes to expect after an answer, or None until they are known."""
         stakes = self.stakes_if_kept if answer.id == "call:keep" else self.readings.stakes
         return expect(answer.outcomes, answer.after, stakes) if stakes is not None else None
+
+    def score_after(self, answer: Answer | None) -> str:
+        """Format the expected score before and after an answer."""
+        before, after = self.readings.expected, self.expected_after(answer) if answer is not None else None
+        return format_points(before.score, after.score) if before and after else UNKNOWN
 
     def main_ask(self, state: str) -> AskView | None:
         """Return the ask on a member's card: the one being called or settled today, else the open one, else the latest."""
@@ -50,12 +60,24 @@ class Board(NamedTuple):
 def read_board(view: View) -> Board:
     """Read the player's calendar. A decision opens on the eve of its day, and is not shown while the clock runs through that."""
     calendar, readings = view.seen.calendar, read_calendar(view)
-    decision = None if view.running or view.game.is_over else calendar.decision()
+    card = "" if view.running or view.game.is_over else view.seen.calendar_cards.waiting()
+    decision = None if card or view.running or view.game.is_over else calendar.decision()
     call = calendar.call() if decision is not None else None
     is_army_sent = call is not None and call[0].entry.bill.troops > 0
     if_kept = view.latest(calendar.stakes_if_kept(call[0].id)) if call is not None and is_army_sent else readings.stakes
-    return Board(
+    board = Board(
         calendar, decision.kind if decision is not None else "", calendar.steps(), calendar.members(), calendar.asks(), call,
         readings if decision is not None else readings._replace(answers=()), if_kept,
         {name: pledged(calendar, name) for name in ("office", "independence")},
     )  # fmt: skip
+    return with_card(view, board, card) if card else board
+
+
+def with_card(view: View, board: Board, name: str) -> Board:
+    """Put a card on a board. Leaving it is not offered if ministers would only give one of the other answers."""
+    cards, card = view.seen.calendar_cards, view.seen.cards.card(name)
+    *options, leave = cards.options(name)
+    if card.entry.leave.answer not in [option.answer for option in options]:
+        options.append(leave)
+    readings = board.readings._replace(answers=view.latest(cards.forecasts(name)) or ())
+    return board._replace(kind="card", readings=readings, card=card, options=tuple(options))

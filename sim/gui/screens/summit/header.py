@@ -21,6 +21,8 @@ LABEL_WIDTH = 130.0
 def title_of(board: Board) -> str:
     """Return the screen's title."""
     ahead = [step for step in board.steps if not step.is_past]
+    if board.card is not None:
+        return board.card.say(board.card.entry.title)
     if board.kind == "visit":
         visits = [step for step in board.steps if step.kind == "visit"]
         return translate("Visit {n} of {all}", n=sum(step.is_past for step in visits) + 1, all=len(visits))
@@ -89,7 +91,7 @@ def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
         gaps = [abs(x - other) for other in places[max(0, index - 1) : index + 2] if other != x]
         is_now = board.kind == step.kind and step == next(one for one in steps if not one.is_past)
         draw_step(canvas, step, is_now, x, y, min([LABEL_WIDTH, 2 * (end - x), *gaps]) - 3)
-    if board.kind in ("", "call"):
+    if board.kind in ("", "call", "card"):
         canvas.disc(place(today), y, 7, c.violet if board.kind else c.gold)
     draw_crisis(canvas, board, Box(end, box.y + 6, CRISIS_WIDTH, box.h - 12))
 

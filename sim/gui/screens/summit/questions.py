@@ -1,12 +1,14 @@
-"""What the calendar's screen asks at a visit, a call and a summit, and what it says between them."""
+"""What the calendar's screen asks at a visit, a call, a summit and on a card, and what it says between them."""
 
 from typing import NamedTuple
 
+from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer, AskView
 from sim.gui.date_format import format_day, short_day
 from sim.gui.i18n import translate
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.cards import option_tile, scene_tile
 from sim.gui.screens.summit.members import line_of, quote, warnings_of
 from sim.gui.screens.summit.tiles import Tile
 from sim.gui.view_state import View
@@ -27,6 +29,8 @@ class Question(NamedTuple):
 
 def pose_question(view: View, board: Board, member: str, selected: Answer | None) -> Question:
     """Return the open decision, or what comes next. `member` is the one whose card was pressed last, or ""."""
+    if board.card is not None:
+        return pose_card(view, board, board.card, selected)
     if board.kind == "visit":
         return pose_visit(view, board, member, selected)
     if board.call is not None:
@@ -48,8 +52,7 @@ def ruling_figure(board: Board, answer: Answer, label: str = "") -> tuple[str, s
 
 def score_figure(board: Board, answer: Answer) -> tuple[str, str]:
     """Return the expected score before and after an answer, with its label."""
-    before, after = board.readings.expected, board.expected_after(answer)
-    return text.format_points(before.score, after.score) if before and after else text.UNKNOWN, translate("expected score")
+    return board.score_after(answer), translate("expected score")
 
 
 def member_tile(view: View, board: Board, member: str) -> Tile:
@@ -133,6 +136,13 @@ def pose_summit(view: View, board: Board, selected: Answer | None) -> Question:
     )
     button = translate("Table nothing") if selected is not None and not selected.subject else translate("Put it to the vote")
     return Question(translate("You may table one motion"), tiles, rule, button)
+
+
+def pose_card(view: View, board: Board, card: DealtCard, selected: Answer | None) -> Question:
+    """Return a card: its scene, and what each answer moves."""
+    tiles = [scene_tile(view, card), *(option_tile(view, board, card, option) for option in board.options)]
+    button = next((tile.heading for tile in tiles if selected and tile.move == selected.id), translate("Give your answer"))
+    return Question(card.say(card.entry.stake), tiles, "", button)
 
 
 def describe_interval(view: View, board: Board, member: str) -> Question:

@@ -7,6 +7,7 @@ from sim.gui.i18n import translate
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.common.icons import signed
 from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.cards import result_tile
 from sim.gui.screens.summit.members import VOTE_WORDS
 from sim.gui.screens.summit.questions import parameter, ruling_figure
 from sim.gui.screens.summit.tiles import Tile
@@ -49,6 +50,8 @@ class Report:
 
     def tiles(self, view: View, now: Board) -> list[Tile]:
         """Return all tiles in order. `now` is the position after the answer."""
+        if self.before.card is not None:
+            return [result_tile(view, self.before, self.before.card, self.answer)]
         tiles, calendar, released = [], self.before.calendar, []
         if self.answer.id == "visit:stay":
             tiles.append(Tile(translate("You stay at home"), translate("You pledge nothing, and lose the visit.")))

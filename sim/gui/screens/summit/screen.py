@@ -1,4 +1,4 @@
-"""The calendar's screen: one layout for visits, calls and summits, on which time also passes between them.
+"""The calendar's screen: one layout for visits, calls, summits and cards, on which time also passes between them.
 
 The left and right arrows or the number keys select an answer, Enter gives it, and Enter or Space goes on.
 """
@@ -85,7 +85,8 @@ class SummitScreen:
             self.report = None
         view.messages = [one for one in view.messages if one.kind != "refusal" or view.app.now - one.since < NOTE_SECONDS]
         self.board = view.read(("board", view.tick(), view.running), partial(read_board, view))
-        if self.asked != (asked := (view.game.branch.number, view.seat, calendar.decision() if self.board.kind else None)):
+        matter = self.board.card.name if self.board.card is not None else calendar.decision() if self.board.kind else None
+        if self.asked != (asked := (view.game.branch.number, view.seat, matter)):
             self.asked, self.selected, self.member = asked, "", ""
         if self.report is not None:
             view.paused = True
@@ -158,7 +159,7 @@ class SummitScreen:
         """Give an answer, and begin the report of what followed. If nothing did, time goes on."""
         view, calendar = self.view, self.view.seen.calendar
         known = len(calendar.consequences())
-        if not view.give(answer.order):
+        if not (view.give(answer.order) if board.card is None else view.answer_card(board.card.name, answer.order.option)):
             return
         view.messages.clear()
         self.report = Report(view, board, answer, calendar.consequences()[known:], ui.instant)
@@ -167,10 +168,10 @@ class SummitScreen:
             self.go_on()
 
     def go_on(self) -> None:
-        """Let time run to the next decision. Cards and fights that wait are on the map."""
+        """Let time run to the next decision. Fights, and the cards of a game that began before the calendar, wait on the map."""
         view, self.report, self.member = self.view, None, ""
         cabinet = view.game.cabinets.get(view.seat or "")
-        has_cards = cabinet is not None and cabinet.is_open and cabinet.ledger.is_dealt
+        has_cards = cabinet is not None and not cabinet.has_calendar and cabinet.is_open and cabinet.ledger.is_dealt
         if has_cards or view.fight_waits or view.game.is_over or view.seen.calendar.stage != "open":
             view.leave()
         else:
@@ -185,7 +186,7 @@ class SummitScreen:
         is_revealing = report is not None and not report.is_complete
         board = report.before if report is not None and is_revealing else now
         if report is not None and not is_revealing:  # another decision of the same day waits until the report has been read
-            board = now._replace(kind="", call=None, readings=now.readings._replace(answers=()))
+            board = now._replace(kind="", call=None, card=None, readings=now.readings._replace(answers=()))
         selected = (report.answer if is_revealing and report.votes else None) if report else board.answer(self.selected)
         votes = report.shown_votes() if report is not None else {}
         state = (view.past(), text_languages(), board.kind, self.selected, self.member, report and report.revealed, view.running)

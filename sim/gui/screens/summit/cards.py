@@ -1,0 +1,64 @@
+"""A card on the calendar's screen: its scene and answers in the place of a decision, and then its result."""
+
+from sim.game.cards.hand import DealtCard
+from sim.game.view.calendar import Answer
+from sim.game.view.calendar_cards import Option, describe_shifts
+from sim.gui.date_format import short_day
+from sim.gui.i18n import translate
+from sim.gui.screens.common import calendar_text as text
+from sim.gui.screens.common.card_text import format_budget, speaker_of
+from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.members import quote
+from sim.gui.screens.summit.tiles import Tile
+from sim.gui.view_state import View
+from sim.vocab.number_format import percent
+
+
+def scene_tile(view: View, card: DealtCard) -> Tile:
+    """Return what has happened, under the name of the speaker."""
+    line = card.entry.speaker.line
+    words = " ".join(filter(None, (card.say(card.entry.text), quote(card.say(line)) if line else "")))
+    return Tile(speaker_of(view, card), words, weight=1.7, hue="blue")
+
+
+def answer_title(card: DealtCard, answer: str | None) -> str:
+    """Return the title of an answer, or of leaving the card for None."""
+    return card.say(card.entry.answers[answer].title) if answer else translate("Leave it to your ministers")
+
+
+def chance_figure(board: Board, answer: Answer | None) -> tuple[str, str]:
+    """Return the chance of troops before and after an answer, with its label."""
+    outlook = board.readings.outlook
+    shift = text.format_shift(outlook.troops, answer.after.troops) if outlook and answer else text.UNKNOWN
+    return shift, translate("troops come")
+
+
+def option_tile(view: View, board: Board, card: DealtCard, option: Option) -> Tile:
+    """Return an answer with what it moves."""
+    names, answer = view.game.names, board.answer(option.id)
+    terms = [describe_shifts(option.works, names) or translate("Nothing changes.")]
+    if option.money:
+        terms.append(translate("Money {n}", n=("+" if option.money < 0 else "\N{MINUS SIGN}") + format_budget(abs(option.money))))
+    offer = next((one for one in card.offers if one.name == option.answer), None)
+    if offer is not None and offer.entry.days:
+        terms.append(translate("result on {day}", day=short_day(offer.day)))
+    figures, warning = [chance_figure(board, answer), (board.score_after(answer), translate("expected score"))], ""
+    if option.fails is not None:
+        figures.insert(0, (percent(option.chance), translate("it works")))
+        warning = translate("If not: {what}", what=describe_shifts(option.fails, names) or translate("Nothing changes."))
+    return Tile(answer_title(card, option.answer), " · ".join(terms), figures, option.id, warning)
+
+
+def result_tile(view: View, before: Board, card: DealtCard, answer: Answer) -> Tile:
+    """Return what followed an answer that has just been given."""
+    option = next(one for one in before.options if one.id == answer.id)
+    ledger, title = view.game.cabinets[str(view.seat)].card_log, answer_title(card, option.answer)
+    went = ledger.went.get(card.name)
+    if went is None:
+        day = next(offer.day for offer in card.offers if offer.name == option.answer)
+        return Tile(title, translate("result on {day}", day=short_day(day)).capitalize())
+    says = card.say(next(one.text for one in reversed(ledger.told) if one.card == card.name))
+    shifts = {"fails": option.fails, "dropped": None}.get(went, option.works)
+    words = " ".join(filter(None, (says, describe_shifts(shifts, view.game.names) if shifts else "")))
+    figures = [chance_figure(before, answer)] if shifts is option.works else []
+    return Tile(title, words, figures, hue="danger" if went == "fails" else "blue")
