@@ -153,7 +153,7 @@ class View(NotificationState):
     def present(self, turn: Turn) -> None:
         """Open the card, council or dialog of one of the current player's turns. It is not put again today.
 
-        A calendar's decision or card is put until it is answered, because a visit or a summit is too scarce to lose to a key press.
+        A calendar's decision or card is put until it is answered, because it is too scarce to lose to a key press.
         """
         decision = self.schedule.decision_of(turn) if turn.kind == DECISION else None
         is_card = turn.kind == CARD and self.seen.calendar_cards.is_own(self.schedule.card_of(turn))

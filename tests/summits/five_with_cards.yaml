@@ -1,6 +1,7 @@
 # The small calendar with a dated card, one that answers a kept pledge, and one that would come during the crisis.
 format: 4
 id: five-with-cards
+title: "Five allies, with cards"
 extends: five.yaml
 cards:
   march:

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from calendar_game import FIVE_WITH_CARDS
+from calendar_game import FIVE_WITH_CARDS, leans
 
 from sim.game import Table, judgement
 from sim.game.view.calendar_cards import CalendarCards
@@ -17,7 +17,7 @@ def at_card(*overrides: str) -> Table:
 
 
 def test_an_answer_prints_what_it_does_and_nothing_of_the_meters():
-    table = at_card("cards.march.answers.ban.costs={influence: 3}", "cards.march.answers.ban.works.home=-20")
+    table = at_card(leans(ARD=-2, BOR=10, DUN=10, EST=10), "cards.march.answers.ban.costs={influence: 3}")
     seen, text, move = CalendarCards(table.game, "CEL"), table.question.text, table.question.move("march:ban")
     assert re.fullmatch(r"Ban it\. Effect: Warmer: Ardia; .*troops \d+% → \d+%.*; office 70 → 69\.", move.text)
     assert "If you pass: It rains (office 70 → 68)." in text and "If not: Office\u00a0\N{MINUS SIGN}4." in text

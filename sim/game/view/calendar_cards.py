@@ -82,12 +82,14 @@ class CalendarCards(Calendar):
 
     @slow_query
     def forecasts(self, card: str) -> Callable[[], tuple[Answer, ...]]:
-        """Return the outlook and the outcomes if each of `options` works. An `order` only names its answer, and cannot be given."""
+        """Return the outlook and the outcomes if each of `options` works. An `order` only names its answer."""
         seat, forks = str(self.seat), [(one, self._cabinet.world_after(card, one.answer)) for one in self.options(card)]
 
         def forecast(option: Option, fork: StateBuffer) -> Answer:
             outcomes = self._outcomes_in(fork)
-            return Answer(option.id, Order(seat, KIND, option.answer or ""), card, self._outlook_in(fork), outcomes, option.chance, {})
+            return Answer(
+                option.id, Order(seat, KIND, option.answer or ""), card, self._outlook_in(fork), outcomes, option.chance, {}
+            )
 
         return lambda: tuple(forecast(*pair) for pair in forks)
 

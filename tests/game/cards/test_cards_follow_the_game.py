@@ -38,7 +38,11 @@ def test_a_card_knows_that_the_charter_now_allows_troops(seat, bookmark, card, c
     assert "charter allows troops" in after["en"] and after["ru"] != before["ru"]
 
 
-ASKS, REFUSES, GRANTS = (kinds.E_APPEAL, kinds.PEACEKEEPERS), (kinds.E_ANSWERED, kinds.MISSION), (kinds.E_ANSWERED, kinds.PEACEKEEPERS)
+ASKS, REFUSES, GRANTS = (
+    (kinds.E_APPEAL, kinds.PEACEKEEPERS),
+    (kinds.E_ANSWERED, kinds.MISSION),
+    (kinds.E_ANSWERED, kinds.PEACEKEEPERS),
+)
 COMES = (kinds.E_ARRIVED, 0)
 
 

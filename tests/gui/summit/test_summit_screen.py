@@ -128,13 +128,14 @@ def test_the_screenshot_of_a_summit_is_whole_in_russian(begin):
 
 def test_cards_are_answered_on_the_calendar_and_no_key_loses_one(monkeypatch):
     monkeypatch.setattr("sim.game.forecasting.crisis_rehearsals.forecast_crisis.__defaults__", (2,))
-    game = Game.start(FIVE_WITH_CARDS, 1, {"CEL": "person"}, bookmark="eve", overrides=("cards.square.when=office(me) < 70",))
+    overrides = ("cards.square.when=office(me) < 70", "parameters.routine_business=0")
+    game = Game.start(FIVE_WITH_CARDS, 1, {"CEL": "person"}, bookmark="eve", overrides=overrides)
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), reduced_motion=True)
     view, calendar = stage.app.top.view, stage.app.top.view.seen.calendar
     for key in ("1", "return", "return"):
         stage.key(key)
     for scene, effect, result, office in (
-        ("Students march", "Office −1 · Warmer: Ardia", "Banned.", 69),  # on its day  # noqa: RUF001
+        ("Students march", "Office −1 · Warmer: Ardia", "Banned.", 69),  # on its day
         ("It has heard", "Office +3 · Cooler: Ardia", "Spoken.", 72),  # with the month
     ):
         while stage.app.top.summit.board.kind != "card":

@@ -6,7 +6,7 @@ from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer, AskView, Calendar, CrisisStakes, Outcomes, Step
 from sim.game.view.calendar_cards import Option
 from sim.gui.screens.common.calendar_readings import Readings, expect, read_calendar
-from sim.gui.screens.common.calendar_text import UNKNOWN, format_points, pledged
+from sim.gui.screens.common.calendar_text import pledged
 from sim.gui.view_state import View
 
 
@@ -42,11 +42,6 @@ class Board(NamedTuple):
         """Return the outcomes to expect after an answer, or None until they are known."""
         stakes = self.stakes_if_kept if answer.id == "call:keep" else self.readings.stakes
         return expect(answer.outcomes, answer.after, stakes) if stakes is not None else None
-
-    def score_after(self, answer: Answer | None) -> str:
-        """Format the expected score before and after an answer."""
-        before, after = self.readings.expected, self.expected_after(answer) if answer is not None else None
-        return format_points(before.score, after.score) if before and after else UNKNOWN
 
     def main_ask(self, state: str) -> AskView | None:
         """Return the ask on a member's card: the one being called or settled today, else the open one, else the latest."""

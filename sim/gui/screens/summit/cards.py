@@ -15,10 +15,10 @@ from sim.vocab.number_format import percent
 
 
 def scene_tile(view: View, card: DealtCard) -> Tile:
-    """Return what has happened, under the name of the speaker."""
+    """Return what has happened, under the speaker and the title."""
     line = card.entry.speaker.line
     words = " ".join(filter(None, (card.say(card.entry.text), quote(card.say(line)) if line else "")))
-    return Tile(speaker_of(view, card), words, weight=1.7, hue="blue")
+    return Tile(f"{speaker_of(view, card)}: {card.say(card.entry.title)}", words, weight=1.7, hue="blue")
 
 
 def answer_title(card: DealtCard, answer: str | None) -> str:
@@ -26,23 +26,29 @@ def answer_title(card: DealtCard, answer: str | None) -> str:
     return card.say(card.entry.answers[answer].title) if answer else translate("Leave it to your ministers")
 
 
-def chance_figure(board: Board, answer: Answer | None) -> tuple[str, str]:
-    """Return the chance of troops before and after an answer, with its label."""
-    outlook = board.readings.outlook
-    shift = text.format_shift(outlook.troops, answer.after.troops) if outlook and answer else text.UNKNOWN
-    return shift, translate("troops come")
+def chance_figures(view: View, board: Board, option: Option) -> list[tuple[str, str]]:
+    """Return the chance of troops before and after an answer, and that of a yes from the ally whom it moves most."""
+    before, answer = board.readings.outlook, board.answer(option.id)
+    if before is None or answer is None:
+        return [(text.UNKNOWN, translate("troops come"))]
+    figures = [(text.format_shift(before.troops, answer.after.troops), translate("troops come"))]
+    voters = option.works.stances.keys() & before.odds.keys() & answer.after.odds.keys()
+    shifts = {ally: (before.odds[ally].yes, answer.after.odds[ally].yes) for ally in sorted(voters)}
+    if ally := max(shifts, key=lambda ally: abs(shifts[ally][1] - shifts[ally][0]), default=""):
+        figures.append((text.format_shift(*shifts[ally]), translate("{state} votes yes", state=view.state_name(ally))))
+    return figures
 
 
 def option_tile(view: View, board: Board, card: DealtCard, option: Option) -> Tile:
     """Return an answer with what it moves."""
-    names, answer = view.game.names, board.answer(option.id)
+    names = view.game.names
     terms = [describe_shifts(option.works, names) or translate("Nothing changes.")]
     if option.money:
         terms.append(translate("Money {n}", n=("+" if option.money < 0 else "\N{MINUS SIGN}") + format_budget(abs(option.money))))
     offer = next((one for one in card.offers if one.name == option.answer), None)
     if offer is not None and offer.entry.days:
         terms.append(translate("result on {day}", day=short_day(offer.day)))
-    figures, warning = [chance_figure(board, answer), (board.score_after(answer), translate("expected score"))], ""
+    figures, warning = chance_figures(view, board, option), ""
     if option.fails is not None:
         figures.insert(0, (percent(option.chance), translate("it works")))
         warning = translate("If not: {what}", what=describe_shifts(option.fails, names) or translate("Nothing changes."))
@@ -60,5 +66,5 @@ def result_tile(view: View, before: Board, card: DealtCard, answer: Answer) -> T
     says = card.say(next(one.text for one in reversed(ledger.told) if one.card == card.name))
     shifts = {"fails": option.fails, "dropped": None}.get(went, option.works)
     words = " ".join(filter(None, (says, describe_shifts(shifts, view.game.names) if shifts else "")))
-    figures = [chance_figure(before, answer)] if shifts is option.works else []
+    figures = chance_figures(view, before, option) if shifts is option.works else []
     return Tile(title, words, figures, hue="danger" if went == "fails" else "blue")

@@ -52,7 +52,8 @@ def ruling_figure(board: Board, answer: Answer, label: str = "") -> tuple[str, s
 
 def score_figure(board: Board, answer: Answer) -> tuple[str, str]:
     """Return the expected score before and after an answer, with its label."""
-    return board.score_after(answer), translate("expected score")
+    before, after = board.readings.expected, board.expected_after(answer)
+    return text.format_points(before.score, after.score) if before and after else text.UNKNOWN, translate("expected score")
 
 
 def member_tile(view: View, board: Board, member: str) -> Tile:
