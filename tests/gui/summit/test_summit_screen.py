@@ -5,7 +5,7 @@ from calendar_game import FIVE_WITH_CARDS
 from gui.stage import Stage
 
 from sim.game.session import Game
-from sim.game.turns.questions import DECISION
+from sim.game.turns.questions import CARD, DECISION, HAND
 from sim.gui import screenshot
 from sim.gui.i18n import choose
 from sim.gui.kit.painter import CUT
@@ -128,10 +128,10 @@ def test_the_screenshot_of_a_summit_is_whole_in_russian(begin):
 
 def test_cards_are_answered_on_the_calendar_and_no_key_loses_one(monkeypatch):
     monkeypatch.setattr("sim.game.forecasting.crisis_rehearsals.forecast_crisis.__defaults__", (2,))
-    overrides = ("cards.square.when=office(me) < 70", "parameters.routine_business=0")
-    game = Game.start(FIVE_WITH_CARDS, 1, {"CEL": "person"}, bookmark="eve", overrides=overrides)
+    game = Game.start(FIVE_WITH_CARDS, 1, {"CEL": "person"}, bookmark="eve", overrides=("cards.square.when=office(me) < 70",))
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), reduced_motion=True)
     view, calendar = stage.app.top.view, stage.app.top.view.seen.calendar
+    view.schedule.ask = frozenset({HAND, CARD})
     for key in ("1", "return", "return"):
         stage.key(key)
     for scene, effect, result, office in (
@@ -144,7 +144,7 @@ def test_cards_are_answered_on_the_calendar_and_no_key_loses_one(monkeypatch):
                     stage.key(key)
             else:
                 view.go(game.day + 30)
-                stage.step(count=2)
+            stage.step(count=2)
         day = game.day
         for key in ("escape", "space"):
             stage.key(key)
