@@ -152,7 +152,7 @@ cards:
   observers-desk:
     bookmark: ceasefire
     seats: [ARM]
-    rate: 0.3
+    rate: 0.1
     once: true
     when: "motion_passed(observers)"
     place: capital
@@ -187,7 +187,7 @@ cards:
     bookmark: ceasefire
     seats: [ARM]
     since: 2022-05-01
-    rate: 0.3
+    rate: 0.2
     once: true
     when: "fired(ukraine_2022) and today < '2022-08-15'"
     place: capital
