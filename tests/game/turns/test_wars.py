@@ -48,7 +48,7 @@ def test_a_calendar_asks_three_things_and_the_staff_fights_as_the_computer_does(
 
 
 def test_other_starts_keep_their_questions():
-    assert Table.start("tutorial", ()).schedule.ask == set(KINDS)
+    assert Table.start(FIVE, "ARD").schedule.ask == set(KINDS)
     assert "fight" in (asked := rest_of(at_the_appeal(ask=KINDS))) and set(asked).isdisjoint(WAR_KINDS)
 
 
