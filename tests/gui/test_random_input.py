@@ -54,6 +54,7 @@ def test_random_input_breaks_no_screen_of_any_scenario(scenario, tmp_path, monke
     chance = random.Random(f"{scenario} {SEED} window")
     player, stage = RandomPlayer(random_table(scenario, chance), SEED, tmp_path), Stage(language=chance.choice(("en", "ru")))
     for _ in range(ROUNDS):
+        stage.app.settings.nightly_orders = chance.random() < 0.5
         screen, away = GameScreen(stage.app, player.table.game), 0
         stage.app.home(screen)
         for _ in range(FRAMES // ROUNDS):

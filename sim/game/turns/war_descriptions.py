@@ -27,7 +27,7 @@ def describe_question(seen: Wars, topic: str, crisis: int) -> Description:
 
 def describe_answer(seen: Wars, topic: str, answer: WarAnswer) -> Description:
     """Describe an answer with its price and its forecast."""
-    forecast, language = seen.forecasts(topic, answer.order.subject).result()[answer.id], seen.game.names.language
+    forecast, language = seen.rehearse(topic, answer.order.subject).result()[answer.id], seen.game.names.language
     outlook = {"ground": round(forecast.ground, 3), "dead": round(forecast.dead), "settled": round(forecast.settled, 3)}
     facts: dict[str, Any] = {"outlook": outlook}
     effects = []

@@ -102,7 +102,7 @@ class Wars(Subject):
         return tuple(answer for answer in answers if self.game.try_order(answer.order) is None)
 
     @slow_query
-    def forecasts(self, topic: str, crisis: int) -> Callable[[], dict[str, WarForecast]]:
+    def rehearse(self, topic: str, crisis: int) -> Callable[[], dict[str, WarForecast]]:
         """Return the forecast of each of the `options` by its id."""
         game, answers = self.game, self.options(topic, crisis)
         space, setting, names, slot = self.sealed_world().fork(), game.setting, game.names, theatre_of(game.space, crisis)

@@ -83,12 +83,13 @@ def test_an_offer_of_terms_is_renewed_in_every_turn_until_it_is_withdrawn():
         table.play("pass")
     game, crisis = table.game, table.question.turn.subject
     table.play("terms:offer")
-    table.schedule.pass_time(game.day + 2)
-    assert commands(table) == [("talks", "person"), ("talks", "policy")]
+    table.schedule.pass_time(game.day + 1)
+    rest_of(persisting := table.clone())
+    assert commands(persisting)[:2] == [("talks", "person"), ("talks", "policy")]
     stay, withdraw = SeatView(game, "CEL").wars.options("terms", crisis)
     assert stay.id == "terms:offer" and game.give(withdraw.order) is None
     rest_of(table)
-    assert commands(table)[2:] == [("staff", "person")]
+    assert commands(table) == [("talks", "person"), ("staff", "person")]
 
 
 def test_a_player_who_takes_command_is_given_the_turns_instead():

@@ -34,7 +34,7 @@ NOT_COMPARED = {
         "rewords the result of another query",
     ),
 }
-SLOWEST = ("stakes", "amendment_prospect", "support", "membership_offers", "help_text", "help_as", "troop_offers", "forecasts")
+SLOWEST = ("stakes", "amendment_prospect", "support", "membership_offers", "help_text", "help_as", "troop_offers", "rehearse")
 
 
 def choices(game, seat):

@@ -96,6 +96,8 @@ def test_a_calendar_is_played_to_its_crisis_by_the_keyboard(begin):
             assert stage.ui.texts().count(words) == votes.count(vote)
         stage.key("return")
     assert (asked.count("visit"), asked.count("summit")) == (6, 3) and "call" in asked
+    assert stage.has("What do you ask of your allies?")
+    stage.key("escape")
     assert stage.note("top.independence").text == f"Independence {calendar.outcomes().independence:.0f}"
     assert stage.note("top.security").text != "Security 100", "the fight has yet to be counted, but its cost is forecast"
     assert stage.note("top.ruling").text.endswith("%")

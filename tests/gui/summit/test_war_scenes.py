@@ -43,11 +43,11 @@ def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monk
         run_until(lambda: view.count is not None)
         broken = [calendar.say(ask.entry.title) for ask in calendar.asks() if ask.status == "broken"]
         assert broken and all(map(stage.has, broken)) and stage.has("YOU BROKE YOUR WORD")
-        assert not any(map(stage.has, ("Votes no", "Claim rejected", "Threat", "Home", "Trust")))
+        assert not any(map(stage.has, ("Votes no", "Blocked", "Threat", "Home", "Trust")))
         stage.step(seconds=BEAT)
         assert sum(note.id.startswith("war.ally.") and "%" not in note.text for note in stage.ui.notes) == 1
         stage.key("return")
-        assert stage.has("Votes no") and stage.has("Claim rejected")
+        assert stage.has("Votes no") and stage.has("Blocked by an objection")
         stage.key("return")
 
         run_until(lambda: stage.has("Do you offer terms?"))

@@ -14,6 +14,7 @@ from sim.gui.screens.war.page import Page
 from sim.gui.view_state import View
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
+from sim.vocab import kinds
 from sim.vocab.number_format import percent
 
 BEAT = 1.4
@@ -75,7 +76,7 @@ class LastVote:
         """Draw the count so far or the verdict, and the button."""
         choices = [self.votes[state].choice for state in self.order[: self.revealed]]
         figures = [(str(choices.count("yes")), translate("allies for")), (str(choices.count("no")), translate("allies against"))]
-        if self.ruling.claim is not None:
+        if kinds.INSTRUMENTS.index(self.ruling.sought) in kinds.TROOPS:
             figures.append((percent(board.calendar.chance_at_crisis()), translate("chance of troops before the vote")))
         tile = Tile(translate("The members vote"), translate("Nothing that you say now can change a vote."), figures)
         if self.is_complete:

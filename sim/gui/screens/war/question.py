@@ -50,7 +50,7 @@ class WarQuestion:
 
     def forecasts(self) -> dict[str, WarForecast]:
         """Return today's forecasts by answer; none until they have arrived."""
-        query = self.view.seen.wars.forecasts(self.topic, self.crisis)
+        query = self.view.seen.wars.rehearse(self.topic, self.crisis)
         self.view.latest(query)
         return query.result() if query.job().is_done else {}
 
