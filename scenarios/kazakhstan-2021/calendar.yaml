@@ -1,0 +1,359 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# The asks, their bills and their scenes are invented, and so is the summit of April 2021. No line is a quotation.
+calendar:
+  state: KAZ
+  opens: 2021-01-18
+  office: [60, 80]
+  independence: [55, 80]
+  rival: {name: "The old guard"}
+  crisis:
+    event: kazakhstan_2022
+    title: "The streets rise in January 2022"
+    ruling: "call it foreign meddling"
+    measure: peacekeepers
+    until: 2022-03-30
+  acts:
+    - {visits: [2021-01-18, 2021-02-22], summit: {day: 2021-04-05, title: "The spring summit"}}
+    - {visits: [2021-06-07, 2021-07-19], summit: {day: 2021-09-16, title: "The Dushanbe summit"}}
+    - {visits: [2021-10-04, 2021-11-01], summit: {day: 2021-12-28, title: "The St Petersburg summit"}}
+  abroad:
+    to: TUR
+    title: "Fly to Ankara"
+    text: "Drones, and a toast to the Turkic world. Moscow asks for a map of that world."
+  allies:
+    RUS: {lean: -1.3, line: "We have known your predecessor for thirty years. You, we are still reading."}
+    BLR: {lean: -1.1, line: "I had a square full of them too. I took a rifle and flew over it. Did I call you?"}
+    ARM: {lean: 0.8, line: "A crowd brought me to power. And when we were at war, this alliance consulted its map."}
+    KGZ: {lean: -1.3, line: "We have thrown out three presidents, and nobody sent a soldier. You get used to it."}
+    TJK: {lean: -1.4, line: "A country should have one Leader of the Nation. Kindly tell me which of you it is."}
+  motions:
+    watch-list: {title: "A joint watch on foreign agitators", text: "A foreign hand becomes easier to see", ease: 1.0, stance: 0.8}
+    one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}
+    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "Russia keeps its own veto", dissent: 2}
+  asks:
+    reactor:
+      holder: RUS
+      title: "Your first reactor, built by Rosatom"
+      text: >-
+        You dig two fifths of the world's uranium, and sit in the dark. Let us build you a reactor. We supply the loan, the fuel
+        and the engineers. It is only for sixty years.
+      bill: {independence: 13}
+      calls:
+        - day: 2021-09-03
+          text: >-
+            The grid is groaning under the bitcoin miners, and Rosatom has brought a model of the plant, with little trees. The
+            Koreans and the French have not been told that there is a tender.
+        - day: 2021-12-14
+          text: >-
+            Almaty has had its power cut again. Russia can spare some current this winter, its minister says, for a customer who
+            has chosen a site on Lake Balkhash.
+      kept: "You sign. Your grandchildren will be buying the fuel rods."
+      broken: "You announce a study of all bidders. Moscow raises the price of its current."
+      taken: "The old guard offers Moscow a uranium mine"
+      do: [{shift: {dependence: [KAZ, RUS], by: 0.04}}]
+    language:
+      holder: RUS
+      title: "Russian stays on every signboard"
+      text: >-
+        Three and a half million Russians live with you, mostly near us. We should hate them to feel abroad. Our deputies are
+        excitable people, and some of them own old maps.
+      bill: {office: 9, independence: 3}
+      calls:
+        - day: 2021-08-16
+          text: >-
+            Young men are filming shop girls who cannot serve them in Kazakh, and Russian television shows it every hour. Moscow
+            wants arrests. Half of your own voters think that the young men have a point.
+        - day: 2021-12-20
+          text: >-
+            Parliament has passed a law that lets signboards do without Russian. It lies on your desk, beside a note from the
+            Russian embassy that asks after your pen.
+      kept: "Moscow has its way. On Kazakh channels you are called the viceroy."
+      broken: "You side with the state language. Russian television discovers your north."
+      taken: "The old guard tells Moscow that you are a nationalist"
+    crimea:
+      holder: RUS
+      thing: voice
+      title: "Your word that Crimea is Russian"
+      text: >-
+        You once said that you would not call it an annexation. That was a sentence with a hole in it. We should like to hear
+        what you would call it.
+      bill: {office: 3, independence: 9}
+      calls:
+        - day: 2021-08-23
+          text: >-
+            Forty-six delegations are meeting in Kyiv about Crimea. Moscow would like one ally to speak in Yalta on the same day.
+            Your lawyers ask how the argument would sound if it were about Petropavl.
+        - day: 2021-12-16
+          text: >-
+            The General Assembly votes on Crimea today. Your usual silent vote will not do this year: Moscow has sent a paragraph,
+            and wants it read aloud.
+      kept: "You say it. Kyiv recalls its ambassador, and your northern governors sleep badly."
+      broken: "You speak warmly of the UN Charter. Moscow has read it, and was not moved."
+      taken: "The old guard's envoy takes a holiday in Yalta"
+    laboratory:
+      holder: RUS
+      title: "Russian officers in your laboratory"
+      text: >-
+        The Pentagon has built you a house for plague in Almaty. We are sure that it is for the marmots. We would be surer with
+        a desk there, and a key.
+      bill: {independence: 10}
+      calls:
+        - day: 2021-05-17
+          text: >-
+            Six Russian army doctors have landed in Almaty with a great deal of luggage. The American ambassador mentions, as if
+            in passing, who owns half of your largest oilfield.
+        - day: 2021-11-29
+          text: >-
+            Your ministry has published plans for a second laboratory. Moscow's memorandum now covers both, and any other
+            building that its inspectors may find interesting.
+      kept: "The Russians get their key. The Americans take their microscopes home."
+      broken: "You offer a guided tour. Russian television reports on battle marmots."
+      taken: "The old guard sends Moscow the laboratory's files"
+    oil-for-minsk:
+      holder: BLR
+      thing: fuel
+      title: "Your spare oil for its refineries"
+      text: >-
+        I have two fine refineries and one supplier, who turns the tap whenever I have an opinion. Sell me a million tonnes. Just
+        so that he sees it go by in his own pipe.
+      bill: {office: 3}
+      offends: RUS
+      calls:
+        - day: 2021-05-10
+          text: >-
+            Russian firms are cutting off the Naftan refinery for fear of American sanctions. Minsk wants your oil now. It would
+            have to cross Russia, which has not been asked.
+        - day: 2021-12-06
+          text: >-
+            Minsk is haggling with Moscow over next year's oil, and has told the press that yours is on its way. All that it
+            lacks is the oil.
+      kept: "The tank cars roll west. Moscow counts them at every station."
+      broken: "You plead transit difficulties. Minsk says that it knows their surname."
+      taken: "The old guard's traders find oil for Minsk"
+    sanctions:
+      holder: BLR
+      thing: voice
+      title: "Your voice against sanctions"
+      text: >-
+        You were a big man at the United Nations, you know which fork to use. So go and tell them that I am a legitimate
+        president! From you it will sound like a foreign language.
+      bill: {independence: 5}
+      calls:
+        - day: 2021-05-28
+          text: >-
+            Belarus has forced down an airliner to arrest one passenger, and Europe has closed its skies. Minsk wants you to say
+            that there really was a bomb threat. Europe buys most of your oil.
+        - day: 2021-12-02
+          text: >-
+            Migrants are freezing at the Polish wire, and Brussels has passed its fifth list of sanctions. Minsk has drafted your
+            protest. It is eleven pages long, and mentions the war.
+      kept: "You defend Minsk. In Brussels, somebody opens a file on your banks."
+      broken: "You oppose politicising trade in general. Minsk does not live in general."
+      taken: "The old guard toasts Minsk as a fellow founder"
+    western-drill:
+      holder: BLR
+      thing: brigade
+      title: "Your paratroops on the Polish border"
+      text: >-
+        NATO is clanking its tracks under my window. Send me your paratroops, and let the Poles see some new faces. I shall feed
+        them. They will come home fat!
+      bill: {office: 2, troops: 0.2}
+      calls:
+        - day: 2021-09-09
+          text: >-
+            The Zapad exercise begins tomorrow. You had thought of a platoon. Minsk has built barracks for a brigade, with stoves
+            for the winter.
+        - day: 2021-11-15
+          text: >-
+            Poland has fifteen thousand soldiers at the wire, and Minsk wants yours opposite them. It has asked for the one
+            brigade whose commander you appointed yourself.
+      kept: "Your most loyal brigade winters near Grodno, five days by rail from Almaty."
+      broken: "You send a military band. Minsk does not let it play."
+      taken: "The old guard orders a thousand Belarusian tractors"
+    border-vote:
+      holder: ARM
+      thing: voice
+      title: "Your vote on its border"
+      text: >-
+        One day you will want us to see an attack where others see a muddle. So shall we, and sooner. When Baku's soldiers stand
+        on our land, will you say whose land it is?
+      bill: {independence: 4}
+      offends: BLR
+      calls:
+        - day: 2021-05-19
+          when: "fired(syunik_2021)"
+          text: >-
+            Azerbaijani soldiers have pitched tents at a lake in Syunik. Yerevan is collecting signatures for the word incursion.
+            Your tankers unload in Baku, and Minsk has rockets to sell there.
+        - day: 2021-11-17
+          text: >-
+            There was a battle on Armenia's eastern border yesterday. Its prime minister is on the line. He has your promise in
+            front of him, and reads it to you, with the date.
+      kept: "You say that the land is Armenian. Baku finds a fault in your tankers' papers."
+      broken: "You recommend demarcation. Yerevan says that it will remember the word."
+      taken: "The old guard shows Yerevan your letters to Baku"
+    no-toast:
+      holder: ARM
+      title: "No toast to Baku's victory"
+      text: >-
+        We buried four thousand boys, and our ally sent the winner congratulations. I do not ask you to weep. When the Turkic
+        presidents raise their glasses, leave yours on the table.
+      bill: {office: 6}
+      calls:
+        - day: 2021-03-31
+          text: >-
+            The Turkic Council meets today, with your predecessor as its honorary chairman. The draft hails the liberation of
+            Karabakh. To strike that out, you must contradict him in public.
+        - day: 2021-11-12
+          text: >-
+            On an island off Istanbul, the Turkic presidents are giving Baku's leader a medal for the war. Everybody has stood
+            up. The camera is moving along the row towards you.
+      kept: "You withhold your applause. At home they ask what kind of Turk you are."
+      broken: "You applaud, briefly. Armenian television plays it slowly."
+      taken: "The old guard's friends in Moscow call on Yerevan"
+    goris-road:
+      holder: ARM
+      thing: brigade
+      title: "Your peacekeepers on the Goris road"
+      text: >-
+        Our road to Iran now runs through their checkpoints. You have a brigade with blue helmets and good English. Baku might
+        fire on us, but would it fire on a brother?
+      bill: {office: 2, troops: 0.2}
+      calls:
+        - day: 2021-08-26
+          text: >-
+            Azerbaijani troops have closed the road from Goris to Kapan, and three villages have no bread. Yerevan asks how soon
+            your brigade can fly. Your security chief is oddly keen that it should.
+        - day: 2021-11-22
+          text: >-
+            Baku has put customs posts on Armenia's road south. Yerevan has found quarters for your brigade until spring, in a
+            school that has no pupils left.
+      kept: "Your steadiest soldiers will spend the winter escorting Iranian lorries."
+      broken: "You offer to host talks. Yerevan has been to talks."
+      taken: "The old guard promises Yerevan a loan"
+    side-with-bishkek:
+      holder: KGZ
+      thing: side
+      title: "Your side against Dushanbe"
+      text: >-
+        You call us your closest brothers at every wedding. Good. When it comes to blows at Batken, remember that a brother does
+        not hold both coats.
+      bill: {independence: 2}
+      offends: TJK
+      calls:
+        - day: 2021-04-30
+          when: "fired(kyrgyz_tajik_2021)"
+          text: >-
+            Villages in Batken are burning, and Almaty's students are collecting blankets for the Kyrgyz. Bishkek wants a
+            sentence with Tajikistan as its subject. You are due in Dushanbe next month.
+        - day: 2021-12-08
+          text: >-
+            Lorries have been stoned on the Batken road again. Bishkek is taking the matter to the secretariat, and has left room
+            on the complaint for an elder brother.
+      kept: "You blame Tajikistan. Dushanbe takes your portrait out of the guest house."
+      broken: "You grieve with both brotherly peoples. Bishkek asks how many brothers you have."
+      taken: "The old guard pays for new roofs in Batken"
+    winter-fuel:
+      holder: KGZ
+      thing: fuel
+      title: "Your spare fuel for its winter"
+      text: >-
+        The Toktogul reservoir is so low that you can see the old village. When Bishkek gets cold, it changes presidents. Lend
+        us fuel. You do not want that habit to spread.
+      bill: {office: 6}
+      calls:
+        - day: 2021-09-27
+          text: >-
+            Bishkek wants its fuel before the frost. Your own farmers are queuing for diesel in the middle of the harvest, and
+            can read the labels on the trains.
+        - day: 2021-12-13
+          text: >-
+            Bishkek has switched off its street lamps, and asks for the trains that you promised. In Zhanaozen, where they pump
+            the stuff, the price has gone up again.
+      kept: "Bishkek will be warm. In your own west, the drivers start a chat group."
+      broken: "You have none to spare. Bishkek burns coal, and coughs in your direction."
+      taken: "The old guard sends Bishkek coal from its own mines"
+    lorries:
+      holder: KGZ
+      title: "Its lorries waved through"
+      text: >-
+        We joined a customs union with you, and the queue got longer. Our apricots turn to jam at your border. Somebody there is
+        getting very rich. Is it you? No? Then open it.
+      bill: {office: 5}
+      calls:
+        - day: 2021-04-19
+          text: >-
+            Three hundred Kyrgyz lorries are standing at Ak-Tilek. You can clear them with one order. The men who lose by it were
+            all at your predecessor's birthday.
+        - day: 2021-11-25
+          text: >-
+            The queue at Ak-Tilek is nine kilometres long, and has its own barber. Your customs chief says that he needs to
+            consult. He does not say whom.
+      kept: "The barrier goes up. Several important families stop returning your calls."
+      broken: "You set up a working group. The drivers name a stray dog after it."
+      taken: "The old guard opens its own gate to Kyrgyz lorries"
+    side-with-dushanbe:
+      holder: TJK
+      thing: side
+      title: "Your side against Bishkek"
+      text: >-
+        We are the only Persians at a table of Turks, and we notice how the dishes are passed. When the Kyrgyz next provoke us,
+        show me that this is an alliance and not a family.
+      bill: {office: 2}
+      offends: KGZ
+      calls:
+        - day: 2021-05-19
+          when: "fired(kyrgyz_tajik_2021)"
+          text: >-
+            You are in Dushanbe, three weeks after the fighting at Batken. Ten thousand children have been lined up to wave. The
+            joint statement, which you are shown in the car, speaks of Kyrgyz aggression.
+        - day: 2021-12-09
+          text: >-
+            Bishkek has bought Turkish drones. Dushanbe wants you to call that a threat to an ally, and encloses a history of the
+            valley in six volumes, by its president.
+      kept: "You take Dushanbe's part. In Bishkek they picket your embassy."
+      broken: "You praise the ancient culture of both peoples. Dushanbe knows of only one."
+      taken: "The old guard hunts ibex with Dushanbe's ruling family"
+    afghan-border:
+      holder: TJK
+      thing: brigade
+      title: "Your brigade on the Afghan border"
+      text: >-
+        In the nineties a Kazakh battalion stood on my river, and seventeen of its sons fell in one gorge. I have not forgotten.
+        The Americans will not guard it. I have kept your place for you.
+      bill: {office: 2, troops: 0.2}
+      calls:
+        - day: 2021-08-24
+          when: "fired(taliban_2021)"
+          text: >-
+            Kabul has fallen, and white flags fly on the bridges of the Panj. Dushanbe asks for your air assault brigade. Its
+            barracks are three hours from Almaty, which is why you like it there.
+        - day: 2021-12-01
+          when: "fired(taliban_2021)"
+          text: >-
+            The Taliban have moved a battalion of suicide bombers to the river, or say so. Dushanbe wants your brigade before the
+            passes close. They open again in April.
+      kept: "The brigade goes south. It will not be back before the spring."
+      broken: "You send tents. Dushanbe has them counted, and publishes the number."
+      taken: "The old guard's spies share their files with Dushanbe"
+    no-wheat:
+      holder: TJK
+      title: "No wheat for the Taliban"
+      text: >-
+        Everybody is preparing to have tea with the Taliban. I alone have not forgotten what they are. They will eat your bread.
+        When the day comes, let them ask my pardon for it first.
+      bill: {office: 4, independence: 2}
+      calls:
+        - day: 2021-09-28
+          when: "fired(taliban_2021)"
+          text: >-
+            Your ambassador has been received in Kabul, and the Taliban will pay cash for flour. Dushanbe reminds you of your
+            word. Afghanistan buys more of your flour than the rest of the world together.
+        - day: 2021-12-21
+          when: "fired(taliban_2021)"
+          text: >-
+            A Taliban trade mission wants to come and sign for the winter's wheat. The millers of Kostanay have booked the
+            restaurant. Dushanbe asks whether you will be issuing the visas.
+      kept: "The trains stay in Kostanay, and the millers lay off their night shift."
+      broken: "You call it humanitarian wheat. Dushanbe asks why it has an invoice."
+      taken: "The old guard's mills give Dushanbe a year's credit"

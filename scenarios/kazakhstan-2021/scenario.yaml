@@ -1,0 +1,120 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# A featured start: Kazakhstan in the year before the rising of January 2022. See README.md.
+format: 4
+id: kazakhstan-2021
+title: "Kazakhstan: whose side are they on?"
+summary: "You have the title, and the old guard has the guns. There is one year to make five allies take your side."
+briefing: >-
+  The cap on fuel prices ends at the new year, and the old guard means to ride the riots. Your allies may send troops only if
+  they rule that a foreign hand is behind it, and any one of them can veto that.
+extends: real-timeline
+replace: [bookmarks, endings, measures, expect, events.kazakhstan_2022]
+remove: [cards]
+include: [calendar.yaml]
+
+parameters:
+  bargaining: 0  # visits are the only currency
+  routine_business: 0
+  calendar_pledge: 3.2
+  calendar_rival: 1.0
+
+events:
+  riots_are_internal:
+    title: "The allies agree that a riot is an internal affair, unless a foreign hand is behind it"
+    at: 2021-01-11
+    do: [{amend: {organisation: CSTO, set: {in_case_of: {revolt: aid, meddling: force}}}}]
+    source: "assumption: the amendments of 2010 are read narrowly; the appeal of January 2022 did plead a foreign hand"
+  kazakhstan_2022:
+    title: "January unrest in Kazakhstan"
+    at: 2022-01-04
+    crisis:
+      kind: unrest
+      target: KAZ
+      intensity: 0.8
+      external: 0.35
+      clarity: 0.6
+      men: 20000
+      cause: 0.6
+      holders: 8000
+      loyalty: 0.36
+      places:
+        almaty: {kind: city, name: Almaty, at: [76.9, 43.2], worth: 0.4, cover: 1.0, status: contested}
+        almaty-airport: {kind: airport, name: Almaty airport, at: [77.0, 43.4], worth: 0.1, status: contested}
+        astana: {kind: capital, name: Astana, worth: 0.3, cover: 1.5, people: 0.4, status: contested}
+        taraz: {kind: town, name: Taraz, at: [71.4, 42.9], worth: 0.1, cover: 1.0, people: 0.3, status: contested}
+    source: "real-timeline's rising of January 2022, without its recorded end and spread to the capital, which is an assumption"
+
+bookmarks:
+  two-presidents:
+    day: 2021-01-18
+    until: 2022-03-31
+    title: "Two Presidents"
+    line: "You have the title. Who has the allies?"
+    story: >-
+      The first president has retired, and kept the party, the security council and the spies. Fuel prices are freed at the
+      new year, and his people are waiting for the riots. Your police will not stand alone. Five allies can come, and each can veto.
+    scene: square
+    heat: 2
+    more: false
+    seats:
+      KAZ:
+        line: "One year to become the president they would save."
+        office: president
+        aims:
+          security:
+            title: "Security"
+            text: "How few cities and lives the rising costs."
+            score: "security(KAZ) / 100"
+            day: 2022-03-31
+            won: "The cities answer your telephone again."
+            lost: "The cities took their orders from somebody else."
+          office:
+            title: "Office"
+            text: "What is left of your standing at home."
+            score: "office(KAZ) / 100"
+            day: 2022-03-31
+            won: "There is one president now, and it is you."
+            lost: "When people say the president, they mean the other one."
+          independence:
+            title: "Independence"
+            text: "How little you have signed away."
+            score: "independence(KAZ) / 100"
+            day: 2022-03-31
+            won: "You can still say no in every direction."
+            lost: "Your foreign policy had many vectors. One is left."
+
+endings:
+  old-guard-returns:
+    title: "The Old Guard Returns"
+    condition: "overthrown(KAZ)"
+    text: "A newsreader announces that you have resigned for your health. The portraits never had to be changed."
+  one-president:
+    title: "One President"
+    condition: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
+    text: "The cities are quiet, the old guard is packing, and you owe no more than you can pay."
+  governor-general:
+    title: "The Governor-General"
+    condition: "security(KAZ) >= 50 and independence(KAZ) < 50"
+    text: "You are rid of the man who stood behind your chair. Several ambassadors stand there now."
+  quiet-streets:
+    title: "Quiet Streets, Closed Shutters"
+    condition: "security(KAZ) >= 50"
+    text: "Order is back. Nobody thanks you for it, and nobody says so aloud."
+  too-late:
+    title: "Guards for the Ashes"
+    condition: 'granted(kazakhstan_2022) >= "peacekeepers"'
+    text: "The council voted troops, and the cities burned all the same."
+  internal-affair:
+    title: "An Internal Affair"
+    text: "No ally came. They wish the brotherly people of Kazakhstan a speedy return to calm, under whomever."
+
+measures:
+  troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(kazakhstan_2022) >= "peacekeepers"'}
+  security: {title: "Kazakhstan's security", unit: points, expression: "security(KAZ)"}
+  office: {title: "The president's hold on office", unit: points, expression: "office(KAZ)"}
+  independence: {title: "Kazakhstan's independence", unit: points, expression: "independence(KAZ)"}
+
+expect:
+  vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
+  troops_matter: {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) >= "peacekeepers"', at_least: 65}
+  alone_is_costly: {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) < "peacekeepers"', at_most: 45}

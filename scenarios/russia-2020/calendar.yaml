@@ -1,0 +1,363 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# The asks, their bills and their scenes are invented, and so is the summit of April 2021. No line is a quotation.
+calendar:
+  state: RUS
+  opens: 2020-12-07
+  office: [60, 80]
+  independence: [55, 80]
+  rival: {name: "The West"}
+  crisis:
+    event: valuyki_2022
+    title: "Kyiv strikes back by autumn 2022"
+    ruling: "call it an attack on Russia"
+    until: 2023-01-30
+  acts:
+    - {visits: [2020-12-07, 2021-02-22], summit: {day: 2021-04-05, title: "The spring summit"}}
+    - {visits: [2021-06-28, 2021-08-09], summit: {day: 2021-09-16, title: "The Dushanbe summit"}}
+    - {visits: [2022-03-14, 2022-04-18], summit: {day: 2022-05-16, title: "The Moscow summit"}}
+  abroad:
+    to: CHN
+    title: "Fly to Beijing"
+    text: "A buyer for your gas who asks no favours yet. Your allies read about it in the papers."
+  allies:
+    BLR: {lean: -0.1, line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."}
+    ARM: {lean: 3.1, line: "You told us that the treaty stops at the recognised border. We wrote it down."}
+    KAZ: {lean: 2.6, line: "We follow with interest any theory by which a neighbour's provinces become yours."}
+    KGZ: {lean: 2.3, line: "A million of ours sweep your streets. Must they dig your trenches too?"}
+    TJK: {lean: 2.5, line: "We are a small nation, but an old one. You send us deputy ministers."}
+  motions:
+    joint-staff: {title: "Allied officers on your western border", text: "An attack becomes harder to deny", ease: 1.0, stance: 0.8}
+    one-veto: {title: "One veto cannot stop a ruling", text: "You keep your own veto", dissent: 1}
+    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "You keep your own veto", dissent: 2}
+  asks:
+    gas-for-minsk:
+      holder: BLR
+      thing: gas
+      title: "Gas at the price of Smolensk"
+      text: >-
+        We rotted in the same trenches, and I pay twice what Smolensk pays! Is it a different gas? Does it get tired on the way?
+        Gazprom has room for one discount. I have room for it too.
+      bill: {office: 5}
+      calls:
+        - day: 2021-11-30
+          text: >-
+            Europe is paying a thousand dollars for what Minsk wants at seventy. Its president has come to Sochi with a sack of
+            his own potatoes, and shows no sign of leaving.
+        - day: 2022-09-26
+          text: >-
+            Gazprom has lost its European customers, and the treasury is paying for a war. Minsk feels that this is the moment to
+            settle the price for three years.
+      kept: "Minsk gets its price. Smolensk, where the villages burn wood, hears of it."
+      broken: "You refer it to a commission. Minsk begins to speak of its European heritage."
+      taken: "The West hints at a port for Belarusian potash"
+    iskanders:
+      holder: BLR
+      thing: missiles
+      title: "Your spare missiles, under its command"
+      text: >-
+        Give me Iskanders. Not your crews with my flag on the door: mine, with my own button. I shall not press it. I only want
+        the Poles to wonder, and perhaps you a little.
+      bill: {independence: 5}
+      calls:
+        - day: 2021-11-15
+          text: >-
+            Minsk has driven migrants at the Polish wire, and now feels threatened by the Poles. It wants the launchers this
+            month. Your general staff asks who will be deciding when Russia goes to war with NATO.
+        - day: 2022-06-25
+          when: "fired(ukraine_2022)"
+          text: >-
+            Your army went to Kyiv through his country, and came back through it too. He has come to St Petersburg for the rent.
+            He has brought drivers for the launchers.
+      kept: "The launchers go west. Your next war can now be started in Minsk."
+      broken: "You send a model, in a walnut case. He shows it on television."
+      taken: "The West opens a quiet channel to Minsk"
+    union-state:
+      holder: BLR
+      title: "No more talk of one state"
+      text: >-
+        Your people keep bringing me road maps, and every road ends in the Kremlin. One currency, one parliament, and I am what,
+        a governor? Burn the last map, and I am your brother for life.
+      bill: {office: 2, independence: 3}
+      calls:
+        - day: 2021-11-04
+          text: >-
+            The union programmes are to be signed today. He has never been weaker, and your staff has waited twenty years for
+            this morning. His copy has come back with the political chapter torn out.
+        - day: 2022-10-10
+          text: >-
+            Minsk will discuss a joint army group, once it has a letter saying that Belarus will never be asked to join Russia.
+            It has noticed that you have been adding provinces.
+      kept: "You sign away the union. Twenty years of subsidies have bought a neighbour."
+      broken: "The chapter stays in. He develops a cold that lasts through three meetings."
+      taken: "The West calls him president again, once, by telephone"
+    name-baku:
+      holder: ARM
+      title: "Your word against Baku"
+      text: >-
+        You are our ally, and you call yourself a mediator. Can a man be both? When they cross our border, say who crossed
+        it. One sentence, with a subject and a verb.
+      bill: {independence: 3}
+      offends: KAZ
+      calls:
+        - day: 2021-05-17
+          when: "fired(syunik_2021)"
+          text: >-
+            Azerbaijani soldiers are camped inside Syunik, and Yerevan is waiting for its sentence. Ankara would take it
+            personally. So would Kazakhstan, whose other road to the sea runs through Baku.
+        - day: 2022-09-14
+          when: "fired(armenia_sept_2022)"
+          text: >-
+            Shells have fallen on Jermuk, and Yerevan has telephoned three times in one night. Half of what you can still import
+            comes through Turkey and Azerbaijan. The Turkic capitals are listening.
+      kept: "You name Azerbaijan. Your lorries begin to wait at its border."
+      broken: "You urge both sides to show restraint. Yerevan invites the American ambassador to dinner."
+      taken: "The West says the sentence that Yerevan wanted"
+    arms-for-yerevan:
+      holder: ARM
+      thing: missiles
+      title: "Your spare missiles, already paid for"
+      text: >-
+        Our air defence lies in a scrapyard in Baku, where they show it to schoolchildren. We will pay for more in advance. We
+        ask for something unusual: that it then arrives.
+      bill: {office: 3, troops: 0.15}
+      calls:
+        - day: 2021-11-17
+          text: >-
+            Armenia lost more posts yesterday, and asks where its batteries are. They are on a train, with their instructors.
+            Your general staff has pencilled the same train in for Belgorod.
+        - day: 2022-09-19
+          text: >-
+            Armenia's defence minister has come with the receipt. The batteries that he paid for exist, and are at present all
+            that covers the railway at Valuyki.
+      kept: "The batteries go south with their crews. There is a gap in the sky over Valuyki."
+      broken: "You keep the missiles and the money. Yerevan sends a buyer to Delhi."
+      taken: "The West offers Yerevan French radars"
+    guards-for-syunik:
+      holder: ARM
+      thing: brigade
+      title: "Your last reserve, on its border"
+      text: >-
+        You have had a base with us for a quarter of a century, and it has watched two wars from the window. Put a brigade where
+        the shooting is. They would not dare, if it were you.
+      bill: {office: 3, troops: 0.25}
+      calls:
+        - day: 2021-08-26
+          text: >-
+            Baku has closed Armenia's road to Iran for two days, to see what you would do. Yerevan has marked out posts for a
+            brigade. The only one to spare is the reserve of your western border.
+        - day: 2022-09-20
+          text: >-
+            Yerevan expects another attack before the snow, and asks for the brigade. After the retreat from Kharkiv it is the
+            only one behind Valuyki that still has its lorries.
+      kept: "The brigade flies to Syunik. Its trenches at home are handed to cadets."
+      broken: "You send a fact-finding mission. Yerevan already had the facts."
+      taken: "The West offers Yerevan monitors with binoculars"
+    gas-for-yerevan:
+      holder: ARM
+      thing: gas
+      title: "Cheap gas after its defeat"
+      text: >-
+        You own our pipes, our railway and the meter on my wall. We have lost a war and have refugees in every school. Could the
+        ally have a word with the owner?
+      bill: {office: 3}
+      calls:
+        - day: 2021-12-13
+          text: >-
+            Gazprom's contract with Armenia runs out this month, and it wants more. It has one discount in its budget. Yerevan
+            has already announced who is getting it.
+        - day: 2022-10-03
+          text: >-
+            Yerevan is full of your own young men, who have doubled the rents. Its government asks whether, as it is heating
+            them, it might have the discount.
+      kept: "Armenia gets the discount. Your talk shows ask what it has done to deserve it."
+      broken: "You explain that Gazprom is a private company. Yerevan laughs for some time."
+      taken: "The West pledges Armenia two billion euros"
+    pipeline:
+      holder: KAZ
+      title: "Hands off its pipeline"
+      text: >-
+        Four fifths of our oil exports cross your land to Novorossiysk. We have observed that the weather there depends on our
+        statements. A treaty might improve the climate.
+      bill: {independence: 5}
+      calls:
+        - day: 2021-08-12
+          text: >-
+            Some oil has been spilt at Novorossiysk, and your inspectors could close the terminal for as long as you like.
+            Kazakhstan has sent over the treaty under which they could not.
+        - day: 2022-07-06
+          when: "fired(ukraine_2022)"
+          text: >-
+            Kazakhstan's president has declined to recognise your Donbas republics, on your own stage. A district judge is ready
+            to close his pipeline for a month. You did promise.
+      kept: "The oil flows whatever Kazakhstan says. It begins to say more."
+      broken: "The terminal closes over its paperwork. Kazakhstan orders tankers for the Caspian."
+      taken: "The West pays for a route across the Caspian"
+    northern-border:
+      holder: KAZ
+      title: "Silence about its north"
+      text: >-
+        Certain of your deputies describe our northern provinces as a gift from Russia. We are sure that they speak only for
+        themselves. It would be reassuring to see one of them lose something.
+      bill: {office: 5}
+      calls:
+        - day: 2021-08-18
+          text: >-
+            Your talk shows have spent a week on the sufferings of Russians in Kazakhstan, with maps. The ratings are splendid,
+            and the Duma election is next month. Kazakhstan asks you to switch it off.
+        - day: 2022-08-02
+          text: >-
+            A post under the name of one of your highest officials calls Kazakhstan an artificial state. He says that he was
+            hacked. Kazakhstan would like him dismissed, for carelessness with passwords.
+      kept: "You disown your patriots in public. They have long memories, and channels."
+      broken: "You speak of freedom of opinion. Kazakhstan raises its defence budget."
+      taken: "The West and Ankara vouch for Kazakhstan's borders"
+    gas-for-the-north:
+      holder: KAZ
+      thing: gas
+      title: "Cheap gas for its northern towns"
+      text: >-
+        Our north burns coal, and your pipes end just across the border. We would welcome them at a friendly price, provided that
+        the pipes became ours. We mention that China has also called.
+      bill: {office: 3, independence: 2}
+      offends: BLR
+      calls:
+        - day: 2021-10-07
+          text: >-
+            The contract for northern Kazakhstan is ready, at a price below what Belarus pays. Minsk has obtained a copy, and its
+            president is said to have broken a hockey stick.
+        - day: 2022-10-13
+          text: >-
+            You are in Astana, where nobody met you at the aircraft but the prime minister. The gas contract is on the table.
+            Minsk has asked to be told the figure.
+      kept: "Kazakhstan gets the discount and the pipes. Minsk gets the news."
+      broken: "You insist on owning the pipes. Kazakhstan thanks you, and returns China's call."
+      taken: "The West's oil firms promise Kazakhstan a gas plant"
+    side-with-bishkek:
+      holder: KGZ
+      thing: side
+      title: "Your side against Dushanbe"
+      text: >-
+        You arm us, you arm them, and then you are sorry for our loss. The maps of that border are in your archive. Take them
+        out, and say who is standing on whose land.
+      bill: {independence: 2}
+      offends: TJK
+      calls:
+        - day: 2021-05-04
+          when: "fired(kyrgyz_tajik_2021)"
+          text: >-
+            Batken is burying its dead. Tajikistan's president is to be your only foreign guest on Victory Day, and Bishkek asks
+            whether you will say it before the parade or after.
+        - day: 2022-09-18
+          when: "fired(kyrgyz_tajik_sept_2022)"
+          text: >-
+            Rockets have hit Batken, and more than a hundred thousand people have fled. Both armies fired your ammunition.
+            Bishkek wants the archive opened today.
+      kept: "You find for Bishkek. Dushanbe shows a Chinese general the land next to your base."
+      broken: "The maps turn out to be under restoration. Bishkek cancels your exercise."
+      taken: "The West sends Bishkek aid for Batken"
+    migrants:
+      holder: KGZ
+      title: "An amnesty for its migrants"
+      text: >-
+        A third of our economy is sent home from your building sites. Your police treat our boys as a cash machine, then ban
+        them for five years. Tear up the blacklist. It costs you nothing.
+      bill: {office: 4}
+      calls:
+        - day: 2021-09-06
+          text: >-
+            The amnesty for seventy thousand Kyrgyz is ready to sign, two weeks before the Duma election. There has just been a
+            brawl in Moscow, and every party is against migrants.
+        - day: 2022-09-27
+          when: "fired(mobilisation_2022)"
+          text: >-
+            Your recruiters have set up a desk in Moscow's migration centre. Bishkek wants its citizens pardoned and left alone,
+            in the week in which you are calling up your own.
+      kept: "The blacklist is torn up. Your patriots ask whose president you are."
+      broken: "The raids go on. Every village in Kyrgyzstan has the video."
+      taken: "The West offers the Kyrgyz visas to pick fruit"
+    missiles-for-bishkek:
+      holder: KGZ
+      thing: missiles
+      title: "Your spare missiles for Batken"
+      text: >-
+        You have had an air base with us for years, rent free, more or less. We have an air defence too: he is called Bakyt, and
+        he has binoculars. Give us something that goes up.
+      bill: {office: 2}
+      offends: TJK
+      calls:
+        - day: 2021-05-24
+          when: "fired(kyrgyz_tajik_2021)"
+          text: >-
+            Tajik helicopters flew over Batken in April, and nothing could be done about it. Kyrgyzstan's president has come to
+            Sochi for the missiles. Dushanbe asks against whom an ally needs them.
+        - day: 2022-08-22
+          text: >-
+            Both sides are digging in at Batken. Bishkek has poured the concrete for your launchers, and it faces south, towards
+            another member of the alliance.
+      kept: "One ally can now shoot down another, with your compliments."
+      broken: "You send a catalogue. Bishkek buys Turkish drones."
+      taken: "The West lets Ankara sell Bishkek drones"
+    side-with-dushanbe:
+      holder: TJK
+      thing: side
+      title: "Your side against Bishkek"
+      text: >-
+        I have been your friend through five Kyrgyz presidents. They come, they shout, they flee to Minsk or go to prison. When
+        there is trouble at Vorukh, consider which of us will still be here.
+      bill: {independence: 2}
+      offends: KGZ
+      calls:
+        - day: 2021-05-08
+          when: "fired(kyrgyz_tajik_2021)"
+          text: >-
+            He has come for Victory Day, the only president who did, a week after his army burned Kyrgyz villages. He would like
+            to stand next to you, and to hear you call it self-defence.
+        - day: 2022-10-04
+          text: >-
+            Tajikistan's president turns seventy tomorrow. He expects an order for strengthening regional peace, with a citation
+            that mentions Vorukh. In Batken they are still clearing the rubble.
+      kept: "You honour him as a peacemaker. Bishkek sends a deputy minister to your birthday."
+      broken: "You send a vase. It is displayed in a corridor."
+      taken: "The West builds Dushanbe new border posts"
+    base-201:
+      holder: TJK
+      thing: brigade
+      title: "Your last reserve, on the Panj"
+      text: >-
+        I gave you a base until 2042 and asked no rent. I do count the men in it. When the Afghans come to the river, I wish to
+        count more of them, and not fewer.
+      bill: {office: 3, troops: 0.25}
+      calls:
+        - day: 2021-08-24
+          when: "fired(taliban_2021)"
+          text: >-
+            Kabul has fallen, and the Taliban are taking photographs on the bridges of the Panj. Dushanbe wants a brigade, for
+            good. Your general staff had been keeping that one for the west.
+        - day: 2022-09-08
+          when: "fired(ukraine_2022)"
+          text: >-
+            You have quietly taken fifteen hundred men from the base for Ukraine, and Dushanbe has counted. It wants them
+            replaced from the only reserve that you have, which is at Valuyki.
+      kept: "The brigade watches an empty river, three thousand kilometres from Valuyki."
+      broken: "The barracks stay half empty. Dushanbe holds an exercise with the Americans."
+      taken: "The West sends Dushanbe drones for the river"
+    respect:
+      holder: TJK
+      title: "To be consulted, as an equal"
+      text: >-
+        You receive the Taliban in Moscow, and I learn of it from television. I do not ask for money. I ask that on Afghanistan
+        you do nothing until you have heard me, to the end.
+      bill: {independence: 4}
+      calls:
+        - day: 2021-10-19
+          when: "fired(taliban_2021)"
+          text: >-
+            A Taliban delegation lands in Moscow tomorrow. Your diplomats have worked on it for seven years. Dushanbe has been
+            consulted, as you promised, and says no.
+        - day: 2022-10-14
+          text: >-
+            At the table in Astana, Tajikistan's president has been lecturing you on respect for seven minutes, on camera. He
+            wants your oil deal with the Taliban cancelled. He has paused for your answer.
+      kept: "You give way. Your Afghan policy is now made in Dushanbe."
+      broken: "You thank him for his frankness, and go ahead. He tells the story to every visitor."
+      taken: "The West receives him in Paris, with the horse guards"
