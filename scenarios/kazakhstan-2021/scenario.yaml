@@ -34,15 +34,16 @@ events:
       external: 0.35
       clarity: 0.6
       men: 20000
-      cause: 0.6
-      holders: 8000
+      cause: 0.62
+      united: true
+      holders: 4000
       loyalty: 0.36
       places:
         almaty: {kind: city, name: Almaty, at: [76.9, 43.2], worth: 0.4, cover: 1.0, status: contested}
         almaty-airport: {kind: airport, name: Almaty airport, at: [77.0, 43.4], worth: 0.1, status: contested}
-        astana: {kind: capital, name: Astana, worth: 0.3, cover: 1.5, people: 0.4, status: contested}
+        astana: {kind: capital, name: Astana, worth: 0.3, cover: 1.5, people: 0.4, status: held}
         taraz: {kind: town, name: Taraz, at: [71.4, 42.9], worth: 0.1, cover: 1.0, people: 0.3, status: contested}
-    source: "real-timeline's rising of January 2022, without its recorded end and spread to the capital, which is an assumption"
+    source: "real-timeline's rising of January 2022, without its recorded end; a better organised crowd and half the police are assumptions"
 
 bookmarks:
   two-presidents:
