@@ -16,12 +16,14 @@ from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
+from sim.orders.prices import open_crisis_index
 from sim.orders.troop_orders import side_of, theatre_of
 from sim.report.ruling_view import RulingView
 from sim.theatre.commands import obey
 from sim.utils.messages import Message, join_messages
-from sim.vocab import kinds, law
+from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.world.crises.cases import measures_in_crisis
 
 TOPICS = ("appeal", "reserves", "terms")
 HEADINGS = {
@@ -100,7 +102,7 @@ class Wars(Subject):
         return tuple(answer for answer in answers if self.game.try_order(answer.order) is None)
 
     @slow_query
-    def forecasts(self, topic: str, crisis: int) -> Callable[[], dict[str, WarForecast]]:
+    def rehearse(self, topic: str, crisis: int) -> Callable[[], dict[str, WarForecast]]:
         """Return the forecast of each of the `options` by its id."""
         game, answers = self.game, self.options(topic, crisis)
         space, setting, names, slot = self.sealed_world().fork(), game.setting, game.names, theatre_of(game.space, crisis)
@@ -131,9 +133,11 @@ class Wars(Subject):
             return WarPlan((), talks if order == talks else None)
         return WarPlan((order,), talks if is_suing(self.game, crisis, str(self.seat)) else None)
 
-    def _crisis_row(self, crisis: int) -> np.ndarray:
-        crises = self.game.space.world.crises
-        return crises[crises["serial"] == crisis]
+    def _needs_ruling(self, crisis: int, measure: str) -> bool:
+        """Return whether the alliance's charter bars a measure in a crisis as it stands."""
+        space = self.game.space
+        lawful, _ = call(measures_in_crisis, space.world, space.world.now["focus"].item(0), open_crisis_index(space, crisis))
+        return not int(lawful) >> kinds.INSTRUMENTS.index(measure) & 1
 
     def _chance_of_troops(self, crisis: int) -> float | None:
         """Return the chance that the calendar has computed exactly, unless the council has already heard the case."""
@@ -148,7 +152,7 @@ class Wars(Subject):
         if decision is None or decision.subject != crisis:
             return ()
         troops = Message("Only the members that vote yes send troops.")
-        if (self._crisis_row(crisis)["ruling"] == law.UNRULED).all():
+        if self._needs_ruling(crisis, calendar.entry.crisis.measure):
             needed = Message("The council must {}.", calendar.say(calendar.entry.crisis.ruling))
             troops = join_messages(" ", (needed, troops, Message("If it refuses, it turns to lesser help.")))
         weaker = next((option for option in WEAKER if option in decision.options), "")
