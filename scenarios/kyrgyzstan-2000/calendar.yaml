@@ -25,7 +25,7 @@ calendar:
     ARM: {lean: 1.6, line: "We wish you well. We had to look for Batken on the map."}
     TJK: {lean: -3.3, line: "An attack from abroad? From which abroad? Be careful how you answer."}
   motions:
-    observers: {title: "Observers on the passes", text: "They will see where the raiders come from", ease: 2.0, stance: 1.4}
+    observers: {title: "Observers on the passes", text: "They will see where the raiders come from", ease: 2.3, stance: 1.2}
     one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}
   asks:
     airfield:
@@ -50,7 +50,7 @@ calendar:
       text: >-
         I am holding an election, and the West has already decided that it was stolen. They call you an island of democracy.
         So let the island say that my ballot boxes are clean.
-      bill: {office: 2, independence: 2}
+      bill: {office: 1, independence: 1}
       calls:
         - day: 2000-05-02
           text: >-
@@ -80,7 +80,7 @@ calendar:
       text: >-
         Every year the Islamic Conference calls us aggressors, and every year our ally Kyrgyzstan raises its hand. You want a
         word from us. We want one less from you.
-      bill: {office: 3}
+      bill: {office: 2}
       offends: KAZ
       calls:
         - day: 2000-05-10
@@ -96,7 +96,7 @@ calendar:
       text: >-
         The raiders winter in our mountains. We know, and we cannot touch them without restarting our civil war. Say that they
         come from Afghanistan, and we shall say it with you.
-      bill: {office: 4}
+      bill: {office: 2}
       calls:
         - day: 2000-04-10
           text: >-

@@ -58,9 +58,8 @@ bookmarks:
     title: "Tutorial"
     line: "What will you pledge, so that they come?"
     story: >-
-      Last summer, fighters from camps across the border held villages in Batken for two months. No ally sent a soldier. The
-      fighters will be back in August, and your army cannot stop them alone. Uzbekistan has left the alliance, and its
-      government in Tashkent wants no allied troops next door.
+      Last summer, raiders from across the border held villages in Batken for two months, and no ally sent a soldier. The raiders
+      will be back in August. Uzbekistan has left the alliance, and its rulers in Tashkent want no allied troops next door.
     scene: pass
     heat: 1
     more: false

@@ -21,7 +21,7 @@ from sim.gui.screens.summit.canvas import PAGE, Canvas
 from sim.gui.settings import Settings, save_settings
 
 STATE = "KGZ"
-SEED = 1
+SEED = 4
 """Fixed, so that the manual describes the game that a newcomer sees. The advice does not depend on it."""
 HEIGHT, MARGIN, TITLE_WIDTH, BUTTON_WIDTH = 78.0, 22.0, 150.0, 176.0
 """Lengths of the strip, in the page units of a `Canvas`."""

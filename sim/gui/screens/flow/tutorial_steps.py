@@ -208,7 +208,7 @@ def recommendation(view: View, board: Board, best: Answer) -> str:
             kept=percent(best.after.ruling), broken=percent(broken.after.ruling),
         )  # fmt: skip
     if best.id == "call:break":
-        return translate("Your advisers would break your word: the ruling {shift}, and you save the bill.", shift=shift)
+        return translate("Your advisers count on the summit, and would break your word. The ruling: {shift}.", shift=shift)
     if best.id.startswith("summit:table:"):
         return translate(
             "Your advisers would table “{motion}”: it passes with a chance of {chance}.",
