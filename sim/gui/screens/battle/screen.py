@@ -4,6 +4,7 @@ A player in command is stopped for a turn only if an order would make a differen
 can watch it here. In hot-seat games, each player gives orders in turn before the day is simulated.
 """
 
+from collections.abc import Callable, Hashable
 from typing import Any
 
 from sim.game.battles.battle import HANDED_OVER, TAKEN_OVER, Battle, fight, fights_of, is_left, next_turn
@@ -344,7 +345,7 @@ class Operations:
         state = (position, front.orders, front.unit, front.place, front.plain is None)
         progress = (front.chosen, front.weighing.known, front.weighing.best is None)
         self.map.draw(ui, front, places, state)
-        panels = {
+        panels: dict[str, tuple[Hashable, Callable[[], None]]] = {
             "places": ((position, front.place), lambda: places_panel(ui, front, places["places"])),
             "allies": ((position, not front.orders), lambda: allies_panel(ui, view, front, places["allies"])),
             "coming": ((state, front.ordered is None), lambda: coming_panel(ui, self, front, places["coming"])),
