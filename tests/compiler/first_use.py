@@ -117,6 +117,7 @@ def subjects_today(game: Game) -> dict[str, object]:
         "breach": motion and (Order(STATE, "vote", "no", motion), "a warning"), "amend": game.names.organisations[0],
         "vote": game.rulings[-1].serial if game.rulings else None,
         "decision": next((one.serial for one in game.waiting(STATE) if one.kind != "vote"), None),
+        "aim": next((goal for goal in game.goals(STATE) if goal.result != "open"), None),
         "amount": next((one for one in actions if one.value_span is not None), None),
         "sure": next((one for one in actions if one.value_span is None), None),
     }  # fmt: skip
@@ -125,7 +126,7 @@ def subjects_today(game: Game) -> dict[str, object]:
 def open_panels(game: Game) -> None:
     """Open each panel and dialog that has not been opened yet and has something to show today."""
     subjects = subjects_today(game)
-    wanted = {"council", *registry.PANELS, *dialogs.DIALOGS} - USED["opened"]
+    wanted = {"council", "aim", *registry.PANELS, *dialogs.DIALOGS} - USED["opened"]
     names = sorted(name for name in wanted if subjects.get(name, "") is not None)
     if not names:
         return
@@ -133,7 +134,7 @@ def open_panels(game: Game) -> None:
     view = stage.app.top.view
     for name in names:
         view.asked_card, view.dialog = "", None
-        if name in dialogs.DIALOGS:
+        if name in (*dialogs.DIALOGS, *dialogs.SCENES):
             view.dialog = (name, subjects.get(name))
         else:
             view.open(name, subjects.get(name) or None)

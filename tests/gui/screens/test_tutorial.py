@@ -78,7 +78,7 @@ def test_following_the_advice_teaches_every_lesson_and_brings_the_allies(languag
     screen = play(stage, lambda control: check_strip(stage))
     ending = stage.app.top
     assert screen.tutorial.known == [*LESSONS]
-    assert isinstance(ending, CalendarEnding) and screen.game.named_ending == screen.game.scenario.endings["they-came"], NEW_SEED
+    assert isinstance(ending, CalendarEnding) and screen.game.named_ending.name == "they-came", NEW_SEED
     ending.wait()
     assert ending.expected.outcomes.score > ending.ministers_expected.outcomes.score + 5
     stage.key("return")
@@ -90,12 +90,11 @@ def expected_score(seed: int, choose_by: Callable) -> float:
     """Return the score to expect after the summit, for a player who takes the `max` or the `min` of the planner's values."""
     table = Table.start(TUTORIAL, STATE, tutorial_start().bookmark, seed, ask=("decision",))
     seen = Calendar(table.game, STATE)
-    while True:
-        values, is_last = seen.plan(futures=FUTURES).result(), seen.decision().kind == "summit"
+    while table.question is not None and seen.stage == "open":
+        values = seen.plan(futures=FUTURES).result()
         move = choose_by(values, key=values.get)
-        if is_last:
-            return values[move]
         table.play(move)
+    return values[move]
 
 
 def test_the_advice_beats_the_opposite_advice():
