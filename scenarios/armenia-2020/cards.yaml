@@ -134,13 +134,13 @@ cards:
     title: "A queue at Upper Lars"
     text: >-
       Since you broke your word to Moscow, its inspectors have found something wrong with every Armenian lorry. The drivers'
-      families are outside your door. A Russian company mentions that it has always admired your power grid.
+      families are outside your door. A Russian company mentions that it has always admired your copper mine.
     stake: "What is Moscow's forgiveness worth?"
     answers:
       sell:
-        title: "Sell the grid"
+        title: "Sell the mine"
         works:
-          says: "The lorries are found to be in order. Your lights are now switched on in Moscow."
+          says: "The lorries are found to be in order. Your largest taxpayer now reports to Moscow."
           do: [shift: {independence: me, by: -5}, shift: {stance: [RUS, me], by: 0.8}]
       reroute:
         title: "Look for other markets"

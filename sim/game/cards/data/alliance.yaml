@@ -426,56 +426,6 @@ an-old-favour:
         do: [set: {debt: [me, whom], to: 0}, shift: {grievance: [whom, me], by: 0.15}]
   leave: {says: "The debt stands."}
 
-friends-prices:
-  when: leads(me, alliance) and in_force(alliance)
-  calm: true
-  speaker: {office: minister, line: "We lose on every tank, but we make it up in friends."}
-  title: "Arms at friends' prices"
-  text: "Cheap arms are one reason why members stay in your alliance. Your factories would rather charge them the full price."
-  stake: "What membership is worth to the others"
-  answers:
-    cheaper:
-      title: "Deepen the discount"
-      act: money
-      costs: {treasury: 2}
-      works:
-        says: "Members buy your arms more cheaply."
-        do: [shift: {arms_discount: alliance, by: 0.15}, shift: {cohesion: alliance, by: 0.03}]
-    dearer:
-      title: "Cut the discount"
-      act: money
-      when: arms_discount(alliance) > 0.1
-      costs: {treasury: -2}
-      works:
-        says: "Members pay more for your arms, and grumble together."
-        do: [shift: {arms_discount: alliance, by: -0.15}, shift: {cohesion: alliance, by: -0.04}]
-  leave: *nothing
-
-one-more-chair:
-  whom: neighbour
-  when: status(me, alliance) == "member" and not member(whom, alliance) and affinity(whom, leader) > 0.25 and affinity(me, whom) > 0.2 and gdp(whom) < gdp(leader)
-  calm: true
-  speaker: {office: foreign minister, line: "One more army. Also one more opinion."}
-  title: "A chair for {whom}?"
-  text: "{whom} is your neighbour and friend, but no ally. As a member it could be asked to defend you, and you to defend it. It decides whether to apply, and the council whether to admit it."
-  stake: "The size of the alliance"
-  answers:
-    invite:
-      title: "Have it invited"
-      costs: {influence: 2}
-      works:
-        says: "{whom} has been invited to apply."
-        do: [invite: {organisation: alliance, state: whom}]
-    court:
-      title: "Win over its public first"
-      act: money
-      costs: {treasury: 1}
-      days: 45
-      works:
-        says: "The alliance is better liked in {whom}."
-        do: [shift: {opinion: [whom, alliance], by: 0.1}]
-  leave: *nothing
-
 the-leaders-war:
   whom: leader
   when: member(me, alliance) and engaged(whom) > 0.35 and not at_war(me, whom)

@@ -148,28 +148,6 @@ the-generals-have-a-plan:
         do: [shift: {boldness: me, by: -0.2}, shift: {stability: me, by: -0.02}, shift: {affinity: [me, whom], by: 0.05}]
   leave: {says: "The plan goes back into the safe."}
 
-a-war-next-door:
-  whom: party_to_a_war
-  rate: 0.5
-  calm: true
-  speaker: {office: foreign minister, line: "Both sides still take our calls."}
-  title: "{whom} is under fire"
-  text: "{trouble}. You are no party to the fighting, so you could mediate. You could also take the side of {whom}, which would remember it."
-  stake: "How long the fighting lasts"
-  answers:
-    mediate:
-      title: "Offer to mediate"
-      order: {kind: mediate}
-      works: {says: "Your envoy is on the way to both capitals."}
-    side:
-      title: "Send aid to the side attacked"
-      act: aid
-      order: {kind: pay, option: aid}
-      works:
-        says: "You have sent aid. {whom} owes you a favour."
-        do: [shift: {debt: [whom, me], by: 0.15}]
-  leave: {says: "You call on both sides to show restraint."}
-
 people-at-the-bridge:
   whom: neighbour
   when: crises(whom) > 0 and stability(whom) < 0.3 and not at_war(me, whom)
@@ -344,7 +322,7 @@ the-lease:
 
 trouble-at-the-gate:
   whom: host
-  when: base_open(base) and not at_war(me, whom) and (opinion(whom, alliance) < 0.55 or affinity(me, whom) < 0.5)
+  when: base_open(base) and allied(me, whom) and not at_war(me, whom) and (opinion(whom, alliance) < 0.55 or affinity(me, whom) < 0.5)
   calm: true
   speaker: {office: commander, line: "They come every Sunday. They bring their own eggs."}
   title: "A crowd at your base"
@@ -381,15 +359,15 @@ a-new-face:
       title: "Be the first to visit"
       costs: {influence: 1}
       works:
-        says: "Old quarrels with {whom} count for less."
-        do: [shift: {affinity: [me, whom], by: 0.08}, shift: {grievance: [whom, me], by: -0.1}]
+        says: "Old quarrels with {whom} count for less. The pictures go down well at home."
+        do: [shift: {affinity: [me, whom], by: 0.08}, shift: {grievance: [whom, me], by: -0.1}, shift: {legitimacy: me, by: 0.02}]
     aid:
       title: "Help it through its first winter"
       act: aid
       order: {kind: pay, option: aid}
       works:
-        says: "You have sent aid. The new government is steadier, and owes you."
-        do: [shift: {stability: whom, by: 0.03}, shift: {debt: [whom, me], by: 0.2}]
+        says: "You have sent aid. The new government is steadier, and owes you. Your border towns are calmer."
+        do: [shift: {stability: whom, by: 0.03}, shift: {stability: me, by: 0.02}, shift: {debt: [whom, me], by: 0.2}]
   leave: {says: "You send the usual telegram."}
 
 a-poet-in-exile:
