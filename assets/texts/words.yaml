@@ -52,4 +52,4 @@ Rival: "After each visit it meets one open ask, where that hurts you most. That 
 Call: "On each of its occasions a pledge is called with a chance of {call_chance}. Keep it and pay the bill, or break it and lose the support that it won."
 Red line: "Keeping some pledges turns a third member against you. Pledging them does not."
 Summit: "You may table one motion that eases the ruling. Failure costs {rebuff} office. A member that votes no loses what you pledged to it."
-Outcomes: "Security, office and independence. In a start with a calendar your score is their mean. The screens show what to expect after the crisis."
+Outcomes: "Security, office and independence. In a start with a calendar your score is their mean. The screens show what to expect after the crisis. Cards trade office or independence for an ally's goodwill."

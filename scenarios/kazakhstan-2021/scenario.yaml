@@ -8,9 +8,8 @@ briefing: >-
   The cap on fuel prices ends at the new year, and the old guard means to ride the riots. Your allies may send troops only if
   they rule that a foreign hand is behind it, and any one of them can veto that.
 extends: real-timeline
-replace: [bookmarks, endings, measures, expect, events.kazakhstan_2022]
-remove: [cards]
-include: [calendar.yaml]
+replace: [bookmarks, cards, endings, measures, expect, events.kazakhstan_2022]
+include: [calendar.yaml, cards.yaml]
 
 parameters:
   bargaining: 0  # visits are the only currency

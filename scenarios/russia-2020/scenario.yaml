@@ -8,16 +8,15 @@ briefing: >-
   The invasion of Ukraine is decided, and it will go badly. By the autumn of 2022 Kyiv will strike back, across a border that you
   have blurred yourself. Your allies may send troops only if they call that an attack on Russia, and any one of them can veto.
 extends: real-timeline
-replace: [bookmarks, endings, measures, expect, events.ukraine_2022, events.luhansk_2022, events.donetsk_2022]
+replace: [bookmarks, cards, endings, measures, expect, events.ukraine_2022, events.luhansk_2022, events.donetsk_2022]
 remove:  # the war in Ukraine is not fought on the map, and these events need it there
-  - cards
   - events.donbas_2022
   - events.donbas_2022_offer
   - events.kursk_2024
   - events.kursk_retaken_2025
   - events.ukraine_talks_postponed_2026
   - events.war_goes_on_2024
-include: [calendar.yaml]
+include: [calendar.yaml, cards.yaml]
 
 parameters:
   bargaining: 0  # visits are the only currency
