@@ -10,6 +10,7 @@ from sim.game.turns.fights import Fights
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
 from sim.game.turns.votes import is_worth_asking
 from sim.game.turns.wars import due_question, renew_offer
+from sim.game.view.calendar import Calendar
 from sim.game.view.wars import Wars
 from sim.orders.dispatch import OpenDecision
 from sim.world.layout import World
@@ -97,13 +98,13 @@ class Schedule:
     def _is_put(self, vote: Turn) -> bool:
         key = self._key(vote)
         if key not in self.worth:
-            self.worth[key] = not self._is_own_appeal(vote) and is_worth_asking(self.game, vote.seat, int(vote.subject))
+            self.worth[key] = not self._is_in_last_crisis(vote.seat) and is_worth_asking(self.game, vote.seat, int(vote.subject))
         return self.worth[key]
 
-    def _is_own_appeal(self, vote: Turn) -> bool:
-        """Return whether a vote is on the seat's appeal in its announced crisis, for which the time to bargain is over."""
-        motions, seen = self.game.space.world.proposals, Wars(self.game, vote.seat)
-        return any(map(seen.is_announced, motions["crisis"][motions["serial"] == vote.subject].tolist()))
+    def _is_in_last_crisis(self, seat: str) -> bool:
+        """Return whether the crisis that ends a seat's calendar has begun. The time to bargain is then over."""
+        calendar = Calendar(self.game, seat)
+        return calendar.exists and calendar.stage == "crisis"
 
     def is_with_staff(self, seat: str, crisis: int) -> bool:
         """Return whether a seat is asked `WAR_KINDS` about a fight, instead of its turns."""

@@ -133,7 +133,7 @@ class Wars(Subject):
             return WarPlan((), talks if order == talks else None)
         return WarPlan((order,), talks if is_suing(self.game, crisis, str(self.seat)) else None)
 
-    def _needs_ruling(self, crisis: int, measure: str) -> bool:
+    def _is_barred(self, crisis: int, measure: str) -> bool:
         """Return whether the alliance's charter bars a measure in a crisis as it stands."""
         space = self.game.space
         lawful, _ = call(measures_in_crisis, space.world, space.world.now["focus"].item(0), open_crisis_index(space, crisis))
@@ -152,10 +152,10 @@ class Wars(Subject):
         if decision is None or decision.subject != crisis:
             return ()
         troops = Message("Only the members that vote yes send troops.")
-        if self._needs_ruling(crisis, calendar.entry.crisis.measure):
+        if self._is_barred(crisis, calendar.entry.crisis.measure):
             needed = Message("The council must {}.", calendar.say(calendar.entry.crisis.ruling))
             troops = join_messages(" ", (needed, troops, Message("If it refuses, it turns to lesser help.")))
-        weaker = next((option for option in WEAKER if option in decision.options), "")
+        weaker = next((one for one in WEAKER if one in decision.options and not self._is_barred(crisis, one)), "")
         labels = {
             calendar.entry.crisis.measure: (Message("Ask for troops"), troops),
             **({weaker: WEAKER[weaker]} if weaker else {}),
