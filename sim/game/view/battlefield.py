@@ -14,7 +14,7 @@ from sim.orders.order import Order
 from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_bound
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
-from sim.utils.messages import Message
+from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -135,9 +135,13 @@ class Battlefield:
     @property
     def summary(self) -> Message:
         """Who fights whom, with what troops, and the dead so far."""
-        own, enemy = sum(unit.men for unit in self.units), sum(one.enemies for one in self.locations.values())
+        present = [unit for unit in self.units if not unit.arrives]
+        own, enemy = sum(unit.men for unit in present), sum(one.enemies for one in self.locations.values())
         sentence = Message("Against you: {}, with about {:,.0f} troops. Your side has {:,.0f}. Dead so far: {:,.0f}.")
-        return sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)
+        sentences = [sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)]
+        forces = self._world.deployments
+        is_coming = (forces["crisis"] == self.battle.serial) & np.isin(forces["stage"], (kinds.MOBILISING, kinds.MOVING))
+        return join_messages(" ", sentences + ([Message("A council is sending troops.")] if is_coming.any() else []))
 
     @property
     def enemy_state(self) -> str:

@@ -152,7 +152,8 @@ class CardTable:
         if not cabinet.ledger.is_dealt:
             cabinet.deal_cards()
             self.raised, self.dealt_at, self.is_dealing = 0, ui.instant, True
-            if cabinet.ledger.hand or view.panel != CALENDAR:  # time passes on the calendar, until there is a card to read
+            is_watching = view.panel == "operations" and view.schedule.is_with_staff(cabinet.state, view.shown)
+            if cabinet.ledger.hand or not (view.panel == CALENDAR or is_watching):  # time passes there until a card comes
                 view.leave()
             if cabinet.ledger.hand:
                 ui.sounds.append("decision")

@@ -124,7 +124,7 @@ def tile_of(answer: WarAnswer, forecast: WarForecast | None) -> Tile:
     figures, warning = [(UNKNOWN, "")], ""
     if forecast is not None and (outcomes := forecast.outcomes) is not None:
         figures = [(f"{getattr(outcomes, name):.0f}", translate(words).lower()) for name, words in OUTCOME_WORDS.items()]
-        figures.append((f"{outcomes.score:.1f}", translate("score")))
+        figures.append((format_number(outcomes.score, 1), translate("score")))
         if forecast.falls >= NOTABLE:
             warning = translate("Your government falls with a chance of {chance}.", chance=percent(forecast.falls))
     elif forecast is not None:
