@@ -115,5 +115,5 @@ measures:
 
 expect:
   troops_can_be_won: {measure: troops_granted, at_least: 0.4}
-  troops_matter: {mean: "security(KGZ)", given: 'granted(batken_2000) >= "peacekeepers"', at_least: 60}
-  alone_is_costly: {mean: "security(KGZ)", given: 'granted(batken_2000) < "peacekeepers"', at_most: 45}
+  troops_matter: {mean: "security(KGZ)", given: 'granted(batken_2000) >= "peacekeepers"', at_least: 75}
+  alone_is_costly: {mean: "security(KGZ)", given: 'granted(batken_2000) < "peacekeepers"', at_most: 55}
