@@ -183,7 +183,7 @@ class Operations:
         self.front_of = (turn, view.game.revision, stage)
         if before is not None and is_same and before.theatre.turn < front.theatre.turn:
             self.before[serial, state] = before.theatre
-        self.news[turn] = news_of(front, self.before.get((serial, state), front.theatre if front.theatre.turn else None))
+        self.news[turn] = news_of(front, self.before.get((serial, state), front.theatre))  # no introduction to orders
 
     # -- what the player does -----------------------------------------------------------------------------------------
     def begin(self) -> None:

@@ -23,7 +23,8 @@ def calendar_box(ui: Ui, view: View, box: Box) -> None:
     ui.text(inner.x, inner.y, warning, ui.fitting(warning, 16, inner.w, "bold"), c.danger, "bold", most=inner.w)
     ui.text(inner.x, inner.y + 23, describe_next_step(calendar), 15, c.text, most=inner.w)
     meters = situation.shown_meters()
-    for (level, value), cell in zip(meters.items(), Box(inner.x, inner.y + 52, inner.w, 40).columns(len(meters), 8), strict=True):
+    cells = zip(meters.items(), Box(inner.x, inner.y + 52, inner.w, 40).columns(len(meters), 8), strict=True)
+    for (level, value), cell in cells if calendar.stage == "open" else ():  # in the crisis, only the outcomes count
         name = translate(METER_NAMES[level])
         ui.text(cell.x, cell.y, name, 13, c.second, most=cell.w)
         ui.text(cell.x, cell.y + 15, f"{value:.0f}", 18, c.text, "bold")
