@@ -63,10 +63,10 @@ def wait_for_advice(stage: Stage, screen: GameScreen) -> None:
 
 
 def check_strip(stage: Stage) -> bool:
-    """Check that the advice is whole, covers no other control, and quotes only numbers that the game shows."""
+    """Check that no text is cut, and that the advice covers no other control and quotes only numbers that the game shows."""
     strip, notes = stage.ui.place_of("tutorial"), stage.ui.notes
     covered = [one.id for one in stage.ui.targets if shared(one.box, strip) > strip.w and not one.id.startswith("tutorial")]
-    assert not covered and not [note.text for note in notes if note.state == CUT and shared(note.box, strip) > 0]
+    assert not covered and not [note.text for note in notes if note.state == CUT]
     shown = set(re.findall(r"\d+", " ".join(note.text for note in notes if note.box.y < strip.y)))
     assert set(re.findall(r"\d+", stage.app.top.tutorial.advice.words)) <= shown
     return False
