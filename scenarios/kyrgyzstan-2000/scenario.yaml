@@ -31,7 +31,7 @@ events:
       - amend: {organisation: CSTO, set: {days: 1, votes: {use_of_force: {binds: willing}}}}
     source: "assumption: without a force of the treaty's own, an appeal against armed bands would go to the Commonwealth"
   batken_2000:
-    title: "The Islamic Movement of Uzbekistan returns to Batken"
+    title: "The second raid on Batken"
     at: 2000-08-11
     crisis:
       kind: terror

@@ -11,6 +11,7 @@ from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.members import quote
 from sim.gui.screens.summit.tiles import Tile
 from sim.gui.view_state import View
+from sim.report.names import sentence_case
 from sim.vocab.number_format import percent
 
 
@@ -62,7 +63,7 @@ def result_tile(view: View, before: Board, card: DealtCard, answer: Answer) -> T
     went = ledger.went.get(card.name)
     if went is None:
         day = next(offer.day for offer in card.offers if offer.name == option.answer)
-        return Tile(title, translate("result on {day}", day=short_day(day)).capitalize())
+        return Tile(title, sentence_case(translate("result on {day}", day=short_day(day))))
     says = card.say(next(one.text for one in reversed(ledger.told) if one.card == card.name))
     shifts = {"fails": option.fails, "dropped": None}.get(went, option.works)
     words = " ".join(filter(None, (says, describe_shifts(shifts, view.game.names) if shifts else "")))
