@@ -36,6 +36,7 @@ def own_home(tmp_path, monkeypatch):
 
 def guided(**settings) -> Stage:
     """The tutorial's first visit."""
+    settings = {"nightly_orders": False} | settings  # as in a new installation
     stage = Stage(lambda app: GameScreen(app, begin(), Tutorial()), size=(1280, 720), reduced_motion=True, **settings)
     stage.until(lambda: bool(stage.app.top.tutorial.pointing))
     return stage

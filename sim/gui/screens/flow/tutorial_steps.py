@@ -137,7 +137,8 @@ def advice(screen: TutorialHost, read: Set[str], last: str) -> Advice:
         return Advice(last, translate("Close this and continue."), ("event.back", "panel.close"))
     if view.seen.calendar.stage == "open":
         return Advice(last, translate("Return to the calendar."), ("table.calendar",))
-    return Advice(last, translate("Let time run."), ("operations.back.to", "table.start", "top.pause"))
+    controls = ("operations.back.to", "table.start", *(("top.pause",) if view.paused else ()))
+    return Advice(last, translate("Let time run."), controls)
 
 
 def waiting(lesson: str) -> Advice:
