@@ -17,6 +17,7 @@ parameters:
   routine_business: 0
   calendar_pledge: 3.2
   calendar_rival: 1.0
+  calendar_resolve: 24
 
 events:
   riots_are_internal:

@@ -20,11 +20,11 @@ calendar:
     title: "Fly to Beijing"
     text: "A buyer for your gas who asks no favours yet. Your allies read about it in the papers."
   allies:
-    BLR: {lean: -0.1, line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."}
-    ARM: {lean: 3.1, line: "You told us that the treaty stops at the recognised border. We wrote it down."}
-    KAZ: {lean: 2.6, line: "We follow with interest any theory by which a neighbour's provinces become yours."}
-    KGZ: {lean: 2.3, line: "A million of ours sweep your streets. Must they dig your trenches too?"}
-    TJK: {lean: 2.5, line: "We are a small nation, but an old one. You send us deputy ministers."}
+    BLR: {lean: -0.5, line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."}
+    ARM: {lean: 2.3, line: "You told us that the treaty stops at the recognised border. We wrote it down."}
+    KAZ: {lean: 1.2, line: "We follow with interest any theory by which a neighbour's provinces become yours."}
+    KGZ: {lean: 1.7, line: "A million of ours sweep your streets. Must they dig your trenches too?"}
+    TJK: {lean: 1.9, line: "We are a small nation, but an old one. You send us deputy ministers."}
   motions:
     joint-staff: {title: "Allied officers on your western border", text: "An attack becomes harder to deny", ease: 1.0, stance: 0.8}
     one-veto: {title: "One veto cannot stop a ruling", text: "You keep your own veto", dissent: 1}
@@ -57,7 +57,7 @@ calendar:
       text: >-
         Give me Iskanders. Not your crews with my flag on the door: mine, with my own button. I shall not press it. I only want
         the Poles to wonder, and perhaps you a little.
-      bill: {independence: 5}
+      bill: {independence: 8}
       calls:
         - day: 2021-11-15
           text: >-
@@ -77,7 +77,7 @@ calendar:
       text: >-
         Your people keep bringing me road maps, and every road ends in the Kremlin. One currency, one parliament, and I am what,
         a governor? Burn the last map, and I am your brother for life.
-      bill: {office: 2, independence: 3}
+      bill: {office: 2, independence: 5}
       calls:
         - day: 2021-11-04
           text: >-
@@ -96,7 +96,7 @@ calendar:
       text: >-
         You are our ally, and you call yourself a mediator. Can a man be both? When they cross our border, say who crossed
         it. One sentence, with a subject and a verb.
-      bill: {independence: 3}
+      bill: {independence: 4}
       offends: KAZ
       calls:
         - day: 2021-05-17
@@ -178,7 +178,7 @@ calendar:
       text: >-
         Four fifths of our oil exports cross your land to Novorossiysk. We have observed that the weather there depends on our
         statements. A treaty might improve the climate.
-      bill: {independence: 5}
+      bill: {independence: 7}
       calls:
         - day: 2021-08-12
           text: >-
@@ -198,7 +198,7 @@ calendar:
       text: >-
         Certain of your deputies describe our northern provinces as a gift from Russia. We are sure that they speak only for
         themselves. It would be reassuring to see one of them lose something.
-      bill: {office: 5}
+      bill: {office: 6}
       calls:
         - day: 2021-08-18
           text: >-
@@ -347,7 +347,7 @@ calendar:
       text: >-
         You receive the Taliban in Moscow, and I learn of it from television. I do not ask for money. I ask that on Afghanistan
         you do nothing until you have heard me, to the end.
-      bill: {independence: 4}
+      bill: {independence: 6}
       calls:
         - day: 2021-10-19
           when: "fired(taliban_2021)"

@@ -24,6 +24,8 @@ parameters:
   routine_business: 0
   calendar_pledge: 3.2
   calendar_rival: 1.0
+  calendar_resolve: 24
+  calendar_defeat: 0.7  # a ruler who began the war answers for a defeat at home
 
 events:
   donbas_line_freezes:
@@ -75,9 +77,9 @@ events:
       delimited: false
       self_inflicted: true
       enough: 0.8
-      men: 12000
+      men: 7000
       troops: modern
-      holders: 3000
+      holders: 2000
       loyalty: 0.8
       places:
         troitske: {kind: town, name: Troitske, at: [38.3, 49.9], worth: 0.2, status: held, inhabitants: 7000}
