@@ -8,7 +8,7 @@ from sim.summits.decisions import answer_for_government, ask_state, pending_deci
 from sim.summits.outlook import chance_of_rescue, is_ally, shift_stance
 from sim.summits.pledges import DRAW_START, deal_asks, shift_outcomes, withdraw_asks
 from sim.theatre.setbacks import lose_security
-from sim.vocab import calendars, goals, kinds
+from sim.vocab import calendars, goals, kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.rng import L_CALENDAR, normal, random_uniform
@@ -106,6 +106,15 @@ def appeal_as_planned(world: WorldRows, setting: SettingRows) -> None:
             decision.option, decision.chosen_by, decision.probability = plan.measure, kinds.BY_JUDGEMENT, 1.0
 
 
+@rule
+def charge_refused_ruling(world: WorldRows, setting: SettingRows) -> None:
+    """Charge office, once, when the council has rejected the ruling on the announced crisis. A weaker request risks nothing."""
+    calendar, crisis = world.calendar[0], open_crisis_of(world, setting.calendar_plan[0].event, 0)
+    if crisis >= 0 and world.crises[crisis].ruling == law.REJECTED and calendar.is_rebuffed == 0:
+        calendar.is_rebuffed = 1
+        shift_outcomes(world, -setting.parameters[0].calendar_rebuff, 0.0)
+
+
 @rarely_called
 @rule
 def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
@@ -122,6 +131,7 @@ def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
     take_due_steps(world, setting, today + 1)
     if calendar.stage == calendars.IN_CRISIS:
         appeal_as_planned(world, setting)
+        charge_refused_ruling(world, setting)
         calendar.due = today + 1
 
 

@@ -9,6 +9,7 @@ from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER
+from sim.world.calendars import charge_office
 from sim.world.pools import close_decision, crisis_slot, deployment_slot
 
 CALL_UP = 0.2
@@ -63,6 +64,7 @@ def assign(world, setting, theatre, state, place):
     side = world.theatre_sides[theatre, formation.side]
     side.will = share(side.will - WEAKNESS)
     side.reserve -= men
+    charge_office(world, state, setting.parameters[0].calendar_call_up * men / max(1.0, side.start))
 
 
 @rule
@@ -125,7 +127,7 @@ def set_task(world, theatre, option, formation, place):
 
 
 @rule
-def send_reserves(world, theatre, side, men):
+def send_reserves(world, setting, theatre, side, men):
     """Add reserves to a side's formations at once, half of them not ready to attack. This costs will and home readiness."""
     record = world.theatre_sides[theatre, side]
     sent = min(men, record.reserve)
@@ -138,6 +140,7 @@ def send_reserves(world, theatre, side, men):
     if record.state >= 0:
         state = world.states[record.state]
         state.readiness = share(state.readiness - CALL_UP * sent / max(1.0, record.start))
+    charge_office(world, record.state, setting.parameters[0].calendar_call_up * sent / max(1.0, record.start))
 
 
 @rule
@@ -175,7 +178,9 @@ def obey_one(world, setting, decision):
     if option <= words.LAST_TASK:
         set_task(world, theatre, option, value // words.PACKED, value % words.PACKED)
     elif option == words.REINFORCE:
-        send_reserves(world, theatre, 0 if world.theatre_sides[theatre, 0].state == decision.state else 1, decision.value)
+        send_reserves(
+            world, setting, theatre, 0 if world.theatre_sides[theatre, 0].state == decision.state else 1, decision.value
+        )
     elif option == words.ASSIGN:
         assign(world, setting, theatre, decision.state, value)
     elif option == words.RECALL:

@@ -1142,6 +1142,7 @@ class CalendarRow:
     pending: int
     defender: int
     has_flown: int
+    is_rebuffed: int
     chance: float
 
 
@@ -1952,6 +1953,7 @@ class ParameterRow:
     calendar_jealousy: float
     calendar_veto: float
     calendar_rebuff: float
+    calendar_call_up: float
     calendar_resolve: float
     calendar_troops_bill: float
     calendar_defeat: float

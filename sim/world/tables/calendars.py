@@ -17,6 +17,7 @@ CALENDAR = Table(
         integer("pending", "0..", "serial of its open decision; 0 for none"),
         index("defender", "the member that defends its veto at summits"),
         flag("has_flown", "whether the state has visited the outside power in this act"),
+        flag("is_rebuffed", "whether it has paid for a rejected ruling"),
         real("chance", "share", UNIT, "the chance of allied troops on the morning of the crisis"),
     ),
 )
