@@ -13,8 +13,6 @@ remove: [cards, events.moscow_baku_2022]  # here Baku courts whom it chooses
 include: [calendar.yaml]
 
 parameters:
-  bargaining: 0  # visits are the only currency
-  routine_business: 0
   calendar_pledge: 3.2
   calendar_rival: 1.0
 

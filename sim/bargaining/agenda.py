@@ -9,6 +9,7 @@ from sim.judgement.terms import outside_fear
 from sim.vocab import deals, kinds
 from sim.vocab.calendar import week_of
 from sim.world.business import is_election_near
+from sim.world.calendars import has_calendar
 from sim.world.promises import binds, deals_to_scan
 from sim.world.queries import in_force, is_boycotting, is_member, member_count
 from sim.world.rng import L_DEAL, derive_key, random_uniform
@@ -79,7 +80,12 @@ def desire(world: WorldRows, setting: SettingRows, organisation: int, state: int
 
 @rule
 def is_business_tabled(world: WorldRows, setting: SettingRows) -> bool:
-    """Return True if computer states table routine motions in this run (parameter `routine_business`)."""
+    """Return True if computer states table routine motions in this run (parameter `routine_business`).
+
+    While a calendar runs, its summits are the council's agenda.
+    """
+    if has_calendar(world, world.calendar[0].state):
+        return False
     mode = int(setting.parameters[0].routine_business)
     if mode != deals.WHILE_PLAYED:
         return mode == deals.ALWAYS_TABLED

@@ -5,7 +5,7 @@ that means every doubtful member; under a ballot, only the cheapest majority.
 """
 
 from sim.bargaining import prices
-from sim.bargaining.obstacles import payment_obstacle, request_obstacle
+from sim.bargaining.obstacles import payment_obstacle, request_obstacle, takes_cash
 from sim.bargaining.offers import BID, draft, submit
 from sim.bargaining.wants import want
 from sim.compiler import rule
@@ -13,6 +13,7 @@ from sim.judgement.headcount import chance_of_adoption, expected, has_a_say
 from sim.judgement.terms import can_block, is_war
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import ratio
+from sim.world.calendars import visits_left
 from sim.world.deals import is_paid_in_money
 from sim.world.pools import crisis_slot
 from sim.world.queries import is_ruling
@@ -86,14 +87,14 @@ def campaign(world: WorldRows, setting: SettingRows, motion: int, buyer: int, te
     u = random_uniform(world.now[0].seed, L_DEAL, derive_key(proposal.occasion, term, BID), world.states[buyer].number, 0)
     wish = prices.stake(world, setting, motion, buyer) * (1.0 if term == deals.YES else -1.0)
     for _ in range(MOST_BIDS):
-        if u >= p.deal_will * wish:
+        if u >= p.deal_will * wish or visits_left(world, buyer) == 0:
             return
         chance = chance_of_adoption(world, setting, motion)
         is_safe = (chance if term == deals.YES else 1.0 - chance) >= p.deal_enough
         seller, gain, price = cheapest_vote(world, setting, motion, buyer, term=term, is_safe=is_safe)
         if seller < 0 or u >= p.deal_will * wish * gain:
             return
-        give, money = affordable_payment(world, setting, motion, buyer, seller, price=price, benefit=wish * gain)
+        give, money = affordable_payment(world, setting, motion, buyer, seller, get=term, price=price, benefit=wish * gain)
         if give == deals.NOTHING:
             return
         deal = draft(
@@ -106,16 +107,16 @@ def campaign(world: WorldRows, setting: SettingRows, motion: int, buyer: int, te
 
 @rule
 def affordable_payment(
-    world: WorldRows, setting: SettingRows, motion: int, buyer: int, seller: int, price: float, benefit: float
+    world: WorldRows, setting: SettingRows, motion: int, buyer: int, seller: int, get: int, price: float, benefit: float
 ) -> tuple[int, float]:
     """Return (term, money) of a payment that costs a buyer less than its benefit; `deals.NOTHING` if there is none.
 
     A buyer that cannot afford the usual margin bids lower, since a refusal costs it little.
     """
-    organisation, margin = world.proposals[motion].organisation, setting.parameters[0].deal_margin
+    margin = setting.parameters[0].deal_margin
     for step in range(BID_STEPS):
         worth = price + margin * (1.0 - MARGIN_STEP * step)
-        give, money, cost = cheapest_payment(world, setting, organisation, motion, buyer=buyer, seller=seller, worth=worth)
+        give, money, cost = cheapest_payment(world, setting, motion, buyer, seller, get=get, worth=worth)
         if give != deals.NOTHING and cost <= benefit:
             return give, money
     return deals.NOTHING, 0.0
@@ -172,13 +173,14 @@ def cheapest_vote(
 
 @rule
 def cheapest_payment(
-    world: WorldRows, setting: SettingRows, organisation: int, motion: int, buyer: int, seller: int, worth: float
+    world: WorldRows, setting: SettingRows, motion: int, buyer: int, seller: int, get: int, worth: float
 ) -> tuple[int, float, float]:
     """Return (term, money, cost to the buyer) of the cheapest payment with a given worth; `deals.NOTHING` if it has none.
 
-    `motion` is the index of the motion on which a vote is bought, or -1.
+    `get` is the vote that is bought. A promise has to be worth enough without cash.
     """
-    found, spent, lowest = deals.NOTHING, 0.0, 0.0
+    found, spent, lowest, organisation = deals.NOTHING, 0.0, 0.0, world.proposals[motion].organisation
+    purse = world.states[buyer].treasury if takes_cash(world, setting, motion, seller, get) else 0.0
     for term in range(deals.MONEY, deals.BASE_CLOSED + 1):
         if payment_obstacle(world, setting, organisation, buyer, seller, term=term, motion=motion) == deals.NO_OBSTACLE:
             fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=term, motion=motion)
@@ -186,7 +188,7 @@ def cheapest_payment(
             _, subject, value = want(world, setting, organisation, seller, term, motion=motion, giver=buyer)
             cost = prices.promise_cost(world, setting, organisation, buyer, term, subject=subject, value=value)
             cost += ratio(money, prices.unit_price(world, setting, buyer))
-            is_affordable = money <= world.states[buyer].treasury and (money > 0.0 or not is_paid_in_money(term))
+            is_affordable = 0.0 < money <= purse if is_paid_in_money(term) else money == 0.0
             if is_affordable and (found == deals.NOTHING or cost < lowest):
                 found, spent, lowest = term, money, cost
     return found, spent, lowest

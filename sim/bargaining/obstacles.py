@@ -5,8 +5,9 @@ from sim.charter.charter_12_decisions import vote_bar
 from sim.charter.charter_19_membership import move_refusal
 from sim.compiler import rule
 from sim.judgement.beneficiary import service
-from sim.judgement.vote import is_away
+from sim.judgement.vote import abstention_band, is_away
 from sim.vocab import deals, kinds
+from sim.world.calendars import has_calendar
 from sim.world.deals import is_base, is_vote
 from sim.world.pools import crisis_slot, deployment_slot, proposal_slot
 from sim.world.promises import binds, choice_promised, deals_to_scan, is_aimed_at, owes
@@ -17,6 +18,8 @@ SUPPLIER = 0.15
 """Dependence on a state above which it can supply cheap gas. An assumption."""
 MOST_REFUSALS = 2
 """Refusals after which talks end, so that a reservation price cannot be found by trial. An assumption."""
+INDIFFERENCE = 1.0
+"""How far, in logits, a member may lean against a vote and still take cash for it. An assumption."""
 YEAR_DAYS = 365
 RESERVED_ROWS = 12
 """Rows of the table that offers leave free for the deals of a scenario's events."""
@@ -29,6 +32,8 @@ def request_obstacle(
     """Return why a state cannot buy something (`deals.REQUESTS`) from another, or `deals.NO_OBSTACLE`."""
     if setting.parameters[0].bargaining == 0.0:
         return deals.SWITCHED_OFF
+    if has_calendar(world, buyer) or has_calendar(world, seller):
+        return deals.ON_A_CALENDAR
     if at_war_with(world, buyer, seller):
         return deals.AT_WAR
     if world.now[0].deals_open >= world.deals.shape[0] - RESERVED_ROWS:
@@ -91,9 +96,8 @@ def vote_obstacle(world: WorldRows, setting: SettingRows, motion: int, buyer: in
     if is_away(world, motion, seller):
         return deals.STAYS_AWAY
     for deal in range(deals_to_scan(world)):
-        promise = world.promises[deal, deals.GET]
-        if binds(world, promise, seller) and is_vote(promise.term):
-            if choice_promised(world, deal, deals.GET, motion) != kinds.NO_CHOICE:
+        for side in range(2):
+            if binds(world, world.promises[deal, side], seller) and choice_promised(world, deal, side, motion) != kinds.NO_CHOICE:
                 return deals.ALREADY_PROMISED
     proposal = world.proposals[motion]
     if proposal.proposer == seller:
@@ -118,6 +122,34 @@ def vote_obstacle(world: WorldRows, setting: SettingRows, motion: int, buyer: in
 
 
 @rule
+def takes_cash(world: WorldRows, setting: SettingRows, motion: int, seller: int, term: int) -> bool:
+    """Return False if a member cares too much about a motion to vote as `term` asks for money or goods. Requires `prices.poll`.
+
+    A played state judges that for itself. `motion` is -1 for a request other than a vote.
+    """
+    if motion < 0 or world.states[seller].played == 1:
+        return True
+    utility = world.votes[motion, seller].utility
+    return (utility if term == deals.YES else -utility - abstention_band(world, setting, motion)) >= -INDIFFERENCE
+
+
+@rule
+def is_vote_spoken_for(world: WorldRows, state: int, term: int, clause: int, motion: int) -> bool:
+    """Return True if a state's later vote on a clause or on the secretary general is not its to promise.
+
+    That is so if it owes the vote to anybody, or if it is bargaining over that very amendment.
+    """
+    if term == deals.CLAUSE and motion >= 0:
+        if world.proposals[motion].matter == kinds.AMENDMENT and world.proposals[motion].subject == clause:
+            return True
+    for deal in range(deals_to_scan(world)):
+        promise = world.promises[deal, deals.GIVE]
+        if binds(world, promise, state) and promise.term == term and (term == deals.OFFICE or promise.subject == clause):
+            return True
+    return False
+
+
+@rule
 def payment_obstacle(
     world: WorldRows, setting: SettingRows, organisation: int, buyer: int, seller: int, term: int, motion: int
 ) -> int:
@@ -139,5 +171,7 @@ def payment_obstacle(
         return deals.CANNOT_DELIVER
     if owes(world, buyer, seller, term):
         return deals.ALREADY_PROMISED
-    strength, _, _ = want(world, setting, organisation, seller, term, motion=motion, giver=buyer)
+    strength, subject, _ = want(world, setting, organisation, seller, term, motion=motion, giver=buyer)
+    if (term == deals.CLAUSE or term == deals.OFFICE) and is_vote_spoken_for(world, buyer, term, subject, motion):
+        return deals.ALREADY_PROMISED
     return deals.NO_OBSTACLE if strength > 0.0 else deals.NOT_WANTED

@@ -7,6 +7,7 @@ from sim.compiler import rule
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import clamp, logistic, ratio
 from sim.vocab.calendar import year_of
+from sim.world.calendars import use_visit
 from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance, note_deal
 from sim.world.deals import NO_OR_YES, is_vote, log_deal, open_deal, refuse, set_term, strike
 from sim.world.pools import open_decision, proposal_slot
@@ -90,9 +91,10 @@ def appraise(world: WorldRows, setting: SettingRows, deal: int) -> None:
 
 @rule
 def submit(world: WorldRows, setting: SettingRows, deal: int) -> None:
-    """Put an offer to the other state. A computer state answers at once; a played one gets a decision."""
+    """Put an offer to the other state, which uses a visit. A computer state answers at once; a played one gets a decision."""
     record, get = world.deals[deal], world.promises[deal, deals.GET]
     other = record.taker if record.proposer == record.giver else record.giver
+    use_visit(world, record.proposer)
     if world.states[other].played == 0:
         conclude(world, setting, deal, reply(world, deal, other))
         return

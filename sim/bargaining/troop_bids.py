@@ -10,6 +10,7 @@ from sim.compiler import rarely_called, rule
 from sim.judgement.contribution import is_unable, marches_on_its_host, willingness
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import ratio
+from sim.world.calendars import visits_left
 from sim.world.promises import pull_to_send
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -28,13 +29,14 @@ def worth_of_contingent(world: WorldRows, setting: SettingRows, force: int, stat
 def payment_for(
     world: WorldRows, setting: SettingRows, organisation: int, buyer: int, seller: int, term: int, price: float
 ) -> tuple[bool, float, float]:
-    """Return whether a buyer can meet a price with a term and money, how much money that takes, and the cost in logits."""
+    """Return whether a buyer can meet a price with money or with a promise, how much money that takes, and the cost in logits."""
     if payment_obstacle(world, setting, organisation, buyer, seller, term=term, motion=-1) != deals.NO_OBSTACLE:
         return False, 0.0, 0.0
     fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=term, motion=-1)
     money = ratio(max(0.0, price - fixed), rate)
     cost = prices.promise_cost(world, setting, organisation, buyer, term, subject=0, value=0.0)
-    return money <= world.states[buyer].treasury, money, cost + ratio(money, prices.unit_price(world, setting, buyer))
+    purse = world.states[buyer].treasury if term == deals.MONEY else 0.0
+    return money <= purse, money, cost + ratio(money, prices.unit_price(world, setting, buyer))
 
 
 @rule
@@ -45,7 +47,7 @@ def bid_for_contingent(world: WorldRows, setting: SettingRows, force: int, buyer
         return
     organisation, serial = deployment.organisation, deployment.serial
     obstacle = request_obstacle(world, setting, organisation, buyer, seller, term=deals.TROOPS, subject=serial)
-    if obstacle != deals.NO_OBSTACLE or pull_to_send(world, setting, seller, force) > 0.0:
+    if obstacle != deals.NO_OBSTACLE or visits_left(world, buyer) == 0 or pull_to_send(world, setting, seller, force) > 0.0:
         return
     gain = worth_of_contingent(world, setting, force, seller) * (1.0 - willingness(world, setting, force, seller))
     price = prices.reluctance(world, setting, organisation, seller, term=deals.TROOPS, subject=serial)

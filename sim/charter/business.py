@@ -4,6 +4,7 @@ No text sets the amounts. Statements, joint exercises, aid programmes and the ch
 sessions decide. Members remember how others voted on their motions.
 """
 
+from sim.charter.charter_13_council import coming_session
 from sim.compiler import rule
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import clamp, share
@@ -27,6 +28,8 @@ def table_business(
     """Table a member's routine motion. `subject` is the state that a statement names, the clause to amend, or -1."""
     today = world.now[0].day
     deadline = today + int(setting.parameters[0].business_days)
+    if business == deals.AMENDMENT:
+        deadline = coming_session(world, setting, organisation)
     instrument = kinds.STATEMENT if business == deals.STATEMENT else kinds.NO_INSTRUMENT
     cause = derive_key(world.organisations[organisation].number, business, 1)
     motion = open_proposal(

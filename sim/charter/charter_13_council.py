@@ -1,6 +1,7 @@
 """The council: sessions and chair.
 
-13.1 The council is the highest body; a motion is counted on its day, whether or not a session is held.
+13.1 The council is the highest body; a motion is counted on its day, whether or not a session is held. The day of a member's
+     amendment is that of the next session.
 13.2 It meets in a yearly session in the stated month, with the chair as its host; another member that boycotts the organisation
      stays away.
 13.3 The chair is held by the members in turn, in the order of the table of states, each for the stated time.
@@ -75,6 +76,13 @@ def session_after(world, setting, organisation):
     month, month_day = world.charters[organisation].session_month, int(setting.parameters[0].session_month_day)
     session = ordinal(year, month, month_day)
     return session if session > world.now[0].day else ordinal(year + 1, month, month_day)
+
+
+@rule
+def coming_session(world, setting, organisation):
+    """Return the day of the first session, annual or extraordinary, after today. Clauses 13.1, 13.5."""
+    planned = world.organisations[organisation].next_session
+    return planned if is_set(planned) and planned > world.now[0].day else session_after(world, setting, organisation)
 
 
 @rule

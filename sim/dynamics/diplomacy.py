@@ -7,6 +7,7 @@ has no effect; `sim.orders.initiatives` refuses such orders in advance.
 from sim.compiler import rule
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, ratio, share
+from sim.world.calendars import has_calendar
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.memberships import move_affinity, register_for_decay
 from sim.world.pools import clear_vote, close_decision, close_vote_decisions, crisis_slot, proposal_slot
@@ -206,7 +207,10 @@ def put_pressure(world, setting, question):
 
 @rule
 def mediate(world, setting, question):
-    """Attempt mediation. Success de-escalates the conflict and leaves the target in the mediator's debt."""
+    """Attempt mediation. Success de-escalates the conflict and leaves the target in the mediator's debt.
+
+    A state with a calendar earns no debt, since it wins votes only at its visits.
+    """
     p = setting.parameters[0]
     decision = world.decisions[question]
     crisis = crisis_slot(world, decision.subject)
@@ -229,10 +233,10 @@ def mediate(world, setting, question):
             theatre.mediation = share(theatre.mediation + p.mediation_effect)
         else:
             record.intensity = record.intensity * (1.0 - p.mediation_effect)
-        world.pairs[record.target, decision.state].debt = clamp(
-            world.pairs[record.target, decision.state].debt + p.reward_debt, -1.0, 1.0
-        )
-        register_for_decay(world, record.target, decision.state)
+        if not has_calendar(world, decision.state):
+            pair = world.pairs[record.target, decision.state]
+            pair.debt = clamp(pair.debt + p.reward_debt, -1.0, 1.0)
+            register_for_decay(world, record.target, decision.state)
     log_event(
         world,
         kinds.E_MEDIATED,

@@ -2,13 +2,13 @@
 
 from sim.bargaining import prices
 from sim.bargaining.agenda import rival_of
-from sim.bargaining.obstacles import payment_obstacle, request_obstacle
+from sim.bargaining.obstacles import payment_obstacle, request_obstacle, takes_cash
 from sim.bargaining.offers import motion_of
 from sim.bargaining.wants import want
 from sim.compiler import entry
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import ratio
-from sim.world.deals import strike
+from sim.world.deals import is_paid_in_money, strike
 from sim.world.promises import binds, choice_promised
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -50,17 +50,21 @@ def read_price(
 ) -> float:
     """Return the million USD with which a payment exceeds the reservation price by `margin` logits; -1 if it has an obstacle.
 
-    The request must have no obstacle. For a vote, this requires `poll_members`.
+    A promise is offered without money. The request must have no obstacle. For a vote, this requires `poll_members`.
     """
     motion = motion_of(world, get, subject)
     if payment_obstacle(world, setting, organisation, buyer, seller, term=give, motion=motion) != deals.NO_OBSTACLE:
+        return -1.0
+    if not is_paid_in_money(give):
+        return 0.0
+    if not takes_cash(world, setting, motion, seller, get):
         return -1.0
     price = prices.reluctance(world, setting, organisation, seller, term=get, subject=subject) + prices.leverage(
         world, setting, seller, get, subject
     )
     price = max(0.0, price - prices.relations(world, setting, seller, buyer)) + margin
-    fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=give, motion=motion)
-    return ratio(max(0.0, min(price, setting.parameters[0].deal_most_worth) - fixed), rate)
+    _, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=give, motion=motion)
+    return ratio(min(price, setting.parameters[0].deal_most_worth), rate)
 
 
 @entry

@@ -153,8 +153,13 @@ class GameQueries:
         return self.game.cached((self, self.seat, key), make)
 
     def motions(self) -> list[int]:
-        """The serials of the pending motions, oldest first."""
-        return self.read("motions", self.game.motions)
+        """The serials of the pending motions, the next to be decided first."""
+
+        def by_deadline() -> list[int]:
+            pending = self.seen.council.pending()
+            return sorted(pending, key=lambda serial: pending[serial].deadline)
+
+        return self.read("motions", by_deadline)
 
     def _aims(self, serial: int) -> np.ndarray | None:
         query = self.seen.council.aims(serial)

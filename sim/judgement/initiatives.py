@@ -11,6 +11,7 @@ from sim.judgement.vote import leader_leaning, weigh
 from sim.vocab import kinds
 from sim.vocab.arithmetic import hazard_probability, logistic
 from sim.vocab.calendar import week_of
+from sim.world.calendars import needs_visit, use_visit, visits_left
 from sim.world.pools import open_decision
 from sim.world.queries import is_member, is_ruling
 from sim.world.rng import L_LOBBY, L_MEDIATION, L_PRESSURE, derive_key, partial_key, random_uniform, uniform_for_key
@@ -42,7 +43,11 @@ def take_monthly_initiatives(world, setting):
 
 @rule
 def act(world, state, kind, organisation, subject=0, whom=-1, option=1, value=0.0):
-    """Record an initiative as an already answered decision, to be applied today."""
+    """Record an initiative as an already answered decision, to be applied today. Drop it if it lacks a visit."""
+    if needs_visit(world, state, kind, whom):
+        if visits_left(world, state) == 0:
+            return
+        use_visit(world, state)
     question = open_decision(
         world, state, kind=kind, subject=subject, organisation=organisation, deadline=world.now[0].day, legal=1 << option
     )

@@ -1,7 +1,8 @@
 """Who pays for aid that a council grants. Alliances of this kind have no common fund, so those that vote yes are asked.
 
 Members often vote yes and leave the bill to the leading power. Each vote on material aid therefore has a separate probability of
-paying, and the verdict depends on the money as well as the votes (`sim.charter.charter_12_decisions`).
+paying, and the verdict depends on the money as well as the votes (`sim.charter.charter_12_decisions`). A member that owes
+its aye always pays (`sim.judgement.vote.weigh`).
 """
 
 from sim.compiler import rule

@@ -103,6 +103,8 @@ def weigh(world: WorldRows, setting: SettingRows, motion: int, voter: int, leani
     )
     vote.term_interest = interests.interest(world, setting, motion, voter, served)
     vote.term_promises = pull_on_vote(world, setting, motion, voter)
+    if vote.term_promises > 0.0 and vote.pays > 0.0:  # a bought aye includes its share of the bill
+        vote.pays = 1.0
     if state >= 0:
         vote.term_promises += world.pairs[voter, state].stance * served
     plainness = terms.resolve(setting, proposal.matter, voter, leading)

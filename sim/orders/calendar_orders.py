@@ -39,11 +39,3 @@ def check_calendar_answer(space: StateBuffer, setting: Setting, ask: Ask, row: i
         if ask.whom < 0 or ask_of_member(space.world, setting, ask.whom) < 0:
             return Refusal(None, Message("a pledge must name a member whose ask is still open"))
     return Refusal(None, Message("too much has happened today; try again tomorrow")) if is_ring_full(space.world) else None
-
-
-def check_no_calendar(space: StateBuffer, state: int) -> Refusal | None:
-    """Refuse lobbying and motions by a state whose calendar runs."""
-    calendar = space.world.calendar
-    if calendar["state"].item(0) == state and calendar["stage"].item(0) in (calendars.OPEN, calendars.IN_CRISIS):
-        return Refusal(None, Message("until the calendar closes, votes are won only at its visits and summits"))
-    return None

@@ -2,13 +2,14 @@
 
 from sim.bargaining import agenda, prices
 from sim.bargaining.keeping import apply_answer
-from sim.bargaining.obstacles import payment_obstacle, request_obstacle
+from sim.bargaining.obstacles import payment_obstacle, request_obstacle, takes_cash
 from sim.bargaining.offers import draft, motion_of, standing_obstacle, submit
 from sim.charter.business import table_business
 from sim.compiler import entry
 from sim.orders.ask import Ask, check_whom
 from sim.orders.edits import Refusal, is_ring_full
 from sim.orders.prices import free_influence, free_money, open_motion_index, refuse_if_unaffordable
+from sim.orders.visits import check_no_calendar, check_visit
 from sim.utils.messages import Message
 from sim.vocab import deals, kinds
 from sim.world.buffer import StateBuffer
@@ -34,6 +35,8 @@ OBSTACLES = {
     deals.NO_TROOPS: Message("that state has no troops to promise for this"),
     deals.TALKS_OVER: Message("after two refusals, the talks on this are over"),
     deals.TOO_MANY: Message("too many deals are unfinished"),
+    deals.ON_A_CALENDAR: Message("that state bargains only at the visits and summits of its calendar"),
+    deals.CARES_TOO_MUCH: Message("cash moves only a member that is indifferent, and this one is not"),
 }
 """The message for each of `deals.OBSTACLES`."""
 TABLING_OBSTACLES = {
@@ -55,7 +58,15 @@ def organisation_of(space: StateBuffer, ask: Ask) -> int:
 
 @entry
 def obstacle_to(
-    world: WorldRows, setting: SettingRows, organisation: int, buyer: int, seller: int, give: int, get: int, subject: int
+    world: WorldRows,
+    setting: SettingRows,
+    organisation: int,
+    buyer: int,
+    seller: int,
+    give: int,
+    get: int,
+    subject: int,
+    money: float,
 ) -> int:
     """Return the obstacle to a deal (`deals.OBSTACLES`). It weighs votes, so call it on a copy of the world."""
     found = request_obstacle(world, setting, organisation, buyer, seller, term=get, subject=subject)
@@ -64,7 +75,10 @@ def obstacle_to(
     motion = motion_of(world, get, subject)
     if motion >= 0:
         prices.poll(world, setting, motion)
-    return payment_obstacle(world, setting, organisation, buyer, seller, term=give, motion=motion)
+    found = payment_obstacle(world, setting, organisation, buyer, seller, term=give, motion=motion)
+    if found == deals.NO_OBSTACLE and money > 0.0 and not takes_cash(world, setting, motion, seller, get):
+        return deals.CARES_TOO_MUCH
+    return found
 
 
 def parties(ask: Ask) -> tuple[int, int]:
@@ -75,13 +89,13 @@ def parties(ask: Ask) -> tuple[int, int]:
 def check_deal(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
     """Return why a state cannot make an offer or a demand to another, or None. Nothing is changed."""
     (give, get), (buyer, seller), kind, money = deals.EXCHANGES[ask.option], parties(ask), ask.kind, ask.value
-    if refusal := check_whom(space, ask):
+    if refusal := check_no_calendar(space, ask.state) or check_whom(space, ask):
         return refusal
     if kind == kinds.DEMAND and get not in (deals.YES, deals.NO):
         return Refusal(None, Message("a state can demand a price only for its vote"))
     if money < 0.0 or (money == 0.0 and give <= deals.ARMS):
         return Refusal(None, Message("a payment needs a positive amount of money, not {:g} million USD", money))
-    found = obstacle_to(space.fork().world, setting, organisation_of(space, ask), buyer, seller, give, get, ask.subject)
+    found = obstacle_to(space.fork().world, setting, organisation_of(space, ask), buyer, seller, give, get, ask.subject, money)
     if found != deals.NO_OBSTACLE:
         return Refusal(None, OBSTACLES[int(found)])
     if refusal := check_turn(space, ask):
@@ -93,7 +107,9 @@ def check_deal(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None
 
 
 def check_turn(space: StateBuffer, ask: Ask) -> Refusal | None:
-    """Refuse an offer while an earlier one between the same buyer and seller is unanswered, or while the chronicle is full."""
+    """Refuse an offer without a visit, while an earlier one between the two is unanswered, or while the chronicle is full."""
+    if refusal := check_visit(space, ask.state):
+        return refusal
     rows, (buyer, seller) = space.world.deals, parties(ask)
     if ((rows["stage"] == deals.OFFERED) & (rows["giver"] == buyer) & (rows["taker"] == seller)).any():
         return Refusal(None, Message("an earlier offer between these states is still unanswered"))
@@ -168,6 +184,8 @@ def obstacle_to_tabling(world: WorldRows, setting: SettingRows, organisation: in
 
 def check_business(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
     """Return why a state cannot table a routine motion, or None."""
+    if refusal := check_no_calendar(space, ask.state):
+        return refusal
     found = obstacle_to_tabling(space.world, setting, organisation_of(space, ask), ask.state, ask.option)
     if found != agenda.MAY_TABLE:
         return Refusal(None, TABLING_OBSTACLES[int(found)])

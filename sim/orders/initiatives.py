@@ -8,11 +8,11 @@ from collections.abc import Callable
 
 import numpy as np
 
+from sim.charter.charter_13_council import coming_session
 from sim.charter.charter_19_membership import move_refusal
 from sim.compiler import entry
 from sim.orders import deal_orders
 from sim.orders.ask import Ask, check_whom
-from sim.orders.calendar_orders import check_no_calendar
 from sim.orders.edits import REFERS, Refusal, field_value_error, is_ring_full
 from sim.orders.prices import (
     free_influence,
@@ -25,10 +25,12 @@ from sim.orders.prices import (
     today,
 )
 from sim.orders.troop_orders import check_command
+from sim.orders.visits import check_no_calendar, check_visit, read_needs_visit
 from sim.utils.messages import Message
 from sim.vocab import calendars, contingents, deals, kinds, law, questions, theatre
 from sim.vocab.calendar import week_of
 from sim.world.buffer import StateBuffer
+from sim.world.calendars import needs_visit, use_visit
 from sim.world.chronicle import schedule_wakeup
 from sim.world.fields import Field
 from sim.world.law import CLAUSE, CLAUSES, clause_name
@@ -90,7 +92,7 @@ def check_option(ask: Ask, *lawful: int) -> Refusal | None:
 
 
 def check_lobby(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
-    """Check lobbying: spending influence on another state's vote on a pending motion."""
+    """Check lobbying: spending a visit and influence on another state's vote on a pending motion."""
     refusal = check_no_calendar(space, ask.state) or check_option(ask, 1) or check_whom(space, ask)
     if refusal:
         return refusal
@@ -104,7 +106,8 @@ def check_lobby(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | Non
     favour = favour_after(space, ask)
     if field_value_error(LOBBIED, favour):
         return Refusal(None, "further lobbying would not move this government")
-    return refuse_if_unaffordable(ask.value, free_influence(space, setting, ask.state), "influence points")
+    refusal = refuse_if_unaffordable(ask.value, free_influence(space, setting, ask.state), "influence points")
+    return refusal or check_visit(space, ask.state)
 
 
 LOBBIED = next(field for field in VOTES.fields if field.name == "lobbied")
@@ -160,6 +163,8 @@ def check_postponement(space: StateBuffer, setting: Setting, ask: Ask) -> Refusa
     rule = (int(row.organisation), law.SESSION)
     if ask.state not in (int(row.proposer), int(space.world.organisations["chair"][int(row.organisation)])):
         return Refusal(None, "only the proposer or the chair can postpone a vote", rule)
+    if int(row.business) == deals.AMENDMENT:
+        return Refusal(None, "an amendment is decided at the session, and cannot be postponed", rule)
     longest = int(setting.parameters["postponement_days"][0]) - (int(row.deadline) - int(row.opened))
     if ask.value != int(ask.value) or not 1 <= ask.value <= longest:
         return Refusal(None, Message("it can be postponed by 1 to {} days, not by {:g}", max(0, longest), ask.value), rule)
@@ -183,12 +188,13 @@ def check_text(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None
     if refusal:
         return refusal
     motions = space.world.proposals
-    same = (motions["serial"] > 0) & (motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["matter"] == kinds.AMENDMENT)
-    same &= (motions["organisation"] == ask.organisation) & (motions["subject"] == ask.subject)
-    if same.any():
+    waiting = (motions["serial"] > 0) & (motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["matter"] == kinds.AMENDMENT)
+    if (waiting & (motions["organisation"] == ask.organisation) & (motions["subject"] == ask.subject)).any():
         return Refusal(
             None, Message("an amendment of {} is pending", clause_name(ask.subject)), (ask.organisation, law.AMENDMENT)
         )
+    if (waiting & (motions["proposer"] == ask.state)).any():
+        return Refusal(None, "this state already has an amendment waiting for the session")
     if lacks_motion_capacity(space):
         return Refusal(None, "too many motions are pending")
     price = float(setting.parameters["lobby_cost"][0])
@@ -227,13 +233,13 @@ def lacks_motion_capacity(space: StateBuffer) -> bool:
 
 @entry
 def enter_amendment(world: World, setting: Setting, state: int, organisation: int, clause: int, value: float) -> None:
-    """Open a motion to amend a clause, at the cost of lobbying one vote.
+    """Open a motion to amend a clause at the council's next session, at the cost of lobbying one vote.
 
     Its random numbers are keyed by clause, proposer and week, so an immediate retry has the same result.
     """
     now, group = world.now[0], world.organisations[organisation]
     world.states[state].influence -= setting.parameters[0].lobby_cost
-    deadline = now.day + max(1, int(world.charters[organisation].days))
+    deadline = coming_session(world, setting, organisation)
     occasion = derive_key(derive_key(group.number, clause, 0), week_of(now.day), world.states[state].number)
     none = kinds.NO_INSTRUMENT
     motion = open_proposal(
@@ -258,16 +264,22 @@ def enter_amendment(world: World, setting: Setting, state: int, organisation: in
 
 
 def check_press(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
-    """Check pressure: a gas cut or trade ban on another state. Its only price is lost affinity."""
+    """Check pressure: a gas cut or trade ban on another state. It costs affinity, but no money."""
     refusal = check_option(ask, kinds.GAS_CUT, kinds.TRADE_BAN) or check_whom(space, ask)
-    return refusal or check_strength(ask)
+    return refusal or check_strength(ask) or check_visit_to_voter(space, ask)
 
 
 def check_pay(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | None:
     """Check a reward: a price discount or aid for another state, paid from the treasury."""
     refusal = check_option(ask, kinds.PRICE_DISCOUNT, kinds.GIVE_AID) or check_whom(space, ask) or check_strength(ask)
     price = price_of_reward(space, setting, ask.whom, ask.value)
+    refusal = refusal or check_visit_to_voter(space, ask)
     return refusal or refuse_if_unaffordable(price, free_money(space, setting, ask.state), "million USD")
+
+
+def check_visit_to_voter(space: StateBuffer, ask: Ask) -> Refusal | None:
+    """Refuse a reward or pressure that works on a vote, if no visit is left for it."""
+    return check_visit(space, ask.state) if read_needs_visit(space.world, ask.state, ask.kind, ask.whom) else None
 
 
 def check_strength(ask: Ask) -> Refusal | None:
@@ -407,6 +419,8 @@ def enter_initiative(
     world: World, state: int, kind: int, subject: int, option: int, whom: int, organisation: int, value: float, by: int
 ) -> None:
     """Record an initiative as an answered decision, to be applied at the start of today."""
+    if needs_visit(world, state, kind, whom):
+        use_visit(world, state)
     question = open_decision(world, state, kind, subject, organisation, deadline=world.now[0].day, legal=1 << option)
     decision = world.decisions[question]
     decision.whom = whom

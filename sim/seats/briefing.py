@@ -21,9 +21,9 @@ RULES = translatable((
     "replenished over time.",
     "Each month brings up to three cards, which you answer one by one. Appeals, offers, votes and fights come when they are "
     "due.",
-    "Before you vote you may lobby, offer a deal for another member's vote, or ask a price for your own. A refused offer "
-    "costs influence. An accepted one is a promise: it weighs on the vote, less so in a grave crisis, and breaking it costs "
-    "the trust of every member.",
+    "Before you vote you may lobby, offer a deal for another member's vote, or ask a price for your own. Each uses one of "
+    "a few visits, which return slowly. Cash moves only a member that is indifferent. An accepted offer is a promise: it weighs "
+    "on the vote, less so in a grave crisis, and breaking it costs the trust of every member.",
     "Where the charter bars troops only because a crisis counts as a border incident or a domestic affair, the council may "
     "first rule on what it is. An attacker that is ahead waits for the answer, and then withdraws, holds or presses on.",
 ))  # fmt: skip

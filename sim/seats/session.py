@@ -8,10 +8,12 @@ from typing import Any, Literal, NamedTuple
 from sim.game.core.failure import Failure
 from sim.game.turns import descriptions
 from sim.game.turns.baselines import best_offers
+from sim.game.turns.council_descriptions import describe_visits
 from sim.game.turns.questions import FORECASTS, PASS, VOTE, Description, IllegalMove, Move, Question
 from sim.game.turns.saved_schedule import read_note
 from sim.game.turns.table import Table
 from sim.game.view.calendar import Calendar
+from sim.game.view.council import Council
 from sim.game.view.law import Law
 from sim.scenario.errors import quote
 from sim.seats import briefing, explanation
@@ -294,6 +296,8 @@ class SeatSession:
                 hidden = ("acceptance",) if facts.get("to_player") else ()  # it would be the answer of that player's ministers
                 shown = {key: value for key, value in facts.items() if key not in hidden}
                 entries.append({"id": move.id, "category": move.category, "text": text, **shown})
+        if initiatives and question.kind != "vote":  # the text of a vote has this line
+            lines += [translate_message(line, language) for line in describe_visits(Council(self.game, question.seat))]
         unlisted = len(question.moves) - len(listed)
         if unlisted and Calendar(self.game, question.seat).exists:
             lines.append(translate("Further ways to bargain, listed with the initiatives: {n}.", language, n=unlisted))

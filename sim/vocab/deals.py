@@ -45,14 +45,14 @@ MOTIVES = ("worth", "reluctance", "leverage", "relations")
 OBSTACLES = (
     "none", "switched off", "at war", "no motion", "no vote", "stays away", "against itself", "against a partner",
     "its own motion", "already promised", "cannot deliver", "not wanted", "no such base", "membership", "no troops",
-    "too many deals", "against an ally", "talks over",
+    "too many deals", "against an ally", "talks over", "on a calendar", "cares too much",
 )  # fmt: skip
 """Why a deal cannot be made at any price."""
 (
     NO_OBSTACLE, SWITCHED_OFF, AT_WAR, NO_MOTION, NO_VOTE, STAYS_AWAY, AGAINST_ITSELF, AGAINST_A_PARTNER, OWN_MOTION,
     ALREADY_PROMISED, CANNOT_DELIVER, NOT_WANTED, NO_SUCH_BASE, MEMBERSHIP_BARRED, NO_TROOPS, TOO_MANY, AGAINST_AN_ALLY,
-    TALKS_OVER,
-) = range(18)  # fmt: skip
+    TALKS_OVER, ON_A_CALENDAR, CARES_TOO_MUCH,
+) = range(20)  # fmt: skip
 
 BUSINESS = ("none", "statement", "exercise", "programme", "secretary", "amendment")
 """Motions that a member tables outside a crisis: a statement against a rival, a joint exercise on its soil, an aid programme for

@@ -953,6 +953,7 @@ class DealingRow:
     paid: float
     received: float
     tabled_on: int
+    visits_full_on: int
 
 
 class InterestRow:

@@ -12,6 +12,8 @@ from sim.world.business import RULE_CLAUSES
 
 PLENTY = 200.0
 """Million USD that no small state refuses for a vote."""
+SMALL_BILL = 1.0
+"""An objection to a programme's bill that leaves the members indifferent, so that they take cash."""
 
 
 def quoted(
@@ -38,7 +40,7 @@ def bought(council: Council, seller: str = "KAZ") -> int:
 
 
 def test_money_moves_at_once_and_the_promise_enters_the_vote():
-    council = Council(played=("TJK",))
+    council = Council(played=("TJK",), interest_bill=SMALL_BILL)
     bought(council)
     assert council.world.states["treasury"][[council.at("TJK"), council.at("KAZ")]].tolist() == [300.0, 700.0]
     sold, other = vote_of(council, "KAZ"), vote_of(council, "KGZ")
@@ -66,7 +68,7 @@ def test_a_veto_costs_more_than_a_vote_in_a_ballot():
 def test_repeating_a_refused_offer_does_not_help_and_ends_the_talks():
     refused = 0
     for seed in range(8):
-        council = Council(seed, played=("TJK",))
+        council = Council(seed, played=("TJK",), interest_bill=SMALL_BILL)
         serial = council.table()
         council.order("TJK", "offer", "money_for_yes", serial, 15.0, "KAZ")
         if council.world.deals["stage"][0] == deals.REFUSED:
@@ -142,7 +144,7 @@ def test_a_frozen_member_can_be_paid_to_return_and_breaks_its_word_by_leaving():
 
 
 def test_the_promises_of_an_ended_state_lapse():
-    council = Council(played=("TJK",))
+    council = Council(played=("TJK",), interest_bill=SMALL_BILL)
     bought(council)
     council.world.states["ended"][council.at("KAZ")], council.world.states["present"][council.at("KAZ")] = 1, 0
     council.live(14)
@@ -176,7 +178,7 @@ def test_some_votes_are_not_for_sale():
     ],
 )
 def test_a_bad_offer_gets_one_message_and_changes_nothing(option, money, whom, message):
-    council = Council(played=("TJK",))
+    council = Council(played=("TJK",), interest_bill=SMALL_BILL)
     council.world.states["ended"][council.at("UZB")] = 1
     serial = council.table()
     before = council.space.digest()
@@ -195,10 +197,10 @@ def test_a_buyer_pays_the_going_price_but_not_ten_times_as_much():
 
 
 def offers_made(rule: int, **parameters: float) -> int:
-    """Count, over some seeds, the offers of a computer sponsor that has a majority of friends and two opponents."""
+    """Count, over some seeds, the offers of a computer sponsor that has a majority of friends and two waverers."""
     made = 0
     for seed in range(12):
-        council = Council(seed, interest_bill=2.0, deal_will=1.0, **parameters)
+        council = Council(seed, interest_bill=SMALL_BILL, deal_will=1.0, **parameters)
         council.world.procedures["rule"][0, kinds.AID], council.world.procedures["majority"][0, kinds.AID] = rule, 0.5
         friends = [council.at(state) for state in ("RUS", "BLR", "ARM")]
         council.world.pairs["affinity"][friends, council.at("TJK")] = council.world.pairs["debt"][friends, council.at("TJK")] = (

@@ -2,7 +2,6 @@
 
 open      the council opens, with the offers to its most doubtful member and the stakes of the vote
 select    another member is clicked, which lists the offers to it
-terms     more generous terms are chosen, which prices all offers again
 offer     an offer is made
 
 Each action is followed by frames at 60 a second until its forecasts are shown. A round is a new game in a new window, so only the
@@ -111,7 +110,6 @@ def play_round(start: str) -> dict[str, tuple[float, float]]:
     worst = {"open": window.time_frames()}
     is_open = bool(window.list_widgets("council.offer.BLR."))
     worst["select"] = window.time_click(f"council.member.{'ARM' if is_open else 'BLR'}")
-    worst["terms"] = window.time_click("council.terms.2")
     orders = view.game.given_today
     worst["offer"] = window.time_click(next(note.id for note in window.list_widgets("council.offer.") if not note.state))
     assert view.game.given_today > orders, "no offer was made"

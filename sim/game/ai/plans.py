@@ -19,6 +19,7 @@ from sim.orders.calendar_orders import NOT_OPEN
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.orders.prices import free_influence, open_motion_index
+from sim.orders.visits import read_visits
 from sim.vocab import kinds
 
 MONTHS_OF_PLANS = (1, 4, 7, 10)
@@ -98,6 +99,7 @@ def levers_on(game: Played, decision: OpenDecision) -> Iterator[tuple[Order, ...
     catalogue, serial = catalogue_of(game, str(decision.state)), decision.subject
     state, cost = catalogue.index, float(catalogue.parameters.lobby_cost)
     lobbies = accepted(catalogue.lobby(serial, voter) for voter in worth_lobbying(game, serial, state))
+    lobbies = lobbies[: read_visits(game.space.world, state)]
     lobbies = lobbies[: int(free_influence(game.space, game.setting, state) // cost)] if cost > 0.0 else lobbies
     yield from (tuple(lobbies[:count]) for count in range(1, len(lobbies) + 1))
     for less in accepted([catalogue.cut_motion(serial, float(catalogue.parameters.amend_burden))]):

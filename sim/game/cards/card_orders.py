@@ -85,7 +85,8 @@ def order_of(cabinet: Government, entry: OrderEntry, whom: str) -> CardOrder:
         if isinstance(action, str):
             return CardOrder(None, action)
         why = action.refusal.text if action.refusal is not None else ""
-        return CardOrder(action.order, why, action.price.influence, action.price.money, action.label)
+        label = Message("{}; uses a visit", action.label) if action.price.uses_visit else action.label
+        return CardOrder(action.order, why, action.price.influence, action.price.money, label)
     if decision is not None and entry.kind == "choose":
         return CardOrder(None, Message("not possible as things stand"))
     if decision is not None:

@@ -17,6 +17,7 @@ from sim.orders.edits import Refusal
 from sim.orders.initiatives import CHECKS, OPTIONS, Ask
 from sim.orders.order import Order
 from sim.orders.prices import affordable_reward, free_money, price_of_reward
+from sim.orders.visits import read_needs_visit
 from sim.report.names import display_name
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message, list_messages
@@ -47,11 +48,12 @@ MOVES = {
 
 
 class Price(NamedTuple):
-    """The cost of an action: influence points, million USD and a description."""
+    """The cost of an action: influence points, million USD, a description of those, and whether it also uses a visit."""
 
     influence: float
     money: float
     text: str
+    uses_visit: bool = False
 
 
 class Action(NamedTuple):
@@ -109,7 +111,9 @@ class OrderCatalogue:
 
     def action(self, order: Order, group: str, label: str, price: Price, span: tuple[float, float] | None = None) -> Action:
         """Return the entry for an order, with the refusal that it would get."""
-        order = order._replace(by=self.by)
+        order, kind, whom = order._replace(by=self.by), kinds.DECISION_KINDS.index(order.kind), self.names.state(order.whom)
+        if whom >= 0 and read_needs_visit(self.space.world, self.index, kind, whom):
+            price = price._replace(uses_visit=True)
         return Action(order, group, label, price, refusal_of(self.space, self.setting, self.names, order), span)
 
     def cut_motion(self, serial: int, burden: float) -> Action:

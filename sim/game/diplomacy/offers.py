@@ -17,6 +17,7 @@ from sim.orders.ask import Ask, check_whom
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.prices import free_money
+from sim.orders.visits import check_no_calendar
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message
 from sim.vocab import deals, kinds
@@ -35,7 +36,7 @@ class Offer(NamedTuple):
     Attributes:
         order: The order that makes it. Its `value` may be changed to pay another amount.
         whom: The other state.
-        give: The payment (`deals.TERMS`), with `money` in million USD. `text` describes both.
+        give: The payment (`deals.TERMS`), with `money` in million USD, which is 0 for a promise. `text` describes both.
         get: What is requested.
         influence: The points that a refusal costs.
         acceptance: The probability that a computer state accepts, given what it has already refused.
@@ -70,9 +71,8 @@ def rounded(money: float, most: float) -> float:
 class OfferDesk:
     """Prices one state's offers and demands. The world state is never modified."""
 
-    def __init__(self, space: StateBuffer, setting: Setting, names: Names, state: str, generosity: float = 1.0) -> None:
-        """Prepare offers by the state with this id. `generosity` scales how far an offer exceeds the expected price."""
-        self.generosity = generosity
+    def __init__(self, space: StateBuffer, setting: Setting, names: Names, state: str) -> None:
+        """Prepare offers by the state with this id."""
         self.space, self.setting, self.names, self.index = space, setting, names, names.state(state)
         self.fork = space.fork()
         self.influence = float(setting.parameters["deal_influence"][0])
@@ -126,19 +126,22 @@ class OfferDesk:
         self.reset(reading)
         obstacle = int(quotes.read_request(world, self.setting, organisation, buyer, seller, get, subject))
         if obstacle != deals.NO_OBSTACLE or other == self.index or not world.states["present"][other]:
-            return [self.refused(ask, check_whom(self.space, ask) or Refusal(None, deal_orders.OBSTACLES[obstacle]))]
-        usual = float(self.setting.parameters["deal_margin"][0])
-        margin = usual * self.generosity if kind == kinds.OFFER else ASKING + usual * (1.0 - self.generosity)
+            refusal = check_no_calendar(self.space, self.index) or check_whom(self.space, ask)
+            return [self.refused(ask, refusal or Refusal(None, deal_orders.OBSTACLES[obstacle]))]
+        margin = float(self.setting.parameters["deal_margin"][0]) if kind == kinds.OFFER else ASKING
         purse, asks = max(0.0, free_money(self.space, self.setting, buyer)), []
         if kind == kinds.DEMAND:  # a poor buyer cannot be asked for a rich seller's price
             purse = min(purse, ASKING * quotes.read_unit_price(world, self.setting, buyer))
+        why_none = Message("there is nothing to pay with")
         for give in deals.PAYMENTS:
             price = quotes.read_price(world, self.setting, organisation, buyer, seller, give, get, subject, margin)
+            if give == deals.MONEY and price < 0.0:
+                why_none = deal_orders.OBSTACLES[deals.CARES_TOO_MUCH]
             money = rounded(price, purse)
             if price >= 0.0 and (money > 0.0 or give > deals.ARMS):
                 asks.append(ask._replace(option=deals.EXCHANGES.index((give, get)), value=money))
         found = [self.appraised(one, reading, base) for one in asks]
-        return found or [self.refused(ask, Refusal(None, Message("there is nothing to pay with")))]
+        return found or [self.refused(ask, Refusal(None, why_none))]
 
     def reset(self, reading: MotionFork | None) -> None:
         """Make the fork a copy of the world again, with the votes on the motion weighed."""

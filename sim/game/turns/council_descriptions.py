@@ -66,8 +66,10 @@ def describe_action(game: Game, action: Action) -> Description:
     if influence:
         sentence = Message("costs {:g} influence, and a favour owed" if order.kind == "lobby" else "costs {:g} influence")
         cost = sentence.fill(float(influence))
+    if action.price.uses_visit:
+        cost = Message("{}; uses a visit", cost)
     if order.kind == "propose" or order.option == "table_amendment":
-        label = Message("propose: {}" if order.kind == "propose" else "propose an amendment: {}", label)
+        label = Message("propose: {}" if order.kind == "propose" else "propose an amendment for the next session: {}", label)
     label, cost = (translate_message(one, game.names.language) for one in (label, cost))
     return Description(f"{label} ({cost})", {"whom": order.whom, "price": cost, **numbers})
 
@@ -92,6 +94,11 @@ def describe_offer(council: Council, offer: Offer) -> Description:
     odds += [Message("passing {:+.0f}", 100 * offer.gain)] if round(100 * offer.gain) else []
     text = f"{label} ({', '.join(translate_message(one, language) for one in odds)})"
     return Description(text, {**offer_numbers(council, offer), **facts}, label)
+
+
+def describe_visits(council: Council) -> list[Message]:
+    """Return the line on a seat's stock of visits. A seat with a calendar has no stock, and gets no line."""
+    return [] if council.calendar_refusal() else [Message("Visits left for offers and lobbying: {}.", council.visits())]
 
 
 def claim_facts(motion: MotionReading) -> Facts:
@@ -150,6 +157,7 @@ def describe_motion(council: Council, serial: int) -> Description:
         )
     lines = [opening, Message("Rule: {}.", motion.rule.text), *describe_legal_position(motion)]
     lines += [one.warning for one in council.promises(serial, seat)]
+    lines += describe_visits(council)
     if players := [*filter(council.is_player, leanings)]:
         lines.append(Message("The ballots of other players ({}) are sealed until the count.", ", ".join(players)))
     others = [
@@ -169,7 +177,7 @@ def describe_motion(council: Council, serial: int) -> Description:
     text, plain = (
         translate_message(join_messages("\n", [*lines, last]), names.language) for last in (join_messages(" ", odds), voters)
     )
-    return Description(text, {"motion": facts, "promised": promise_facts(council, serial)}, plain)
+    return Description(text, {"motion": facts, "promised": promise_facts(council, serial), "visits": council.visits()}, plain)
 
 
 def describe_stakes(council: Council, serial: int) -> str:

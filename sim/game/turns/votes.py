@@ -2,7 +2,7 @@
 
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import Game
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 
 DOUBTFUL = 0.1
 """A vote is in doubt if its chance is at least this far from certain, and hangs on a ballot that moves it this far."""
@@ -18,13 +18,16 @@ def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
 
     It is if the motion is a ruling, if the seat proposed it, is its subject or has promised its vote, or if the motion could pass
     and is in doubt, hangs on this vote or sends material help. A player who has voted for help is not asked again about the same
-    crisis unless the result is in doubt.
+    crisis unless the result is in doubt. Ministers cast the vote on computer states' routine business.
     """
     place = game.names.state(seat)
     fork = MotionFork(game.seen_by(seat), game.setting, serial)
     motion, yes, no = fork.proposal, kinds.CHOICES.index("yes"), kinds.CHOICES.index("no")
     if motion.claim or place in (int(motion.proposer), int(motion.target)) or game.promises_on(serial, seat):
         return True
+    is_routine = deals.NO_BUSINESS < motion.business < deals.AMENDMENT
+    if is_routine and game.names.states[motion.proposer] not in game.seats.people and not is_saved_under_other_rules(game):
+        return place == motion.subject  # a statement against the seat itself
     if any(one != seat and game.in_office(one) and game.names.state(one) in fork.votes() for one in game.seats.people):
         return True  # another player's ballot is sealed, so the result is never certain
     chance, crisis = fork.chance({place: yes}, DRAWS), int(motion.crisis)
@@ -34,6 +37,12 @@ def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
         return False
     is_help = crisis > 0 and kinds.MISSION <= int(motion.instrument) <= kinds.COLLECTIVE_DEFENCE
     return is_help or chance - fork.chance({place: no}, DRAWS) >= DOUBTFUL
+
+
+def is_saved_under_other_rules(game: Game) -> bool:
+    """Return whether today is the day of an older save, which may have stopped at a routine vote and has to open there."""
+    frame = game.branch.before(game.day, game.given_today)
+    return frame.day == game.day and frame.origin == "other rules"
 
 
 def has_agreed(game: Game, seat: str, crisis: int) -> bool:

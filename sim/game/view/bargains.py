@@ -9,40 +9,47 @@ from sim.game.diplomacy.offers import Offer, OfferDesk, PriceList
 from sim.game.view.motions import Motions
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import cached_until_change
+from sim.orders.edits import Refusal
+from sim.orders.visits import check_no_calendar, read_visits
 from sim.vocab.deals import TERMS, TROOPS
 
 
 class Bargains(Motions):
-    """The part of `Council` about deals. Only a state, not a spectator, can ask for offers.
+    """The part of `Council` about deals. Only a state, not a spectator, can ask for offers."""
 
-    `generosity` scales how far an offer exceeds the price that the other state is expected to ask.
-    """
-
-    def _prepare_desk(self, generosity: float) -> Callable[[], OfferDesk]:
+    def _prepare_desk(self) -> Callable[[], OfferDesk]:
         position, seat = self.position(), str(self.seat)
-        return lambda: OfferDesk(position.space, position.setting, position.names, seat, generosity)
+        return lambda: OfferDesk(position.space, position.setting, position.names, seat)
 
     @slow_query
-    def offers(
-        self, serial: int, whom: str | None = None, side: str = "yes", generosity: float = 1.0
-    ) -> Callable[[], list[Offer]]:
+    def offers(self, serial: int, whom: str | None = None, side: str = "yes") -> Callable[[], list[Offer]]:
         """The offers for one voter's "yes" or "no", or for each voter's, best first. To the seat itself: its demands."""
-        desk, aims = self._prepare_desk(generosity), self.aims(serial).job()
+        desk, aims = self._prepare_desk(), self.aims(serial).job()
         if whom == self.seat:
             return lambda: desk().demands(serial, aims())
         return lambda: desk().on_motion(serial, SIDES[side], whom, aims())
 
     @slow_query
-    def membership_offers(self, whom: str, request: str, generosity: float = 1.0) -> Callable[[], list[Offer]]:
+    def membership_offers(self, whom: str, request: str) -> Callable[[], list[Offer]]:
         """The offers for a state to "stay" in the focus organisation, to "leave" it or to "join" it, likeliest first."""
-        desk = self._prepare_desk(generosity)
+        desk = self._prepare_desk()
         return lambda: desk().request(whom, TERMS.index(request))
 
     @slow_query
     def troop_offers(self, whom: str, force: int) -> Callable[[], list[Offer]]:
         """The offers for a state's contingent to the force with this serial, likeliest first."""
-        desk = self._prepare_desk(1.0)
+        desk = self._prepare_desk()
         return lambda: desk().request(whom, TROOPS, force)
+
+    @cached_until_change
+    def visits(self) -> int:
+        """Return the seat's stock of visits. Each offer, demand or other work on a vote uses one."""
+        return int(read_visits(self.game.space.world, self.game.names.state(str(self.seat))))
+
+    @cached_until_change
+    def calendar_refusal(self) -> Refusal | None:
+        """Return why the seat can neither bargain nor table motions while its calendar runs; None without a calendar."""
+        return check_no_calendar(self.game.space, self.game.names.state(self.seat)) if self.seat else None
 
     def price_list(self, serial: int) -> PriceList:
         """Return all offers and demands on a motion without their effect on it, which is much quicker than `offers`."""

@@ -53,6 +53,7 @@ DEALINGS = Table(
         real("paid", "million USD", "0..", "money that it has spent on deals"),
         real("received", "million USD", "0..", "money and goods that it has received in deals"),
         integer("tabled_on", "0..", "day on which it last tabled routine business; 0 before that", "day"),
+        integer("visits_full_on", "0..", "day on which its stock of visits is full again; 0 before its first visit", "day"),
     ),
 )
 

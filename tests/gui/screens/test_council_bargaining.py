@@ -19,6 +19,7 @@ def staged(seats, **settings):
     game.space.world.procedures["rule"][:] = kinds.CONSENSUS
     game.space.world.deals["stage"][:], game.space.world.deals["number"][:] = deals.FREE, 0
     game.space.world.promises["status"][:] = deals.NOT_OWED
+    game.space.world.pairs["debt"][game.names.state("KAZ"), game.names.state("RUS")] = 1.0  # so that it takes the first offer
     assert game.give(Order("RUS", "propose", "exercise")) is None
     stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), reduced_motion=True, **settings)
     view = stage.app.top.view
@@ -54,7 +55,7 @@ def test_a_deal_is_made_by_clicks_and_binds_the_vote(alone):
     stage, view, serial = alone
     select(stage, "KAZ")
     before = next(one.yes for one in view.motion(serial).voters if one.state == "KAZ")
-    stage.click("council.terms.2")
+    assert stage.has("Visits left: 4 of 4")
     stage.click(enabled(stage, "council.offer.KAZ.")[0])
     deal = view.game.deals("RUS")[-1]
     assert (deal.taker, deal.get, deal.subject, deal.stage) == ("KAZ", "yes", serial, "agreed")
@@ -86,7 +87,6 @@ def test_the_next_player_sees_nothing_of_the_last_ones_ballot_or_side(together):
 def test_a_deal_is_made_by_keys_and_a_second_enter_does_not_call_the_vote(alone):
     stage, view, serial = alone
     select(stage, "KAZ")
-    stage.click("council.terms.2")
     for _ in range(60):
         if not (stage.ui.focus or "").startswith("council.offer."):
             stage.key("tab")
@@ -99,6 +99,7 @@ def test_a_deal_is_made_by_keys_and_a_second_enter_does_not_call_the_vote(alone)
 def test_a_refusal_gives_its_reason_and_only_better_terms_have_a_chance(alone):
     stage, view, serial = alone
     game, stingy = view.game, Order("RUS", "offer", "money_for_no", serial, 1e-6, "KAZ")
+    game.space.world.pairs["grievance"][game.names.state("KAZ"), game.names.state("RUS")] = 1.0  # or it takes no cash for a nay
     select(stage, "KAZ")
     stage.click("council.side.no")
     assert view.give(stingy) and game.deals("RUS")[-1].stage == "refused"
@@ -168,7 +169,7 @@ def test_a_reform_is_tabled_from_the_diplomacy_panel_with_its_likely_support(tog
 
 def test_a_member_is_paid_to_stay(alone):
     stage, view, _ = alone
-    for id in ("council.diplomacy", "diplomacy.tab.1", "diplomacy.state.ARM", "diplomacy.terms.2"):
+    for id in ("council.diplomacy", "diplomacy.tab.1", "diplomacy.state.ARM"):
         stage.click(id)
     stage.click(enabled(stage, "diplomacy.offer.ARM.")[0])
     deal = view.game.deals("RUS")[-1]

@@ -17,7 +17,7 @@ from sim.gui.screens.common.icons import dollars, money
 from sim.gui.screens.common.measure_text import effect_preview
 from sim.gui.screens.inspectors.organisation import choice_label, clause_sentence, clause_value
 from sim.gui.screens.voting.council_levers import lost_words
-from sim.gui.screens.voting.offer_rows import influence_words
+from sim.gui.screens.voting.offer_rows import influence_words, visits_words
 from sim.gui.view_state import View
 from sim.orders.card_actions import POINT
 from sim.orders.order import Order
@@ -43,7 +43,10 @@ def amount_dialog(ui: Ui, view: View, action: Action) -> None:
         ui.memory[key] = value
         order = action.order._replace(value=round(value, 4))
         reason = view.refusal(order)
-        ui.text(inner.x, inner.y + 74, translate("Price: {price}", price=price(view, action, value)), 14, ui.colours.text)
+        if action.price.uses_visit:
+            ui.text(inner.right, inner.y, visits_words(view), 14, ui.colours.gold, align="right")
+        cost = with_visit(action, price(view, action, value))
+        ui.text(inner.x, inner.y + 74, translate("Price: {price}", price=cost), 14, ui.colours.text)
         told = reason or effect_preview(view, action, value)
         ui.paragraph(Box(inner.x, inner.y + 98, inner.w, 66), told, 14, ui.colours.bad if reason else ui.colours.second)
         if confirm(ui, inner, "amount", translate("Order it"), reason) and view.give(order):
@@ -100,6 +103,11 @@ def price(view: View, action: Action, value: float) -> str:
         wear = float(view.game.setting.parameters["pressure_affinity"][0]) * value
         return translate("ties −{n}, and they resent it; trade is lost", n=f"{100 * wear:.1f}")
     return action.price.text
+
+
+def with_visit(action: Action, cost: str) -> str:
+    """Add the visit that an action uses, if any, to the words for its cost."""
+    return translate("a visit and {cost}", cost=cost) if action.price.uses_visit else cost
 
 
 def price_words(view: View, action: Action) -> str:
@@ -284,7 +292,9 @@ def amend_dialog(ui: Ui, view: View, organisation: str) -> None:
         if clause is None:
             ui.paragraph(
                 right,
-                translate("Choose a clause. Any member may propose new wording, and the council votes on it as an amendment."),
+                translate(
+                    "Choose a clause. Any member may propose new wording, and the council votes on it at its next session."
+                ),
                 14,
                 ui.colours.second,
             )

@@ -8,7 +8,7 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, explain, tabs
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.panel import Flow, body, head
-from sim.gui.screens.inspectors.action_dialogs import price_words
+from sim.gui.screens.inspectors.action_dialogs import price_words, with_visit
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 
@@ -98,7 +98,7 @@ def action_row(ui: Ui, view: View, action: Action, row: Box, id: str) -> None:
     """Draw one action with its cost. A click opens a dialog for the amount or for confirmation."""
     c = ui.colours
     reason = translate_term(action.refusal.text) if action.refusal else ""
-    price = price_words(view, action)
+    price = with_visit(action, price_words(view, action))
     hit = ui.hit(
         id,
         row,

@@ -12,6 +12,7 @@ from sim.gui.kit.modal import dialog
 from sim.gui.kit.widgets import button, choice_chip, drop_down, slider
 from sim.gui.screens.common.decision_text import story_of, subject_of, title_of
 from sim.gui.screens.common.icons import men
+from sim.gui.screens.voting.offer_rows import visits_words
 from sim.gui.view_state import View
 from sim.orders.order import Order
 from sim.report.names import sentence_case
@@ -194,7 +195,11 @@ def offers_to(ui: Ui, view: View, serial: int, one: Contingent, box: Box) -> Non
         stage = translate("They have not answered yet.") if made[-1].stage == "offered" else stage
         y += ui.paragraph(Box(box.x, y, box.w, 60), f"{made[-1].text} {stage}", 13, ui.colours.gold) + 10
     offers = view.latest(council.troop_offers(one.state, serial)) or []
-    for number, offer in enumerate(offers[:OFFERS] if one.chance < 1.0 else ()):
+    offers = offers[:OFFERS] if one.chance < 1.0 else []
+    if any(offer.refusal is None for offer in offers):
+        ui.text(box.x, y, visits_words(view), 13, ui.colours.gold, "medium")
+        y += 22
+    for number, offer in enumerate(offers):
         ui.paragraph(
             Box(box.x, y, box.w - 150, ROW),
             translate_term(offer.refusal.text) if offer.refusal else sentence_case(offer.text),

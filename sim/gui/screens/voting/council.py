@@ -47,6 +47,8 @@ RULE_TITLES = {
     "weighted_majority": "Weighted votes", "leader": "One decides",
 }  # fmt: skip
 """Headings for the voting rules."""
+LONGEST_WAIT = 31
+"""The most days that calling a vote may skip. A later vote is put to the player on its day."""
 MERIT_WORDS = {"attack": "scale of the fighting", "meddling": "signs of foreign backing"}
 
 
@@ -330,8 +332,15 @@ def chance_tip(view: View, motion: MotionReading) -> Tip:
     return Tip(translate("Chance of passing"), percent(motion.chance), rows, f"{blocker_text(view, motion)}\n{note}")
 
 
+def is_far_off(view: View, motion: MotionReading) -> bool:
+    """Return whether a vote is too distant to skip to, as that on an amendment usually is."""
+    return motion.deadline.toordinal() - view.game.day > LONGEST_WAIT
+
+
 def call_words(view: View, motion: MotionReading) -> str:
     """Return the label of the button that advances to the vote."""
+    if is_far_off(view, motion):
+        return translate("Vote on {day}", day=short_day(motion.deadline))
     if view.has_fight():
         return translate("Give orders, then count the votes")
     return translate("Call the vote") if view.seat is None or motion.has_vote(view.seat) else translate("Watch the vote")
@@ -358,6 +367,8 @@ def draw_buttons(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
         view.give(later)
     x += wide + 8
     ready = translate("the game is over") if view.game.is_over else ""
+    if not ready and is_far_off(view, motion):
+        ready = translate("play on: the vote comes back on its day")
     note = translate("Time advances to {day}, and the votes are counted.", day=short_day(motion.deadline))
     tip = partial(Tip, translate("Proceed to the vote"), note=note)
     spot, label = Box(x, box.y, box.right - x, 38), call_words(view, motion)

@@ -91,6 +91,8 @@ def lever_row(view: View, motion: MotionReading, state: str, lever: Lever) -> Of
     note = translate("Simulated in a copy of the game with the same random numbers. Click to order it.")
     if order.kind == "lobby":
         note = f"{translate('You will owe it a favour.')} {note}"
+    if order.whom is not None:
+        note = f"{translate('It uses a visit.')} {note}"
     tip = Tip(sentence_case(translate_term(lever.label)), rows=[TipRow(translate("price"), price)], note=reason or note)
     id = f"council.lever.{state}.{order.kind}.{order.option}.{order.value if order.kind == 'lobby' else 0:g}"
     return OfferRow(id, order, LEVER_ICONS[order.kind], short_label(view, motion, lever), price, None, lever.gain, reason, tip)

@@ -21,9 +21,7 @@ from sim.gui.screens.voting.offer_rows import (
     answer_words,
     draw_header,
     draw_row,
-    generosity,
     last_offer,
-    latest_offers,
     offer_row,
 )
 from sim.gui.view_state import View
@@ -52,17 +50,18 @@ def side_of(ui: Ui, view: View, motion: MotionReading) -> str:
 
 def can_bargain(view: View, motion: MotionReading, voter: Voter) -> bool:
     """Return whether the player can do anything about a member's vote."""
-    return view.seat is not None and voter.barred is None and motion.refusal is None
+    is_open = view.seat is not None and voter.barred is None and motion.refusal is None
+    return is_open and view.seen.council.calendar_refusal() is None
 
 
 def talks_with(ui: Ui, view: View, motion: MotionReading, state: str) -> Talks:
     """Return what the player can do about a member's vote, best first. Both lists are empty until that is first computed."""
-    side, terms = "yes" if state == view.seat else side_of(ui, view, motion), generosity(ui)
-    offers = latest_offers(view, partial(view.seen.council.offers, motion.serial, state, side), terms)
+    side = "yes" if state == view.seat else side_of(ui, view, motion)
+    offers = view.latest(view.seen.council.offers(motion.serial, state, side))
     levers = [] if state == view.seat else levers_on(view, motion, state)
     if offers is None or levers is None:
         return Talks([], [])
-    key = ("talks", motion.serial, state, side, terms, view.running, view.background.arrivals)
+    key = ("talks", motion.serial, state, side, view.running, view.background.arrivals)
     return view.read(key, partial(list_talks, view, motion, state, side, offers, levers))
 
 
@@ -156,7 +155,7 @@ def draw_talks(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Fl
         row = flow.take(NOTE)
         ui.text(row.x, row.y, note, 13, c.text, most=row.w - 4)
     if rows:
-        draw_header(ui, "council", flow.take(HEADER), translate("You get") if is_own else translate("You give"))
+        draw_header(ui, view, flow.take(HEADER), translate("You get") if is_own else translate("You give"))
     for one in rows:
         sign = -1.0 if one.order.option.endswith("_no") or (side == "no" and not is_own) else 1.0
         draw_row(ui, view, one, flow.take(ROW - 3, 3), f"council.member.{voter.state}", sign=sign)

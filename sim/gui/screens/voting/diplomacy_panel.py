@@ -1,7 +1,6 @@
 """The diplomacy panel: motions and reforms that the player can table, offers about membership, and deals with their due dates."""
 
 from collections.abc import Callable
-from functools import partial
 
 import numpy as np
 
@@ -20,10 +19,8 @@ from sim.gui.screens.voting.offer_rows import (
     answer_words,
     draw_header,
     draw_row,
-    generosity,
     influence_words,
     last_offer,
-    latest_offers,
     offer_row,
 )
 from sim.gui.view_state import View
@@ -62,10 +59,13 @@ def motions_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
         words = sentence_case(motion.title)
         if button(ui, f"diplomacy.pending.{serial}", flow.take(32, 6), words, "gavel", on=True, size=14, align="left"):
             view.open("council", serial)
+    if refusal := council.calendar_refusal():
+        flow.words(sentence_case(translate_term(refusal.text)), 13)
+        return
     own, reforms = council.proposals(), council.reforms()
     wanted = [one for one in own if one.order.kind == "amend" and all(one.order != other.order for other in reforms)]
     sections = (
-        (translate("Change the charter"), wanted + reforms),
+        (translate("Change the charter at the next session"), wanted + reforms),
         (translate("Table a motion"), [one for one in own if one.order.kind != "amend"]),
     )
     for title, actions in sections:
@@ -111,6 +111,9 @@ def proposal_row(ui: Ui, view: View, action: Action, row: Box) -> None:
 
 def membership_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
     """Draw the other members and then the outsiders, friendliest first. The selected state lists the offers to it."""
+    if refusal := view.seen.council.calendar_refusal():
+        flow.words(sentence_case(translate_term(refusal.text)), 13)
+        return
     names, world, members = view.game.names, view.snapshot.world, view.snapshot.members()
     by_ties = (names.states[int(index)] for index in np.argsort(-world.pairs["affinity"][:, names.state(seat)], kind="stable"))
     others = [state for state in by_ties if state != seat and state not in view.yet_to_come]
@@ -144,11 +147,11 @@ def draw_membership_offers(ui: Ui, view: View, whom: str, requests: tuple[str, .
             ui.memory["diplomacy.request"] = name
     if (last := last_offer(view, whom, (request,))) is not None:
         flow.words(f"{short_day(last.opened)} · {answer_words(view, last)}", 14, c.bad if last.stage == "refused" else c.good)
-    offers = latest_offers(view, partial(view.seen.council.membership_offers, whom, request), generosity(ui))
+    offers = view.latest(view.seen.council.membership_offers(whom, request))
     if offers and offers[0].give == "none" and offers[0].refusal is not None:
         flow.words(sentence_case(translate_term(offers[0].refusal.text)), 13)
     elif offers:
-        draw_header(ui, "diplomacy", flow.take(HEADER), translate("You give"), has_motion=False)
+        draw_header(ui, view, flow.take(HEADER), translate("You give"), has_motion=False)
         for offer in offers:
             row = offer_row(view, offer, f"diplomacy.offer.{whom}", has_motion=False)
             draw_row(ui, view, row, flow.take(ROW - 3, 3), f"diplomacy.state.{whom}", has_motion=False)
@@ -167,7 +170,7 @@ def debtors(deal: Deal) -> list[str]:
 def deals_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
     """Draw the player's open offers, what it owes, what it is owed, and its latest finished deals."""
     left = view.seen.council.deals()
-    if not left:
+    if not left and view.seen.council.calendar_refusal() is None:
         flow.words(translate("You have made no deals. Select a member in the council to bargain for its vote."))
     sections: tuple[tuple[str, Callable[[Deal], bool]], ...] = (
         (translate("Awaiting an answer"), lambda deal: deal.stage == "offered"),

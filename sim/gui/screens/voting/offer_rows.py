@@ -1,17 +1,16 @@
 """The table of offers, shared by the council and the diplomacy panel, and the words for an offer's answer."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from sim.game.cards.ledger import season_price
 from sim.game.view.bargains import Deal, Offer
-from sim.game.view.slow_query import SlowQuery
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
-from sim.gui.kit.widgets import choice_chip, explain
+from sim.gui.kit.widgets import explain
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.common.icons import dollars, points, signed
@@ -21,15 +20,13 @@ from sim.report.deals import term_words
 from sim.report.names import sentence_case
 from sim.vocab import deals
 from sim.vocab.number_format import percent
+from sim.world.calendars import MOST_VISITS
 
 ROW, HEADER = 27.0, 25.0
 NOTICEABLE = 0.005
 """The smallest chance, or change of one, that is shown as more than zero."""
 ACCEPTS, PASSING = 68.0, 82.0
 """Widths of the last two columns."""
-GENEROSITY = (0.0, 1.0, 2.0)
-"""The terms that the player can choose from, as multiples of the usual margin over the expected price."""
-GENEROSITY_WORDS = ("tough", "fair", "generous")
 PAYMENT_ICONS = {
     "money": "banknote", "debt_relief": "piggy-bank", "gas": "fuel", "arms": "sword", "shorter_mandate": "hourglass",
     "support": "vote", "clause": "file-pen-line", "office": "landmark", "troops": "users", "base_open": "tent",
@@ -78,9 +75,7 @@ def offer_row(view: View, offer: Offer, prefix: str, has_motion: bool = True) ->
     label = sentence_case(term_words(term, view.game.names.language))
     if term == deals.SUPPORT:
         label = translate("Your aye on its next motion" if offer.order.kind == "offer" else "Its aye on your next motion")
-    price = price_words(view, offer.money) if offer.money else ""
-    if is_promise:
-        price = translate("promise + {money}", money=price) if price else translate("a promise")
+    price = translate("a promise") if is_promise else price_words(view, offer.money) if offer.money else ""
     is_person = view.seen.council.is_player(offer.whom)
     reason = translate_term(offer.refusal.text) if offer.refusal else ""
     if not reason and not is_person and offer.acceptance < NOTICEABLE:
@@ -91,7 +86,9 @@ def offer_row(view: View, offer: Offer, prefix: str, has_motion: bool = True) ->
         what = translate("You give: {payment}. You get: {request}.", **exchange)
     else:
         what = translate("You get: {payment}. You give: {request}.", **exchange)
-    risk = translate("A refusal costs {cost}, and two end the talks.", cost=influence_words(view, offer.influence))
+    risk = translate(
+        "It uses a visit. A refusal also costs {cost}, and two end the talks.", cost=influence_words(view, offer.influence)
+    )
     if offer.kept is not None and not is_person and not reason:
         risk = (
             f"{translate('If it accepts, the chance that it votes as promised is {chance}.', chance=percent(offer.kept))} {risk}"
@@ -103,31 +100,16 @@ def offer_row(view: View, offer: Offer, prefix: str, has_motion: bool = True) ->
     )  # fmt: skip
 
 
-def generosity(ui: Ui) -> float:
-    """Return the chosen one of `GENEROSITY`."""
-    known = ui.memory.get("offers.terms")
-    return GENEROSITY[known if isinstance(known, int) else 1]
+def visits_words(view: View) -> str:
+    """Say how many visits the player has left."""
+    return translate("Visits left: {n} of {all}", n=view.seen.council.visits(), all=MOST_VISITS)
 
 
-def latest_offers(view: View, query: Callable[[float], SlowQuery[list[Offer]]], terms: float) -> list[Offer] | None:
-    """Return the offers on some terms. Until they are first computed, those on other terms stay on the screen, if any."""
-    offers = view.latest(query(terms))
-    return (
-        offers if offers is not None else next(filter(None, (view.background.previous(query(one)) for one in GENEROSITY)), None)
-    )
-
-
-def draw_header(ui: Ui, id: str, box: Box, title: str, has_motion: bool = True) -> None:
-    """Draw the titles of the columns, and the chips that choose how generous the terms are."""
-    c, y = ui.colours, box.y + 4
-    x = box.x + ui.text(box.x, y, title, 13, c.third, "medium") + 10
-    for index, words in enumerate(GENEROSITY_WORDS):
-        pressed, wide = choice_chip(
-            ui, f"{id}.terms.{index}", x, box.y + 1, translate(words), GENEROSITY[index] == generosity(ui)
-        )
-        x += wide + 4
-        if pressed:
-            ui.memory["offers.terms"] = index
+def draw_header(ui: Ui, view: View, box: Box, title: str, has_motion: bool = True) -> None:
+    """Draw the titles of the columns, and the visits that the player has left."""
+    c, y, visits = ui.colours, box.y + 4, view.seen.council.visits()
+    x = box.x + ui.text(box.x, y, title, 13, c.third, "medium") + 14
+    ui.text(x, y, visits_words(view), 13, c.gold if visits else c.bad, "medium")
     right = box.right - 8
     if has_motion:
         ui.text(right, y, translate("passing"), 13, c.third, "medium", "right")
