@@ -8,13 +8,14 @@ briefing: >-
   Baku wants a corridor through Syunik, and will attack by the autumn of 2022. Your allies owe you troops only if they rule
   that a fight on an unmarked border is aggression, and any one of them can veto that.
 extends: real-timeline
-replace: [bookmarks, endings, measures, expect, events.armenia_sept_2022]
-remove: [cards, events.moscow_baku_2022]  # here Baku courts whom it chooses
-include: [calendar.yaml]
+replace: [bookmarks, cards, endings, measures, expect, events.armenia_sept_2022]
+remove: [events.moscow_baku_2022]  # here Baku courts whom it chooses
+include: [calendar.yaml, cards.yaml]
 
 parameters:
   calendar_pledge: 3.2
   calendar_rival: 1.0
+  calendar_resolve: 24
 
 events:
   armenia_sept_2022:
@@ -29,9 +30,9 @@ events:
       clarity: 0.6
       delimited: false
       enough: 0.6
-      men: 11000
+      men: 7000
       troops: modern
-      holders: 6000
+      holders: 3000
       places:
         jermuk: {kind: town, name: Jermuk, at: [45.7, 39.8], worth: 0.25, status: held, inhabitants: 4000}
         jermuk-heights: {kind: pass, name: Heights above Jermuk, at: [45.8, 39.9], worth: 0.25, gate: false, status: held}

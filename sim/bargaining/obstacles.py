@@ -32,7 +32,7 @@ def request_obstacle(
     """Return why a state cannot buy something (`deals.REQUESTS`) from another, or `deals.NO_OBSTACLE`."""
     if setting.parameters[0].bargaining == 0.0:
         return deals.SWITCHED_OFF
-    if has_calendar(world, buyer) or has_calendar(world, seller):
+    if has_calendar(world, world.calendar[0].state):  # its rival moves in view, so that the odds that it shows are true
         return deals.ON_A_CALENDAR
     if at_war_with(world, buyer, seller):
         return deals.AT_WAR

@@ -35,7 +35,7 @@ OBSTACLES = {
     deals.NO_TROOPS: Message("that state has no troops to promise for this"),
     deals.TALKS_OVER: Message("after two refusals, the talks on this are over"),
     deals.TOO_MANY: Message("too many deals are unfinished"),
-    deals.ON_A_CALENDAR: Message("that state bargains only at the visits and summits of its calendar"),
+    deals.ON_A_CALENDAR: Message("no deals are made while a calendar runs"),
     deals.CARES_TOO_MUCH: Message("cash moves only a member that is indifferent, and this one is not"),
 }
 """The message for each of `deals.OBSTACLES`."""

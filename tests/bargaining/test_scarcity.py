@@ -121,7 +121,7 @@ def test_a_state_with_a_calendar_has_no_other_currency():
     assert {council.order("ARM", *order).reason for order in orders} == {
         "until the calendar closes, votes are won only at its visits and summits"
     }
-    assert "bargains only at the visits" in council.order("RUS", "offer", "money_for_yes", serial, 5.0, "ARM").reason
+    assert "while a calendar runs" in council.order("RUS", "offer", "money_for_no", serial, 5.0, "KAZ").reason
     assert council.space.digest() == before
 
 
