@@ -12,8 +12,6 @@ replace: [bookmarks, cards, endings, measures, expect, events.kazakhstan_2022]
 include: [calendar.yaml, cards.yaml]
 
 parameters:
-  bargaining: 0  # visits are the only currency
-  routine_business: 0
   calendar_pledge: 3.2
   calendar_rival: 1.0
   calendar_resolve: 24

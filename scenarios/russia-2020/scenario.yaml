@@ -19,8 +19,6 @@ remove:  # the war in Ukraine is not fought on the map, and these events need it
 include: [calendar.yaml, cards.yaml]
 
 parameters:
-  bargaining: 0  # visits are the only currency
-  routine_business: 0
   calendar_pledge: 3.2
   calendar_rival: 1.0
   calendar_resolve: 24
