@@ -13,8 +13,6 @@ remove: [cards, events.minsk_memorandum_2000]  # here the procedure for troops i
 include: [calendar.yaml]
 
 parameters:
-  bargaining: 0  # visits are the only currency
-  routine_business: 0
   calendar_call: 1  # every pledge is called, so that no game skips that lesson
   calendar_spread: 0.4
   calendar_pledge: 3.4

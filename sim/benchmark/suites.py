@@ -56,8 +56,8 @@ STARTS_V1 = (
     ("bloody-january", "RUS"), ("four-nights-in-june", "UZB"), ("forty-four-days", "BLR"),
     ("five-days-in-august", "KAZ"), ("who-renews", "KGZ"), ("six-signatures", "ARM"),
 )  # fmt: skip
-SCENARIOS_V2 = ("armenia-2020",)
-STARTS_V2 = (("ceasefire", "ARM"),)
+SCENARIOS_V2 = ("armenia-2020", "kazakhstan-2021", "russia-2020")
+STARTS_V2 = (("ceasefire", "ARM"), ("two-presidents", "KAZ"), ("first-among-equals", "RUS"))
 SUITES = {
     suite.name: suite
     for suite in (

@@ -9,6 +9,7 @@ from sim.engine.run import Run
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.table import Table
+from sim.game.view.calendar import Calendar
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.vocab import calendars, kinds
@@ -27,6 +28,16 @@ def test_the_game_ends_with_the_crisis_and_scores_the_mean_of_the_three_outcomes
 def test_a_defeat_costs_office(alone):
     security, office, independence = alone.view.outcomes()
     assert security < 70 and (office, independence) == pytest.approx((70 - 0.4 * (70 - security), 60))
+
+
+def test_calling_up_reserves_costs_office():
+    offices = []
+    for move in ("reserves:none", "reserves:some", "reserves:all"):
+        table = Table.start(FIVE, "CEL", "eve", seed=1, ask=["reserves"], overrides=[FRIENDS])
+        table.play(move)
+        assert table.question is None
+        offices.append(Calendar(table.game, "CEL").outcomes().office)
+    assert offices == pytest.approx([70, 67, 58], abs=0.5)
 
 
 def test_allies_who_come_save_security(alone):
