@@ -30,6 +30,12 @@ def test_a_defeat_costs_office(alone):
     assert security < 70 and (office, independence) == pytest.approx((70 - 0.4 * (70 - security), 60))
 
 
+def test_a_rejected_ruling_costs_office_once():
+    play = Play(ENEMIES, "organisations.PACT.charter.in_case_of={attack: defence, border: statement, otherwise: statement}")
+    security, office, _ = play.finish().view.outcomes()
+    assert office == pytest.approx(70 - 0.4 * (70 - security) - 4)
+
+
 def test_calling_up_reserves_costs_office():
     offices = []
     for move in ("reserves:none", "reserves:some", "reserves:all"):
