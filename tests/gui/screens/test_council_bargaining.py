@@ -99,7 +99,8 @@ def test_a_deal_is_made_by_keys_and_a_second_enter_does_not_call_the_vote(alone)
 def test_a_refusal_gives_its_reason_and_only_better_terms_have_a_chance(alone):
     stage, view, serial = alone
     game, stingy = view.game, Order("RUS", "offer", "money_for_no", serial, 1e-6, "KAZ")
-    game.space.world.pairs["grievance"][game.names.state("KAZ"), game.names.state("RUS")] = 1.0  # or it takes no cash for a nay
+    pair = game.space.world.pairs[game.names.state("KAZ"), game.names.state("RUS")]
+    pair["debt"], pair["stance"] = 0.0, -4.0  # a member that favours the motion takes no cash for a nay
     select(stage, "KAZ")
     stage.click("council.side.no")
     assert view.give(stingy) and game.deals("RUS")[-1].stage == "refused"
