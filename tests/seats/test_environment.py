@@ -108,7 +108,7 @@ def test_a_listed_move_that_the_rules_refuse_is_masked_and_reported():
 
 def test_the_quick_numbers_are_those_of_the_screen():
     cards, env = started().table.question, at_vote()
-    play(env, "offer:RUS:money_for_no")  # a refusal lowers the chance of later offers
+    play(env, "offer:ARM:support_for_no")  # a refusal lowers the chance of later offers
     vote = env.table.question
     for move in (*cards.moves, *vote.moves):
         assert move.numbers == {key: move.facts[key] for key in move.numbers}
