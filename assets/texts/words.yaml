@@ -13,7 +13,7 @@ Trust: "The chance, in per cent, that any of your alliances sends troops if you 
 Influence: "Pays for answers, lobbying and deals. It grows by about {influence_income} a month up to a limit, and carries over, fading slowly."
 Money: "Your treasury for foreign policy. Cards count it in months of income. Each month, {treasury_loss} of what is unspent returns to the budget."
 Deal: "An exchange between two states: money, aid or a promise for a vote, troops, a base or membership. Each offer uses one of a few visits, which return slowly. Cash moves only a member that is indifferent."
-Lobbying: "Spending influence on one vote. It uses a visit, as do offers, and aid or pressure for a voter. Without a calendar you have four visits, and one returns every 90 days."
+Lobbying: "Spending influence on one vote. It uses a visit, as do offers, and aid or pressure for a voter. Without a calendar you have {visits} visits, and one returns every {visit_days} days."
 Promise: "A state's word, usually for {promise_months} months. It weighs more if more was paid, and less in a grave crisis. Every member resents a breach."
 Ledger: "Tables of all states and organisations as they are today. Click a column to sort by it."
 Odds: "How often an outcome occurs in many simulations from the same day. Only the chances of goals allow for the scenario's coming events."

@@ -21,7 +21,7 @@ from sim.utils.text_layout import decode
 from sim.utils.translation import languages
 
 FILE = "settings.json"
-FORMAT = 1
+FORMAT = 2
 """The file format number. A higher one was written by a later version."""
 PLACE = "ARTICLE4_HOME"
 """The environment variable that overrides the directory for settings and saves."""
@@ -136,7 +136,7 @@ def _set_aside(path: Path, suffix: str, cause: str) -> Settings:
 def save_settings(settings: Settings) -> bool:
     """Write the settings atomically. Return False if writing fails; they still apply until the game quits."""
     try:
-        rewrite_file(home() / FILE, settings.model_dump_json(indent=2).encode())
+        rewrite_file(home() / FILE, settings.model_copy(update={"format": FORMAT}).model_dump_json(indent=2).encode())
     except OSError:
         return False
     return True

@@ -227,7 +227,8 @@ def test_accepting_an_offer_that_has_become_impossible_refuses_it():
             return "yes" if decision.kind == "deal" else None
 
         def on_offer(self, offer):
-            self.last = offer
+            if offer.proposer == "RUS":
+                self.last = offer
 
     model = model_with({"KGZ": Willing, "RUS": setting("played", True)}, until="2005-01-01")
     assert model.state("RUS").order("offer", "money_for_support", value=1.0, whom="KGZ") is None

@@ -42,7 +42,7 @@ def test_a_syntax_error_is_reported_with_its_line(file):
 
 
 def test_a_later_format_is_kept_even_if_its_values_are_unknown(file):
-    file.write_text('{"format": 2, "palette": "sepia"}', encoding="utf-8")
+    file.write_text('{"format": 3, "palette": "sepia"}', encoding="utf-8")
     with pytest.warns(InputWarning, match="later version"):
         assert load_settings() == Settings()
-    assert file.with_suffix(".format-2").exists()
+    assert file.with_suffix(".format-3").exists()

@@ -36,6 +36,7 @@ def lives(small: Small, kind: int, consider: Callable[[Small], None]) -> set[int
         small.world.now["seed"] = np.uint64(seed)
         small.world.decisions["serial"] = 0
         small.world.now["decisions_used"] = 0
+        small.world.dealings["visits_full_on"] = 0
         consider(small)
         if entered(small, kind):
             found.add(seed)

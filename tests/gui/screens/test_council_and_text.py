@@ -108,5 +108,5 @@ def test_the_banner_names_the_gravest_motion(stage):
     motions = view.game.space.world.proposals
     motions["serial"][(motions["serial"] == appeal) & (motions["stage"] == kinds.PROPOSAL_OPEN)] = appeal + 100
     view.game._moved()
-    assert view.motions()[1:] == [appeal + 100], "the routine motion is now the older one"
+    assert view.game.motions()[1:] == [appeal + 100], "the routine motion is now the older one"
     assert waiting(view)[-1].what == "Rapid reaction force for Kazakhstan"

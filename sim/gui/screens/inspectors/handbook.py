@@ -19,6 +19,7 @@ from sim.living.meters import MIDDLE_RISK
 from sim.report.names import sentence_case
 from sim.vocab.number_format import percent
 from sim.vocab.theatre import FREE_COMMANDS
+from sim.world.calendars import MOST_VISITS, VISIT_DAYS
 from sim.world.parameters import PARAMETERS, Parameter
 
 STATUS_WORDS = {
@@ -202,6 +203,8 @@ def rule_numbers(view: View) -> dict[str, str]:
         "promise_months": exact(float(parameters.deal_months)),
         "rebuff": exact(float(parameters.calendar_rebuff)),
         "treasury_loss": percent(1.0 - float(game.space.world.retention["treasury"][0])),
+        "visit_days": str(VISIT_DAYS),
+        "visits": str(MOST_VISITS),
     }
 
 
