@@ -56,10 +56,10 @@ def test_damaged_settings_are_put_aside(tmp_path, monkeypatch):
     assert (tmp_path / "settings.damaged").exists()
     assert save_settings(Settings(palette="red-green", scale=1.5, keys={"pause": "p"}))
     assert load_settings().palette == "red-green" and load_settings().keys == {"pause": "p"}
-    (tmp_path / "settings.json").write_text('{"format": 2, "palette": "red-green"}')
+    (tmp_path / "settings.json").write_text('{"format": 3, "palette": "red-green"}')
     with pytest.warns(UserWarning, match="later version"):
         assert load_settings() == Settings(), "a later version may mean something else by it"
-    assert (tmp_path / "settings.format-2").exists()
+    assert (tmp_path / "settings.format-3").exists()
 
 
 PLAYED_TO_SIGTERM = """
