@@ -146,7 +146,7 @@ class Abstainer(State):
         if decision.kind == "vote":
             return "abstain"
         self.sold = decision.offer
-        return "yes" if decision.offer.money == 0.125 else "no"
+        return "yes" if decision.offer.give == "support" else "no"
 
 
 @pytest.mark.parametrize("is_played", [False, True])
@@ -156,11 +156,11 @@ def test_a_vote_that_is_bought_on_its_day_is_still_the_agents_decision(is_played
 
         def decide(self, decision):
             if decision.kind == "vote" and decision.subject == self.wanted:
-                assert self.model.order("RUS", "offer", self.wanted, "money_for_yes", 0.125, "ARM") is None
+                assert self.model.order("RUS", "offer", self.wanted, "support_for_yes", 0.0, "ARM") is None
 
     model, serial = eve_of_vote({"KAZ": Buyer, "ARM": Abstainer})
     model.state("KAZ").wanted, model.state("ARM").played = serial, is_played
-    assert ballot(model, serial) == "abstain" and model.state("ARM").sold.money == 0.125
+    assert ballot(model, serial) == "abstain" and model.state("ARM").sold.give == "support"
 
 
 def test_a_vote_that_the_built_in_judgement_buys_later_in_the_day_is_still_the_agents_decision():
