@@ -10,7 +10,7 @@ from sim.gui.screens.battle.state import BattleView
 
 
 def staff_bar(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> None:
-    """Draw what the staff has been told, and the buttons that take command, leave for the map and run the clock."""
+    """Draw the orders given to the staff, and the buttons that take command, leave for the map and run the clock."""
     c, view, inner = ui.colours, operations.view, box.inset(14, 12)
     ui.panel(box)
     ui.block("operations.orders", box)
