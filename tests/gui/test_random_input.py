@@ -17,7 +17,7 @@ from sim.game.storage import saves
 from sim.game.turns.questions import CARD, DECISION, FIGHT, VOTE
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.tutorial import Tutorial, begin
-from sim.gui.screenshot import follow
+from sim.gui.screenshot_tutorial import follow
 from sim.scenario.reader.discovery import shipped
 
 SEED = int(os.environ.get("RANDOM_PLAY_SEED", "1"))

@@ -10,6 +10,7 @@ from sim.cli.app import app
 from sim.game.session import Game
 from sim.gui import screenshot
 from sim.gui.app import App
+from sim.gui.screenshot_games import load_save
 from sim.gui.screenshot_subjects import check_subject
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
@@ -122,6 +123,6 @@ def test_present_and_past_serial_numbers_are_accepted_only_by_their_own_panel(re
 def test_a_save_is_matched_with_a_scenario_given_by_its_path():
     corpus = Path(__file__).parents[1] / "released" / "7c13c6b"
     save = corpus / "saves" / "own-world.article4"
-    assert screenshot.load_save(save, str(corpus / "worlds" / "warsaw-pact")).scenario.id == "warsaw-pact"
+    assert load_save(save, str(corpus / "worlds" / "warsaw-pact")).scenario.id == "warsaw-pact"
     with pytest.raises(ValueError, match="is a game of warsaw-pact, not of tutorial"):
-        screenshot.load_save(save, "tutorial")
+        load_save(save, "tutorial")

@@ -13,7 +13,8 @@ from sim.gui.headlines import headlines
 from sim.gui.screens.common.battle_result_text import beginning_words
 from sim.gui.screens.flow.epilogue_maps import AllianceMaps
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screenshot import ScreenshotRequest, advance_to, render_screen
+from sim.gui.screenshot import ScreenshotRequest, render_screen
+from sim.gui.screenshot_games import advance_to
 from sim.report.theatres import SITES, place_name
 from sim.scenario.models.battlefields import LAYOUTS, OF_TOWNS
 from sim.vocab import kinds

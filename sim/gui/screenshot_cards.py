@@ -1,0 +1,170 @@
+"""Screenshots of a game from a bookmark: its cards, its calendar, its battles and its ending."""
+
+from datetime import date
+
+from sim.game.battles.battle import led_by
+from sim.game.battles.battle_summary import aftermath, ended_fights
+from sim.game.cards.generic_cards import generic_cards
+from sim.game.cards.hand import DealtCard
+from sim.game.core.bookmarks import bookmarks_of
+from sim.game.core.setup import start_of
+from sim.game.session import Game
+from sim.game.turns.questions import CARD, DECISION, VOTE
+from sim.gui.app import App
+from sim.gui.screens.battle.result import NAME as AFTERMATH
+from sim.gui.screens.flow.downfall import ending_of, results_of
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.scenario_loader import world_of
+from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, date_in, load_save
+from sim.gui.view_state import CALENDAR
+from sim.scenario.models.cards import first_deal
+
+
+def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> App:
+    """Show a screen of a card game.
+
+    `about` names a bookmark, or a card that is then dealt.
+
+    Raises:
+        ValueError: If there is no such bookmark or card, or the card does not apply to the state or day.
+    """
+    saved = load_save(wanted.save, wanted.scenario) if wanted.save else None
+    scenario = (saved.beginning.start if saved else start_of(wanted.scenario, (), "scripted", False)).scenario
+    is_general = about in generic_cards()  # generic cards apply to any state and day
+    chosen, card = bookmark_in(scenario, "" if is_general else about), scenario.cards.get(about)
+    if is_general and wanted.seat is not None:
+        chosen = next((name for name, mark in scenario.bookmarks.items() if wanted.seat in mark.seats), chosen)
+    seats = card.seats if card is not None else [*bookmarks_of(scenario)[chosen].seats] or world_of(scenario.id, scenario).meant
+    if card is not None and wanted.seat is not None and wanted.seat not in seats:
+        raise ValueError(f"{about or chosen} is for {' or '.join(seats)}, not for {wanted.seat}")
+    people = {wanted.seat or seats[0]: "person"}
+    game = saved or Game.start(wanted.scenario, wanted.seed, people, bookmark=chosen)
+    if game.cabinet is None:
+        raise ValueError(f"{wanted.save} is no game with cards")
+    if name == "downfall":
+        while not game.is_over:
+            game.pass_time(answers=False)
+        app.push(ending_of(app, game))
+        app.settle(3)
+        return app
+    if name == "ending":
+        advance_to(game, date.fromordinal(game.last_day + 1))
+        return with_ending(app, game)
+    if wanted.day is not None:
+        advance_to(game, date_in(game, wanted.day))
+    elif card is not None and not wanted.save:
+        day = first_deal(card, scenario.bookmarks[chosen], scenario.span.last)
+        if day is None:
+            raise ValueError(f"{about} is never dealt: between its `since` and `until` lies no first of a month")
+        if day > game.today:
+            advance_to(game, day)
+    is_named = name == "card" and (card is not None or is_general)
+    if is_named:  # before the first frame, which would start a month that has no cards
+        game.cabinet.deal_cards()
+        game.cabinet.put(about)
+        if about not in game.cabinet.ledger.hand:
+            raise ValueError(f"{about} has no state to be about for {game.cabinet.state} on {game.today}; try --day or --as")
+    screen = GameScreen(app, game)
+    app.push(screen)
+    if name == "operations":
+        return with_a_fight(app, screen)
+    if name == "calendar" or (is_named and screen.view.seen.calendar_cards.is_own(about)):
+        return with_calendar(app, screen)
+    if name == "aftermath":
+        return after_a_fight(app, screen)
+    if is_named and (game.cabinet.cards[about].is_called or not game.cabinet.is_open):
+        screen.view.asked_card = about
+    app.settle(6)
+    if name == "card" and screen.table is not None and screen.table.hand():
+        on_table = screen.table.hand()
+        taken = next((one for one in on_table if one.name == about), on_table[0])
+        screen.table.event.open(taken)
+        screen.table.event.chosen = preselected_answer(taken)
+        app.settle(2)
+    for ticket in game.foresight.forecaster.tickets:
+        ticket.result()
+    screen.ground.wait()
+    app.settle(4)
+    return app
+
+
+def with_calendar(app: App, screen: GameScreen) -> App:
+    """Show the calendar's screen. Raises ValueError if the state follows no calendar."""
+    view, summit = screen.view, screen.summit
+    if not view.seen.calendar.exists:
+        raise ValueError(f"{view.seat} follows no calendar in this start of {view.game.scenario.id}")
+    view.schedule.ask = frozenset()  # nothing else may open over the screenshot
+    view.open(CALENDAR)
+    app.settle(2)
+    if summit.board is not None and (moves := summit.moves(summit.board)):
+        summit.select(moves[0])
+    app.settle(4)
+    return app
+
+
+def preselected_answer(card: DealtCard) -> int:
+    """Return the answer to preselect in a screenshot: the first risky one."""
+    risky = [place for place, offer in enumerate(card.offers) if offer.entry.fails is not None and not offer.refusal]
+    return min(risky, default=0)
+
+
+def player_state(screen: GameScreen) -> str:
+    """Return the state that is played. Raises ValueError in the observer's view, which has no battles of its own."""
+    if screen.view.seat is None:
+        raise ValueError("this panel shows a player's battle, but no state is played: name one with --as")
+    return screen.view.seat
+
+
+def with_a_fight(app: App, screen: GameScreen) -> App:
+    """Show the first battle that the state leads, with the best order drafted. Raises ValueError if it leads none."""
+    game, operations = screen.view.game, screen.operations
+    mine = led_by(game, player_state(screen))
+    if not mine:
+        raise ValueError(f"{screen.view.seat} leads no fight on {game.today}")
+    if game.cabinet is not None and game.cabinet.is_open:
+        game.cabinet.deal()
+        game.cabinet.close()
+    screen.view.schedule.ask -= {CARD, DECISION, VOTE}  # nothing else may open over the screenshot
+    screen.view.open("operations", mine[0])
+    app.settle(2)
+    if operations.front is not None:
+        front = operations.front
+        front.weighing.wait()
+        best = front.weighing.best
+        order = front.battle.answer_to(front.target) or (best[0] if best is not None else None)
+        if order is not None:
+            front.draw_up(order)
+            front.unit = int(order.value) // 10 if front.place >= 0 else front.unit
+        for _ in range(3):
+            app.settle(2)
+            front.weighing.wait()
+    screen.ground.wait()
+    app.settle(4)
+    return app
+
+
+def after_a_fight(app: App, screen: GameScreen) -> App:
+    """Show the aftermath of the first battle that the state leads. Raises ValueError if none ends during the game."""
+    view, game, state = screen.view, screen.view.game, player_state(screen)
+    while game.day <= game.last_day and game.failure is None:
+        heard = game.seen_events
+        advance_to(game, date.fromordinal(game.day + 1))
+        for row in ended_fights(game, heard):
+            after = aftermath(game, row, state)
+            if after is not None:
+                view.dialog = (AFTERMATH, after)
+                app.settle(4)
+                return app
+    raise ValueError(f"no fight of {view.seat} ends before {game.today}")
+
+
+def with_ending(app: App, game: Game) -> App:
+    """Show a game's ending once its alternative histories and their maps are ready. Raises ValueError if it has failed."""
+    if game.failure is not None:
+        raise ValueError(game.failure.text)
+    ending = results_of(app, game)
+    app.push(ending)
+    for _ in range(2):  # the maps are requested only once the histories are known
+        ending.wait()
+        app.settle(3)
+    return app
