@@ -4,10 +4,11 @@ import math
 
 import numpy as np
 
-from sim.vocab import kinds
+from sim.orders.initiatives import OPTIONS
+from sim.vocab import calendars, deals, kinds
 from sim.world.buffer import StateBuffer
 from sim.world.fields import Field
-from sim.world.layout import Setting
+from sim.world.layout import Setting, World
 from sim.world.tables.history import SPARE
 from sim.world.tables.questions import COPY
 
@@ -45,6 +46,10 @@ COUNTS = {
 MAY_BE_ORGANISATIONS = ("bases.holder", "chronicle.who", "chronicle.whom")
 """Fields that hold a state, or -2 - o for organisation o."""
 _TARGETS = {field: table for table, fields in REFERENCES.items() for field in fields.split()}
+STEP_OF_DECISION = {
+    kinds.DECISION_KINDS.index(name): step for step, name in enumerate(calendars.STEPS) if step and name in kinds.DECISION_KINDS
+}
+"""For each kind of calendar decision, the kind of step that its subject must be."""
 LOWEST, HIGHEST = -(2**63), 2**63 - 1
 
 
@@ -85,10 +90,54 @@ class WorldValidator:
         if ((words < self._low) | (words > self._high)).any():
             for name in self._bounds:
                 self.check_rows(name, getattr(space.world, name))
+        self._check_subjects(space.world)
+        self._check_calendar(space.world)
+
+    def _check_subjects(self, world: World) -> None:
+        """Check the subjects that are indices. Which table they refer to depends on the kind of their row."""
+        decisions, proposals = (table[table["serial"] > 0] for table in (world.decisions, world.proposals))
+        kind, promises = decisions["kind"], world.promises[world.deals["number"] > 0]
+        for name, rows, target in (
+            ("decisions", decisions[np.isin(kind, [*STEP_OF_DECISION])], "calendar_steps"),
+            ("decisions", decisions[kind == kinds.CHOOSE], "events"),
+            ("decisions", decisions[(kind == kinds.CONSENT) & (decisions["organisation"] < 0)], "bases"),
+            ("proposals", proposals[proposals["business"] == deals.STATEMENT], "states"),
+            ("promises", promises[np.isin(promises["term"], (deals.BASE_OPEN, deals.BASE_CLOSED))], "bases"),
+        ):
+            lowest = 0 if name == "decisions" else -1
+            for subject in rows["subject"].tolist():
+                _require(lowest <= subject < self._length(target), f"{name}.subject", subject)
+
+    def _check_calendar(self, world: World) -> None:
+        """Check that an open calendar has a next step, and that its decisions and their options fit their steps."""
+        calendar, steps = world.calendar[0], self._setting.calendar_steps
+        if calendar["stage"] in (calendars.WAITING, calendars.OPEN):
+            _require(calendar["next_step"] < len(steps), "calendar.next_step", calendar["next_step"])
+        _require(calendar["state"] >= 0 or calendar["stage"] == calendars.NO_CALENDAR, "calendar.state", calendar["state"])
+        motions = int(self._setting.motion_definitions["is_used"].sum())
+        options = {kind: len(OPTIONS[kind]) for kind in STEP_OF_DECISION} | {kinds.SUMMIT: 1 + motions}
+        for decision in world.decisions[world.decisions["serial"] > 0]:
+            kind, subject, legal, option = (int(decision[name]) for name in ("kind", "subject", "legal", "option"))
+            if kind not in STEP_OF_DECISION:
+                _require(decision["serial"] != calendar["pending"], "calendar.pending", calendar["pending"])
+                continue
+            _require(steps["kind"][subject] == STEP_OF_DECISION[kind], "decisions.subject", subject)
+            _require(0 <= legal < 1 << options[kind], "decisions.legal", legal)
+            _require(-1 <= option < options[kind], "decisions.option", option)
+            if kind == kinds.CALL:
+                _require(world.asks["status"][steps["subject"][subject]] != calendars.UNSEEN, "decisions.subject", subject)
+            elif (kind, option) == (kinds.VISIT, calendars.PLEDGE):
+                holders = self._setting.ask_definitions["holder"][world.asks["status"] == calendars.OFFERED]
+                _require(decision["whom"] in holders, "decisions.whom", decision["whom"])
 
     def check_rows(self, name: str, rows: np.ndarray) -> None:
         """The same as `check_world`, for rows of one table."""
         low, high = self._bounds[name]
         words = rows.reshape(-1).view(np.int64).reshape(-1, len(low))
         for row, column in np.argwhere((words < low) | (words > high))[:1]:
-            raise ValueError(f"{name}.{(rows.dtype.names or ())[column]} is {words[row, column]}, which is out of range")
+            _require(False, f"{name}.{(rows.dtype.names or ())[column]}", words[row, column])
+
+
+def _require(is_valid: object, field: str, value: object) -> None:
+    if not is_valid:
+        raise ValueError(f"{field} is {value}, which is out of range")

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from calendar_game import Play
 from gate.cases import variants_for_release
 
 from sim.game.cards.ledger import Ledger
@@ -18,7 +19,7 @@ from sim.game.storage.ledger_codec import decode_ledger, encode_ledger
 from sim.game.storage.save_file import SaveError
 from sim.orders.order import Order
 from sim.scenario.reader.discovery import shipped
-from sim.vocab import deals, kinds
+from sim.vocab import calendars, deals, kinds
 from sim.world.law import clause_name
 from sim.world.tables.history import SPARE
 from sim.world.tables.order import WORLD
@@ -95,13 +96,13 @@ def test_a_ledger_is_stored_as_its_changes(card_game):
     assert ledger.told and len(changes["past"]["add"]) == 1
 
 
-def with_edited_world(path, table, field, value):
+def with_edited_world(path, table, field, value, row=...):
     header, content = save_file.read_file(path)
     index, blocks = split_content(content)
-    space = Game.start("tutorial").space.fork()
+    space = saves.load(path).space.fork()
     block = index["branches"][0]["checkpoints"][0]["world"]
     space.take(zlib.decompress(blocks[block]))
-    getattr(space.world, table)[field] = value
+    getattr(space.world, table)[field][row] = value
     blocks[block] = zlib.compress(space.content())
     path.write_bytes(save_file.pack(header, join_content(index, blocks)))
 
@@ -118,6 +119,43 @@ def test_an_index_out_of_range_is_refused(tmp_path, table, field, value):
     with_edited_world(path, table, field, value)
     with pytest.raises(SaveError, match=rf"{table}\.{field} is {value}, which is out of range; it is damaged"):
         saves.load(path)
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"subject": 10**6}, {"subject": -1}, {"subject": 0}, {"legal": 1 << 20}, {"option": 20},
+        {"whom": -1, "option": calendars.PLEDGE},
+    ],
+)  # fmt: skip
+def test_a_calendars_decision_must_fit_its_step(tmp_path, changes):
+    game = Play().game
+    (row,) = np.flatnonzero(game.space.world.decisions["serial"] == game.space.world.calendar["pending"][0])
+    path = saves.save(game, tmp_path / "one.article4")
+    for field, value in changes.items():
+        with_edited_world(path, "decisions", field, value, row)
+    field, value = next(iter(changes.items()))
+    with pytest.raises(SaveError, match=rf"decisions\.{field} is {value}, which is out of range; it is damaged"):
+        saves.load(path)
+
+
+@pytest.mark.parametrize(
+    ("table", "values"),
+    [
+        ("decisions", {"serial": 1, "kind": kinds.CHOOSE}),
+        ("decisions", {"serial": 1, "kind": kinds.CONSENT, "organisation": -1}),
+        ("proposals", {"serial": 1, "business": deals.STATEMENT}),
+        ("promises", {"term": deals.BASE_OPEN}),
+    ],
+)
+def test_a_subject_that_is_an_index_is_checked_by_the_kind_of_its_row(table, values):
+    game = Game.start("tutorial")
+    space = game.space.fork()
+    space.world.deals["number"][0] = 1
+    for field, value in {**values, "subject": 10**6}.items():
+        getattr(space.world, table)[field][0] = value
+    with pytest.raises(ValueError, match=rf"{table}\.subject is 1000000"):
+        world_validation.WorldValidator(game.space, game.setting).check_world(space)
 
 
 def test_every_reference_in_the_layout_has_a_known_target():
