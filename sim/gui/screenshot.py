@@ -36,7 +36,7 @@ PANELS = (
     "ledger",
     "charts",
 )
-DIALOGS = ("menu", "settings", "save", "load", "decision", "amend", "count", "handover")
+DIALOGS = ("menu", "settings", "save", "load", "decision", "amend", "count", "handover", "rules")
 SCREENS = ("featured", "opening", "start", "briefing", "tutorial")
 """Full screens: the featured starts, free play, the list of scenarios, a briefing, and a tutorial step.
 

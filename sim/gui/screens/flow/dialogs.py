@@ -7,6 +7,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.screens.battle.result import aftermath_dialog
 from sim.gui.screens.cards.goal_result import aim_dialog
 from sim.gui.screens.flow.game_menu import menu_dialog
+from sim.gui.screens.flow.rules_dialog import rules_dialog
 from sim.gui.screens.flow.save_dialogs import load_dialog, save_dialog
 from sim.gui.screens.flow.settings_dialog import settings_dialog
 from sim.gui.screens.inspectors.action_dialogs import amend_dialog, amount_dialog, confirm_dialog, cut_dialog
@@ -24,6 +25,7 @@ DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
     "cut": cut_dialog,
     "amend": amend_dialog,
     "menu": menu_dialog,
+    "rules": rules_dialog,
     "save": save_dialog,
     "load": load_dialog,
     "settings": settings_dialog,

@@ -116,13 +116,20 @@ def reading(ui: Ui, view: View, box: Box, y: float, article: Article) -> None:
         view.shown = None
 
 
+def calendar_rules(view: View) -> list[tuple[str, str]]:
+    """Return the title and the text of each rule of a calendar, with this game's numbers."""
+    values, glossary = rule_numbers(view), read_glossary()
+    return [
+        (translate(word, context="glossary"), translate(glossary[word], context="glossary", **values)) for word in CALENDAR_TERMS
+    ]
+
+
 def calendar_page(ui: Ui, view: View, box: Box, y: float) -> None:
     """Draw the rules of a calendar."""
-    values, glossary = rule_numbers(view), read_glossary()
     with body(ui, "handbook.calendar", box, y, box.bottom - 52) as flow:
-        for word in CALENDAR_TERMS:
-            flow.words(translate(word, context="glossary"), 16, ui.colours.gold)
-            flow.words(translate(glossary[word], context="glossary", **values), 15, ui.colours.text)
+        for title, text in calendar_rules(view):
+            flow.words(title, 16, ui.colours.gold)
+            flow.words(text, 15, ui.colours.text)
             flow.y += 6
     if view.seen.calendar.exists:
         back = Box(box.x + 16, box.bottom - 44, box.w - 32, 34)

@@ -263,6 +263,6 @@ class SummitScreen:
             self.toggle()
         if canvas.button("summit.rules", side._replace(x=side.right + 8), translate("Rules")):
             view.paused = True
-            view.open("handbook", CALENDAR)
+            view.dialog = ("rules", None)
         if canvas.button("summit.menu", side._replace(x=side.right + 100), translate("Menu")):
             view.wish = "menu"
