@@ -52,15 +52,15 @@ bookmarks:
     title: "After the Ceasefire"
     line: "What will you pledge, so that they come?"
     story: >-
-      The war is lost, and Baku now speaks of a corridor through Syunik. It will attack by the autumn of 2022. Alone you
-      cannot hold the border. Five allies can send troops, and each of them can veto.
+      The war for Karabakh is lost, and Azerbaijan now wants a corridor through Syunik, your southern province. Baku will
+      attack by the autumn of 2022. Alone you cannot hold the border. Five allies can send troops, and each of them can veto.
     scene: drones
     heat: 2
     more: false
     seats:
       ARM:
         line: "Six visits, three summits, one vote that counts."
-        office: president
+        office: minister
         aims:
           security:
             title: "Security"

@@ -16,7 +16,7 @@ bookmarks:
     seats:
       ARM:
         line: "Half out of the door, with a peace not yet signed."
-        office: president
+        office: minister
         aims:
           peace:
             title: "The peace is signed"

@@ -452,7 +452,7 @@ bookmarks:
     seats:
       ARM:
         line: "Is the valley inside the treaty? Ask quickly."
-        office: president
+        office: minister
         aims:
           ceasefire:
             title: "More than words for Karabakh"
