@@ -27,6 +27,18 @@ PLACE = "ARTICLE4_HOME"
 """The environment variable that overrides the directory for settings and saves."""
 
 
+class StartRecord(BaseModel):
+    """What the player has reached in a start with a calendar: the best score, and the ids of the endings in the order found."""
+
+    best: float = Field(0.0, ge=0.0, le=100.0)
+    endings: list[str] = Field(default_factory=list)
+
+    def with_game(self, score: float, ending: str | None) -> "StartRecord":
+        """Return the record after one more game."""
+        found = [ending] if ending is not None and ending not in self.endings else []
+        return StartRecord(best=min(100.0, max(self.best, score)), endings=[*self.endings, *found])
+
+
 class Settings(BaseModel):
     """All settings; a scale of 0 follows the window's height."""
 
@@ -54,6 +66,8 @@ class Settings(BaseModel):
     last_save: str = ""
     won: dict[str, int] = Field(default_factory=dict)
     """The most goals reached in a game, by scenario, bookmark and state (see `won_on`)."""
+    records: dict[str, StartRecord] = Field(default_factory=dict)
+    """The records of starts with a calendar, under the same keys."""
 
     @model_validator(mode="before")
     @classmethod
@@ -65,7 +79,7 @@ class Settings(BaseModel):
 
 
 def won_on(world: str, bookmark: str, state: str) -> str:
-    """Return the key in `Settings.won` for a scenario, bookmark and state."""
+    """Return the key in `Settings.won` and `Settings.records` for a scenario, bookmark and state."""
     return f"{world}/{bookmark}/{state}"
 
 

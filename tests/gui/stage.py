@@ -4,12 +4,14 @@ import time
 
 import pygame
 
+from sim.game.review import calendar_review
 from sim.game.view import council
 from sim.gui.app import App
 from sim.gui.kit.core import Ui
 from sim.gui.settings import Settings
 
 council.BRANCHES = 8  # a forecast is only drawn here: how true it is, `tests/game` asks
+calendar_review.MINISTERS_GAMES = 12
 
 MODIFIERS = {"ctrl": pygame.KMOD_LCTRL, "shift": pygame.KMOD_LSHIFT, "alt": pygame.KMOD_LALT}
 

@@ -8,7 +8,8 @@ from gui.stage import Stage
 
 from sim.game.session import Game
 from sim.gui.screens.common.panel import headline
-from sim.gui.screens.flow.game_screen import OPENINGS, GameScreen
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.game_shortcuts import OPENINGS
 from sim.gui.screens.voting.vote_count import VERDICT_WORDS
 
 

@@ -1,20 +1,25 @@
 """The review of a finished calendar: its outcomes beside those of the ministers and those to expect, and what each ally did."""
 
 from collections import Counter
+from collections.abc import Iterator
+from math import sqrt
+from statistics import fmean, stdev
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.game.core.goals import Goal
-from sim.game.review.alternatives import decision_points, is_traceable, leave_to_ministers, play_on_from
+from sim.game.review.alternatives import is_traceable, leave_to_ministers
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of
+from sim.game.turns.copies import copy_of, reseeded_opening
 from sim.game.view.calendar import AskView, Calendar, Outcomes
 from sim.report.ruling_view import RulingView
 from sim.vocab import calendars, kinds
 
 PLEDGED = ("owed", "kept", "broken", "released")
 """The statuses of an ask that has been pledged."""
+MINISTERS_GAMES = 100
+"""The number of games behind "without you"."""
 
 
 class Expectation(NamedTuple):
@@ -37,6 +42,30 @@ class CalendarResult(NamedTuple):
     score: float
     is_forfeited: bool
     has_fallen: bool
+
+
+class WithoutYou(NamedTuple):
+    """The games that ministers have played alone from the player's opening position.
+
+    Attributes:
+        scores: The score of each game.
+        outcomes: The mean of each outcome, as it counts in the score.
+        troops: The share of the games in which allies sent troops.
+    """
+
+    scores: tuple[float, ...]
+    outcomes: Outcomes
+    troops: float
+
+    @property
+    def score(self) -> float:
+        """The mean score."""
+        return fmean(self.scores)
+
+    @property
+    def error(self) -> float:
+        """The standard error of the mean score; 0 for a single game."""
+        return stdev(self.scores) / sqrt(len(self.scores)) if len(self.scores) > 1 else 0.0
 
 
 class AllyRecord(NamedTuple):
@@ -113,12 +142,12 @@ class CalendarReview:
     def _read_allies(self, game: Game, calendar: Calendar) -> list[AllyRecord]:
         pledges = sorted((ask for ask in calendar.asks() if ask.status in PLEDGED), key=lambda ask: ask.since)
         ruling, force = _choices(self.ruling), _choices(self.force)
-        arrived, senders = _arrivals(game, self.seat), _senders(game, calendar.entry.crisis.event)
+        arrived, senders = _arrivals(game, self.seat), helpers_of(game, self.seat)
         known = {*game.snapshot.members(), *ruling, *force, *arrived, *(ask.entry.holder for ask in pledges)} - {self.seat}
         return [
             AllyRecord(
                 state, tuple(ask for ask in pledges if ask.entry.holder == state), ruling.get(state, ""), force.get(state, ""),
-                float(arrived[state]), state in senders or state in arrived,
+                float(arrived[state]), state in senders,
             )
             for state in game.names.states
             if state in known
@@ -128,18 +157,27 @@ class CalendarReview:
         """Return what the player could expect on the morning of the crisis. This takes longer than a frame."""
         return expectation_of(self._game, self.seat)
 
-    def without_you(self) -> tuple[CalendarResult, Expectation | None] | None:
-        """Play the same seed to its own end with the ministers alone, and return its result and its expectation.
+    def without_you(self) -> Iterator[WithoutYou]:
+        """Let ministers play `MINISTERS_GAMES` games from the same opening with other seeds, and yield the tally after each.
 
-        Return None if part of the game was played under other rules, which would explain a difference too.
+        Yield nothing if part of the game was played under other rules, which would explain a difference too.
         """
-        if not is_traceable(self._game):
-            return None
-        game = copy_of(self._game)
-        if decisions := decision_points(game):
-            play_on_from(game, decisions[0])
-        leave_to_ministers(game, game.last_day + 1)
-        return result_of(game, self.seat), expectation_of(game, self.seat)
+        scores, outcomes, helped = [], [], []
+        for sample in range(MINISTERS_GAMES if is_traceable(self._game) else 0):
+            game = reseeded_opening(self._game, sample)
+            leave_to_ministers(game, game.last_day + 1)
+            if game.failure is not None:
+                raise RuntimeError(game.failure.text)
+            values = {goal.name: calendars.FULL * goal.value for goal in game.goals(self.seat)}
+            scores.append(game.score(self.seat))
+            outcomes.append([values[name] for name in calendars.OUTCOMES])
+            helped.append(bool(helpers_of(game, self.seat)))
+            yield WithoutYou(tuple(scores), Outcomes(*map(fmean, zip(*outcomes, strict=True))), fmean(helped))
+
+
+def helpers_of(game: Game, seat: str) -> set[str]:
+    """Return the states that have sent troops in the announced crisis, even if those are still on their way."""
+    return (_senders(game, Calendar(game, seat).entry.crisis.event) | _arrivals(game, seat).keys()) - {seat}
 
 
 def _choices(ruling: RulingView | None) -> dict[str, str]:

@@ -57,6 +57,25 @@ def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
     return parts.assemble()
 
 
+def restarted(game: Game, seed: int) -> Game:
+    """Return a new game with the same scenario, start and players. The game's own seed deals the same opening again."""
+    beginning = copy(game.beginning)
+    beginning.setup = replace(game.setup, seed=seed)
+    fresh = Game(beginning)
+    fresh.govern_by_computer()
+    return fresh
+
+
+def reseeded_opening(game: Game, sample: int) -> Game:
+    """Return a game's opening position, with the random numbers `sample` for all that follows. It cannot be rewound."""
+    parts = parts_of(opening := Game(game.beginning))
+    seed = fork_rng_key(game.setup.seed, 0, game.first_day, f"reseeded opening {sample}")
+    opening.space.world.now["seed"] = np.uint64(seed)
+    beginning = copy(game.beginning)
+    beginning.setup = replace(game.setup, seed=seed)
+    return parts._replace(beginning=beginning, frame=parts.frame._replace(content=opening.space.content())).assemble()
+
+
 def _branch_copy(branch: GameBranch) -> GameBranch:
     """Copy a branch's lists. Their items are never modified, so they are shared."""
     branch.detach()

@@ -17,7 +17,8 @@ from sim.gui.kit.keys import ACTIONS
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.widgets import button
 from sim.gui.screens.flow.dialogs import DIALOGS
-from sim.gui.screens.flow.game_screen import OPENINGS, GameScreen
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.game_shortcuts import OPENINGS
 from sim.orders.order import Order
 
 OWN = ("menu", "call_vote", "full_screen", "pin")
@@ -223,6 +224,7 @@ def test_every_key_of_the_settings_is_heard_by_somebody(council, monkeypatch):
     heard, take = set(), Ui.take
     monkeypatch.setattr(Ui, "take", lambda ui, *names, **how: heard.update(names) or take(ui, *names, **how))
     for panel in ("council", "votes"):  # the council has the screen for itself: the log is beside other panels
+        council.app.top.view.leave()  # `show` closes a panel that is open already, as the council is at first
         council.app.top.show(panel)
         council.ui.layers.forget()
         council.step(count=2)

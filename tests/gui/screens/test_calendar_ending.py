@@ -1,20 +1,25 @@
 """The ending of a game with a calendar says what happened in the model, also when the government falls."""
 
 from functools import cache
+from statistics import fmean
 
 import pytest
 from gui.stage import Stage
 
 from sim.game.review.alternatives import leave_to_ministers
-from sim.game.review.calendar_review import crisis_day
+from sim.game.review.calendar_review import crisis_day, helpers_of
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of
+from sim.game.turns.copies import copy_of, reseeded_opening
 from sim.game.view.calendar import Calendar
+from sim.gui.i18n import choose, translate
 from sim.gui.kit.painter import CUT
 from sim.gui.screens.flow.calendar_ending import CalendarEnding
 from sim.gui.screens.flow.downfall import Downfall, ending_of
 from sim.gui.screens.flow.epilogue import Epilogue
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.settings import StartRecord, won_on
 from sim.vocab import history
+from sim.vocab.number_format import percent
 
 SEAT = "ARM"
 
@@ -22,6 +27,7 @@ SEAT = "ARM"
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    monkeypatch.setattr("sim.game.review.calendar_review.MINISTERS_GAMES", 3)
 
 
 def new_game() -> Game:
@@ -55,19 +61,23 @@ def shown(game: Game, **settings) -> Stage:
     return stage
 
 
-def test_the_ending_shows_outcomes_votes_and_pledges_beside_an_idle_game():
-    game, idle = copy_of(eve_of_crisis()), new_game()
+def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games():
+    game = copy_of(eve_of_crisis())
+    idle = [reseeded_opening(game, sample) for sample in range(3)]
     morning = Calendar(game, SEAT)
     expected, chance = morning.expected_outcomes(morning.stakes().result()), morning.outlook().troops
-    for one in (game, idle):
+    for one in (game, *idle):
         leave_to_ministers(one, one.last_day + 1)
     digest, stage, calendar = game.digest(), shown(game), Calendar(game, SEAT)
     ending = stage.app.top
     assert game.digest() == digest and not ending.error
     for name, yours in calendar.outcomes()._asdict().items():
         assert stage.note(f"ending.{name}").text == f"{name.title()}: {yours:.0f}"
-        assert stage.has(f"Without you: {getattr(Calendar(idle, SEAT).outcomes(), name):.0f}")
-    assert ending.ministers.score == idle.score(SEAT) != game.score(SEAT)
+        assert stage.has(f"Without you: {fmean(getattr(Calendar(one, SEAT).outcomes(), name) for one in idle):.0f}")
+    scores, helped = [one.score(SEAT) for one in idle], fmean(bool(helpers_of(one, SEAT)) for one in idle)
+    assert len(set(scores)) == 3 and stage.note("ending.score.ministers").text == f"Without you: {fmean(scores):.0f}"
+    assert stage.has(f"troops came in {percent(helped)} of 3 games")
+    assert stage.note("ending.score.yours").text == f"Your score: {game.score(SEAT):.0f}"
     assert ending.expected.troops == pytest.approx(chance, abs=0.02)
     assert ending.expected.outcomes == pytest.approx(expected, abs=1.5)
     assert stage.has(game.named_ending.title["en"]) and not stage.has("missed")
@@ -83,6 +93,35 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_an_idle_game():
     stage.click("ending.history")
     assert isinstance(stage.app.top, Epilogue) and stage.has(f"{calendar.outcomes().office:.0f} of 100 points")
     stage.app.close()
+
+
+def test_the_ministers_games_share_the_players_opening_and_nothing_else():
+    opening, other = new_game(), reseeded_opening(eve_of_crisis(), 0)
+    assert other.setup.seed == other.space.world.now["seed"][0] != opening.setup.seed
+    other.space.world.now["seed"] = opening.setup.seed
+    assert other.digest() == opening.digest()
+
+
+@pytest.mark.parametrize(("button", "language"), [("ending.same", "en"), ("ending.again", "ru")])
+def test_a_finished_game_is_recorded_and_leads_to_the_next(button, language):
+    game, key = copy_of(eve_of_crisis()), won_on("armenia-2020", "ceasefire", SEAT)
+    records = {key: StartRecord(best=1.0, endings=["thankless", "since-removed"])}
+    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), records=records, language=language)
+    leave_to_ministers(game, game.last_day + 1)
+    stage.until(lambda: isinstance(stage.app.top, CalendarEnding) and not stage.app.top.thread.is_alive())
+    reached = game.named_ending.name
+    assert stage.app.settings.records[key] == StartRecord(best=game.score(SEAT), endings=["thankless", "since-removed", reached])
+    states = [stage.note(f"ending.named.{name}").text.rpartition(": ")[2] for name in game.scenario.endings]
+    assert states.count(translate("Still to be found")) == 3 and not [one.text for one in stage.ui.notes if one.state == CUT]
+    stage.click(button)
+    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    again = stage.app.top.game
+    assert again.day == game.first_day and (again.digest() == new_game().digest()) == (button == "ending.same")
+    stage.app.pop()
+    stage.step()
+    assert stage.has(translate("Endings: {n} of {all}", n=2, all=5))
+    stage.app.close()
+    choose("en")
 
 
 def test_a_fall_in_the_crisis_costs_office_and_nothing_else():

@@ -8,8 +8,9 @@ from gui.stage import Stage
 
 from sim.game.review.alternatives import Alternatives, leave_to_ministers
 from sim.game.session import Game
-from sim.gui.screens.flow.epilogue import Epilogue, remember
+from sim.gui.screens.flow.epilogue import Epilogue
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.records import remember
 from sim.orders.order import Order
 
 NOTICE = date(2022, 4, 10)
@@ -57,7 +58,7 @@ def test_a_comparison_that_finishes_late_is_drawn(stage, monkeypatch):
 def test_the_goals_reached_are_remembered_for_the_first_screen(stage):
     game = stage.app.top.view.game
     won = sum(goal.is_won for goal in game.goals("ARM"))
-    remember(stage.app, game.cabinet)
+    remember(stage.app, game)
     assert stage.app.settings.won.get("real-timeline/bloody-january/ARM", 0) == won
 
 

@@ -7,7 +7,8 @@ from gui.stage import Stage
 
 from sim.gui import screenshot
 from sim.gui.screens.flow.dialogs import DIALOGS
-from sim.gui.screens.flow.game_screen import OPENINGS, GameScreen
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.game_shortcuts import OPENINGS
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.report.names import display_name

@@ -37,6 +37,12 @@ def test_enter_opens_the_first_briefing_and_then_its_game():
     game = stage.app.top.game
     assert (game.seats.people, game.setup.bookmark) == (("ARM",), "ceasefire")
     assert (briefing.start.mark, briefing.start.crisis) == (game.scenario.bookmarks["ceasefire"], game.scenario.calendar.crisis)
+    given = len(game.branch.entries)
+    for way_back in ("escape", "return"):  # the rules open over the first visit, and never lead to the map
+        stage.click("summit.rules")
+        assert stage.has("is called with a chance of") and stage.app.top.summit.is_shown
+        stage.key(way_back)
+        assert stage.app.top.view.dialog is None and stage.app.top.summit.holds_clock and not game.branch.entries[given:]
     stage.app.close()
 
 
@@ -46,7 +52,7 @@ def test_no_text_is_cut(monkeypatch, language):
     stage = Stage(OpeningScreen, size=(1280, 720), language=language)
     assert not cut_texts(stage)
     for start in featured_starts():
-        stage.click(f"opening.start.{start.world.id}")
+        stage.click(f"opening.start.{start.world.id}" + (".play" if language == "en" else ""))  # the button, or its card
         assert stage.has(localised_name(start.crisis.title)) and not cut_texts(stage)
         stage.key("escape")
 

@@ -1,12 +1,15 @@
-"""The ending of a game with a calendar: the three outcomes, the score beside what was to be expected, and the allies."""
+"""The ending of a game with a calendar: its name, the score, the three outcomes, the allies, and the next game."""
 
+import secrets
+from functools import partial
 from typing import TYPE_CHECKING
 
 from sim.game.core.goals import Goal
-from sim.game.review.calendar_review import CalendarResult, CalendarReview, Expectation
+from sim.game.review.calendar_review import CalendarResult, CalendarReview, Expectation, WithoutYou
 from sim.game.session import Game
+from sim.game.turns.copies import restarted
 from sim.game.view.situation import goal_text
-from sim.gui.background import start_background_thread
+from sim.gui.background import give_way, start_background_thread
 from sim.gui.date_format import format_day
 from sim.gui.game_reader import GameQueries
 from sim.gui.i18n import translate
@@ -19,20 +22,23 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, button, explain
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.briefing import Briefing
-from sim.gui.screens.flow.calendar_ending_allies import draw_allies
+from sim.gui.screens.flow.calendar_ending_allies import allies_height, draw_allies
+from sim.gui.screens.flow.calendar_ending_score import draw_score, luck_words, score_steps, skill_words
 from sim.gui.screens.flow.epilogue import WAIT, WHITE, Epilogue
-from sim.gui.screens.flow.featured_starts import TUTORIAL, featured_starts, tutorial_start
+from sim.gui.screens.flow.featured_starts import TUTORIAL, tutorial_start
+from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.page_zoom import zoom_of
-from sim.vocab.number_format import percent
+from sim.gui.screens.flow.records import record_with
+from sim.gui.screens.flow.routes import game_screen
 
 if TYPE_CHECKING:
     from sim.gui.app import App
 
-CHANCE_MARGIN = 2.5
-"""The points by which a score may differ from the expected one before the ending attributes it to chance."""
-PANELS, BUTTONS, GAP = 164.0, 46.0, 12.0
+PANELS, BUTTONS, GAP = 192.0, 46.0, 12.0
 """The heights of the row of outcomes and of the buttons, and the gap between all parts."""
+LISTED = 6
+"""The most endings that the list has room for."""
 
 
 def headline_of(game: Game, result: CalendarResult) -> tuple[str, str]:
@@ -46,13 +52,6 @@ def headline_of(game: Game, result: CalendarResult) -> tuple[str, str]:
     return scenario_text(ending.title) if ending is not None else translate("The history you made"), " ".join(words)
 
 
-def luck_words(score: float, expected: float) -> str:
-    """Say how the crisis went, compared with what was to be expected on its morning."""
-    if abs(score - expected) < CHANCE_MARGIN:
-        return translate("The crisis went as expected.")
-    return translate("The crisis went better than expected." if score > expected else "The crisis went worse than expected.")
-
-
 class CalendarEnding:
     """The last screen of a game whose player followed a calendar."""
 
@@ -61,25 +60,32 @@ class CalendarEnding:
         self.app, self.game, self.seat, self.queries = app, game, seat, GameQueries(app, game)
         self.review = CalendarReview(game, seat)
         self.headline = headline_of(game, self.review.yours)
+        self.record = record_with(app.settings, game, seat)
+        self.reached = ending.name if (ending := game.named_ending) is not None else ""
         self.expected: Expectation | None = None
-        self.ministers: CalendarResult | None = None
-        self.ministers_expected: Expectation | None = None
-        self.error = ""
-        self.thread = start_background_thread(self._compare, "calendar review")
+        self.ministers: WithoutYou | None = None
+        """The ministers' games so far."""
+        self.error, self.is_closed = "", False
+        self.thread = start_background_thread(self._compare, "forecast of the ending")
 
     def _compare(self) -> None:
         try:
             self.expected = self.review.expectation()
-            self.ministers, self.ministers_expected = self.review.without_you() or (None, None)
+            for tally in self.review.without_you():
+                self.ministers = tally
+                if self.is_closed:
+                    return
+                give_way()
         except (ValueError, RuntimeError) as error:
-            self.error = str(error)
+            self.ministers, self.error = None, str(error)
 
     def wait(self) -> None:
         """Wait for the comparisons."""
         self.thread.join()
 
     def close(self) -> None:
-        """Do nothing: the comparisons work on a copy, and end by themselves."""
+        """Stop the comparisons after their current game."""
+        self.is_closed = True
 
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
@@ -89,15 +95,18 @@ class CalendarEnding:
             ui.beat(WAIT)
         draw_night(ui)
         wide = min(1300 * k, screen.w - 48 * k)
-        head = Box(0, 0, screen.w, max(150 * k, screen.h - 570 * k))
+        below = (PANELS + BUTTONS + 20) * k + 2 * GAP + allies_height(ui, self.review, wide)
+        head = Box(0, 0, screen.w, max(166 * k, screen.h - below))
         draw_scene(ui, bookmark_scene(self.game.scenario, self.game.setup.bookmark, self.seat), head, 0, 0.62, NIGHT, 0.5)
         row = Box((screen.w - wide) / 2, head.bottom + 4 * k, wide, PANELS * k)
-        self.draw_title(ui, row._replace(y=head.bottom - 142 * k, h=142 * k))
-        score = row._replace(x=row.right - wide * 0.34, w=wide * 0.34)
-        goals = self.review.yours.goals
-        for goal, part in zip(goals, row._replace(w=score.x - GAP - row.x).columns(len(goals), GAP), strict=True):
+        endings = Box(row.right - 300 * k, row.y - GAP - 150 * k, 300 * k, 150 * k)
+        self.draw_title(ui, Box(row.x, head.bottom - 150 * k, endings.x - row.x - 2 * GAP, 150 * k))
+        self.draw_endings(ui, endings)
+        score, goals = row._replace(w=wide * 0.46), self.review.yours.goals
+        draw_score(ui, score, score_steps(self.review, self.expected, self.ministers), self.verdict(is_comparing))
+        outcomes = row._replace(x=score.right + GAP, w=wide - score.w - GAP)
+        for goal, part in zip(goals, outcomes.columns(len(goals), GAP), strict=True):
             self.draw_outcome(ui, goal, part)
-        self.draw_score(ui, score, is_comparing)
         buttons = Box(row.x, screen.h - (BUTTONS + 16) * k, wide, BUTTONS * k)
         draw_allies(ui, self.queries, self.review, Box(row.x, row.bottom + GAP, wide, buttons.y - row.bottom - 2 * GAP))
         self.draw_buttons(ui, buttons)
@@ -110,13 +119,41 @@ class CalendarEnding:
         c, (headline, words) = ui.colours, self.headline
         who = f"{self.queries.state_name(self.seat)} · {format_day(self.game.today)}"
         ui.text(box.x, box.y + 6 * k, who.upper(), 15 * k, c.gold, "medium", spacing=1.6, most=box.w)
-        size = ui.fitting(headline, 46 * k, box.w, "bold", 24 * k)
+        size = ui.fitting(headline, 54 * k, box.w, "bold", 24 * k)
         ui.text(box.x + 2, box.y + 28 * k, headline, size, NIGHT, "bold", most=box.w)
         ui.text(box.x, box.y + 26 * k, headline, size, WHITE, "bold", most=box.w)
-        ui.paragraph(Box(box.x, box.y + 90 * k, box.w, 50 * k), words, 18 * k, c.text)
+        ui.paragraph(Box(box.x, box.y + 98 * k, box.w, 50 * k), words, 18 * k, c.text)
+
+    def draw_endings(self, ui: Ui, box: Box) -> None:
+        """Draw the best score, and the start's named endings: this one, those found before, and those still to be found."""
+        k = zoom_of(ui)
+        c, inner, endings = ui.colours, box.inset(14 * k, 7 * k), self.game.scenario.endings
+        found = [name for name in endings if name in self.record.endings]
+        ui.panel(box, 8)
+        best = translate("Best score: {n}", n=f"{self.record.best:.0f}")
+        is_best = 0 < self.review.yours.score >= self.record.best
+        room = inner.w - ui.text(inner.right, inner.y, best, 14 * k, c.gold if is_best else c.second, "medium", "right") - 8 * k
+        count = translate("Endings: {n} of {all}", n=len(found), all=len(endings)) if endings else ""
+        ui.text(inner.x, inner.y, count, ui.fitting(count, 14 * k, room, "bold"), c.text, "bold", most=room)
+        kept = sorted(endings, key=lambda name: (name != self.reached, name in found))[:LISTED]
+        step = min(23 * k, (inner.h - 22 * k) / max(1, len(kept)))
+        for index, name in enumerate(name for name in endings if name in kept):
+            line, id = Box(inner.x, inner.y + 22 * k + index * step, inner.w, step), f"ending.named.{name}"
+            icon, colour, state = "lock", c.second, translate("Still to be found")
+            if name == self.reached:
+                icon, colour, state = "star", c.gold, translate("This game's ending")
+            elif name in found:
+                icon, colour, state = "check", c.good, translate("Found in an earlier game")
+            title = scenario_text(endings[name].title)
+            ui.hit(id, line, text=f"{title}: {state}", group="ending.named")
+            ui.focus_ring(id, line, 4)
+            explain(ui, id, line, partial(Tip, title, state, note=scenario_text(endings[name].text) if name in found else ""))
+            ui.icon(icon, line.x, line.y + 3 * k, 14 * k, colour)
+            room = line.w - 22 * k
+            ui.text(line.x + 22 * k, line.y, title, ui.fitting(title, 14 * k, room), colour, most=room)
 
     def draw_outcome(self, ui: Ui, goal: Goal, box: Box) -> None:
-        """Draw one outcome, and below it what the ministers alone would have reached."""
+        """Draw one outcome, and below it what the ministers alone reach on average."""
         k = zoom_of(ui)
         c, names, inner = ui.colours, self.game.names, box.inset(16 * k, 12 * k)
         colours: dict[str, Colour] = {"security": c.good, "office": c.gold, "independence": c.blue}
@@ -128,67 +165,53 @@ class CalendarEnding:
         ui.text(inner.x, inner.y + 8 * k, title, ui.fitting(title, 19 * k, room, "medium"), c.text, "medium", most=room)
         bar(ui, Box(inner.x, inner.y + 42 * k, inner.w, 8 * k), goal.value, colours[goal.name])
         if self.ministers is not None:
-            value = next(one.value for one in self.ministers.goals if one.name == goal.name)
+            value = getattr(self.ministers.outcomes, goal.name) / 100
             without = translate("Without you: {n}", n=f"{100 * value:.0f}")
             bar(ui, Box(inner.x, inner.y + 54 * k, inner.w, 4 * k), value, c.third)
             ui.text(inner.x, inner.y + 62 * k, without, 15 * k, c.second, most=inner.w)
         if not self.review.yours.is_forfeited and (closing := goal.won if goal.is_won else goal.lost) is not None:
-            ui.paragraph(Box(inner.x, inner.y + 88 * k, inner.w, 56 * k), goal_text(names, goal, closing), 14 * k, c.text)
+            ui.paragraph(Box(inner.x, inner.y + 88 * k, inner.w, 80 * k), goal_text(names, goal, closing), 15 * k, c.text)
 
-    def draw_score(self, ui: Ui, box: Box, is_comparing: bool) -> None:
-        """Draw the score, the expected score and the chance of troops, with and without the player."""
-        k = zoom_of(ui)
-        c, inner, yours = ui.colours, box.inset(16 * k, 10 * k), self.review.yours
-        ui.panel(box, 8, line=c.gold)
-        rows = (translate("Score"), translate("Expected before the last vote"), translate("Chance of allied troops"))
-        tops, room = (inner.y + 30 * k, inner.y + 66 * k, inner.y + 90 * k), inner.w - 150 * k
-        for label, y, size in zip(rows, tops, (21 * k, 15 * k, 15 * k), strict=True):
-            ui.text(inner.x, y, label, ui.fitting(label, size, room, "medium"), c.text, "medium", most=room)
-        columns = [(translate("You"), yours, self.expected, inner.right - 100 * k, WHITE)]
-        if self.ministers is not None:
-            columns.append((translate("Without you"), self.ministers, self.ministers_expected, inner.right, c.second))
-        for title, result, expected, x, colour in columns:
-            ui.text(x, inner.y, title, 14 * k, c.second, align="right")
-            ui.text(x, inner.y + 17 * k, f"{result.score:.0f}", 34 * k, colour, "bold", "right")
-            cells = (f"{expected.outcomes.score:.0f}", percent(expected.troops)) if expected is not None else ("–", "–")
-            for cell, y in zip(cells, tops[1:], strict=True):
-                ui.text(x, y - 1, cell, 17 * k, colour, "medium", "right")
-        note = self.note(is_comparing)
-        ui.text(inner.x, inner.y + 120 * k, note, ui.fitting(note, 15 * k, inner.w), c.gold, most=inner.w)
-        meaning = translate(
-            "The score is the mean of the three outcomes. The last vote and the fight are partly chance, so the expected score "
-            "says more about your play. Without you, your ministers make no pledges and table nothing."
-        )
-        explain(ui, "ending.score", box, lambda: Tip(translate("Score"), note=meaning))
-
-    def note(self, is_comparing: bool) -> str:
+    def verdict(self, is_comparing: bool) -> str:
         """Return the line below the scores."""
         if is_comparing:
             return translate("Replaying with your ministers alone …")
         if self.error or self.expected is None:
             return self.error
-        return luck_words(self.review.yours.score, self.expected.outcomes.score)
+        expected = self.expected.outcomes.score
+        skill = [skill_words(expected, self.ministers)] if self.ministers is not None else []
+        return " ".join([*skill, luck_words(self.review.yours.score, expected)])
 
-    def play_again(self) -> None:
-        """Go to the briefing of the same start, or to free play if it has none."""
-        setup = self.game.setup
-        starts = (*featured_starts(), tutorial_start())
-        start = next((one for one in starts if (one.world.id, one.bookmark) == (setup.scenario, setup.bookmark)), None)
-        if start is None:
-            self.app.home(OpeningScreen(self.app, setup.bookmark, self.seat, setup.scenario))
-        else:
-            self.app.home(OpeningScreen(self.app))
-            self.app.push(Briefing(self.app, start))
+    def play_again(self, seed: int) -> None:
+        """Begin the same start with a seed."""
+        app, game = self.app, self.game
+        app.home(OpeningScreen(app))
+        mark = game.scenario.bookmarks.get(game.setup.bookmark)
+        app.push(Loading(app, partial(restarted, game, seed), partial(game_screen, app), mark))
 
     def draw_buttons(self, ui: Ui, box: Box) -> None:
         """Draw the ways on: another game, the full comparison of histories, and the main menu."""
-        k = zoom_of(ui)
-        again, history, _, menu = box.columns(4, GAP)
-        leads = self.game.setup.scenario != TUTORIAL  # after the tutorial, the featured starts come next
-        if button(ui, "ending.again", again, translate("Play again"), "play", primary=leads, default=leads, size=17 * k):
-            self.play_again()
-        if button(ui, "ending.history", history, translate("What else you changed"), "git-branch", size=17 * k):
+        size = 17 * zoom_of(ui)
+        first, second, history, menu = box.columns(4, GAP)
+        is_tutorial = self.game.setup.scenario == TUTORIAL  # the featured starts come next
+        if is_tutorial:
+            if button(ui, "ending.again", first, translate("Play again"), "rotate-ccw", size=size):
+                self.app.home(OpeningScreen(self.app))
+                self.app.push(Briefing(self.app, tutorial_start()))
+        else:
+            self.draw_next_games(ui, first, second, size)
+        if button(ui, "ending.history", history, translate("What else you changed"), "git-branch", size=size):
             self.app.replace(Epilogue(self.app, self.game, self.seat))
-        words = translate("Main menu") if leads else translate("Choose a full game")
-        if button(ui, "ending.menu", menu, words, "home", primary=not leads, default=not leads, size=17 * k):
+        words = translate("Choose a full game") if is_tutorial else translate("Main menu")
+        if button(ui, "ending.menu", menu, words, "home", primary=is_tutorial, default=is_tutorial, size=size):
             self.app.home(OpeningScreen(self.app))
+
+    def draw_next_games(self, ui: Ui, first: Box, second: Box, size: float) -> None:
+        """Draw the buttons for a game with another seed, and for one with the same."""
+        words, note = translate("Play a new deal"), translate("The same start, with other moods among the allies and other luck.")
+        tell = partial(Tip, words, note=note)
+        if button(ui, "ending.again", first, words, "shuffle", primary=True, default=True, tell=tell, size=size):
+            self.play_again(secrets.randbelow(10**9))
+        words, note = translate("Same allies again"), translate("The same opening and the same luck. Only your choices differ.")
+        if button(ui, "ending.same", second, words, "rotate-ccw", tell=partial(Tip, words, note=note), size=size):
+            self.play_again(self.game.setup.seed)

@@ -15,8 +15,8 @@ from sim.gui.screens.flow.page_zoom import zoom_of
 
 VOTE_WORDS = {"yes": "for", "no": "against", "abstain": "abstained", "absent": "absent", "barred": "had no vote"}
 PLEDGE_WORDS = {"kept": "Pledge kept", "broken": "Pledge broken", "owed": "Never called", "released": "Pledge released"}
-GAP, NARROWEST, HEAD, VOTE_ROW = 12.0, 180.0, 72.0, 21.0
-"""The gap between cards, their least width, and the heights of a card's head and of one vote in it."""
+GAP, NARROWEST, HEAD, VOTE_ROW, TITLE = 12.0, 180.0, 72.0, 21.0, 28.0
+"""The gap between cards, their least width, and the heights of a card's head, of one vote in it and of the title."""
 
 
 def council_words(review: CalendarReview) -> str:
@@ -52,17 +52,28 @@ def card_height(ui: Ui, ally: AllyRecord, wide: float) -> float:
     return (HEAD + VOTE_ROW * len(votes_of(ally)) + 18) * k + max(24 * k, pledges)
 
 
+def grid_of(ui: Ui, allies: list[AllyRecord], wide: float) -> tuple[int, int, float]:
+    """Return the numbers of columns and rows of cards in a width, and the height of a card."""
+    count = max(1, min(len(allies), int((wide + GAP) // (NARROWEST * zoom_of(ui) + GAP))))
+    high = max((card_height(ui, ally, (wide + GAP) / count - GAP) for ally in allies), default=0.0)
+    return count, -(-len(allies) // count), high
+
+
+def allies_height(ui: Ui, review: CalendarReview, wide: float) -> float:
+    """Return the height in which `draw_allies` need not scroll."""
+    _, rows, high = grid_of(ui, review.allies, wide)
+    return TITLE * zoom_of(ui) + max(0.0, rows * (high + GAP) - GAP) + 1
+
+
 def draw_allies(ui: Ui, queries: GameQueries, review: CalendarReview, box: Box) -> None:
     """Draw the council's decision and a card for each ally. They scroll if they do not fit."""
     k = zoom_of(ui)
     ui.text(box.x, box.y - 2, council_words(review), 19 * k, ui.colours.gold, "medium", most=box.w)
-    area, allies = Box(box.x, box.y + 28 * k, box.w, box.h - 28 * k), review.allies
+    area, allies = Box(box.x, box.y + TITLE * k, box.w, box.h - TITLE * k), review.allies
     if not allies:
         return
-    count = max(1, min(len(allies), int((area.w + GAP) // (NARROWEST * k + GAP))))
-    columns, rows = area.columns(count, GAP), -(-len(allies) // count)
-    high = max(card_height(ui, ally, columns[0].w) for ally in allies)
-    high = max(high, min(area.h, 330 * k)) if rows == 1 else high
+    count, rows, high = grid_of(ui, allies, area.w)
+    columns = area.columns(count, GAP)
     with scroll(ui, "ending.allies", area._replace(w=area.w + 14), rows * (high + GAP) - GAP) as top:
         for index, ally in enumerate(allies):
             row, column = divmod(index, count)

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 import pygame
 
 from sim.game.article.timeline import timeline_of_game
-from sim.game.cards.cabinet import Cabinet
 from sim.game.core.bookmarks import FIRST_DAY
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import GOAL, Alternatives, DecisionPoint, Outcome, play_on_from
@@ -35,7 +34,6 @@ from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.common.war_text import headline_words
 from sim.gui.screens.flow.epilogue_maps import AllianceMaps
 from sim.gui.screens.flow.epilogue_table import Row, columns, draw_cause, draw_rows, histories, rows_of
-from sim.gui.settings import save_settings, won_on
 from sim.report.facts import Key
 
 if TYPE_CHECKING:
@@ -47,16 +45,6 @@ WAIT = 0.1
 """Seconds between checks for results of the background thread."""
 GOAL_HEIGHT = 172.0
 WHITE = (250, 250, 244)
-
-
-def remember(app: "App", cabinet: Cabinet) -> None:
-    """Store the number of goals reached, if it is a new best, for the opening screen."""
-    settings, game = app.settings, cabinet.game
-    id, reached = won_on(game.scenario.id, cabinet.bookmark, cabinet.state), sum(g.is_won for g in game.goals(cabinet.state))
-    if reached > settings.won.get(id, 0):
-        settings.won = settings.won | {id: reached}
-        if not app.headless:
-            save_settings(settings)
 
 
 class Epilogue:

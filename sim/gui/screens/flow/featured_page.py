@@ -7,13 +7,14 @@ from sim.gui.kit.flags import flag_code
 from sim.gui.kit.scenes import NIGHT, draw_scene
 from sim.gui.kit.theme import Colour
 from sim.gui.kit.tooltips import Tip
-from sim.gui.kit.widgets import explain
+from sim.gui.kit.widgets import button, explain
 from sim.gui.place_names import localised_name
 from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.featured_starts import FeaturedStart, featured_starts, world_title
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.protocols import MenuState
 from sim.gui.screens.flow.scenario_picker import FEATURED, WORLD
+from sim.gui.settings import StartRecord, won_on
 from sim.scenario.errors import ScenarioError
 
 ALTERNATE_WORLDS = ("siberia", "preserved-ussr")
@@ -30,10 +31,11 @@ def draw_featured_page(ui: Ui, opening: MenuState, box: Box) -> None:
         ui.paragraph(box._replace(y=box.y + 60 * k), str(error).splitlines()[0], 17, c.bad)
     question = translate("What will you pledge now, so that they come when it is your turn?")
     ui.text(box.x, box.y, question, ui.fitting(question, 25 * k, box.w, "medium"), c.text, "medium", most=box.w)
-    others = Box(box.x, box.bottom - 196 * k, box.w, 196 * k)
+    others = Box(box.x, box.bottom - 170 * k, box.w, 170 * k)
     starts = Box(box.x, box.y + 44 * k, box.w, others.y - box.y - 44 * k - 1.5 * GAP)
     for start, part in zip(featured, starts.columns(max(1, len(featured)), GAP), strict=False):
-        if draw_start(ui, start, part, start is featured[0]):
+        record = opening.app.settings.records.get(won_on(start.world.id, start.bookmark, start.state))
+        if draw_start(ui, start, part, start is featured[0], record):
             opening.app.push(Briefing(opening.app, start))
     tiles = [(world.id, localised_name(world.title), localised_name(world.summary)) for world in worlds]
     free = translate("Any state from 1992 on, other treaties and your own scenarios. Play alone, take turns, or only watch.")
@@ -54,27 +56,41 @@ def draw_fitted(ui: Ui, box: Box, text: str, size: float, colour: Colour, weight
     return step * len(lines)
 
 
-def draw_start(ui: Ui, start: FeaturedStart, box: Box, is_default: bool) -> bool:
-    """Draw a featured start, and return whether it was chosen."""
+def draw_start(ui: Ui, start: FeaturedStart, box: Box, is_default: bool, record: StartRecord | None) -> bool:
+    """Draw a featured start with the player's record in it, and return whether it was chosen, by its button or its card."""
     c, k, id, title = ui.colours, zoom_of(ui), f"opening.start.{start.world.id}", localised_name(start.world.title)
-    hit = ui.hit(id, box, text=title, state="on" if is_default else "", group="opening.starts", default=is_default)
+    hit = ui.hit(id, box, focusable=False, text=title, state="on" if is_default else "")
     ui.box(box, c.panel, 9, c.gold if is_default or hit.hovered else c.line, 2.4 if is_default else 1.0)
-    below = (226 if box.w < 600 * k else 146) * k
+    below = (276 if box.w < 600 * k else 196) * k
     scene = Box(box.x + 2, box.y + 2, box.w - 4, max(60 * k, box.h - below))
     draw_scene(ui, start.mark.scene, scene, 8, 0.35)
+    if record is not None:
+        draw_record(ui, start, record, scene.inset(8 * k)._replace(h=26 * k))
     x, wide, y = box.x + 16 * k, box.w - 32 * k, scene.bottom - 50 * k
     ui.flag(flag_code(start.state, day=start.mark.day), x, y + 14 * k, 24 * k)
     for shift, colour in ((2, NIGHT), (0, c.gold if is_default else c.text)):
         ui.text(x + wide + shift, y + shift, str(start.mark.day.year), 38 * k, colour, "bold", "right")
     y = scene.bottom + 4 * k
     y += draw_fitted(ui, Box(x, y, wide, 62 * k), title, 22 * k, c.text, "bold") + 6 * k
-    foot = Box(x + 26 * k, box.bottom - 48 * k, wide - 26 * k, 42 * k)
+    play = Box(x, box.bottom - 52 * k, wide, 40 * k)
+    foot = Box(x + 26 * k, play.y - 46 * k, wide - 26 * k, 42 * k)
     draw_fitted(ui, Box(x, y, wide, foot.y - y - 10 * k), localised_name(start.world.summary), 16 * k, c.second)
     ui.line(x, foot.y - 8 * k, x + wide, foot.y - 8 * k)
     ui.icon("siren", x, foot.y + 1, 18 * k, c.bad)
     draw_fitted(ui, foot, localised_name(start.crisis.title), 15 * k, c.bad, "medium")
-    ui.focus_ring(id, box, 9)
-    return hit.clicked
+    is_pressed = button(ui, f"{id}.play", play, translate("Play"), "play", primary=True, default=is_default, size=18 * k)
+    return is_pressed or hit.clicked
+
+
+def draw_record(ui: Ui, start: FeaturedStart, record: StartRecord, box: Box) -> None:
+    """Draw the best score and the number of endings found."""
+    k, found = zoom_of(ui), sum(name in record.endings for name in start.endings)
+    best = translate("Best score: {n}", n=f"{record.best:.0f}")
+    words = f"{best} · {translate('Endings: {n} of {all}', n=found, all=len(start.endings))}"
+    size = ui.fitting(words, 14 * k, box.w - 12 * k, "medium", 11)
+    ui.box(box, NIGHT, 5)
+    y = box.centre[1] - ui.line_height(size) / 2
+    ui.text(box.centre[0], y, words, size, ui.colours.gold, "medium", "middle", most=box.w - 8 * k)
 
 
 def draw_world(ui: Ui, world: str, title: str, text: str, box: Box) -> bool:

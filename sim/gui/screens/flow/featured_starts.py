@@ -13,7 +13,7 @@ from sim.scenario.reader.merged_source import read_scenario
 
 CALENDAR = re.compile(rb"^calendar:", re.MULTILINE)
 TUTORIAL = "kyrgyzstan-2000"
-SECTIONS = ("title", "summary", "bookmarks", "calendar")
+SECTIONS = ("title", "summary", "bookmarks", "calendar", "endings")
 
 
 class WorldTitle(NamedTuple):
@@ -34,6 +34,7 @@ class FeaturedStart(NamedTuple):
     rival: RivalEntry
     crisis: AnnouncedCrisis
     acts: tuple[ActEntry, ...]
+    endings: tuple[str, ...]
 
 
 def _read(id: str, sections: tuple[str, ...]) -> dict[str, Any]:
@@ -66,6 +67,7 @@ def _start_of(id: str) -> FeaturedStart | None:
                 WorldTitle(id, data.get("title", id), data.get("summary")), calendar["state"], name,
                 BookmarkEntry.model_validate(mark), RivalEntry.model_validate(calendar.get("rival")),
                 AnnouncedCrisis.model_validate(calendar.get("crisis")), tuple(map(ActEntry.model_validate, calendar["acts"])),
+                tuple(data.get("endings", ())),
             )  # fmt: skip
     return None
 

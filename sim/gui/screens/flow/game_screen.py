@@ -4,24 +4,25 @@ from collections.abc import Callable, Hashable
 from typing import TYPE_CHECKING, Any
 
 from sim.game.session import Game
-from sim.gui.i18n import chosen, translate
+from sim.gui.i18n import chosen
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.widgets import button, tips_of
+from sim.gui.kit.widgets import tips_of
 from sim.gui.place_names import translated
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.battle.result import BattleEndWatcher
-from sim.gui.screens.battle.screen import PANEL, Operations
+from sim.gui.screens.battle.screen import Operations
 from sim.gui.screens.cards.card_table import CardTable
 from sim.gui.screens.flow.dialogs import draw_dialog
 from sim.gui.screens.flow.downfall import Downfall, ending_of
-from sim.gui.screens.flow.epilogue import remember
+from sim.gui.screens.flow.game_layout import lay_out
+from sim.gui.screens.flow.game_shortcuts import OPENINGS, clock_keys, draw_shortcuts
 from sim.gui.screens.flow.messages import draw_messages
+from sim.gui.screens.flow.records import remember
 from sim.gui.screens.flow.tutorial import Tutorial
-from sim.gui.screens.hud.council_layout import council_layout
 from sim.gui.screens.hud.event_log import Log, event_log
 from sim.gui.screens.hud.handover import handover
-from sim.gui.screens.hud.indicators import STRIP, indicator_strip
+from sim.gui.screens.hud.indicators import indicator_strip
 from sim.gui.screens.hud.map_layer import WIDE, MapLayer
 from sim.gui.screens.hud.outliner import outliner
 from sim.gui.screens.hud.sound_cues import SoundTriggers
@@ -38,9 +39,6 @@ from sim.gui.view_state import CALENDAR, View
 if TYPE_CHECKING:
     from sim.gui.app import App
 
-SPEEDS = 5
-COUNCIL_WITH_STRIP = 760.0
-"""The height from which the council leaves room for the scenario's indicators."""
 STARTLED = 0.5
 """Seconds for which input is ignored after something opens automatically, because it was meant for the previous view."""
 
@@ -211,51 +209,13 @@ class GameScreen:
 
     def end(self) -> None:
         """Store the players' results and show the ending. A failed game has no results."""
-        for cabinet in self.view.game.cabinets.values() if self.view.game.failure is None else ():
-            remember(self.app, cabinet)
+        if self.view.game.failure is None:
+            remember(self.app, self.view.game)
         self.app.push(ending_of(self.app, self.view.game))
 
     def layout(self, ui: Ui) -> dict[str, Box]:
         """Return the boxes of the screen's parts by name, omitting those that do not fit the window."""
-        screen = ui.screen
-        wide, high = screen.w, screen.h
-        strip = {"indicators": Box(0, HEIGHT, wide, STRIP)} if self.view.seen.situation.indicators() else {}
-        top = HEIGHT + STRIP * len(strip)
-        if self.table is not None and not self.view.panel and not self.outliner_open:
-            table = Box(0, top, wide, high - top)
-            return {"screen": screen, "map": table, "free": table, "table": table, **strip}
-        if self.view.panel == PANEL and self.operations.front is not None:
-            return self.operations.room(screen)
-        if self.view.panel == "council" and self.view.shown in self.view.motions():
-            strip = strip if high >= COUNCIL_WITH_STRIP else {}
-            places = council_layout(screen, bool(self.outliner_open), STRIP * len(strip)) | strip
-            self.view.beside = "stakes" in places
-            return places
-        roomy = wide >= 1360 and high >= 760
-        is_bare = self.table is not None and not self.outliner_open  # a card game shows the lists only on request
-        foot = 166.0 if high >= 760 and not is_bare else 0.0
-        panel_wide = 440.0 if wide >= 1360 else min(410.0, wide * 0.42)
-        if self.view.panel in ("council", "diplomacy"):  # offers are tables
-            panel_wide = min(600.0, wide - 20)
-        low = high - 8 - foot
-        places = {"screen": screen, "map": Box(0, top, wide, high - top), **strip}
-        if self.view.panel:
-            places["panel"] = Box(wide - 10 - panel_wide, top + 12, panel_wide, low - top - 12 - 8)
-        usual = not is_bare and (roomy or (wide >= 1000 and not self.view.panel))
-        shown = self.outliner_open if self.outliner_open is not None else usual
-        legend = 164.0 if high >= 900 else 0.0
-        if shown:
-            places["outliner"] = Box(10, top + 12, 268 if roomy else 240, low - top - 20 - legend)
-        if legend and shown:
-            places["legend"] = Box(10, low - 8 - 156, 268, 156)
-        if foot:
-            log_wide = 440.0 if wide >= 1360 else wide * 0.4
-            places["timeline"] = Box(10, low, wide - 30 - log_wide, foot - 8)
-            places["log"] = Box(wide - 10 - log_wide, low, log_wide, foot - 8)
-        left = places["outliner"].right + 10 if shown else 10
-        right = places["panel"].x - 10 if "panel" in places else wide - 10
-        places["free"] = Box(left, top + 12, right - left, low - top - 20)
-        return places
+        return lay_out(ui.screen, self.view, self.operations, self.table is not None, self.outliner_open)
 
     def panels(self, ui: Ui, places: dict[str, Box]) -> None:
         """Draw everything above the map."""
@@ -277,7 +237,7 @@ class GameScreen:
                 self.stay(ui, f"panel.{view.panel}", box, lambda: draw(ui, view, places["panel"]), view.shown, at_once=True)
         elif not view.panel and "table" not in places:
             edge = Box(places["screen"].w - 54, places["map"].y + 16, 42, 48 * len(OPENINGS))
-            self.stay(ui, "openings", edge, lambda: self.shortcuts(ui, places))
+            self.stay(ui, "openings", edge, lambda: draw_shortcuts(ui, view, edge, self.table is not None, self.show))
         if "indicators" in places:
             self.stay(ui, "indicators", places["indicators"], lambda: indicator_strip(ui, view, places["indicators"]))
         bar = Box(0, 0, places["screen"].w, HEIGHT + 10)
@@ -297,42 +257,13 @@ class GameScreen:
         ui.layers.retain(id, box, (view.past(), shown), draw, view.tick(), patient)
         ui.layers.is_coming |= block is not None and block.is_late and follows and not view.settles
 
-    def shortcuts(self, ui: Ui, places: dict[str, Box]) -> None:
-        """Draw the panel shortcuts at the right edge, when no panel is open."""
-        x = places["screen"].w - 54
-        for place, (panel, icon, action, name) in enumerate(OPENINGS):
-            if (panel in ("actions", "diplomacy") and self.view.seat is None) or (panel == "agenda" and self.table is None):
-                continue
-            box = Box(x, places["map"].y + 16 + place * 48, 42, 42)
-            ui.panel(box, 8, 225)
-            if button(ui, f"open.{panel}", box, quiet=True, tell=tip(ui, name, action)):
-                self.show(panel)
-            ui.icon(icon, box.x + 21, box.y + 15, 17, ui.colours.text, centre=True)
-            ui.text(box.x + 21, box.y + 24, ui.hint(action), 13, ui.colours.third, align="middle")
-
     # -- keys ---------------------------------------------------------------------------------------------------------
     def keys(self, ui: Ui) -> None:
         """Handle the keys that belong to no widget."""
         view = self.view
         if view.dialog is not None or view.count is not None or view.handing is not None:
             return
-        if ui.action("pause"):
-            view.paused = not view.paused
-        for number in range(1, SPEEDS + 1):
-            if ui.action(f"speed_{number}"):
-                view.speed, view.paused = number, False
-        if ui.action("slower"):
-            view.speed = max(1, view.speed - 1)
-        if ui.action("faster"):
-            view.speed = min(SPEEDS, view.speed + 1)
-        is_asked = bool(view.asked_card) or view.fight_waits
-        waits = (self.table is not None and self.table.is_open and not view.game.is_past) or is_asked
-        if ui.action("step_day") and not waits:
-            view.paused = True
-            view.go(view.game.day + 1)
-        if ui.action("step_event") and not waits:
-            view.paused = True
-            self.next_event()
+        clock_keys(ui, view, self.table is not None and self.table.is_open)
         if ui.action("next_decision"):
             view.open_next_decision()
         if ui.action("outliner"):
@@ -356,15 +287,6 @@ class GameScreen:
                 self.view.leave()
             else:
                 self.view.dialog = ("menu", None)
-
-    def next_event(self) -> None:
-        """Advance to the next day with a non-routine event."""
-        view = self.view
-        for _ in range(400):
-            before = len(view.game.events)
-            why = view.go(view.game.day + 1, stop=False)
-            if why != "day" or any(not event.is_quiet for event in view.game.events[before:]):
-                return
 
     def show(self, panel: str) -> None:
         """Toggle a main panel for the player's own state or organisation.
@@ -401,22 +323,3 @@ class GameScreen:
             self.show(wish)
         if view.dialog is None and view.count is None and view.handing is None:
             self.escape(self.app.ui)
-
-
-OPENINGS = (
-    ("council", "gavel", "council", "Council"),
-    ("diplomacy", "handshake", "diplomacy", "Diplomacy"),
-    ("agenda", "calendar-days", "agenda", "Monthly agenda"),
-    ("state", "flag", "state", "State"),
-    ("actions", "scroll-text", "actions", "Orders"),
-    ("organisation", "shield", "organisation_panel", "Organisation"),
-    ("votes", "vote", "votes", "Voting history"),
-    ("tree", "git-branch", "timeline_tree", "Timeline branches"),
-)
-
-
-def tip(ui: Ui, name: str, action: str):
-    """Return the tooltip builder for a panel shortcut."""
-    from sim.gui.kit.tooltips import Tip
-
-    return lambda: Tip(translate(name), ui.hint(action))

@@ -12,8 +12,12 @@ from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.featured_starts import tutorial_start
 from sim.gui.screens.flow.loading import Loading
+from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.protocols import MenuState
 from sim.vocab.number_format import percent
+
+LARGEST = 1.25
+"""The most by which the column grows with the page beside it."""
 
 
 def continued(last: SaveInfo) -> str:
@@ -24,14 +28,14 @@ def continued(last: SaveInfo) -> str:
 
 def menu(ui: Ui, opening: MenuState, box: Box) -> None:
     """Draw the emblem, title, main menu and volume."""
-    c = ui.colours
+    c, k = ui.colours, max(1.0, min(LARGEST, zoom_of(ui)))
     emblem(ui, box.x + 34, box.y + 46, 1.9)
     ui.text(box.x + 82, box.y + 14, "Article 4", min(52.0, (box.w - 84) / 4.1), c.text, "bold")
     question = translate("When one member is in danger, who comes?")
     size = ui.fitting(f"{question.partition(',')[0]},", 20, box.w, "medium", 16)  # break the line at the comma
     y = box.y + 102 + ui.paragraph(Box(box.x, box.y + 102, box.w, 60), question, size, c.gold, "medium")
     law = translate("An attack on one is an attack on all, says Article 4 of their treaty.")
-    y += 4 + ui.paragraph(Box(box.x, y + 4, box.w, 60), law, 14, c.second) if box.h > 640 else 0.0
+    y += 4 + ui.paragraph(Box(box.x, y + 4, box.w, 60), law, 14 * k, c.second) if box.h > 640 else 0.0
     last = opening.last
     entries = (
         ("continue", translate("Continue"), "play", continued(last) if last else translate("there is no saved game")),
@@ -44,8 +48,8 @@ def menu(ui: Ui, opening: MenuState, box: Box) -> None:
     is_tight = box.h < 700
     for id, text, icon, below in entries:
         high = (56.0 if below else 42.0) if is_tight else 64.0 if below else 48.0
-        entry(ui, opening, id, Box(box.x, y, box.w, high), text, icon, below)
-        y += high + (7 if is_tight else 11)
+        entry(ui, opening, id, Box(box.x, y, box.w, high * k), text, icon, below, k)
+        y += high * k + (7 if is_tight else 11)
     volume(ui, opening, Box(box.x, y, box.w, 30))
 
 
@@ -66,17 +70,19 @@ def volume(ui: Ui, opening: MenuState, box: Box) -> None:
         ui.sounds.append("ballot")
 
 
-def entry(ui: Ui, opening: MenuState, id: str, box: Box, text: str, icon: str, below: str) -> None:
-    """Draw a menu entry. Continue is highlighted if there is a save."""
+def entry(ui: Ui, opening: MenuState, id: str, box: Box, text: str, icon: str, below: str, k: float) -> None:
+    """Draw a menu entry at the zoom `k`. Continue is highlighted if there is a save, and the tutorial for a newcomer."""
     c, last = ui.colours, opening.last
-    live, lit = id != "continue" or last is not None, id == "continue" and last is not None
+    live = id != "continue" or last is not None
+    lit = id == "continue" if last is not None else id == "tutorial" and not opening.app.settings.tutorial_done
     hit = ui.hit(f"opening.{id}", box, text=text, state="" if live else f"disabled: {below}", group="opening.menu")
     ground = mix_colours(c.panel, c.gold, 0.14) if lit else c.pressed if hit.hovered and live else c.raised
     ui.box(box, ground, 7, c.gold if lit else c.line)
     ui.icon(icon, box.x + 18, box.y + box.h / 2 - 10, 20, c.gold if lit else c.second)
-    top = (box.h - (46 if below else 24)) / 2
-    ui.text(box.x + 54, box.y + top, text, 17, c.text if live else c.third, "medium", most=box.w - 64)
-    ui.text(box.x + 54, box.y + top + 25, below, 14, c.second, most=box.w - 64)
+    top, room = (box.h - (46 if below else 24) * k) / 2, box.w - 64
+    size = ui.fitting(text, 17 * k, room, "medium")
+    ui.text(box.x + 54, box.y + top, text, size, c.text if live else c.third, "medium", most=room)
+    ui.text(box.x + 54, box.y + top + 25 * k, below, ui.fitting(below, 14 * k, room), c.second, most=room)
     ui.focus_ring(f"opening.{id}", box)
     if not hit.clicked or not live:
         return
