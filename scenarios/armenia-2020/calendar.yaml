@@ -3,8 +3,8 @@
 calendar:
   state: ARM
   opens: 2020-11-16
-  office: [60, 80]
-  independence: [55, 80]
+  office: 72
+  independence: 70
   rival: {name: "Baku", state: AZE}
   crisis:
     event: armenia_sept_2022
@@ -19,12 +19,90 @@ calendar:
     to: USA
     title: "Fly to Washington"
     text: "Warm words, a grant and a photograph. Moscow studies the photograph."
+  last_night: >-
+    Baku's guns have moved up, and its field hospitals are unpacked. It will be tomorrow. Five capitals are making up their
+    minds tonight, and you have time for two telephone calls.
   allies:
-    RUS: {lean: -0.8, line: "We have two partners in the Caucasus. Do not make us count to one."}
-    BLR: {lean: 0, line: "I sell tractors to Baku, and Baku pays on time. What do you buy?"}
-    KAZ: {lean: 0, line: "Our oil goes west through Baku. We favour dialogue in all its forms."}
-    KGZ: {lean: 0, line: "We have an unmarked border too. Nobody ever came for ours."}
-    TJK: {lean: 0, line: "The Taliban are across the river. Your mountains are a long way off."}
+    RUS:
+      lean: -0.8
+      scene: blocks
+      sways: TJK
+      line: "We have two partners in the Caucasus. Do not make us count to one."
+      hopeful: "We have your promise on file. We keep excellent files."
+      friend: "You have behaved like an ally. It has been noticed at the highest level."
+      betrayed: "We are not offended. We simply draw conclusions."
+      phone:
+        title: "Your air defence, under its command"
+        text: >-
+          At this hour? Then it is serious. It is hard to defend a sky that we do not command. Sign that over tonight, and
+          we shall look at your map in the morning.
+        bill: {independence: 14}
+        paid: "By dawn a Russian major sits at your radar screen."
+        favour: "Moscow remembers what you signed. It also wakes Dushanbe, which lives on its remittances."
+    BLR:
+      lean: 0
+      scene: pipes
+      sways: RUS
+      line: "I sell tractors to Baku, and Baku pays on time. What do you buy?"
+      hopeful: "You promised! I have already told the whole country, on television."
+      friend: "I always said that there was a real man under that rucksack."
+      betrayed: "I knew it. Whoever comes from the street goes back to the street."
+      phone:
+        title: "Call him the lawful president, on air"
+        text: >-
+          Ah, now you have my number! Say on your own television that I won my election. Say the eighty per cent. Slowly, so
+          that your students can write it down.
+        bill: {office: 9}
+        paid: "You say it, slowly. Two of your ministers resign by text message."
+        favour: "He shouts that he never forgets a friend, then rings Moscow and shouts it again."
+    KAZ:
+      lean: 0
+      scene: steppe
+      sways: KGZ
+      line: "Our oil goes west through Baku. We favour dialogue in all its forms."
+      hopeful: "We have taken note of your assurance, with cautious satisfaction."
+      friend: "A debt is a debt. We shall find a suitably balanced way to repay it."
+      betrayed: "We regret that our expectations proved to be premature."
+      phone:
+        title: "Your railways, on a long lease"
+        text: >-
+          We are following events with concern. Our concern would be more concrete if we owned something in the area. Your
+          railways come to mind.
+        bill: {office: 3, independence: 6}
+        paid: "The lease arrives within ten minutes. It was dated last week."
+        favour: "For once the answer has no subordinate clause. Bishkek gets a call as well."
+    KGZ:
+      lean: 0
+      scene: lake
+      sways: KAZ
+      line: "We have an unmarked border too. Nobody ever came for ours."
+      hopeful: "Everybody promises us things. We shall see which kind you are."
+      friend: "You came when nobody else did. In the mountains that is remembered."
+      betrayed: "So you are like the others, only smaller."
+      phone:
+        title: "Your drones, sent tonight"
+        text: >-
+          Bad timing, friend: we expect a war of our own this week. We could think of you more calmly if we had your drones.
+          And pay for the flight.
+        bill: {office: 4, troops: 0.1}
+        paid: "The crates leave Erebuni as the first shells are being fused."
+        favour: "Bishkek says yes before you have finished, and goes to work on its Kazakh cousins."
+    TJK:
+      lean: 0
+      scene: column
+      sways: BLR
+      line: "The Taliban are across the river. Your mountains are a long way off."
+      hopeful: "Your promise has been entered in the annals. Ours go back a long way."
+      friend: "Two ancient peoples understand each other. I have had a poem written."
+      betrayed: "We have been let down by greater empires than yours."
+      phone:
+        title: "A loan for its dam, never to be repaid"
+        text: >-
+          The Leader of the Nation is asleep. He might be woken for a friend of the highest dam in the world. Friends of the
+          dam subscribe in dollars.
+        bill: {office: 8}
+        paid: "The money was meant for the refugees from Karabakh. It will be in the papers."
+        favour: "He is woken, and is gracious. He will speak to Minsk, as one veteran to another."
   motions:
     observers: {title: "Observers on the border", text: "An attack becomes harder to deny", ease: 1.0, stance: 0.8}
     one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}

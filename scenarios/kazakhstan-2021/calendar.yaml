@@ -3,8 +3,8 @@
 calendar:
   state: KAZ
   opens: 2021-01-18
-  office: [60, 80]
-  independence: [55, 80]
+  office: 72
+  independence: 70
   rival: {name: "The old guard"}
   crisis:
     event: kazakhstan_2022
@@ -20,12 +20,90 @@ calendar:
     to: TUR
     title: "Fly to Ankara"
     text: "Drones, and a toast to the Turkic world. Moscow asks for a map of that world."
+  last_night: >-
+    The squares of the west are full, and Almaty's police have stopped answering. It will be tomorrow. Five capitals are
+    making up their minds tonight, and you have time for two telephone calls.
   allies:
-    RUS: {lean: -1.3, line: "We have known your predecessor for thirty years. You, we are still reading."}
-    BLR: {lean: -1.1, line: "I had a square full of them too. I took a rifle and flew over it. Did I call you?"}
-    ARM: {lean: 0.8, line: "A crowd brought me to power. And when we were at war, this alliance consulted its map."}
-    KGZ: {lean: -1.3, line: "We have thrown out three presidents, and nobody sent a soldier. You get used to it."}
-    TJK: {lean: -1.4, line: "A country should have one Leader of the Nation. Kindly tell me which of you it is."}
+    RUS:
+      lean: -1.3
+      scene: blocks
+      sways: TJK
+      line: "We have known your predecessor for thirty years. You, we are still reading."
+      hopeful: "A promising first chapter. We shall read on."
+      friend: "It appears that one can do business with you directly."
+      betrayed: "Your predecessor also said no. He took care never to have said yes."
+      phone:
+        title: "Your uranium mines"
+        text: >-
+          The aircraft could be ready by morning. But our people will ask what they are guarding. It would be simpler if the
+          uranium were ours.
+        bill: {independence: 14}
+        paid: "The shares change hands at three in the morning, at a friendly price."
+        favour: "Moscow has finished reading you, and approves. It tells Dushanbe which of you is the leader."
+    BLR:
+      lean: -1.1
+      scene: pipes
+      sways: RUS
+      line: "I had a square full of them too. I took a rifle and flew over it. Did I call you?"
+      hopeful: "A diplomat has promised me something! I shall frame it."
+      friend: "You are one of us after all. If they come for you, do not run."
+      betrayed: "Five languages, and you lie in all of them."
+      phone:
+        title: "Blame the West, by name"
+        text: >-
+          I told you so! It is the Poles, it is always the Poles. Say so tonight, and throw out their foundations. Then I
+          shall know that you are serious.
+        bill: {office: 2, independence: 7}
+        paid: "You name three embassies. Thirty years of balancing end in one paragraph."
+        favour: "He gives you an hour of advice on riot police, then gives Moscow another."
+    ARM:
+      lean: 0.8
+      scene: market
+      sways: KGZ
+      line: "A crowd brought me to power. And when we were at war, this alliance consulted its map."
+      hopeful: "We have heard fine words from this alliance before. Yours were finer."
+      friend: "You stood by us when it cost you something. I shall tell my square that."
+      betrayed: "I chair this council now. Do send your request in writing."
+      phone:
+        title: "Call Baku an aggressor"
+        text: >-
+          You want me to send soldiers against a crowd. Me. Then give me one sentence to take to my own: that Baku's troops
+          stand on Armenian soil.
+        bill: {office: 4, independence: 4}
+        paid: "You say it. Ankara and Baku stop returning your calls."
+        favour: "He sighs, and agrees. He will explain it to Bishkek, as one man of the street to another."
+    KGZ:
+      lean: -1.3
+      scene: lake
+      sways: ARM
+      line: "We have thrown out three presidents, and nobody sent a soldier. You get used to it."
+      hopeful: "The elder brother has promised. The younger has heard that before."
+      friend: "For once you treated us as kin. Kin turn up."
+      betrayed: "Our lorries have waited at your border for years. Now you can wait."
+      phone:
+        title: "Pay double for its water"
+        text: >-
+          Our parliament will howl, and half of it sympathises with your crowd. It howls less when it hears about money. Our
+          rivers have watered you free for long enough.
+        bill: {office: 8}
+        paid: "The farmers of the south will learn of it with their spring bills."
+        favour: "Bishkek will come, and tells Yerevan that a revolutionary may do so with a clear conscience."
+    TJK:
+      lean: -1.4
+      scene: column
+      sways: BLR
+      line: "A country should have one Leader of the Nation. Kindly tell me which of you it is."
+      hopeful: "A promise from the younger leader. We shall see whether it is his to give."
+      friend: "Now I know which of you it is."
+      betrayed: "I shall take the matter up with your predecessor."
+      phone:
+        title: "Ban its opposition as terrorists"
+        text: >-
+          Bearded men, you say? I have warned of them for thirty years. Mine have cousins in Almaty. Put them on your list,
+          and on my aircraft.
+        bill: {office: 6, independence: 2}
+        paid: "Forty families are woken before dawn. None of them was on a square."
+        favour: "He recognises a colleague in need, and says so to Minsk."
   motions:
     watch-list: {title: "A joint watch on foreign agitators", text: "A foreign hand becomes easier to see", ease: 1.0, stance: 0.8}
     one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}

@@ -4,8 +4,8 @@
 calendar:
   state: KGZ
   opens: 2000-01-24
-  office: [70, 80]
-  independence: [70, 80]
+  office: 75
+  independence: 75
   rival: {name: "Tashkent", state: UZB}
   crisis:
     event: batken_2000
@@ -19,11 +19,11 @@ calendar:
     title: "Fly to Washington"
     text: "Radios, boots and praise for your democracy. Moscow reads the praise twice."
   allies:
-    RUS: {lean: 2.1, line: "We have our own mountains to clear. Why should we climb yours?"}
-    BLR: {lean: -0.5, line: "I promised our mothers that no son of theirs would die in Asia again."}
-    KAZ: {lean: 1.0, line: "Your fire is near our fence. But so is Tashkent, and it is touchy."}
-    ARM: {lean: 1.6, line: "We wish you well. We had to look for Batken on the map."}
-    TJK: {lean: -3.3, line: "An attack from abroad? From which abroad? Be careful how you answer."}
+    RUS: {lean: 2.1, scene: blocks, line: "We have our own mountains to clear. Why should we climb yours?"}
+    BLR: {lean: -0.5, scene: pipes, line: "I promised our mothers that no son of theirs would die in Asia again."}
+    KAZ: {lean: 1.0, scene: steppe, line: "Your fire is near our fence. But so is Tashkent, and it is touchy."}
+    ARM: {lean: 1.6, scene: market, line: "We wish you well. We had to look for Batken on the map."}
+    TJK: {lean: -3.3, scene: column, line: "An attack from abroad? From which abroad? Be careful how you answer."}
   motions:
     observers: {title: "Observers on the passes", text: "They will see where the raiders come from", ease: 2.3, stance: 1.2}
     one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}

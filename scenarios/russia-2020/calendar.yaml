@@ -3,8 +3,8 @@
 calendar:
   state: RUS
   opens: 2020-12-07
-  office: [60, 80]
-  independence: [55, 80]
+  office: 72
+  independence: 70
   rival: {name: "The West"}
   crisis:
     event: valuyki_2022
@@ -19,12 +19,90 @@ calendar:
     to: CHN
     title: "Fly to Beijing"
     text: "A buyer for your gas who asks no favours yet. Your allies read about it in the papers."
+  last_night: >-
+    Kyiv's brigades have left their woods, and the road to Valuyki is open. It will be tomorrow. Five capitals are making up
+    their minds tonight, and you have time for two telephone calls.
   allies:
-    BLR: {lean: -0.5, line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."}
-    ARM: {lean: 2.3, line: "You told us that the treaty stops at the recognised border. We wrote it down."}
-    KAZ: {lean: 1.2, line: "We follow with interest any theory by which a neighbour's provinces become yours."}
-    KGZ: {lean: 1.7, line: "A million of ours sweep your streets. Must they dig your trenches too?"}
-    TJK: {lean: 1.9, line: "We are a small nation, but an old one. You send us deputy ministers."}
+    BLR:
+      lean: -0.5
+      scene: pipes
+      sways: KAZ
+      line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."
+      hopeful: "You promised, elder brother. I have witnesses, and I have spent it."
+      friend: "That is how brothers behave! The potatoes can wait."
+      betrayed: "I am still with you to the end. I only wonder whose."
+      phone:
+        title: "All its debts, written off"
+        text: >-
+          I was just about to ring you! I cannot sleep for worry. It is the debts, you know. A man who owed nothing could
+          think about your border all night.
+        bill: {office: 9}
+        paid: "Eight billion dollars vanish. Your finance minister asks for a glass of water."
+        favour: "For once he asks for nothing. He rings Astana, and is not diplomatic."
+    ARM:
+      lean: 2.3
+      scene: market
+      sways: KGZ
+      line: "You told us that the treaty stops at the recognised border. We wrote it down."
+      hopeful: "We have written this promise down too, under the other one."
+      friend: "You did what the treaty says. We had stopped expecting it."
+      betrayed: "There is a French delegation in the next room. Was there anything else?"
+      phone:
+        title: "Its railways and its grid, handed back"
+        text: >-
+          So an unmarked border can be attacked after all. How interesting. We might agree, as a sovereign state. Sovereign
+          states own their railways and their power lines.
+        bill: {independence: 9}
+        paid: "Twenty years of patient acquisition are undone by fax."
+        favour: "Yerevan pays its debts. It tells Bishkek that small states must stick to the treaty."
+    KAZ:
+      lean: 1.2
+      scene: steppe
+      sways: TJK
+      line: "We follow with interest any theory by which a neighbour's provinces become yours."
+      hopeful: "We welcome your assurance, and have deposited a copy in Beijing."
+      friend: "You have shown restraint. We know what that costs you."
+      betrayed: "We do not recognise quasi-states, or quasi-promises."
+      phone:
+        title: "Baikonur, handed back"
+        text: >-
+          We are glad that borders matter to you again. There is a piece of ours on which you launch rockets. Its return
+          would illustrate the principle.
+        bill: {office: 4, independence: 6}
+        paid: "Gagarin's launch pad is now abroad in every sense."
+        favour: "Astana finds a formula, and lends it to Dushanbe."
+    KGZ:
+      lean: 1.7
+      scene: lake
+      sways: ARM
+      line: "A million of ours sweep your streets. Must they dig your trenches too?"
+      hopeful: "It was on the news here. People have started to believe it."
+      friend: "Every village here has heard what you did. Ask, and we shall see."
+      betrayed: "The Chinese promise less, and then they build it."
+      phone:
+        title: "No call-up papers for its migrants"
+        text: >-
+          Your recruiters are taking our boys off the building sites. Send them home tonight, with their wages. Then we can
+          talk about soldiers who have volunteered.
+        bill: {office: 4, troops: 0.1}
+        paid: "Two battalions lose every third man. Russian mothers ask why theirs must stay."
+        favour: "Bishkek has not forgotten. It tells Yerevan that you can keep a promise."
+    TJK:
+      lean: 1.9
+      scene: column
+      sways: BLR
+      line: "We are a small nation, but an old one. You send us deputy ministers."
+      hopeful: "A promise from the president himself. That is the proper level."
+      friend: "You have shown respect. It was all that we ever asked, apart from the rest."
+      betrayed: "You treat us as the Soviet Union did. Remember what became of it."
+      phone:
+        title: "Rent for your base, backdated"
+        text: >-
+          You ring in person. At last. Your largest base abroad has stood on our soil since before you were president, and
+          we have never seen a rouble of rent.
+        bill: {office: 4, independence: 4}
+        paid: "You are now a tenant in Dushanbe. Your other landlords take note."
+        favour: "He speaks for twenty minutes on respect, and agrees. Then he repeats it all to Minsk."
   motions:
     joint-staff: {title: "Allied officers on your western border", text: "An attack becomes harder to deny", ease: 1.0, stance: 0.8}
     one-veto: {title: "One veto cannot stop a ruling", text: "You keep your own veto", dissent: 1}

@@ -16,9 +16,9 @@ from sim.scenario.models.effects import EFFECTS, EffectEntry
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.check_lands import PAIR_RANGES, STATE_RANGES
 from sim.world.parameters import PARAMETERS
+from sim.world.params.retired import NO_EFFECT
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
-RETIRED = "retired: it is accepted with a warning, and has no effect"
 PART = "Part"
 """Name suffix of the relaxed definitions, which have no required keys."""
 ELSEWHERE = ("include", "extends")
@@ -90,7 +90,7 @@ def _parameters() -> dict[str, Any]:
         "type": "object",
         "description": "model parameters",
         "additionalProperties": False,
-        "properties": properties | {name: {"deprecated": True, "description": RETIRED} for name in RETIRED_PARAMETERS},
+        "properties": properties | {name: {"deprecated": True, "description": NO_EFFECT} for name in RETIRED_PARAMETERS},
         "allOf": [{"additionalProperties": {"$ref": "#/$defs/PlainOrCoded"}}],  # stated once for all parameters
     }
 

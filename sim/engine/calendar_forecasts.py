@@ -9,7 +9,7 @@ from sim.judgement.vote import HAND, leaning_of, odds, vote_uniform, weigh
 from sim.living.deterrence import forget_attack
 from sim.summits import motions, pledges, schedule
 from sim.summits.advice import advise
-from sim.summits.decisions import follow_advice, pending_decision, settle
+from sim.summits.decisions import follow_advice, let_rival_move, make_own_move, pending_decision, settle
 from sim.summits.outlook import chance_of_rescue, imagine_announced, poll_first_vote
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import schedule_wakeup
@@ -58,16 +58,32 @@ def read_summit(world: WorldRows, setting: SettingRows, motion: int, into: Share
 
 
 @entry
-def suppose(world: WorldRows, setting: SettingRows, kind: int, option: int, ask: int) -> None:
+def suppose(world: WorldRows, setting: SettingRows, kind: int, option: int, ask: int, whom: int) -> None:
     """Apply an answer without what follows by chance or reply: a motion passes, and the rival does not move."""
     if kind == kinds.CALL:
         pledges.answer_call(world, setting, ask, option == calendars.KEEP)
     elif kind == kinds.SUMMIT and option != calendars.NOTHING:
         motions.adopt(world, setting, option - 1)
-    elif kind == kinds.VISIT and option == calendars.PLEDGE:
-        pledges.make_pledge(world, setting, ask)
-    elif kind == kinds.VISIT and option == calendars.ABROAD:
-        pledges.go_abroad(world, setting)
+    else:
+        make_own_move(world, setting, kind, option, whom)
+
+
+@entry
+def suppose_reply(world: WorldRows, setting: SettingRows, kind: int, option: int, whom: int) -> None:
+    """Apply the rival's move after `suppose`. It has shown that move, so this reveals nothing."""
+    let_rival_move(world, setting, kind, option, whom)
+
+
+@entry
+def read_relation(world: WorldRows, setting: SettingRows, member: int) -> int:
+    """Return a member's `relation_of`, without changing the world."""
+    return pledges.relation_of(world, setting, member)
+
+
+@entry
+def read_bill_factor(world: WorldRows, setting: SettingRows, ask: int) -> float:
+    """Return an ask's `bill_factor`, without changing the world."""
+    return pledges.bill_factor(world, setting, ask)
 
 
 @entry

@@ -18,9 +18,11 @@ from sim.engine.run import Run
 from sim.scenario.build import Start, build
 from sim.scenario.load import load
 from sim.scenario.portable_start import Opening, opening_from_buffers, opening_of
+from sim.utils.input_warnings import InputWarning
 from sim.world.buffer import laid, plan
 from sim.world.layout import Setting
 from sim.world.parameters import PARAMETERS, SETTING
+from sim.world.params.retired import RETIRED
 from sim.world.uncertainty import VALUE
 
 BY_NAME = {parameter.name: parameter for parameter in PARAMETERS}
@@ -120,6 +122,8 @@ def with_parameters(opening: Opening, values: Mapping[str, Any]) -> Opening:
                 value = float(value)
         if not isinstance(value, numbers.Real) or not parameter.low <= float(value) <= parameter.high:
             raise ValueError(f"{name} must be a number from {parameter.low:g} to {parameter.high:g}, not {value!r}")
+        if parameter.source == RETIRED:
+            warnings.warn(f"the parameter {name} is retired and has no effect", InputWarning, stacklevel=2)
         table[name][VALUE] = value
     if np.array_equal(buffer, opening.setting_buffer):
         return opening

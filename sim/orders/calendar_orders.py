@@ -4,7 +4,9 @@ from sim.compiler import entry
 from sim.orders.ask import Ask
 from sim.orders.edits import Refusal, is_ring_full
 from sim.summits.decisions import settle
+from sim.summits.night import answers_phone
 from sim.summits.pledges import offered_by
+from sim.summits.schedule import continue_same_day
 from sim.utils.messages import Message
 from sim.vocab import calendars, kinds
 from sim.world.buffer import StateBuffer
@@ -15,6 +17,7 @@ NOT_OPEN = {
     kinds.VISIT: Message("no visit is left today: wait for the next one in the calendar"),
     kinds.CALL: Message("no pledge has been called today"),
     kinds.SUMMIT: Message("no summit meets today: wait for the next one in the calendar"),
+    kinds.PHONE: Message("no telephone call is left today: they are made in the night before the crisis"),
 }
 """The kinds of decision that a calendar opens, each with the refusal of an answer that comes without one."""
 
@@ -26,9 +29,16 @@ def ask_of_member(world: WorldRows, setting: SettingRows, member: int) -> int:
 
 
 @entry
+def can_be_dialled(world: WorldRows, setting: SettingRows, member: int) -> bool:
+    """Return True if a member would answer the telephone tonight."""
+    return answers_phone(world, setting, member)
+
+
+@entry
 def enter_calendar_answer(world: WorldRows, setting: SettingRows, question: int) -> None:
-    """Apply an answered decision of the calendar."""
+    """Apply an answered decision of the calendar, and open the next one of today."""
     settle(world, setting, question)
+    continue_same_day(world, setting)
 
 
 def check_calendar_answer(space: StateBuffer, setting: Setting, ask: Ask, row: int) -> Refusal | None:
@@ -38,4 +48,7 @@ def check_calendar_answer(space: StateBuffer, setting: Setting, ask: Ask, row: i
     if ask.kind == kinds.VISIT and ask.option == calendars.PLEDGE:
         if ask.whom < 0 or ask_of_member(space.world, setting, ask.whom) < 0:
             return Refusal(None, Message("a pledge must name a member whose ask is still open"))
+    if ask.kind == kinds.PHONE and ask.option == calendars.DIAL:
+        if ask.whom < 0 or not can_be_dialled(space.world, setting, ask.whom):
+            return Refusal(None, Message("a telephone call must name a member that still answers"))
     return Refusal(None, Message("too much has happened today; try again tomorrow")) if is_ring_full(space.world) else None

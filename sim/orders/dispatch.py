@@ -25,7 +25,7 @@ from sim.world.layout import Setting
 
 ANSWERS = (
     kinds.APPEAL, kinds.VOTE, kinds.CONTRIBUTE, kinds.CONSENT, kinds.ESCALATE, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE,
-    kinds.DEAL, kinds.KEEP, kinds.VISIT, kinds.CALL, kinds.SUMMIT,
+    kinds.DEAL, kinds.KEEP, kinds.VISIT, kinds.CALL, kinds.SUMMIT, kinds.PHONE,
 )  # fmt: skip
 """Kinds of decision that are opened with a deadline. An invitation to join is answered in the same way."""
 
@@ -144,7 +144,7 @@ def order(
 
 
 def answer_calendar(space: StateBuffer, setting: Setting, ask: Ask, row: int, by: int) -> Refusal | None:
-    """Answer and apply the visit, call or summit in a row of `decisions`, which is -1 if none is open."""
+    """Answer and apply the calendar's decision in a row of `decisions`, which is -1 if none is open."""
     if row >= 0 and space.world.decisions["serial"][row] != space.world.calendar["pending"][0]:
         row = -1  # the compiled rules trust its subject as an index
     refusal = calendar_orders.check_calendar_answer(space, setting, ask, row) or answer(space, row, ask, by)

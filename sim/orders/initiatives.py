@@ -71,6 +71,7 @@ OPTIONS: dict[int, tuple[str, ...]] = {
     kinds.VISIT: calendars.VISITS,
     kinds.CALL: calendars.CALLS,
     kinds.SUMMIT: calendars.SUMMITS,
+    kinds.PHONE: calendars.PHONES,
     kinds.CHOOSE: tuple(f"option_{number}" for number in range(1, 13)),
 }
 """The option names for each kind of decision. An option's number is its index."""

@@ -12,15 +12,15 @@ from sim.scenario.models.calendars import CalendarEntry
 from sim.vocab import calendars
 
 DECLINE = "decline"
-"""The first action, which is always legal: stay at home, break the pledge that is called, or table nothing."""
-DECLINING = ("visit:stay", "call:break", "summit:nothing")
+"""The first action, which is always legal: stay at home, break the pledge that is called, table nothing, or call nobody."""
+DECLINING = ("visit:stay", "call:break", "summit:nothing", "phone:wait")
 SEAT_FEATURES = (
-    "kind_visit", "kind_call", "kind_summit", "steps_left", "security", "office", "independence", "ruling", "troops",
-    "owed_office", "owed_independence", "owed_defenders",
+    "kind_visit", "kind_call", "kind_summit", "kind_phone", "steps_left", "security", "office", "independence", "ruling",
+    "troops", "owed_office", "owed_independence", "owed_defenders",
 )  # fmt: skip
 MOVE_FEATURES = (
     "chance", "troops", "troops_factor", "office", "independence", "defenders",
-    "owed_office", "owed_independence", "owed_defenders", "offends", "conflicts", "ally_yes", "ally_no",
+    "owed_office", "owed_independence", "owed_defenders", "offends", "conflicts", "ally_yes", "ally_no", "is_friend",
 )  # fmt: skip
 FLOOR = 0.01
 """Added to both chances of troops before their ratio is taken, which keeps it finite."""
@@ -30,7 +30,8 @@ def actions_of(entry: CalendarEntry) -> tuple[str, ...]:
     """Return the name of each action of a calendar. All but `DECLINE` are move ids."""
     holders = sorted({ask.holder for ask in entry.asks.values()})
     motions, pledges = (f"summit:table:{id}" for id in entry.motions), (f"visit:pledge:{state}" for state in holders)
-    return (DECLINE, "call:keep", "visit:abroad", *motions, *pledges)
+    phones = (f"phone:dial:{state}" for state, ally in sorted(entry.allies.items()) if ally.phone is not None)
+    return (DECLINE, "call:keep", "visit:abroad", *motions, *pledges, *phones)
 
 
 def seat_features(seen: Calendar) -> np.ndarray:
@@ -38,7 +39,7 @@ def seat_features(seen: Calendar) -> np.ndarray:
     values = {name: value / calendars.FULL for name, value in seen.outcomes()._asdict().items()}
     if (decision := seen.decision()) is not None:
         steps, outlook = [step for step in seen.steps() if step.kind in DECISIONS], seen.outlook()
-        bills = [ask.entry.bill for ask in seen.asks() if ask.status == "owed"]
+        bills = [ask.bill for ask in seen.asks() if ask.status == "owed"]
         values |= {
             f"kind_{decision.kind}": 1.0, "steps_left": sum(not step.is_past for step in steps) / len(steps),
             "ruling": outlook.ruling, "troops": outlook.troops, "owed_defenders": sum(bill.troops for bill in bills),
@@ -58,17 +59,22 @@ def move_features(seen: Calendar, answer: Answer) -> np.ndarray:
         "office": (passes * (answer.outcomes.office - outcomes.office) - (1.0 - passes) * rebuff) / calendars.FULL,
         "independence": passes * (answer.outcomes.independence - outcomes.independence) / calendars.FULL,
     }  # fmt: skip
-    if answer.order.option in ("pledge", "keep"):
+    member = answer.order.whom
+    if answer.order.kind == "phone" and member:
+        values["defenders"] = -seen.phone_bill(member).troops
+    elif answer.order.option in ("pledge", "keep"):
         ask = next(one for one in seen.asks() if one.id == answer.subject)
-        bill = ask.entry.bill
+        member = ask.entry.holder
+        bill = ask.bill
         values |= {"offends": float(ask.entry.offends is not None), "conflicts": float(bool(ask.conflicts))}
-        if (odds := before.odds.get(ask.entry.holder)) is not None:
-            values |= {"ally_yes": odds.yes, "ally_no": odds.no}
         if answer.order.option == "keep":
             values["defenders"] = -bill.troops
         else:
             owed = {"owed_office": bill.office / calendars.FULL, "owed_independence": bill.independence / calendars.FULL}
             values |= {**owed, "owed_defenders": bill.troops}
+    if member in before.odds:
+        odds, relation = before.odds[member], seen.allies()[member].relation
+        values |= {"ally_yes": odds.yes, "ally_no": odds.no, "is_friend": float(relation == "friend")}
     return _vector(MOVE_FEATURES, values)
 
 

@@ -12,6 +12,7 @@ from sim.scenario.models.schema import Scenario
 from sim.utils.deprecation import warn_deprecated
 from sim.world.parameters import PARAMETERS
 from sim.world.params.definition import Parameter
+from sim.world.params.retired import RETIRED
 
 INTEGER_UNITS = ("count", "persons", "days", "weeks", "months", "day of the month")
 INTEGERS = frozenset(
@@ -64,7 +65,7 @@ def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float
         if pattern in RETIRED_PARAMETERS:
             retired.append(pattern)
             continue
-        named = [parameter for parameter in PARAMETERS if fnmatchcase(parameter.name, pattern)]
+        named = [parameter for parameter in PARAMETERS if fnmatchcase(parameter.name, pattern) and parameter.source != RETIRED]
         if not named:
             near = difflib.get_close_matches(pattern, [parameter.name for parameter in PARAMETERS], 3)
             hint = f"did you mean {' or '.join(near)}?" if near else "article4 rules --numbers lists them all"

@@ -6,14 +6,27 @@ pays for a factor of e. Factors are used because under consensus the first membe
 
 from sim.compiler import rule
 from sim.summits.motions import chance_at_summit, warm_members
+from sim.summits.night import answers_phone, move_stances_by_phone
 from sim.summits.outlook import chance_of_rescue, restore_stances, save_stances, shift_stance
-from sim.summits.pledges import arouse_jealousy, is_displaced_by, move_stances_by_answer, offered_by
+from sim.summits.pledges import (
+    arouse_jealousy,
+    bill_factor,
+    is_displaced_by,
+    move_stances_by_answer,
+    offered_by,
+    price_factor,
+    relation_of,
+)
 from sim.vocab import calendars, kinds
 from sim.vocab.arithmetic import log
 from sim.world.row_types import SettingRows, WorldRows
 
 FLOOR = 0.005
 """Added to a chance before its logarithm is taken, so that a hopeless state does not chase tiny odds."""
+LAST_FACTOR = 2.718
+"""What certain troops are worth in the last night, as a multiple of `resolve`: the slope of the logarithm at a chance of 1/e."""
+FAVOUR_USED = 0.5
+"""The share of a friend's favour that is counted on before the last night, in which not every friend can be called."""
 
 
 @rule
@@ -25,10 +38,23 @@ def prospect(world: WorldRows, setting: SettingRows, resolve: float) -> float:
 
 
 @rule
-def bill_of(setting: SettingRows, ask: int) -> float:
+def points_of(setting: SettingRows, office: float, independence: float, troops: float) -> float:
+    """Return a bill as one number."""
+    return office + independence + troops * setting.parameters[0].calendar_troops_bill
+
+
+@rule
+def bill_of(world: WorldRows, setting: SettingRows, ask: int) -> float:
     """Return the points that keeping an ask costs."""
     definition = setting.ask_definitions[ask]
-    return definition.office + definition.independence + definition.troops * setting.parameters[0].calendar_troops_bill
+    return bill_factor(world, setting, ask) * points_of(setting, definition.office, definition.independence, definition.troops)
+
+
+@rule
+def forestall_rival(world: WorldRows, setting: SettingRows, member: int) -> None:
+    """Credit a member with the stance that the rival would have taken at even odds, if it is the one that is courted."""
+    if member == world.calendar[0].courted:
+        shift_stance(world, member, setting.parameters[0].calendar_rival)
 
 
 @rule
@@ -47,7 +73,7 @@ def gain_of_pledge(world: WorldRows, setting: SettingRows, ask: int, present: fl
     shift_stance(world, definition.holder, p.calendar_pledge)
     if definition.offends >= 0:
         shift_stance(world, definition.offends, -p.calendar_call * p.calendar_red_line)
-    return prospect(world, setting, resolve) - p.calendar_call * bill_of(setting, ask) - present
+    return prospect(world, setting, resolve) - p.calendar_call * bill_of(world, setting, ask) - present
 
 
 @rule
@@ -62,6 +88,7 @@ def advise_visit(world: WorldRows, setting: SettingRows, legal: int, resolve: fl
     for member in range(world.states.shape[0]):
         ask = offered_by(world, setting, member)
         if ask >= 0 and not is_pledged_elsewhere(world, setting, ask):
+            forestall_rival(world, setting, member)
             gain = gain_of_pledge(world, setting, ask, present, resolve)
             if gain > best:
                 option, whom, best = calendars.PLEDGE, member, gain
@@ -71,8 +98,11 @@ def advise_visit(world: WorldRows, setting: SettingRows, legal: int, resolve: fl
 @rule
 def advise_call(world: WorldRows, setting: SettingRows, ask: int, resolve: float) -> int:
     """Return whether to keep a pledge that is called."""
+    holder = setting.ask_definitions[ask].holder
     move_stances_by_answer(world, setting, ask, True)
-    kept = prospect(world, setting, resolve) - bill_of(setting, ask)
+    if setting.ally_definitions[holder].has_phone == 1:
+        move_stances_by_phone(world, setting, holder, True, FAVOUR_USED)
+    kept = prospect(world, setting, resolve) - bill_of(world, setting, ask)
     move_stances_by_answer(world, setting, ask, False)
     return calendars.KEEP if kept >= prospect(world, setting, resolve) else calendars.BREAK
 
@@ -95,12 +125,32 @@ def advise_summit(world: WorldRows, setting: SettingRows, legal: int, resolve: f
 
 
 @rule
+def advise_phone(world: WorldRows, setting: SettingRows, resolve: float) -> tuple[int, int]:
+    """Return the option of a telephone call, and the member or -1. No later move builds on it, so it weighs the chance itself."""
+    whom, best, present = -1, 0.0, chance_of_rescue(world, setting)
+    for member in range(world.states.shape[0]):
+        if answers_phone(world, setting, member):
+            ally, is_friend = setting.ally_definitions[member], relation_of(world, setting, member) == calendars.FRIEND
+            move_stances_by_phone(world, setting, member, is_friend, 1.0)
+            forestall_rival(world, setting, member)
+            gain = LAST_FACTOR * resolve * (chance_of_rescue(world, setting) - present)
+            restore_stances(world)
+            if not is_friend:
+                gain -= price_factor(world, setting, member) * points_of(setting, ally.office, ally.independence, ally.troops)
+            if gain > best:
+                whom, best = member, gain
+    return calendars.DIAL if whom >= 0 else calendars.WAIT, whom
+
+
+@rule
 def advise(world: WorldRows, setting: SettingRows, question: int, resolve: float) -> tuple[int, int]:
     """Return the option for one of the calendar's decisions, and the member that it names or -1."""
     decision = world.decisions[question]
     save_stances(world)
     if decision.kind == kinds.VISIT:
         return advise_visit(world, setting, decision.legal, resolve)
+    if decision.kind == kinds.PHONE:
+        return advise_phone(world, setting, resolve)
     if decision.kind == kinds.CALL:
         return advise_call(world, setting, setting.calendar_steps[decision.subject].subject, resolve), -1
     return advise_summit(world, setting, decision.legal, resolve), -1

@@ -3,9 +3,10 @@
 from sim.compiler import rule
 from sim.summits.advice import advise
 from sim.summits.motions import hold_vote, motions_available
+from sim.summits.night import answers_phone, dial
 from sim.summits.outlook import is_ally
 from sim.summits.pledges import DRAW_CALL, answer_call, go_abroad, make_pledge, offered_by
-from sim.summits.rival import rival_replies
+from sim.summits.rival import choose_courted, rival_moves
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import schedule_wakeup
 from sim.world.pools import close_decision, open_decision
@@ -36,6 +37,15 @@ def visits_available(world: WorldRows, setting: SettingRows) -> int:
 
 
 @rule
+def phones_available(world: WorldRows, setting: SettingRows) -> int:
+    """Return the lawful options of a telephone call as a bit mask."""
+    for member in range(world.states.shape[0]):
+        if answers_phone(world, setting, member):
+            return (1 << calendars.WAIT) | (1 << calendars.DIAL)
+    return 1 << calendars.WAIT
+
+
+@rule
 def is_called(world: WorldRows, setting: SettingRows, index: int) -> bool:
     """Return True if the pledge of a call step is owed to a member, and its draw comes up."""
     step = setting.calendar_steps[index]
@@ -48,11 +58,15 @@ def is_called(world: WorldRows, setting: SettingRows, index: int) -> bool:
 
 @rule
 def ask_state(world: WorldRows, setting: SettingRows, index: int, deadline: int) -> None:
-    """Open the decision of a visit, a call or a summit, if there is anything to decide."""
+    """Open the decision of a step, if there is anything to decide. If not, the rival still makes its move."""
     step, state, focus = setting.calendar_steps[index], world.calendar[0].state, world.now[0].focus
     kind, legal, whom = kinds.VISIT, 0, -1
     if step.kind == calendars.VISIT:
         legal = visits_available(world, setting)
+        choose_courted(world, setting, False)
+    elif step.kind == calendars.PHONE and is_member(world, focus, state):
+        kind, legal = kinds.PHONE, phones_available(world, setting)
+        choose_courted(world, setting, True)
     elif step.kind == calendars.SUMMIT and is_member(world, focus, state):
         kind, legal = kinds.SUMMIT, motions_available(world, setting)
     elif step.kind == calendars.CALL and is_called(world, setting, index):
@@ -63,6 +77,8 @@ def ask_state(world: WorldRows, setting: SettingRows, index: int, deadline: int)
         if question >= 0:
             world.decisions[question].whom = whom
             world.calendar[0].pending = world.decisions[question].serial
+            return
+    rival_moves(world, setting, -1, kind == kinds.PHONE)
 
 
 @rule
@@ -77,7 +93,7 @@ def follow_advice(world: WorldRows, setting: SettingRows, question: int, resolve
 
 @rule
 def answer_for_government(world: WorldRows, setting: SettingRows, question: int) -> None:
-    """Answer a decision that nobody has. A player's ministers answer calls, but make no pledges and table nothing."""
+    """Answer a decision that nobody has. A player's ministers answer calls, and take no initiative."""
     decision = world.decisions[question]
     if world.states[decision.state].played == 0 or decision.kind == kinds.CALL:
         follow_advice(world, setting, question, setting.parameters[0].calendar_resolve)
@@ -86,8 +102,27 @@ def answer_for_government(world: WorldRows, setting: SettingRows, question: int)
 
 
 @rule
+def make_own_move(world: WorldRows, setting: SettingRows, kind: int, option: int, whom: int) -> None:
+    """Apply the answer to a visit or a telephone call, without the rival's move."""
+    if kind == kinds.PHONE and option == calendars.DIAL:
+        dial(world, setting, whom)
+    elif kind == kinds.VISIT and option == calendars.PLEDGE:
+        make_pledge(world, setting, offered_by(world, setting, whom))
+    elif kind == kinds.VISIT and option == calendars.ABROAD:
+        go_abroad(world, setting)
+
+
+@rule
+def let_rival_move(world: WorldRows, setting: SettingRows, kind: int, option: int, whom: int) -> None:
+    """Apply the rival's move after the answer to a visit or a telephone call."""
+    is_night = kind == kinds.PHONE
+    has_gone = option == (calendars.DIAL if is_night else calendars.PLEDGE)
+    rival_moves(world, setting, whom if has_gone else -1, is_night)
+
+
+@rule
 def settle(world: WorldRows, setting: SettingRows, question: int) -> None:
-    """Apply an answered decision and close it. The rival replies to every visit, even to one that is not made."""
+    """Apply an answered decision and close it. The rival moves after every visit or telephone call, made or not."""
     decision = world.decisions[question]
     kind, option, whom, index = decision.kind, decision.option, decision.whom, decision.subject
     close_decision(world, question)
@@ -97,9 +132,6 @@ def settle(world: WorldRows, setting: SettingRows, question: int) -> None:
         answer_call(world, setting, setting.calendar_steps[index].subject, option == calendars.KEEP)
     elif kind == kinds.SUMMIT and option != calendars.NOTHING:
         hold_vote(world, setting, option - 1, index)
-    elif kind == kinds.VISIT:
-        if option == calendars.PLEDGE:
-            make_pledge(world, setting, offered_by(world, setting, whom))
-        elif option == calendars.ABROAD:
-            go_abroad(world, setting)
-        rival_replies(world, setting)
+    elif kind == kinds.VISIT or kind == kinds.PHONE:
+        make_own_move(world, setting, kind, option, whom)
+        let_rival_move(world, setting, kind, option, whom)

@@ -10,7 +10,7 @@ from sim.world.chronicle import log_event
 from sim.world.rng import L_CALENDAR, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
-DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE = range(4)
+DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT = range(5)
 """The occasions of a calendar's random numbers."""
 MOST_AWAY = 0.9
 """The largest share of the defenders that can serve elsewhere."""
@@ -34,6 +34,48 @@ def shift_outcomes(world: WorldRows, office: float, independence: float) -> None
     outcomes = world.outcomes[world.calendar[0].state]
     outcomes.office = clamp(outcomes.office + office, 0.0, calendars.FULL)
     outcomes.independence = clamp(outcomes.independence + independence, 0.0, calendars.FULL)
+
+
+@rule
+def pay_bill(world: WorldRows, office: float, independence: float, troops: float, factor: float) -> None:
+    """Pay a multiple of a bill."""
+    outcomes = world.outcomes[world.calendar[0].state]
+    shift_outcomes(world, -factor * office, -factor * independence)
+    outcomes.troops_away = min(MOST_AWAY, outcomes.troops_away + factor * troops)
+
+
+@rule
+def price_factor(world: WorldRows, setting: SettingRows, member: int) -> float:
+    """Return the factor on what a member charges today. One that has two suitors charges more."""
+    return setting.parameters[0].calendar_outbid if member == world.calendar[0].courted else 1.0
+
+
+@rule
+def bill_factor(world: WorldRows, setting: SettingRows, ask: int) -> float:
+    """Return the factor on an ask's bill: as it was pledged, or as it would be pledged today."""
+    if world.asks[ask].status == calendars.OFFERED:
+        return price_factor(world, setting, setting.ask_definitions[ask].holder)
+    return setting.parameters[0].calendar_outbid if world.asks[ask].is_outbid == 1 else 1.0
+
+
+@rule
+def relation_of(world: WorldRows, setting: SettingRows, member: int) -> int:
+    """Return what a member remembers of the state's word, as one of `calendars.RELATIONS`."""
+    relation, latest = calendars.NEUTRAL, 0
+    for ask in range(world.asks.shape[0]):
+        status, since = world.asks[ask].status, world.asks[ask].since
+        if setting.ask_definitions[ask].holder == member and (status == calendars.KEPT or status == calendars.BROKEN):
+            if since > latest or (since == latest and status == calendars.BROKEN):
+                relation, latest = calendars.FRIEND if status == calendars.KEPT else calendars.BETRAYED, since
+    return relation
+
+
+@rule
+def shift_listener(world: WorldRows, setting: SettingRows, member: int, logits: float) -> None:
+    """Move the stance of the ally that listens to a member, if there is one."""
+    listener = setting.ally_definitions[member].sways
+    if listener >= 0 and is_ally(world, listener):
+        shift_stance(world, listener, logits)
 
 
 @rule
@@ -84,6 +126,7 @@ def offered_by(world: WorldRows, setting: SettingRows, member: int) -> int:
 def make_pledge(world: WorldRows, setting: SettingRows, ask: int) -> None:
     """Pledge an ask, which wins its holder at once. The bill comes when it is called."""
     set_status(world, ask, calendars.OWED)
+    world.asks[ask].is_outbid = 1 if setting.ask_definitions[ask].holder == world.calendar[0].courted else 0
     shift_stance(world, setting.ask_definitions[ask].holder, setting.parameters[0].calendar_pledge)
     log_ask(world, setting, kinds.E_PLEDGED, ask)
 
@@ -119,30 +162,36 @@ def is_displaced_by(world: WorldRows, setting: SettingRows, other: int, ask: int
 
 
 @rule
+def resent_breach(world: WorldRows, setting: SettingRows, member: int) -> None:
+    """Let a member take back what a broken pledge had won, and warn the ally that listens to it."""
+    shift_stance(world, member, -setting.parameters[0].calendar_pledge)
+    shift_listener(world, setting, member, -setting.parameters[0].calendar_warning)
+
+
+@rule
 def move_stances_by_answer(world: WorldRows, setting: SettingRows, ask: int, keeps: bool) -> None:
     """Move the stances as the answer to a call does, and change nothing else."""
     p, definition = setting.parameters[0], setting.ask_definitions[ask]
     if not keeps:
-        shift_stance(world, definition.holder, -p.calendar_pledge)
+        resent_breach(world, setting, definition.holder)
         return
     if definition.offends >= 0:
         shift_stance(world, definition.offends, -p.calendar_red_line)
     for other in range(world.asks.shape[0]):
         if is_displaced_by(world, setting, other, ask):
-            shift_stance(world, setting.ask_definitions[other].holder, -p.calendar_pledge)
+            resent_breach(world, setting, setting.ask_definitions[other].holder)
 
 
 @rule
 def answer_call(world: WorldRows, setting: SettingRows, ask: int, keeps: bool) -> None:
     """Keep a pledge and pay its bill, or break it. What is delivered can no longer be owed to another, or pledged."""
-    definition, outcomes = setting.ask_definitions[ask], world.outcomes[world.calendar[0].state]
+    definition = setting.ask_definitions[ask]
     move_stances_by_answer(world, setting, ask, keeps)
     set_status(world, ask, calendars.KEPT if keeps else calendars.BROKEN)
     log_ask(world, setting, kinds.E_PLEDGE_KEPT if keeps else kinds.E_PLEDGE_BROKEN, ask)
     if not keeps:
         return
-    shift_outcomes(world, -definition.office, -definition.independence)
-    outcomes.troops_away = min(MOST_AWAY, outcomes.troops_away + definition.troops)
+    pay_bill(world, definition.office, definition.independence, definition.troops, bill_factor(world, setting, ask))
     for other in range(world.asks.shape[0]):
         if is_displaced_by(world, setting, other, ask):
             set_status(world, other, calendars.BROKEN)

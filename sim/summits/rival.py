@@ -1,49 +1,63 @@
-"""The rival's reply to each visit."""
+"""The rival. It courts one member in view before each visit or telephone call, and wins it unless the state goes there first."""
 
 from sim.compiler import rule
 from sim.summits.advice import gain_of_pledge, prospect
-from sim.summits.outlook import chance_of_rescue, save_stances, shift_stance
+from sim.summits.outlook import chance_of_rescue, is_ally, save_stances, shift_stance
 from sim.summits.pledges import log_ask, offered_by, set_status
 from sim.vocab import calendars, kinds
+from sim.world.chronicle import log_event
 from sim.world.row_types import SettingRows, WorldRows
 
-LEAST_EFFORT = 0.5
+LEAST_EFFORT = 0.25
 """The rival's effort against a state without a chance, as a share of its effort at even odds."""
 
 
 @rule
-def has_visit_left(world: WorldRows, setting: SettingRows) -> bool:
-    """Return True if a visit is still to come in this act."""
-    for index in range(world.calendar[0].next_step, setting.calendar_steps.shape[0]):
-        kind = setting.calendar_steps[index].kind
-        if kind != calendars.CALL:
-            return bool(kind == calendars.VISIT)
-    return False
+def effort(world: WorldRows, setting: SettingRows) -> float:
+    """Return the stance that the rival can take from a member. It tries harder the better the state's odds."""
+    return setting.parameters[0].calendar_rival * (LEAST_EFFORT + 2.0 * (1.0 - LEAST_EFFORT) * chance_of_rescue(world, setting))
 
 
 @rule
-def rival_replies(world: WorldRows, setting: SettingRows) -> None:
-    """Let the rival meet the open ask whose loss hurts most: its holder cools, and it can no longer be pledged.
+def choose_courted(world: WorldRows, setting: SettingRows, is_night: bool) -> None:
+    """Let the rival choose the member whose loss hurts most, by the state's own rule of thumb.
 
-    The rival tries harder the better the state's odds. It judges the harm by the state's own rule of thumb.
+    At a visit it needs an open ask to meet. At night it can reach anybody, even a member that the state no longer can.
     """
-    p = setting.parameters[0]
-    push = p.calendar_rival * (LEAST_EFFORT + chance_of_rescue(world, setting))
+    push, resolve, target, most = effort(world, setting), setting.parameters[0].calendar_resolve, -1, 0.0
+    world.calendar[0].courted = -1
     if push <= 0.0:
         return
     save_stances(world)
-    target, most, present, can_pledge = -1, 0.0, prospect(world, setting, p.calendar_resolve), has_visit_left(world, setting)
+    present = prospect(world, setting, resolve)
     for member in range(world.states.shape[0]):
         ask = offered_by(world, setting, member)
-        if ask >= 0:
+        if ask >= 0 or (is_night and is_ally(world, member)):
             shift_stance(world, member, -push)
-            harm = present - prospect(world, setting, p.calendar_resolve)
-            if can_pledge:
-                harm += max(0.0, gain_of_pledge(world, setting, ask, present, p.calendar_resolve))
+            harm = present - prospect(world, setting, resolve)
+            if ask >= 0:
+                harm += max(0.0, gain_of_pledge(world, setting, ask, present, resolve))
             if target < 0 or harm > most:
                 target, most = member, harm
-    if target >= 0:
-        ask = offered_by(world, setting, target)
+    world.calendar[0].courted = target
+
+
+@rule
+def rival_moves(world: WorldRows, setting: SettingRows, visited: int, is_night: bool) -> None:
+    """Let the rival win the member that it courts, unless that is `visited`. By day it meets the member's ask, which is lost."""
+    calendar = world.calendar[0]
+    member, calendar.courted = calendar.courted, -1
+    if member < 0 or not is_ally(world, member):
+        return
+    if member == visited:
+        log_event(world, kinds.E_RIVAL_OUTBID, who=calendar.state, whom=member)
+        return
+    ask = offered_by(world, setting, member)
+    if is_night:
+        log_event(world, kinds.E_RIVAL_PHONED, who=calendar.state, whom=member)
+    elif ask >= 0:
         set_status(world, ask, calendars.TAKEN)
-        shift_stance(world, target, -push)
         log_ask(world, setting, kinds.E_ASK_TAKEN, ask)
+    else:
+        return
+    shift_stance(world, member, -effort(world, setting))

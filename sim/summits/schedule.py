@@ -5,6 +5,7 @@ from sim.script.effects import apply_effects
 from sim.script.goals import judge_goal
 from sim.script.interpreter import open_crisis_of, truth
 from sim.summits.decisions import answer_for_government, ask_state, pending_decision, settle
+from sim.summits.night import begin_night
 from sim.summits.outlook import chance_of_rescue, is_ally, shift_stance
 from sim.summits.pledges import DRAW_START, deal_asks, shift_outcomes, withdraw_asks
 from sim.theatre.setbacks import lose_security
@@ -14,7 +15,7 @@ from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.rng import L_CALENDAR, normal, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
-DRAW_STANCE, DRAW_DEFENDER, DRAW_OFFICE, DRAW_INDEPENDENCE = range(4)
+DRAW_STANCE, DRAW_DEFENDER = range(2)
 
 
 @rule
@@ -25,18 +26,15 @@ def first_draw(world: WorldRows, state: int, purpose: int) -> float:
 
 @rule
 def open_calendar(world: WorldRows, setting: SettingRows) -> None:
-    """Draw the opening position: the outcomes, the members' stances, and who defends its veto."""
+    """Set the outcomes, and draw the members' stances and who defends its veto."""
     calendar, plan, lowest = world.calendar[0], setting.calendar_plan[0], 1.0
     calendar.stage = calendars.OPEN
     outcomes = world.outcomes[calendar.state]
-    outcomes.security = calendars.FULL
-    u, v = first_draw(world, calendar.state, DRAW_OFFICE), first_draw(world, calendar.state, DRAW_INDEPENDENCE)
-    outcomes.office = plan.office_lowest + u * (plan.office_highest - plan.office_lowest)
-    outcomes.independence = plan.independence_lowest + v * (plan.independence_highest - plan.independence_lowest)
+    outcomes.security, outcomes.office, outcomes.independence = calendars.FULL, plan.office, plan.independence
     for member in range(world.states.shape[0]):
         if is_ally(world, member):
             spread = setting.parameters[0].calendar_spread * normal(first_draw(world, member, DRAW_STANCE))
-            shift_stance(world, member, setting.leans[member].stance + spread)
+            shift_stance(world, member, setting.ally_definitions[member].lean + spread)
             draw = first_draw(world, member, DRAW_DEFENDER)
             if draw < lowest and member != world.organisations[world.now[0].focus].leading:  # its veto is not at stake
                 calendar.defender, lowest = member, draw
@@ -68,8 +66,19 @@ def begin_step(world: WorldRows, setting: SettingRows, earliest: int) -> None:
     calendar.next_step += 1
     if step.kind == calendars.ACT:
         deal_asks(world, setting, step.subject)
+    elif step.kind == calendars.NIGHT:
+        begin_night(world, setting)
     else:
         ask_state(world, setting, calendar.next_step - 1, max(step.day, earliest))
+
+
+@rule
+def take_step(world: WorldRows, setting: SettingRows, earliest: int) -> None:
+    """Call `begin_step`, or skip the step if its condition does not hold."""
+    if truth(world, setting, setting.calendar_steps[world.calendar[0].next_step].when):
+        begin_step(world, setting, earliest)
+    else:
+        world.calendar[0].next_step += 1
 
 
 @entry
@@ -81,17 +90,24 @@ def take_due_steps(world: WorldRows, setting: SettingRows, earliest: int) -> Non
     if calendar.stage != calendars.OPEN:
         return
     while calendar.pending == 0 and day_of_next_step(world, setting) <= today:
-        step = setting.calendar_steps[calendar.next_step]
-        if step.kind == calendars.CRISIS:
+        if setting.calendar_steps[calendar.next_step].kind == calendars.CRISIS:
             begin_crisis(world, setting)
             return
-        if truth(world, setting, step.when):
-            begin_step(world, setting, earliest)
-        else:
-            calendar.next_step += 1
+        take_step(world, setting, earliest)
     question = pending_decision(world)
     calendar.due = world.decisions[question].deadline if question >= 0 else day_of_next_step(world, setting)
     schedule_wakeup(world, calendar.due)
+
+
+@rule
+def continue_same_day(world: WorldRows, setting: SettingRows) -> None:
+    """Open today's next decision at once, after a player has answered one."""
+    calendar, today = world.calendar[0], world.now[0].day
+    while calendar.pending == 0:
+        step = setting.calendar_steps[calendar.next_step]
+        if step.day > today or step.kind == calendars.CRISIS:
+            return
+        take_step(world, setting, today)
 
 
 @rule
@@ -123,12 +139,17 @@ def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
     if world.states[calendar.state].present == 0:
         calendar.stage, calendar.due = calendars.CLOSED, NEVER
         return
-    question = pending_decision(world)
-    if question >= 0 and world.decisions[question].deadline <= today:
-        if world.decisions[question].option < 0:
-            answer_for_government(world, setting, question)
-        settle(world, setting, question)
-    take_due_steps(world, setting, today + 1)
+    # The computer settles decisions of one day a day apart, except that none may delay the crisis.
+    is_last_day = today >= setting.calendar_steps[setting.calendar_steps.shape[0] - 1].day
+    while True:
+        question = pending_decision(world)
+        if question >= 0 and (world.decisions[question].deadline <= today or is_last_day):
+            if world.decisions[question].option < 0:
+                answer_for_government(world, setting, question)
+            settle(world, setting, question)
+        take_due_steps(world, setting, today + 1)
+        if not is_last_day or pending_decision(world) < 0:
+            break
     if calendar.stage == calendars.IN_CRISIS:
         appeal_as_planned(world, setting)
         charge_refused_ruling(world, setting)

@@ -4,8 +4,9 @@ STAGES = ("none", "waiting", "open", "crisis", "closed")
 """none: the scenario has no calendar. waiting: its first day has not come. crisis: the announced crisis has begun."""
 NO_CALENDAR, WAITING, OPEN, IN_CRISIS, CLOSED = range(5)
 
-STEPS = ("none", "act", "visit", "call", "summit", "crisis")
-NO_STEP, ACT, VISIT, CALL, SUMMIT, CRISIS = range(6)
+STEPS = ("none", "act", "visit", "call", "summit", "crisis", "night", "phone")
+"""night: the members make up their minds on the eve of the crisis. phone: one telephone call in that night."""
+NO_STEP, ACT, VISIT, CALL, SUMMIT, CRISIS, NIGHT, PHONE = range(8)
 
 ASK_STATUSES = ("unseen", "offered", "owed", "kept", "broken", "taken", "withdrawn", "released")
 """taken: the rival has met it. withdrawn: its act ended without a pledge. released: its holder voted no at a summit."""
@@ -17,6 +18,15 @@ STAY, ABROAD, PLEDGE = range(3)
 
 CALLS = ("break", "keep")
 BREAK, KEEP = range(2)
+
+PHONES = ("wait", "dial")
+"""The options of a telephone call in the last night. `dial` names the member as `whom`."""
+WAIT, DIAL = range(2)
+PHONE_CALLS = 2
+
+RELATIONS = ("neutral", "friend", "betrayed")
+"""What a member remembers. friend: the last pledge to it that fell due was kept. betrayed: it was broken."""
+NEUTRAL, FRIEND, BETRAYED = range(3)
 
 MOST_MOTIONS = 4
 SUMMITS = ("nothing", *(f"motion_{number}" for number in range(1, MOST_MOTIONS + 1)))

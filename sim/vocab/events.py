@@ -743,6 +743,22 @@ E_CALENDAR_CLOSED = event(
     Hook("calendar_closed", "a calendar's crisis has ended"),
     is_quiet=True,
 )
+E_RIVAL_OUTBID = event(
+    "rival outbid", "diplomacy",
+    "{rival|A rival} gets nothing from {whom|a member}",
+)
+E_FAVOUR_CALLED = event(
+    "favour called", "diplomacy",
+    "On the eve of the crisis, {who} calls in a favour from {whom|an ally}",
+)
+E_PRICE_PAID = event(
+    "price paid", "diplomacy",
+    "On the eve of the crisis, {who} pays the price that {whom|an ally} names",
+)
+E_RIVAL_PHONED = event(
+    "rival phoned", "diplomacy",
+    "{rival|A rival} telephones {whom|a member} on the eve of the crisis",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -247,6 +247,7 @@ DECISION_KINDS = (
     "visit",
     "call",
     "summit",
+    "phone",
 )
 """The kinds of decision, which are the only ways in which a government acts.
 
@@ -255,7 +256,7 @@ The first six after `none` are answers with a deadline, followed by the initiati
 unrequested statement or mediation; it is recorded under the official's home state. `offer` and `demand` propose a deal, which
 `deal` answers. `keep` decides whether a promised base is delivered. `propose` tables routine business.
 A user's agent answers in advance with `attack` and with `reply` (to an offer), and adds a `motive` of its own to a vote.
-`visit`, `call` and `summit` are the steps of a calendar (`sim.summits`).
+`visit`, `call`, `summit` and `phone` are the steps of a calendar (`sim.summits`).
 """
 (
     NO_DECISION,
@@ -288,7 +289,8 @@ A user's agent answers in advance with `attack` and with `reply` (to an offer), 
     VISIT,
     CALL,
     SUMMIT,
-) = range(30)
+    PHONE,
+) = range(31)
 
 DECIDERS = ("nobody", "judgement", "person", "policy", "script")
 BY_NOBODY, BY_JUDGEMENT, BY_PERSON, BY_POLICY, BY_SCRIPT = range(5)

@@ -140,7 +140,7 @@ class Setting(Tables):
     calendar_steps: np.ndarray
     ask_definitions: np.ndarray
     motion_definitions: np.ndarray
-    leans: np.ndarray
+    ally_definitions: np.ndarray
     grounds: np.ndarray
     ground_places: np.ndarray
     fronts: np.ndarray

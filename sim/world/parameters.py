@@ -14,6 +14,7 @@ from sim.world.params.diplomacy import DIPLOMACY_PARAMETERS
 from sim.world.params.dynamics import DYNAMICS_PARAMETERS
 from sim.world.params.history import HISTORY_PARAMETERS
 from sim.world.params.judgement import JUDGEMENT_PARAMETERS
+from sim.world.params.retired import UNUSED_PARAMETERS
 from sim.world.params.script import SCRIPT_PARAMETERS
 from sim.world.params.theatre import THEATRE_PARAMETERS
 from sim.world.tables.order import setting_tables
@@ -29,6 +30,7 @@ PARAMETERS: tuple[Parameter, ...] = (
     *HISTORY_PARAMETERS,
     *BARGAINING_PARAMETERS,
     *CALENDAR_PARAMETERS,
+    *UNUSED_PARAMETERS,
 )
 
 

@@ -1142,6 +1142,7 @@ class CalendarRow:
     next_step: int
     pending: int
     defender: int
+    courted: int
     has_flown: int
     is_rebuffed: int
     chance: float
@@ -1152,6 +1153,7 @@ class AskRow:
 
     status: int
     since: int
+    is_outbid: int
 
 
 class SummitMotionRow:
@@ -1167,6 +1169,8 @@ class OutcomeRow:
     office: float
     independence: float
     troops_away: float
+    change_of_mind: float
+    has_spoken: int
     saved_stance: float
 
 
@@ -1947,6 +1951,10 @@ class ParameterRow:
     interest_status_quo: float
     calendar_pledge: float
     calendar_rival: float
+    calendar_outbid: float
+    calendar_warning: float
+    calendar_nerves: float
+    calendar_phone: float
     calendar_red_line: float
     calendar_call: float
     calendar_spread: float
@@ -1961,6 +1969,9 @@ class ParameterRow:
     calendar_safe: float
     security_war: float
     security_dead: float
+    deterrence_charter_cases: float
+    deterrence_plain_reading: float
+    fidelity_half_life: float
 
 
 class TraitRow:
@@ -2214,10 +2225,8 @@ class CalendarPlanRow:
     crisis_line: int
     measure: int
     last_day: int
-    office_lowest: float
-    office_highest: float
-    independence_lowest: float
-    independence_highest: float
+    office: float
+    independence: float
 
 
 class CalendarStepRow:
@@ -2253,10 +2262,15 @@ class MotionDefinitionRow:
     dissent: int
 
 
-class LeanRow:
-    """A row of `setting.leans`."""
+class AllyDefinitionRow:
+    """A row of `setting.ally_definitions`."""
 
-    stance: float
+    lean: float
+    sways: int
+    has_phone: int
+    office: float
+    independence: float
+    troops: float
 
 
 class GroundRow:
@@ -2463,7 +2477,7 @@ class SettingTables(Protocol):
     @property
     def motion_definitions(self) -> Rows[int, MotionDefinitionRow]: ...
     @property
-    def leans(self) -> Rows[int, LeanRow]: ...
+    def ally_definitions(self) -> Rows[int, AllyDefinitionRow]: ...
     @property
     def grounds(self) -> Rows[int, GroundRow]: ...
     @property

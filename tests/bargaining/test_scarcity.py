@@ -127,14 +127,12 @@ def test_a_state_with_a_calendar_has_no_other_currency():
 
 def test_a_featured_start_asks_about_no_deal_or_routine_motion():
     table = Table.start("armenia-2020", "ARM", "ceasefire", seed=1, ask=("decision", "vote"))
-    votes = 0
-    while table.question.day < date(2021, 6, 1):
-        if table.question.kind == "vote":
-            votes += 1
-            kinds_listed = {move.order.kind for move in (*table.question.moves, *table.question.initiatives) if move.order}
-            assert kinds_listed.isdisjoint(("offer", "demand", "lobby", "propose"))
+    while table.question.day < date(2021, 8, 1):
+        assert table.question.facts["decision"] in ("visit", "summit")
+        kinds_listed = {move.order.kind for move in (*table.question.moves, *table.question.initiatives) if move.order}
+        assert kinds_listed.isdisjoint(("offer", "demand", "lobby", "propose"))
         table.play("pass")
-    assert votes > 0 and not table.game.deals("ARM")
+    assert any(one.date.year == 2021 for one in table.game.rulings) and not table.game.deals("ARM")
     assert table.game.space.world.dealings["tabled_on"].max() < date(2020, 11, 16).toordinal()
 
 

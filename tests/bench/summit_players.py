@@ -6,13 +6,17 @@ from typing import NamedTuple
 from sim.game.ai.calendar_planner import EVEN
 
 
+def points(bill):
+    return bill.office + bill.independence + 30 * bill.troops
+
+
 def bill(ask):
     """Return a rough price of keeping an ask, in points."""
-    return ask.bill.office + ask.bill.independence + 30 * ask.bill.troops + 5 * (ask.offends is not None)
+    return points(ask.bill) + 5 * (ask.entry.offends is not None)
 
 
 class Script(NamedTuple):
-    """A rule of thumb: pledge to the member likeliest to veto, table what will probably pass, and keep what is cheap."""
+    """A rule of thumb: buy the member likeliest to veto, table what will probably pass, and keep what is cheap."""
 
     keep_below: float = 18
     pledge_above: float = 0.05
@@ -24,13 +28,20 @@ class Script(NamedTuple):
     def __call__(self, seen):
         kind = seen.decision().kind
         if kind == "call":
-            return "call:keep" if bill(seen.call()[0].entry) < self.keep_below else "call:break"
+            return "call:keep" if bill(seen.call()[0]) < self.keep_below else "call:break"
         if kind == "summit":
             likely = [one.id for one in seen.answers() if one.subject and one.passes > self.table_above]
             return likely[-1] if likely else "summit:nothing"
         odds = seen.outlook().odds
+        if kind == "phone":
+            ranks = {
+                id: log(odds[order.whom].no) - self.thrift * points(seen.phone_bill(order.whom))
+                for id, (order, _) in seen.orders().items()
+                if order.whom in odds and odds[order.whom].no > self.pledge_above
+            }
+            return max(ranks, key=ranks.get, default="phone:wait")
         ranks = {
-            f"visit:pledge:{ask.entry.holder}": log(odds[ask.entry.holder].no) - self.thrift * bill(ask.entry)
+            f"visit:pledge:{ask.entry.holder}": log(odds[ask.entry.holder].no) - self.thrift * bill(ask)
             for ask in seen.asks()
             if ask.status == "offered" and ask.entry.holder in odds and odds[ask.entry.holder].no > self.pledge_above
             if self.twice or not ask.conflicts

@@ -96,9 +96,13 @@ def gain_of_keeping(table):
 
 
 def rival_after(table, move):
+    """Return what the rival takes after a visit, and whom it courts at the next."""
     table = table.clone()
     table.play(move)
-    return [ask.id for ask in view(table).asks() if ask.status == "taken"]
+    taken = [ask.id for ask in view(table).asks() if ask.status == "taken"]
+    while table.question is not None and not view(table).courted():
+        table.play("pass")
+    return taken, view(table).courted()
 
 
 def troops_decide(table):
@@ -144,6 +148,12 @@ def measure(start, seeds, is_quick):
         "the rival replies (50)",
         percent(rival_after(table, made) != rival_after(table, other) for table, made, other in firsts),
     )
+    for kind in ("visit", "phone"):
+        made = [(view(table).courted(), move) for log in logs for table, move in log if move.startswith(kind)]
+        yield f"{kind}: outbids the rival", percent(move.endswith(f":{courted}") for courted, move in made)
+    calls = [(view(table).allies(), move.split(":")[-1]) for log in logs for table, move in log if move.startswith("phone")]
+    relations = [allies[whom].relation if whom in allies else "" for allies, whom in calls]
+    yield "phone: favours, prices, none", tuple(percent(one == kind for one in relations) for kind in ("friend", "neutral", ""))
     shown = [view(end).chance_at_crisis() for end in ends]
     yield "the last vote is open (50)", percent(0.2 < chance < 0.85 for chance in shown)
     yield "chance shown, and troops granted", (percent(shown), percent(fmean(came for _, came in endings(end)) for end in ends))

@@ -45,12 +45,14 @@ def test_the_first_month_in_a_real_window(player):
     player.click("table.card.0", until="#event.give [")
     player.click("event.answer.1")
     player.click("event.give", until="#table.start [")
-    player.click("table.start", until="#top.pause [")
+    player.click("table.start")  # the crisis can cover the top bar before the screen is read again
     until = time.monotonic() + PATIENCE
     while " February 2022" not in (said := player.screen()):
         assert time.monotonic() < until, said[:4000]
         if "#war.confirm [" in said:
             player.key("1")
+            player.key("Return")
+        elif "#table.start [" in said:
             player.key("Return")
         elif "#downfall.follow [" in said:  # the seed is random, and under some the government falls
             player.click("downfall.follow")

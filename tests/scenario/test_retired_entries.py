@@ -4,8 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from sim.model import AllianceModel
 from sim.scenario.build import build
 from sim.scenario.load import ExaminedScenario, examine
+from sim.utils.input_warnings import InputWarning
 
 PARENT = """\
 format: 3
@@ -57,3 +59,9 @@ def test_an_event_defined_in_full_is_the_authors_own(tmp_path: Path) -> None:
 
 def test_a_name_that_never_existed_is_still_an_error(tmp_path: Path) -> None:
     assert child(tmp_path, "remove: [events.drought]").loaded is None
+
+
+def test_a_model_accepts_a_retired_parameter_with_a_warning():
+    with pytest.warns(InputWarning, match="fidelity_half_life is retired"):
+        model = AllianceModel("tutorial", rng=1, fidelity_half_life=5)
+    assert model.fidelity_half_life == 5

@@ -39,7 +39,11 @@ def test_a_pledge_prints_its_bill_and_the_odds_that_follow_it(opening):
     view = session.view()
     after = view.facts["calendar"]
     assert [(ask["id"], ask["bill"]) for ask in after["asks"] if ask["status"] == "owed"] == [(pledge["ask"], pledge["bill"])]
-    assert after["visits_left"] == 5 and after["rival"]["whom"] != "RUS" and after["rival"]["text"] in view.text
+    assert after["visits_left"] == 5 and before["courted"] == "RUS" and after["rival"] is None
+    session.play("visit:stay")
+    view = session.view()
+    rival = view.facts["calendar"]["rival"]
+    assert rival["whom"] == after["courted"] and rival["text"] in view.text
 
 
 def test_a_call_shows_its_scene_and_keeping_costs_what_it_printed(opening):

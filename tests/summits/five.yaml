@@ -68,8 +68,8 @@ bookmarks:
 calendar:
   state: CEL
   opens: 2000-02-01
-  office: [70, 70]
-  independence: [60, 60]
+  office: 70
+  independence: 60
   rival: {name: Fen, state: FEN}
   crisis: {event: war, title: "Fenland will attack", ruling: "call it an attack", until: 2001-03-01}
   acts:

@@ -44,22 +44,40 @@ def test_the_rival_takes_the_ask_that_hurts_most_and_tries_harder_against_good_o
     firm = dict.fromkeys(("ARD", "BOR", "DUN", "EST"), 10)
     play = Play(WITH_RIVAL, leans(**firm | {waverer: 1})).reach("visit")
     chance = play.view.outlook().troops
+    assert play.view.courted() == waverer
     play.answer("visit:stay")
     assert [name for name, status in play.statuses().items() if status == "taken"] == [ask]
-    assert chance > 0.1 and play.stances() == pytest.approx(firm | {waverer: 1 - RIVAL * (0.5 + chance)})
+    assert chance > 0.1 and play.stances() == pytest.approx(firm | {waverer: 1 - RIVAL * (0.25 + 1.5 * chance)})
     assert f"visit:pledge:{waverer}" not in play.reach("visit").moves()
 
 
-@pytest.mark.parametrize(("dear", "taken"), [("side", "hills"), ("hills", "side")])
-def test_the_rival_takes_the_ask_that_would_have_been_cheap_to_pledge(dear, taken):
+@pytest.mark.parametrize(("dear", "courted"), [("side", "EST"), ("hills", "BOR")])
+def test_the_rival_courts_the_ask_that_would_be_cheap_to_pledge(dear, courted):
     bills = [f"calendar.asks.{ask}.bill={{office: {90 if ask == dear else 1}}}" for ask in ("side", "hills")]
-    play = Play(WITH_RIVAL, leans(ARD=10, BOR=0, DUN=10, EST=0), *bills).answer("visit:stay")
-    assert play.statuses()[taken] == "taken"
+    assert Play(WITH_RIVAL, leans(ARD=10, BOR=0, DUN=10, EST=0), *bills).reach("visit").view.courted() == courted
 
 
-def test_the_rival_cannot_take_what_is_pledged():
-    play = Play(WITH_RIVAL, leans(ARD=10, BOR=-2, DUN=10, EST=3)).answer("visit:pledge:BOR")
-    assert (play.statuses()["side"], play.statuses()["hills"]) == ("owed", "taken")
+def test_going_to_the_courted_member_stops_the_rival_and_raises_the_bill():
+    play = Play(WITH_RIVAL, leans(ARD=10, BOR=-2, DUN=10, EST=10)).reach("visit")
+    assert play.view.courted() == "BOR" and {ask.id: ask.bill.office for ask in play.view.asks()}["side"] == 3
+    play.answer("visit:pledge:BOR")
+    assert "taken" not in play.statuses().values() and play.stances()["BOR"] == pytest.approx(PLEDGE - 2)
+    assert play.reach("call").view.call()[0].bill.office == 3
+    assert play.answer("call:keep").view.outcomes().office == 67
+
+
+@pytest.mark.parametrize("move", ["visit:stay", "visit:abroad", "visit:pledge:BOR", "visit:pledge:EST"])
+def test_a_preview_includes_the_move_that_the_rival_has_shown(move):
+    play = Play(WITH_RIVAL, leans(ARD=3, BOR=-1, DUN=3, EST=1)).reach("visit")
+    foreseen = next(one for one in play.view.answers() if one.id == move)
+    is_blocked = foreseen.order.whom == play.view.courted()
+    assert play.answer(move).view.outlook() == foreseen.after and (foreseen.after == foreseen.before_reply) == is_blocked
+
+
+def test_a_preview_shows_what_a_red_line_will_cost():
+    answers = {one.id: one for one in Play(leans(ARD=3, BOR=3, DUN=0, EST=3)).reach("visit").view.answers()}
+    assert answers["visit:pledge:BOR"].if_kept.ruling < answers["visit:pledge:BOR"].after.ruling
+    assert answers["visit:pledge:ARD"].if_kept is None
 
 
 def test_a_kept_pledge_is_paid_and_has_its_effects():

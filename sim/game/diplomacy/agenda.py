@@ -120,6 +120,7 @@ ASKED = {
     "visit": Message("make a visit"),
     "call": Message("answer a call on a pledge"),
     "summit": Message("table a motion at the summit"),
+    "phone": Message("telephone an ally"),
 }
 """The label of each decision kind. `vote` needs none."""
 

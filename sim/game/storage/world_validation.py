@@ -20,7 +20,7 @@ REFERENCES = {
         pieces.control fading.first fading.second openings.first openings.second deals.giver deals.taker deals.proposer
         promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter voyages.origin
         garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
-        advance_answers.whom calendar.state calendar.defender""",
+        advance_answers.whom calendar.state calendar.defender calendar.courted""",
     "organisations": """now.focus charters.arbiter crises.organisation crises.first_asked proposals.organisation
         decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
         deals.organisation questions.organisation""",
@@ -129,6 +129,8 @@ class WorldValidator:
             elif (kind, option) == (kinds.VISIT, calendars.PLEDGE):
                 holders = self._setting.ask_definitions["holder"][world.asks["status"] == calendars.OFFERED]
                 _require(decision["whom"] in holders, "decisions.whom", decision["whom"])
+            elif (kind, option) == (kinds.PHONE, calendars.DIAL):
+                _require(decision["whom"] >= 0, "decisions.whom", decision["whom"])
 
     def check_rows(self, name: str, rows: np.ndarray) -> None:
         """The same as `check_world`, for rows of one table."""

@@ -6,12 +6,14 @@ from typing import Any
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.calendar import Answer, AskView, Calendar, Odds, Outcomes, Outlook
 from sim.game.view.calendar_cards import CalendarCards, describe_shifts
-from sim.scenario.models.calendars import AskEntry
+from sim.orders.order import Order
+from sim.scenario.models.calendars import BillEntry
 from sim.utils.messages import translatable
 from sim.utils.translation import translate
 from sim.vocab import kinds
 
 OUTCOME_LABELS = translatable({"security": "security", "office": "office", "independence": "independence"}, context="outcome")
+RELATION_TEXTS = translatable({"friend": "You kept your word to it.", "betrayed": "You broke your word to it."})
 SUMMIT_RESULTS = translatable({
     "summit motion passed": 'The summit of {day} adopted your motion "{title}".',
     "summit motion failed": 'The summit of {day} rejected your motion "{title}".',
@@ -52,14 +54,18 @@ def _outlook_facts(outlook: Outlook) -> Facts:
     return {"ruling": round(outlook.ruling, 3), "troops": round(outlook.troops, 3), "odds": _odds_facts(outlook.odds)}
 
 
-def _terms(entry: AskEntry) -> Facts:
-    return {"whom": entry.holder, "bill": entry.bill.model_dump(), "offends": entry.offends}
+def _terms(ask: AskView) -> Facts:
+    return {"whom": ask.entry.holder, "bill": ask.bill.model_dump(), "offends": ask.entry.offends}
+
+
+def _ally_facts(seen: Calendar) -> Facts:
+    return {state: {"relation": ally.relation, "sways": ally.sways or None} for state, ally in seen.allies().items()}
 
 
 def _ask_facts(seen: Calendar, ask: AskView) -> Facts:
     occasions = [day.isoformat() for day in ask.occasions]
     head = {"id": ask.id, "title": seen.say(ask.entry.title), "status": ask.status}
-    return {**head, **_terms(ask.entry), "conflicts": list(ask.conflicts), "occasions": occasions}
+    return {**head, **_terms(ask), "conflicts": list(ask.conflicts), "occasions": occasions}
 
 
 def describe_outcomes(seen: Calendar) -> str:
@@ -68,13 +74,18 @@ def describe_outcomes(seen: Calendar) -> str:
     return translate("Security {security}, office {office}, independence {independence}.", seen.game.names.language, **values)
 
 
-def describe_bill(seen: Calendar, ask: AskView) -> str:
-    """Describe what keeping an ask costs, whom it offends, and who else is owed the same thing."""
-    language, entry, bill = seen.game.names.language, ask.entry, ask.entry.bill
+def _list_costs(bill: BillEntry, language: str) -> list[str]:
     points = (("office", bill.office), ("independence", bill.independence))
-    parts = [f"{translate(OUTCOME_LABELS[name], language)} -{value:.0f}" for name, value in points if value]
+    parts = [f"{translate(OUTCOME_LABELS[name], language)} -{value:g}" for name, value in points if value]
     if bill.troops:
         parts.append(translate("{share} of your defenders leave", language, share=f"{bill.troops:.0%}"))
+    return parts
+
+
+def describe_bill(seen: Calendar, ask: AskView) -> str:
+    """Describe what keeping an ask costs, whom it offends, and who else is owed the same thing."""
+    language, entry = seen.game.names.language, ask.entry
+    parts = _list_costs(ask.bill, language)
     if entry.offends:
         parts.append(translate("it offends {state}", language, state=_name(seen, entry.offends)))
     parts += [translate("it breaks your pledge to {state}", language, state=_name(seen, other)) for other in ask.conflicts]
@@ -91,6 +102,7 @@ def describe_position(seen: Calendar) -> Description:
         "stage": seen.stage, "outcomes": outcome_facts(seen.outcomes()), "crisis": {"title": crisis},
         "visits_left": left.count("visit"), "summits_left": left.count("summit"),
         "asks": [_ask_facts(seen, ask) for ask in asks], **rival.facts, **summit.facts,
+        "phone_calls_left": left.count("phone"), "allies": _ally_facts(seen), "courted": seen.courted() or None,
     }  # fmt: skip
     if seen.stage != "open":
         facts["outlook"] = {"troops": round(seen.chance_at_crisis(), 3)}
@@ -117,6 +129,11 @@ def _describe_ally(seen: Calendar, state: str, odds: Odds, asks: Iterable[AskVie
     language = seen.game.names.language
     chances = translate("Yes {yes}, no {no}.", language, yes=f"{odds.yes:.0%}", no=f"{odds.no:.0%}")
     parts: list[str | Description] = [f"* {_name(seen, state)} ({state}).", _forecast(chances)]
+    ally = seen.allies()[state]
+    if ally.relation != "neutral":
+        parts.append(translate(RELATION_TEXTS[ally.relation], language))
+    if ally.sways:
+        parts.append(translate("It sways {id}.", language, id=ally.sways))
     for ask in (one for one in asks if one.entry.holder == state):
         title = seen.say(ask.entry.title)
         if ask.status == "owed":
@@ -153,7 +170,7 @@ def _describe_last_summit(seen: Calendar) -> Description:
 
 
 def describe_matter(seen: Calendar) -> Description:
-    """Describe the open visit, call or summit, and what allied troops would change in the crisis."""
+    """Describe the open decision, and what allied troops would change in the crisis."""
     decision, language = seen.decision(), seen.game.names.language
     assert decision is not None
     facts: dict[str, Any] = {"decision": decision.kind, "organisation": decision.organisation, "subject": decision.subject}
@@ -166,10 +183,17 @@ def describe_matter(seen: Calendar) -> Description:
     elif decision.kind == "summit":
         title = next(step.title for step in seen.steps() if step.kind == "summit" and not step.is_past)
         lines = [translate("{title}: you may table one motion. If you pass, you table none.", language, title=title)]
+    elif decision.kind == "phone":
+        left = sum(step.kind == "phone" and not step.is_past for step in seen.steps())
+        opening = translate("The last night. Telephone calls left: {n}. If you pass, you call nobody.", language, n=left)
+        lines = [seen.say(seen.entry.last_night), opening]
     else:
         open_asks = {subject for _, subject in seen.orders().values()}
         lines = [translate("You may make one visit, and then your rival moves. If you pass, you stay at home.", language)]
         lines += [f'{_name(seen, ask.entry.holder)}: "{seen.say(ask.entry.text)}"' for ask in seen.asks() if ask.id in open_asks]
+    if courted := seen.courted():
+        name = _name(seen, courted)
+        lines.append(translate("Your rival is courting {state}, and wins it unless you go there now.", language, state=name))
     stakes = seen.stakes().result()
     assert stakes is not None  # decisions come only before the crisis
     facts["outlook"] = {
@@ -184,20 +208,24 @@ def describe_matter(seen: Calendar) -> Description:
     return _join((_forecast(at_stake), *lines), facts)
 
 
-def answer_numbers(seen: Calendar, kind: str, subject: str) -> Facts:
+def answer_numbers(seen: Calendar, order: Order, subject: str) -> Facts:
     """Return the facts of an answer that need no forecast. `subject` is the id of its ask or motion, or ""."""
+    if order.kind == "phone" and order.whom:
+        return {"whom": order.whom, "bill": seen.phone_bill(order.whom).model_dump()}
     if not subject:
         return {}
-    return {"motion": subject} if kind == "summit" else {"ask": subject, **_terms(seen.entry.asks[subject])}
+    if order.kind == "summit":
+        return {"motion": subject}
+    return {"ask": subject, **_terms(next(ask for ask in seen.asks() if ask.id == subject))}
 
 
 def describe_answer(seen: Calendar, id: str) -> Description:
-    """Describe an answer to a visit, a call or a summit, with its bill and what it changes."""
+    """Describe an answer to the open decision, with its bill and what it changes."""
     answer, language = next(one for one in seen.answers() if one.id == id), seen.game.names.language
     before = {**_outlook_facts(seen.outlook()), **outcome_facts(seen.outcomes())}
     after = {**_outlook_facts(answer.after), **outcome_facts(answer.outcomes)}
     outlook = {"before": before, "after": after}
-    facts = {**answer_numbers(seen, answer.order.kind, answer.subject), "outlook": outlook}
+    facts = {**answer_numbers(seen, answer.order, answer.subject), "outlook": outlook}
     changes = "; ".join(_describe_changes(seen, answer))
     if answer.order.kind == "summit" and answer.subject:
         rebuff, office = _parameter(seen, "calendar_rebuff"), seen.outcomes().office
@@ -229,19 +257,37 @@ def _describe_act(seen: Calendar, answer: Answer) -> list[str]:
     language, option, abroad = seen.game.names.language, answer.order.option, seen.entry.abroad
     if option == "abroad" and abroad is not None:
         return [f"{seen.say(abroad.title)}.", seen.say(abroad.text)]
+    if answer.order.kind == "phone":
+        return [_describe_phone(seen, answer.order.whom)]
     if not answer.subject:
         return [translate("Stay at home." if answer.order.kind == "visit" else "Table no motion.", language)]
     if answer.order.kind == "summit":
         motion = seen.entry.motions[answer.subject]
         return [translate('Table "{title}".', language, title=seen.say(motion.title)), f"{seen.say(motion.text).rstrip('.')}."]
     ask = next(one for one in seen.asks() if one.id == answer.subject)
-    state = _name(seen, ask.entry.holder)
+    state, has_phone = _name(seen, ask.entry.holder), seen.allies()[ask.entry.holder].price is not None
     if option == "break":
-        return [translate("Break your pledge to {state}, and pay nothing.", language, state=state)]
+        later = translate("It will not answer your telephone in the last night.", language) if has_phone else ""
+        return [translate("Break your pledge to {state}, and pay nothing.", language, state=state), later]
     if option == "keep":
-        return [translate("Keep your pledge to {state}.", language, state=state), describe_bill(seen, ask)]
+        later = translate("It will owe you a favour in the last night.", language) if has_phone else ""
+        return [translate("Keep your pledge to {state}.", language, state=state), describe_bill(seen, ask), later]
     pledge = translate('Pledge "{title}" to {state}.', language, title=seen.say(ask.entry.title), state=state)
     return [pledge, describe_bill(seen, ask)]
+
+
+def _describe_phone(seen: Calendar, whom: str | None) -> str:
+    language = seen.game.names.language
+    if not whom:
+        return translate("Call nobody.", language)
+    if seen.allies()[whom].relation == "friend":
+        return translate("Call in the favour that {state} owes you.", language, state=_name(seen, whom))
+    phone, costs = seen.entry.allies[whom].phone, _list_costs(seen.phone_bill(whom), language)
+    assert phone is not None
+    return translate(
+        'Give {state} "{title}" tonight. Bill: {bill}.', language,
+        state=_name(seen, whom), title=seen.say(phone.title), bill=", ".join(costs) or translate("none", language),
+    )  # fmt: skip
 
 
 def _describe_changes(seen: Calendar, answer: Answer) -> Iterator[str]:

@@ -56,10 +56,10 @@ def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
 
 
 def calendar_moves(seen: calendar.Calendar) -> Iterator[Move]:
-    """Yield the answers to a visit, a call or a summit."""
+    """Yield the answers to a calendar's decision."""
     for id, (order, subject) in seen.orders().items():
         make, describe = partial(seen.game.give, order), partial(calendar_descriptions.describe_answer, seen, id)
-        numbers = partial(calendar_descriptions.answer_numbers, seen, order.kind, subject)
+        numbers = partial(calendar_descriptions.answer_numbers, seen, order, subject)
         yield Move(id, "decision", make, describe, order, ends_turn=True, option=order.option, estimate=numbers)
 
 

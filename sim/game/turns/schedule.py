@@ -10,7 +10,7 @@ from sim.game.turns.fights import Fights
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
 from sim.game.turns.votes import is_worth_asking
 from sim.game.turns.wars import due_question, renew_offer
-from sim.game.view.calendar import Calendar
+from sim.game.view.calendar import DECISIONS, Calendar
 from sim.game.view.wars import Wars
 from sim.orders.dispatch import OpenDecision
 from sim.world.layout import World
@@ -90,10 +90,15 @@ class Schedule:
     def _decisions(self, due: list[OpenDecision]) -> Iterator[Turn]:
         for decision in due:
             turn, cabinet = turn_of(decision), self.game.cabinets.get(str(decision.state))
-            if turn.kind not in self.ask or self.is_closed(turn):
+            if turn.kind not in self.ask or self.is_closed(turn) or self._is_beside_calendar(decision):
                 continue
             if cabinet is None or (self._is_put(turn) if turn.kind == VOTE else decision.kind not in cabinet.asked_on_cards()):
                 yield turn
+
+    def _is_beside_calendar(self, decision: OpenDecision) -> bool:
+        """Return whether a decision is other business of a seat that prepares for its crisis. It moves nothing scored."""
+        calendar = Calendar(self.game, str(decision.state))
+        return decision.kind not in DECISIONS and calendar.exists and calendar.stage == "open"
 
     def _is_put(self, vote: Turn) -> bool:
         key = self._key(vote)

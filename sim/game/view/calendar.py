@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any
 
 import numpy as np
 
@@ -12,117 +12,28 @@ from sim.game.battles.battle import is_suing
 from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, forecast_crisis
 from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.forecasting.war_rehearsals import WarPlan, rehearse_war
+from sim.game.view.calendar_records import Ally, Answer, AskView, Consequence, Odds, Outcomes, Outlook, Prospects, Step
 from sim.game.view.situation import localise
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
+from sim.orders.calendar_orders import can_be_dialled
 from sim.orders.dispatch import OpenDecision
 from sim.orders.initiatives import OPTIONS
 from sim.orders.order import Order
-from sim.scenario.models.calendars import AskEntry, CalendarEntry
+from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry
 from sim.vocab import calendars, kinds, law
 from sim.vocab.events import EVENTS
 from sim.world.buffer import StateBuffer
 
-DECISIONS = ("visit", "call", "summit")
+DECISIONS = ("visit", "call", "summit", "phone")
 """The kinds of decision that a calendar opens."""
 ABOUT_ASKS = (kinds.E_PLEDGED, kinds.E_PLEDGE_KEPT, kinds.E_PLEDGE_BROKEN, kinds.E_PLEDGE_RELEASED, kinds.E_ASK_TAKEN)
+ABOUT_STATES = (kinds.E_WENT_ABROAD, kinds.E_RIVAL_OUTBID, kinds.E_FAVOUR_CALLED, kinds.E_PRICE_PAID, kinds.E_RIVAL_PHONED)
 
 
-class Outcomes(NamedTuple):
-    """The three things that a calendar scores, each from 0 to 100."""
-
-    security: float
-    office: float
-    independence: float
-
-    @property
-    def score(self) -> float:
-        """Their mean."""
-        return sum(self) / len(self)
-
-
-class Odds(NamedTuple):
-    """A member's chances of a yes and of a no. The rest is abstention."""
-
-    yes: float
-    no: float
-
-
-class Outlook(NamedTuple):
-    """What the council would do if the crisis came today: the chances of the ruling and of troops, and each ally's odds."""
-
-    ruling: float
-    troops: float
-    odds: Mapping[str, Odds]
-
-
-class AskView(NamedTuple):
-    """An ask that has been shown.
-
-    Attributes:
-        status: One of `calendars.ASK_STATUSES`.
-        occasions: The days on which it can still be called.
-        conflicts: The other members to which the same thing is owed.
-    """
-
-    id: str
-    entry: AskEntry
-    status: str
-    since: date
-    occasions: tuple[date, ...]
-    conflicts: tuple[str, ...]
-
-
-class Step(NamedTuple):
-    """A visit, a summit or the crisis, on the timeline."""
-
-    day: date
-    kind: str
-    title: str
-    is_past: bool
-
-
-class Answer(NamedTuple):
-    """An answer to today's decision.
-
-    Attributes:
-        id: Its move id, such as `visit:pledge:RUS`, `call:keep` or `summit:table:observers`.
-        subject: The id of the ask or motion that it is about, or "".
-        after: The outlook if it is made and, at a summit, passes. The rival has not replied yet.
-        outcomes: The outcomes then. A pledge's bill is not in them until it is kept.
-        passes: The chance that a summit's motion is adopted; otherwise 1.
-        votes: Each ally's odds on a summit's motion.
-    """
-
-    id: str
-    order: Order
-    subject: str
-    after: Outlook
-    outcomes: Outcomes
-    passes: float
-    votes: Mapping[str, Odds]
-
-
-class Prospects(NamedTuple):
-    """The outlook and the answers of one position. `decision` is the serial of the decision that they answer, or 0."""
-
-    decision: int
-    outlook: Outlook
-    answers: tuple[Answer, ...]
-
-
-class Consequence(NamedTuple):
-    """Something that followed an answer.
-
-    Attributes:
-        kind: The name of its event, such as `ask taken`.
-        state: The member or outside power concerned, or "".
-        subject: The id of its ask or motion, a member's vote as one of `kinds.CHOICES`, or "".
-    """
-
-    kind: str
-    state: str
-    subject: str
+def multiply(bill: BillEntry, factor: float) -> BillEntry:
+    """Return a multiple of a bill."""
+    return bill if factor == 1.0 else bill.model_copy(update={name: factor * value for name, value in bill})
 
 
 class Calendar(Subject):
@@ -150,18 +61,19 @@ class Calendar(Subject):
         return localise(self.game.names, text) if text else ""
 
     def outcomes(self) -> Outcomes:
-        """Return the outcomes as they stand. Before the crisis, `expected_outcomes` says more."""
+        """Return the outcomes as they stand."""
         return self._outcomes_in(self.game.space)
 
     def steps(self) -> list[Step]:
-        """Return the visits, the summits and the crisis, in order. Today's is not past while its decision is open."""
+        """Return the visits, summits, telephone calls and the crisis, in order. One whose decision is open is not past."""
         decision, begun = self.decision(), self.game.space.world.calendar["next_step"].item(0)
         titles = {act.summit.day: self.say(act.summit.title) for act in self.entry.acts}
         steps = []
         for index, (ordinal, kind, *_) in enumerate(self.game.setting.calendar_steps.tolist()):
-            if kind in (calendars.VISIT, calendars.SUMMIT, calendars.CRISIS):
+            if kind in (calendars.VISIT, calendars.SUMMIT, calendars.PHONE, calendars.CRISIS):
                 day, is_open = date.fromordinal(ordinal), decision is not None and decision.subject == index
-                title = self.say(self.entry.crisis.title) if kind == calendars.CRISIS else titles.get(day, "")
+                title = titles[day] if kind == calendars.SUMMIT else ""
+                title = self.say(self.entry.crisis.title) if kind == calendars.CRISIS else title
                 steps.append(Step(day, calendars.STEPS[kind], title, index < begun and not is_open))
         return steps
 
@@ -169,16 +81,54 @@ class Calendar(Subject):
     def asks(self) -> tuple[AskView, ...]:
         """Return the asks that have been shown so far, in the scenario's order."""
         rows = [*zip(self.entry.asks.items(), self.game.space.world.asks.tolist(), strict=True)]
-        owed = [(name, ask) for (name, ask), (status, _) in rows if status == calendars.OWED and ask.thing]
+        owed = [(name, ask) for (name, ask), (status, *_) in rows if status == calendars.OWED and ask.thing]
         return tuple(
             AskView(
                 name, ask, calendars.ASK_STATUSES[status], date.fromordinal(since),
                 tuple(sorted(call.day for call in ask.calls if call.day > self.game.today)),
                 tuple(other.holder for key, other in owed if other.thing == ask.thing and key != name),
+                multiply(ask.bill, calendar_forecasts.read_bill_factor(self.game.space.world, self.game.setting, index)),
             )
-            for (name, ask), (status, since) in rows
+            for index, ((name, ask), (status, since, _)) in enumerate(rows)
             if status != calendars.UNSEEN
         )  # fmt: skip
+
+    @cached_until_change
+    def allies(self) -> dict[str, Ally]:
+        """Return what each of `members` remembers and charges."""
+        world, setting, members, allies = self.game.space.world, self.game.setting, self.members(), {}
+        for state in members:
+            entry, index = self.entry.allies.get(state) or AllyEntry(), self.game.names.state(state)
+            is_courted, noted = world.calendar["courted"].item(0) == index, world.outcomes[index]
+            factor = setting.parameters["calendar_outbid"].item(0) if is_courted else 1.0
+            allies[state] = Ally(
+                calendars.RELATIONS[calendar_forecasts.read_relation(world, setting, index)],
+                entry.sways if entry.sways and members.get(entry.sways) else "", is_courted, float(noted["change_of_mind"]),
+                bool(noted["has_spoken"]), multiply(entry.phone.bill, factor) if entry.phone else None,
+            )  # fmt: skip
+        return allies
+
+    def tolerated_noes(self) -> tuple[int, str]:
+        """Return the noes that the ruling survives, and the ally whose no stops it all the same, or ""."""
+        world, focus = self.game.space.world, self.game.space.world.now["focus"].item(0)
+        leading = world.organisations["leading"].item(focus)
+        state = self.game.names.states[leading] if leading >= 0 else ""
+        return int(world.charters["dissent"][focus]), state if state != self.seat else ""
+
+    def phone_bill(self, state: str) -> BillEntry:
+        """Return what telephoning a member costs now, which is nothing for a friend."""
+        ally = self.allies()[state]
+        return ally.price if ally.price is not None and ally.relation != "friend" else BillEntry()
+
+    def courted(self) -> str:
+        """Return the member to which the rival goes after the open visit or telephone call, or ""."""
+        return next((state for state, ally in self.allies().items() if ally.is_courted), "")
+
+    @property
+    def is_night(self) -> bool:
+        """Whether the night before the crisis has begun, and the crisis has not."""
+        begun = self.game.setting.calendar_steps["kind"][: self.game.space.world.calendar["next_step"].item(0)]
+        return self.stage == "open" and calendars.NIGHT in begun
 
     def decision(self) -> OpenDecision | None:
         """Return the calendar's open decision, or None."""
@@ -211,6 +161,9 @@ class Calendar(Subject):
             if option == "pledge":
                 offered = (ask for ask in self.asks() if ask.status == "offered" and ask.entry.holder in self._allies())
                 orders |= {f"visit:pledge:{ask.entry.holder}": (order._replace(whom=ask.entry.holder), ask.id) for ask in offered}
+            elif option == "dial":
+                answering = (state for state in self.members() if self._answers_phone(state))
+                orders |= {f"phone:dial:{state}": (order._replace(whom=state), "") for state in answering}
             elif decision.kind == "summit" and option != "nothing":
                 motion = [*self.entry.motions][calendars.SUMMITS.index(option) - 1]
                 orders[f"summit:table:{motion}"] = (order, motion)
@@ -242,7 +195,7 @@ class Calendar(Subject):
                 followed.append(Consequence(EVENTS[kind].name, "", [*self.entry.motions][subject]))
             elif kind == kinds.E_SUMMIT_VOTE:
                 followed.append(Consequence(EVENTS[kind].name, states[who], kinds.CHOICES[detail]))
-            elif kind == kinds.E_WENT_ABROAD:
+            elif kind in ABOUT_STATES:
                 followed.append(Consequence(EVENTS[kind].name, states[whom], ""))
         return followed
 
@@ -292,7 +245,7 @@ class Calendar(Subject):
         space, setting, index = self.game.space.fork(), self.game.setting, [*self.entry.asks].index(ask)
 
         def compute() -> CrisisStakes:
-            calendar_forecasts.suppose(space.world, setting, kinds.CALL, calendars.KEEP, index)
+            calendar_forecasts.suppose(space.world, setting, kinds.CALL, calendars.KEEP, index, -1)
             return forecast_crisis(fork_without_script(space, setting))
 
         return compute
@@ -310,14 +263,6 @@ class Calendar(Subject):
 
         return compute if is_under_way else lambda: None
 
-    def expected_outcomes(self, stakes: CrisisStakes | None, answer: Answer | None = None) -> Outcomes:
-        """Return the outcomes to expect if the crisis came today, or after an answer. Without `stakes`, those that stand."""
-        outcomes = answer.outcomes if answer else self.outcomes()
-        if stakes is None:
-            return outcomes
-        expected = stakes.expected((answer.after if answer else self.outlook()).troops)
-        return Outcomes(expected.security, max(0.0, outcomes.office - expected.office_lost), outcomes.independence)
-
     def _answers_in(self, space: StateBuffer, orders: Mapping[str, tuple[Order, str]]) -> tuple[Answer, ...]:
         answers, setting = [], self.game.setting
         for id, (order, subject) in orders.items():
@@ -328,9 +273,26 @@ class Calendar(Subject):
                 passes = float(calendar_forecasts.read_summit(space.fork().world, setting, option - 1, odds))
                 votes = self._odds_by_ally(odds)
             ask = [*self.entry.asks].index(subject) if subject and kind != kinds.SUMMIT else -1
-            calendar_forecasts.suppose(fork.world, setting, kind, option, ask)
-            answers.append(Answer(id, order, subject, self._outlook_in(fork), self._outcomes_in(fork), passes, votes))
+            whom, before_reply, if_kept = self.game.names.state(order.whom), None, None
+            calendar_forecasts.suppose(fork.world, setting, kind, option, ask, whom)
+            if kind in (kinds.VISIT, kinds.PHONE):
+                before_reply = self._outlook_in(fork)
+                calendar_forecasts.suppose_reply(fork.world, setting, kind, option, whom)
+            after, outcomes = self._outlook_in(fork), self._outcomes_in(fork)
+            if order.option == "pledge":
+                calendar_forecasts.suppose(fork.world, setting, kinds.CALL, calendars.KEEP, ask, -1)
+                if_kept = self._outlook_in(fork) if self._has_enemies(space, ask) else None
+            answers.append(Answer(id, order, subject, after, outcomes, passes, votes, before_reply, if_kept))
         return tuple(answers)
+
+    def _has_enemies(self, space: StateBuffer, ask: int) -> bool:
+        """Return whether keeping an ask crosses a red line or breaks another pledge."""
+        definitions = self.game.setting.ask_definitions
+        owed = definitions["thing"][space.world.asks["status"] == calendars.OWED]
+        return bool(definitions["offends"][ask] >= 0 or definitions["thing"][ask] in owed)
+
+    def _answers_phone(self, state: str) -> bool:
+        return can_be_dialled(self.game.space.world, self.game.setting, self.game.names.state(state))
 
     def _allies(self) -> list[str]:
         world = self.game.space.world

@@ -12,7 +12,15 @@ from sim.script.opcodes import A_TRUTH
 from sim.vocab import calendars
 from sim.world.rng_keys import hash_id
 
-ORDER_IN_DAY = (calendars.ACT, calendars.CALL, calendars.VISIT, calendars.SUMMIT, calendars.CRISIS)
+ORDER_IN_DAY = (
+    calendars.ACT,
+    calendars.CALL,
+    calendars.VISIT,
+    calendars.SUMMIT,
+    calendars.NIGHT,
+    calendars.PHONE,
+    calendars.CRISIS,
+)
 
 
 class StepRow(NamedTuple):
@@ -50,6 +58,9 @@ def compile_calendar(calendar: CalendarEntry, crisis_day: date, encoder: Encoder
     """Compile a calendar whose crisis comes on `crisis_day`. Errors are appended to the encoder's lookup."""
     asks = tuple(compile_ask(name, ask, encoder) for name, ask in calendar.asks.items())
     steps = [*steps_of_acts(calendar), StepRow(crisis_day.toordinal(), calendars.CRISIS)]
+    if calendar.last_night is not None:
+        night = (calendars.NIGHT, *[calendars.PHONE] * calendars.PHONE_CALLS)
+        steps += [StepRow(crisis_day.toordinal() - 1, kind) for kind in night]
     for number, (name, ask) in enumerate(calendar.asks.items()):
         for index, call in enumerate(ask.calls):
             when = encoder.expression(call.when, ("calendar", "asks", name, "calls", index, "when"), (A_TRUTH,))

@@ -181,8 +181,9 @@ class _ScriptCompiler:
         encoder.state(calendar.rival.state, "rival", "state")
         encoder.state(calendar.abroad.to if calendar.abroad else None, "abroad", "to")
         encoder.event(calendar.crisis.event, "crisis", "event")
-        for ally in calendar.allies:
-            encoder.state(ally, "allies", ally)
+        for state, ally in calendar.allies.items():
+            encoder.state(state, "allies", state)
+            encoder.state(ally.sways, "allies", state, "sways")
         event = self.scenario.events.get(calendar.crisis.event)
         return compile_calendar(calendar, event.at if event and event.at else calendar.crisis.until, encoder)
 

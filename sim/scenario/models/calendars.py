@@ -12,11 +12,11 @@ from sim.scenario.models.short_text import AnswerTitle, Line, Said, Story, Title
 from sim.vocab import calendars
 
 Logits = Annotated[float, Field(ge=-10, le=10)]
-Range = Annotated[list[Level100], Field(min_length=2, max_length=2)]
+Landscape = Literal["bay", "blocks", "border", "column", "harbour", "ice", "jungle", "lake", "market", "pass", "pipes", "steppe"]
 
 
 class RivalEntry(Strict):
-    """The power that courts the members after each visit."""
+    """The power that courts one member before each visit and telephone call."""
 
     name: Title = Field(description="what the screens and the chronicle call it, such as `Baku`")
     state: Identifier | None = Field(None, description="the state, unless the rival is a faction or a bloc")
@@ -56,11 +56,35 @@ class AbroadEntry(Strict):
     text: Said = Field(description="what comes of the visit")
 
 
+class BillEntry(Strict):
+    """What keeping a pledge, or a telephone call, costs."""
+
+    office: Level100 = Field(0.0, description="points of office")
+    independence: Level100 = Field(0.0, description="points of independence")
+    troops: Annotated[float, Field(ge=0, le=0.9)] = Field(0.0, description="share of the defenders that is sent away")
+
+
+class PhoneEntry(Strict):
+    """What a member says when it is telephoned in the last night."""
+
+    title: AnswerTitle = Field(description="its price, unless it is a friend")
+    text: Story = Field(description="how it names that price, in its own voice")
+    bill: BillEntry
+    paid: Said = Field(description="what follows if the price is paid")
+    favour: Said = Field(description="what follows if it is a friend, and returns the favour")
+
+
 class AllyEntry(Strict):
     """A member as the calendar's state finds it."""
 
     lean: Logits = Field(0.0, description="its mean stance on the first day, in logits, on top of its other motives")
     line: Said | None = Field(None, description="why it hesitates, in its own voice")
+    hopeful: Said | None = Field(None, description="what it says instead while it is owed a pledge")
+    friend: Said | None = Field(None, description="what it says after a pledge to it was kept")
+    betrayed: Said | None = Field(None, description="what it says after a pledge to it was broken")
+    scene: Landscape | None = Field(None, description="the picture on its card and behind its calls")
+    sways: Identifier | None = Field(None, description="the member that listens to it, when it is betrayed or returns a favour")
+    phone: PhoneEntry | None = Field(None, description="lets it be telephoned in the `last_night`")
 
 
 class SummitMotionEntry(Strict):
@@ -79,14 +103,6 @@ class SummitMotionEntry(Strict):
         if not self.stance and not self.dissent:
             raise ValueError("this motion changes nothing: write `stance` or `dissent`")
         return self
-
-
-class BillEntry(Strict):
-    """What keeping a pledge costs."""
-
-    office: Level100 = Field(0.0, description="points of office")
-    independence: Level100 = Field(0.0, description="points of independence")
-    troops: Annotated[float, Field(ge=0, le=0.9)] = Field(0.0, description="share of the defenders that is sent away")
 
 
 class CallEntry(Strict):
@@ -119,12 +135,13 @@ class CalendarEntry(Strict):
 
     state: Identifier = Field(description="the state that follows it, whether a player or the computer governs it")
     opens: Day = Field(description="its first day, on which a bookmark for its state should start")
-    office: Range = Field([60.0, 80.0], description="the lowest and highest initial office")
-    independence: Range = Field([55.0, 80.0], description="the lowest and highest initial independence")
+    office: Level100 = Field(70.0, description="its initial office")
+    independence: Level100 = Field(70.0, description="its initial independence")
     rival: RivalEntry
     crisis: AnnouncedCrisis
     acts: Annotated[list[ActEntry], Field(min_length=1, max_length=4)] = Field(description="its acts, in order")
     abroad: AbroadEntry | None = None
+    last_night: Story | None = Field(None, description="the scene of the night before the crisis, which gives two telephone calls")
     allies: dict[Identifier, AllyEntry] = Field(default_factory=dict, description="the other members, by state")
     motions: Annotated[dict[Identifier, SummitMotionEntry], Field(max_length=calendars.MOST_MOTIONS)] = Field(
         default_factory=dict, description="what can be tabled at its summits"

@@ -13,6 +13,7 @@ def check_calendar(review: ValidationContext) -> None:
     if calendar is None:
         return
     check_parties(review, calendar)
+    check_night(review, calendar)
     crisis_day = check_crisis(review, calendar)
     if crisis_day is not None and check_acts(review, calendar, crisis_day):
         check_calls(review, calendar, crisis_day)
@@ -24,6 +25,11 @@ def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
     others: list[tuple[KeyPath, str | None]] = [(("rival", "state"), calendar.rival.state)]
     others += [(("abroad", "to"), calendar.abroad.to)] if calendar.abroad else []
     members: list[tuple[KeyPath, str | None]] = [(("allies", ally), ally) for ally in calendar.allies]
+    for state, ally in calendar.allies.items():
+        members.append((("allies", state, "sways"), ally.sways))
+        if ally.sways == state:
+            hint = "name another member, or remove the key"
+            review.error("calendar", ("calendar", "allies", state, "sways"), f"{state} cannot sway itself", hint)
     for name, ask in calendar.asks.items():
         members += [(("asks", name, "holder"), ask.holder), (("asks", name, "offends"), ask.offends)]
         if ask.offends == ask.holder:
@@ -40,6 +46,20 @@ def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
     if focus is not None and host != calendar.state and host in review.members(focus):
         message = f"{host} has a seat in {review.scenario.focus}"
         review.error("calendar", ("calendar", "abroad", "to"), message, "name a state outside the alliance")
+
+
+def check_night(review: ValidationContext, calendar: CalendarEntry) -> None:
+    """Check that a last night and the allies' telephones come together."""
+    phones = [state for state, ally in calendar.allies.items() if ally.phone is not None]
+    if calendar.last_night is not None and not phones:
+        hint = "give at least one of `allies` a `phone`, or remove the key"
+        review.error("calendar", ("calendar", "last_night"), "nobody can be telephoned in the last night", hint)
+    if calendar.last_night is None and phones:
+        message, hint = (
+            "there is no night in which to telephone",
+            "write the scene `last_night`, or remove every `phone`",
+        )
+        review.error("calendar", ("calendar", "allies", phones[0], "phone"), message, hint)
 
 
 def check_crisis(review: ValidationContext, calendar: CalendarEntry) -> date | None:

@@ -16,6 +16,7 @@ CALENDAR = Table(
         integer("next_step", "0..", "the first of `calendar_steps` that has not begun"),
         integer("pending", "0..", "serial of its open decision; 0 for none"),
         index("defender", "the member that defends its veto at summits"),
+        index("courted", "the member to which the rival goes after the open visit or telephone call"),
         flag("has_flown", "whether the state has visited the outside power in this act"),
         flag("is_rebuffed", "whether it has paid for a rejected ruling"),
         real("chance", "share", UNIT, "the chance of allied troops on the morning of the crisis"),
@@ -29,6 +30,7 @@ ASKS = Table(
     (
         integer("status", f"0..{len(calendars.ASK_STATUSES) - 1}", "`calendars.ASK_STATUSES`"),
         integer("since", "0..", "day on which it got that status; 0 while unseen", "day"),
+        flag("is_outbid", "whether it was pledged while the rival courted its holder, which raises its bill"),
     ),
 )
 
@@ -39,12 +41,14 @@ SUMMIT_MOTIONS = Table(
 OUTCOMES = Table(
     "outcomes",
     ("S",),
-    "What a calendar scores. All are 0 for a state that follows none.",
+    "What a calendar scores, which is 0 for a state that follows none, and what it notes of each member.",
     (
         real("security", "points", POINTS, "in a calendar, how little land and life the state has lost in fights"),
         real("office", "points", POINTS, "in a calendar, the government's political capital"),
         real("independence", "points", POINTS, "in a calendar, how little of its sovereignty the state has signed away"),
         real("troops_away", "share", "0..0.9", "in a calendar, the share of its defenders that serve elsewhere"),
+        real("change_of_mind", "logit", "", "how its stance on the calendar's state moved in the last night"),
+        flag("has_spoken", "whether the calendar's state has telephoned it in the last night"),
         real("saved_stance", "logit", "", "its stance on the calendar's state, while a move is being weighed"),
     ),
 )
@@ -60,10 +64,10 @@ CALENDAR_PLAN = Table(
         integer("crisis_line", "0..", "the instruction that opens that crisis"),
         integer("measure", "0..15", "the troops that the state will ask for (`kinds.INSTRUMENTS`)"),
         day("last_day", "day on which it closes if the fighting goes on"),
-        *(real(f"{name}_{end}", "points", POINTS, f"{end} initial {name}") for name in ("office", "independence")
-          for end in ("lowest", "highest")),
+        real("office", "points", POINTS, "initial office"),
+        real("independence", "points", POINTS, "initial independence"),
     ),
-)  # fmt: skip
+)
 
 CALENDAR_STEPS = Table(
     "calendar_steps",
@@ -71,7 +75,7 @@ CALENDAR_STEPS = Table(
     "The steps of the calendar in order. The crisis is the last.",
     (
         day("day", "its day"),
-        integer("kind", "0..5", "`calendars.STEPS`"),
+        integer("kind", f"0..{len(calendars.STEPS) - 1}", "`calendars.STEPS`"),
         integer("subject", "0..", "the ask of a call; the day of an act's last visit"),
         integer("when", "0..", "first instruction of a call's condition; 0 for none"),
     ),
@@ -107,7 +111,19 @@ MOTION_DEFINITIONS = Table(
     ),
 )
 
-LEANS = Table("leans", ("S",), "The members' stances when the calendar opens.", (real("stance", "logit", "", "their mean"),))
+ALLY_DEFINITIONS = Table(
+    "ally_definitions",
+    ("S",),
+    "The members as the calendar's state finds them.",
+    (
+        real("lean", "logit", "", "its mean stance when the calendar opens"),
+        index("sways", "the member that listens to it"),
+        flag("has_phone", "whether it can be telephoned in the last night"),
+        real("office", "points", POINTS, "office that its price in that night costs"),
+        real("independence", "points", POINTS, "independence that its price costs"),
+        real("troops", "share", UNIT, "share of the defenders that its price sends away"),
+    ),
+)
 
 WORLD_TABLES = (CALENDAR, ASKS, SUMMIT_MOTIONS, OUTCOMES)
-SETTING_TABLES = (CALENDAR_PLAN, CALENDAR_STEPS, ASK_DEFINITIONS, MOTION_DEFINITIONS, LEANS)
+SETTING_TABLES = (CALENDAR_PLAN, CALENDAR_STEPS, ASK_DEFINITIONS, MOTION_DEFINITIONS, ALLY_DEFINITIONS)

@@ -65,7 +65,9 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     game = copy_of(eve_of_crisis())
     idle = [reseeded_opening(game, sample) for sample in range(3)]
     morning = Calendar(game, SEAT)
-    expected, chance = morning.expected_outcomes(morning.stakes().result()), morning.outlook().troops
+    standing, chance = morning.outcomes(), morning.outlook().troops
+    cost = morning.stakes().result().expected(chance)
+    expected = standing._replace(security=cost.security, office=standing.office - cost.office_lost)
     for one in (game, *idle):
         leave_to_ministers(one, one.last_day + 1)
     digest, stage, calendar = game.digest(), shown(game), Calendar(game, SEAT)

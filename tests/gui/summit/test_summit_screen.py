@@ -159,3 +159,21 @@ def test_cards_are_answered_on_the_calendar_and_no_key_loses_one(monkeypatch):
         stage.step(count=2)
     assert not game.cabinet.is_open and view.panel == CALENDAR
     stage.app.close()
+
+
+def test_the_last_night_gives_two_calls_without_letting_time_pass(begin):
+    stage = begin()
+    view, calendar = stage.app.top.view, stage.app.top.view.seen.calendar
+    view.game.pass_time(calendar.steps()[-1].day.toordinal() - 1, answers=False)
+    view.open(CALENDAR)
+    stage.step(count=3)
+    day, courted = view.game.day, calendar.courted()
+    assert says(stage, calendar.say(calendar.entry.last_night)) and says(stage, "BAKU IS BIDDING")
+    stage.click(f"summit.member.{courted}")
+    assert says(stage, calendar.say(calendar.entry.allies[courted].phone.text))
+    stage.key("return")
+    stage.step(count=2, seconds=1.0)
+    assert says(stage, calendar.say(calendar.entry.allies[courted].phone.paid)) and says(stage, "Baku is outbid")
+    stage.key("return")
+    stage.step(count=3)
+    assert says(stage, "You have one call left") and (view.game.day, view.running) == (day, False)

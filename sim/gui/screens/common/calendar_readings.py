@@ -10,7 +10,7 @@ class Readings(NamedTuple):
     """What is known of a calendar today. A forecast is None until its first value arrives.
 
     Attributes:
-        expected: The outcomes to expect after the crisis.
+        expected: The outcomes to expect after the crisis. Until it begins, office and independence are as they stand.
         ruling: The chance of the ruling.
         is_upheld: Whether the council has made or refused the ruling; None until it has voted.
         answers: The answers to the open decision; none until they have been forecast.
@@ -25,9 +25,8 @@ class Readings(NamedTuple):
 
 
 def expect(outcomes: Outcomes, outlook: Outlook, stakes: CrisisStakes) -> Outcomes:
-    """Return outcomes less the expected cost of the crisis."""
-    cost = stakes.expected(outlook.troops)
-    return Outcomes(cost.security, max(0.0, outcomes.office - cost.office_lost), outcomes.independence)
+    """Return outcomes with the security to expect. Office stays as it stands, so that a bill is seen to lower it."""
+    return outcomes._replace(security=stakes.expected(outlook.troops).security)
 
 
 def read_calendar(view: GameQueries) -> Readings:

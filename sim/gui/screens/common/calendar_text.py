@@ -1,6 +1,7 @@
 """Names and explanations of a calendar's outcomes, steps and bills."""
 
 from sim.game.view.calendar import Calendar, Step
+from sim.game.view.calendar_records import ENOUGH
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate
 from sim.gui.kit.tooltips import Tip, TipRow
@@ -18,7 +19,7 @@ OUTCOME_MEANINGS = {
     "independence": "How little you have signed away. Kept pledges lower it.",
 }
 OUTCOME_HUES = {"security": "good", "office": "gold", "independence": "blue"}
-STEP_WORDS = {"visit": "Visit", "summit": "Summit", "crisis": "The crisis"}
+STEP_WORDS = {"visit": "Visit", "summit": "Summit", "phone": "The last night", "crisis": "The crisis"}
 
 
 def format_outcome(readings: Readings, name: str) -> str:
@@ -46,7 +47,7 @@ def format_points(before: float, after: float) -> str:
 def describe_bill(bill: BillEntry) -> str:
     """Describe what keeping a pledge costs."""
     points = (("office", bill.office), ("independence", bill.independence))
-    parts = [f"{translate(OUTCOME_WORDS[name])}\u00a0{signed(-cost, 0)}" for name, cost in points if cost]
+    parts = [f"{translate(OUTCOME_WORDS[name])}\u00a0{signed(-cost, int(cost % 1 > 0))}" for name, cost in points if cost]
     if bill.troops:
         parts.append(translate("{share} of your defenders", share=percent(bill.troops).replace(" ", "\u00a0")))
     return ", ".join(parts) or translate("No bill")
@@ -69,7 +70,7 @@ def pledged(calendar: Calendar, name: str) -> float:
     for ask in calendar.asks():
         if ask.status == "owed" and ask.occasions:
             thing = ask.entry.thing or ask.id
-            bills[thing] = max(bills.get(thing, 0.0), getattr(ask.entry.bill, name))
+            bills[thing] = max(bills.get(thing, 0.0), getattr(ask.bill, name))
     return sum(bills.values())
 
 
@@ -82,13 +83,15 @@ def outcome_tip(calendar: Calendar, readings: Readings, name: str) -> Tip:
         rows.append(TipRow(translate("chance of allied troops"), percent(readings.outlook.troops)))
     elif name != "security":
         rows.append(TipRow(translate("today"), f"{today:.0f}"))
-        if name == "office" and readings.expected is not None:
+        if name == "office" and stakes is not None:
+            rows.append(TipRow(translate("cost of the crisis if you stand alone"), signed(-stakes.alone.office_lost, 0)))
+        elif name == "office" and readings.expected is not None:
             rows.append(
                 TipRow(translate("expected cost of the crisis"), signed(round(readings.expected.office) - round(today), 0))
             )
         if calendar.stage == "open" and (owed := pledged(calendar, name)):
             rows.append(TipRow(translate("pledged, and not yet paid"), f"{owed:.0f}"))
-    score = translate("The figure is what to expect after the crisis. Your score is the mean of the three outcomes.")
+    score = translate("Your score is the mean of the three outcomes after the crisis. Each is won from {n}.", n=f"{ENOUGH:g}")
     return Tip(
         translate(OUTCOME_WORDS[name]), format_outcome(readings, name), rows, f"{translate(OUTCOME_MEANINGS[name])} {score}"
     )

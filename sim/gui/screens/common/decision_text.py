@@ -34,11 +34,12 @@ TITLE_WORDS = {
     "visit": "Whom do we visit?",
     "call": "A pledge is called",
     "summit": "What do we table at the summit?",
+    "phone": "Whom do we telephone?",
 }
 ICONS = {
     "appeal": "megaphone", "vote": "gavel", "contribute": "users", "consent": "door-open", "escalate": "swords",
     "renew": "pen", "membership": "handshake", "sign": "signature", "choose": "split", "deal": "handshake", "keep": "signature",
-    "visit": "handshake", "call": "signature", "summit": "gavel",
+    "visit": "handshake", "call": "signature", "summit": "gavel", "phone": "handshake",
 }  # fmt: skip
 
 OPTION_WORDS = {

@@ -56,8 +56,8 @@ LESSONS: dict[str, Lesson] = {
     "rival": Lesson(
         lambda: translate("The rival replies"),
         lambda: translate(
-            "After each visit your rival gives one ally what it asked of you. That ally cools, and you can no longer pledge to "
-            "it. So go first to the ally that you need most."
+            "Your rival bids for one ally at each visit, marked in orange. Go there yourself, at a higher price, or that ally "
+            "cools and you can no longer pledge to it."
         ),
     ),
     "bill": Lesson(
@@ -201,7 +201,8 @@ def recommendation(view: View, board: Board, best: Answer) -> str:
     if best.id.startswith("visit:pledge:"):
         return translate(
             "Your advisers would choose {state}. The ruling: {shift}. The bill: {bill}.",
-            state=view.state_name(best.order.whom), shift=shift, bill=describe_bill(calendar.entry.asks[best.subject].bill),
+            state=view.state_name(best.order.whom), shift=shift,
+            bill=describe_bill(next(ask.bill for ask in board.asks if ask.id == best.subject)),
         )  # fmt: skip
     if best.id == "call:keep" and (broken := board.answer("call:break")) is not None:
         return translate(
@@ -222,7 +223,7 @@ def recommendation(view: View, board: Board, best: Answer) -> str:
 
 def on_report(report: Report) -> Advice:
     """Return the advice while the consequences of an answer are shown."""
-    lesson = {"visit": "rival", "call": "bill", "summit": "summit"}[report.before.kind]
+    lesson = {"visit": "rival", "call": "bill", "summit": "summit"}.get(report.before.kind, "rival")
     if not report.is_complete and report.votes:
         return Advice(lesson, translate("The ballots are cast, one by one."))
     return Advice(lesson, translate("Read what followed, then go on."), (CONFIRM,) if report.is_complete else ())

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from sim.game.cards.hand import DealtCard
-from sim.game.view.calendar import Answer, AskView, Calendar, CrisisStakes, Outcomes, Step
+from sim.game.view.calendar import Ally, Answer, AskView, Calendar, CrisisStakes, Outcomes, Step
 from sim.game.view.calendar_cards import Option
 from sim.gui.screens.common.calendar_readings import Readings, expect, read_calendar
 from sim.gui.screens.common.calendar_text import pledged
@@ -16,6 +16,7 @@ class Board(NamedTuple):
     Attributes:
         kind: The kind of the open decision, "card" for a card, or "" while time passes.
         members: Each ally and former ally, with whether it is a member today.
+        is_night: Whether it is the night before the crisis.
         call: The pledge that is being called, with its scene.
         stakes_if_kept: The stakes if that pledge is kept, once they are known.
         pledged: The points of office and independence that are owed.
@@ -26,6 +27,8 @@ class Board(NamedTuple):
     kind: str
     steps: list[Step]
     members: dict[str, bool]
+    allies: dict[str, Ally]
+    is_night: bool
     asks: tuple[AskView, ...]
     call: tuple[AskView, str] | None
     readings: Readings
@@ -37,6 +40,19 @@ class Board(NamedTuple):
     def answer(self, id: str) -> Answer | None:
         """Return the answer with a move id, or None."""
         return next((answer for answer in self.readings.answers if answer.id == id), None)
+
+    def approach(self, state: str) -> Answer | None:
+        """Return the answer that pledges a member's ask or telephones it, or None."""
+        return next((answer for answer in self.readings.answers if answer.order.whom == state), None)
+
+    def courted(self) -> str:
+        """Return the member that the rival is courting while a visit or a telephone call is shown, or ""."""
+        courted = (state for state, ally in self.allies.items() if ally.is_courted)
+        return next(courted, "") if self.kind in ("visit", "phone") else ""
+
+    def rival(self) -> str:
+        """Return the rival's name."""
+        return self.calendar.say(self.calendar.entry.rival.name)
 
     def expected_after(self, answer: Answer) -> Outcomes | None:
         """Return the outcomes to expect after an answer, or None until they are known."""
@@ -58,11 +74,11 @@ def read_board(view: View) -> Board:
     card = "" if view.running or view.game.is_over else view.seen.calendar_cards.waiting()
     decision = None if card or view.running or view.game.is_over else calendar.decision()
     call = calendar.call() if decision is not None else None
-    is_army_sent = call is not None and call[0].entry.bill.troops > 0
+    is_army_sent = call is not None and call[0].bill.troops > 0
     if_kept = view.latest(calendar.stakes_if_kept(call[0].id)) if call is not None and is_army_sent else readings.stakes
     board = Board(
-        calendar, decision.kind if decision is not None else "", calendar.steps(), calendar.members(), calendar.asks(), call,
-        readings if decision is not None else readings._replace(answers=()), if_kept,
+        calendar, decision.kind if decision is not None else "", calendar.steps(), calendar.members(), calendar.allies(),
+        calendar.is_night, calendar.asks(), call, readings if decision is not None else readings._replace(answers=()), if_kept,
         {name: pledged(calendar, name) for name in ("office", "independence")},
     )  # fmt: skip
     return with_card(view, board, card) if card else board

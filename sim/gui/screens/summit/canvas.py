@@ -3,6 +3,7 @@
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
 from sim.gui.kit.portraits import draw_face
+from sim.gui.kit.scenes import draw_scene
 from sim.gui.kit.theme import SMALLEST_TEXT, Colour, Tint
 from sim.gui.kit.tooltips import Tell
 from sim.gui.kit.widgets import button, explain
@@ -83,6 +84,10 @@ class Canvas:
     def face(self, office: str, hue: Colour, x: float, y: float, size: float, flag: str) -> None:
         """Draw a portrait with its flag."""
         draw_face(self.ui, office, hue, x * self.unit, y * self.unit, size * self.unit, flag)
+
+    def scene(self, name: str, box: Box, dim: float, radius: float = 0.0, into: Colour | None = None) -> None:
+        """Draw an illustration, darkened by `dim` from 0 to 1 so that text can stand on it. It fades `into` a colour."""
+        draw_scene(self.ui, name, self.logical(box), radius * self.unit, 0.0 if into is None else 0.6, into, dim)
 
     def hit(self, id: str, box: Box, text: str, is_on: bool = False, tell: Tell | None = None, focusable: bool = True) -> Hit:
         """Register a widget, with its focus ring and tooltip."""

@@ -5,6 +5,7 @@ from sim.game.view.calendar import Answer
 from sim.game.view.calendar_cards import Option, describe_shifts
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate
+from sim.gui.illustration_choice import scene_of
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.common.card_text import format_budget, speaker_of
 from sim.gui.screens.summit.board import Board
@@ -17,9 +18,10 @@ from sim.vocab.number_format import percent
 
 def scene_tile(view: View, card: DealtCard) -> Tile:
     """Return what has happened, under the speaker and the title."""
-    line = card.entry.speaker.line
+    entry, line = card.entry, card.entry.speaker.line
     words = " ".join(filter(None, (card.say(card.entry.text), quote(card.say(line)) if line else "")))
-    return Tile(f"{speaker_of(view, card)}: {card.say(card.entry.title)}", words, weight=1.7, hue="blue")
+    scene = scene_of(entry.title, entry.text, entry.calls, card.name, view.game.today.year, card.spot)
+    return Tile(f"{speaker_of(view, card)}: {card.say(card.entry.title)}", words, weight=1.7, hue="blue", scene=scene)
 
 
 def answer_title(card: DealtCard, answer: str | None) -> str:
@@ -28,11 +30,11 @@ def answer_title(card: DealtCard, answer: str | None) -> str:
 
 
 def chance_figures(view: View, board: Board, option: Option) -> list[tuple[str, str]]:
-    """Return the chance of troops before and after an answer, and that of a yes from the ally whom it moves most."""
+    """Return the chance of the ruling before and after an answer, and that of a yes from the ally whom it moves most."""
     before, answer = board.readings.outlook, board.answer(option.id)
     if before is None or answer is None:
-        return [(text.UNKNOWN, translate("troops come"))]
-    figures = [(text.format_shift(before.troops, answer.after.troops), translate("troops come"))]
+        return [(text.UNKNOWN, translate("the ruling"))]
+    figures = [(text.format_shift(before.ruling, answer.after.ruling), translate("the ruling"))]
     voters = option.works.stances.keys() & before.odds.keys() & answer.after.odds.keys()
     shifts = {ally: (before.odds[ally].yes, answer.after.odds[ally].yes) for ally in sorted(voters)}
     if ally := max(shifts, key=lambda ally: abs(shifts[ally][1] - shifts[ally][0]), default=""):

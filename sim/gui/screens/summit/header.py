@@ -4,6 +4,7 @@ from datetime import date
 from functools import partial
 
 from sim.game.view.calendar import Outcomes, Step
+from sim.game.view.calendar_records import ENOUGH
 from sim.gui.date_format import format_day, format_with_pattern
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -28,6 +29,8 @@ def title_of(board: Board) -> str:
         return translate("Visit {n} of {all}", n=sum(step.is_past for step in visits) + 1, all=len(visits))
     if board.kind == "call":
         return translate("A pledge is called")
+    if board.kind == "phone":
+        return translate("The last night")
     if board.kind == "summit":
         return ahead[0].title
     return translate("Calendar") if ahead else translate("The crisis has begun")
@@ -50,25 +53,34 @@ def draw_outcome(canvas: Canvas, board: Board, name: str, after: Outcomes | None
     """Draw one outcome with its bar. The part that is pledged is dimmed."""
     c, expected, owed = canvas.colours, board.readings.expected, board.pledged.get(name, 0.0)
     label, shown, hue = translate(text.OUTCOME_WORDS[name]), text.UNKNOWN, getattr(c, text.OUTCOME_HUES[name])
-    track = Box(box.x, box.y + 28, box.w, 5)
+    track, ink = Box(box.x, box.y + 28, box.w, 5), c.text
     canvas.box(track, c.pressed, 2.5)
     if expected is not None:
         value = getattr(expected, name)
+        ink = c.bad if min(value, getattr(after or expected, name)) < ENOUGH else c.text
         shown = text.format_points(value, getattr(after or expected, name))
         canvas.box(track._replace(w=box.w * value / 100), mix_colours(c.bar, hue, 0.45), 2.5)
         canvas.box(track._replace(w=box.w * max(0.0, value - owed) / 100), hue, 2.5)
-    used = canvas.text(box._replace(h=26), shown, 22, c.text, "bold", "right")
+    canvas.fill(Box(box.x + box.w * ENOUGH / 100 - 1, track.y - 3, 2, track.h + 6), c.text)
+    used = canvas.text(box._replace(h=26), shown, 22, ink, "bold", "right")
     canvas.text(Box(box.x, box.y + 3, box.w - used - 6, 24), label, 16, c.text)
     note = translate("expected, after the crisis")
     if name != "security" and board.calendar.stage == "open":
         note = translate("pledges may cost {n}", n=round(owed)) if owed else translate("nothing is pledged")
+        if name == "office" and (stakes := board.readings.stakes) is not None:
+            defeat = round(stakes.alone.office_lost)
+            note = translate("pledges may cost {n}, defeat {defeat}", n=round(owed), defeat=defeat)
+            note = note if owed else translate("a defeat would cost {n}", n=defeat)
     canvas.text(Box(box.x, box.y + 35, box.w, 18), note, 14, c.second)
     canvas.hit(f"summit.{name}", box, f"{label} {shown}", tell=partial(text.outcome_tip, board.calendar, board.readings, name))
 
 
 def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
     """Draw the steps in proportion to time, the occasions of owed pledges, and the announced crisis."""
-    c, today, steps = canvas.colours, view.game.today, board.steps
+    if board.is_night:
+        draw_night(canvas, board, box)
+        return
+    c, today, steps = canvas.colours, view.game.today, [step for step in board.steps if step.kind != "phone"]
     first, last, y = board.calendar.entry.opens, steps[-1].day, box.y + 28
     start, end = box.x + 36, box.right - CRISIS_WIDTH
 
@@ -97,6 +109,14 @@ def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
     if board.kind in ("", "call", "card"):
         canvas.disc(place(today), y, 7, c.violet if board.kind else c.gold)
     draw_crisis(canvas, board, Box(end, box.y + 6, CRISIS_WIDTH, box.h - 12))
+
+
+def draw_night(canvas: Canvas, board: Board, box: Box) -> None:
+    """Draw the scene of the last night in the place of the timeline."""
+    canvas.scene("night", Box(0, box.y, canvas.page.w, box.h - 4), 0.45)
+    words = Box(box.x, box.y + 12, box.w - CRISIS_WIDTH - 30, box.h - 22)
+    canvas.paragraph(words, board.calendar.say(board.calendar.entry.last_night), 19, canvas.colours.text, "medium")
+    draw_crisis(canvas, board, Box(box.right - CRISIS_WIDTH, box.y + 4, CRISIS_WIDTH, box.h - 12))
 
 
 def labels_of(step: Step) -> tuple[str, str]:

@@ -1,15 +1,16 @@
-"""What the calendar's screen asks at a visit, a call, a summit and on a card, and what it says between them."""
+"""What the calendar's screen asks at each kind of decision and on a card, and what it says between them."""
 
 from typing import NamedTuple
 
 from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer, AskView
 from sim.gui.date_format import format_day, short_day
-from sim.gui.i18n import translate
+from sim.gui.i18n import translate, translate_plural
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.cards import option_tile, scene_tile
-from sim.gui.screens.summit.members import line_of, quote, warnings_of
+from sim.gui.screens.summit.members import ally_scene, line_of, quote
+from sim.gui.screens.summit.slips import phone_slip, warnings_of
 from sim.gui.screens.summit.tiles import Tile
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
@@ -33,6 +34,8 @@ def pose_question(view: View, board: Board, member: str, selected: Answer | None
         return pose_card(view, board, board.card, selected)
     if board.kind == "visit":
         return pose_visit(view, board, member, selected)
+    if board.kind == "phone":
+        return pose_phone(view, board, member, selected)
     if board.call is not None:
         return pose_call(view, board, *board.call, selected)
     if board.kind == "summit":
@@ -50,10 +53,53 @@ def ruling_figure(board: Board, answer: Answer, label: str = "") -> tuple[str, s
     return text.format_shift(board.readings.ruling or 0.0, answer.after.ruling), label or translate("the ruling")
 
 
-def score_figure(board: Board, answer: Answer) -> tuple[str, str]:
-    """Return the expected score before and after an answer, with its label."""
-    before, after = board.readings.expected, board.expected_after(answer)
-    return text.format_points(before.score, after.score) if before and after else text.UNKNOWN, translate("expected score")
+def describe_veto(view: View, board: Board) -> str:
+    """Say how many noes the ruling survives, or return "" while every member has a veto."""
+    tolerated, leading = board.calendar.tolerated_noes()
+    rule = translate_plural("The ruling now survives {n} no.", "The ruling now survives {n} noes.", tolerated)
+    keeps = translate("{state} keeps its veto.", state=view.state_name(leading)) if leading else ""
+    return f"{rule} {keeps}".strip() if tolerated else ""
+
+
+def reply_label(board: Board) -> str:
+    """Return the label of a chance that includes the rival's move, or "" if it will make none."""
+    return translate("once {rival} replies", rival=board.rival()) if board.courted() else ""
+
+
+def ruling_figures(board: Board, answer: Answer) -> list[tuple[str, str]]:
+    """Return what an answer itself does to the chance of the ruling, and what the rival's move then leaves of it."""
+    own = answer.before_reply or answer.after
+    figures = [ruling_figure(board, answer._replace(after=own))]
+    if own != answer.after:
+        figures.append((percent(answer.after.ruling), reply_label(board)))
+    return figures
+
+
+def yes_figures(view: View, board: Board, answer: Answer, state: str) -> list[tuple[str, str]]:
+    """Return what an answer itself does to a member's chance of a yes; nothing if it has no vote."""
+    outlook, after = board.readings.outlook, (answer.before_reply or answer.after).odds.get(state)
+    if outlook is None or after is None or state not in outlook.odds:
+        return []
+    return [(text.format_shift(outlook.odds[state].yes, after.yes), yes_label(view, state))]
+
+
+def yes_label(view: View, state: str) -> str:
+    """Return the label of a member's chance of a yes."""
+    return translate("{state} votes yes", state=view.state_name(state))
+
+
+def describe_threat(view: View, board: Board) -> str:
+    """Say whom the rival is courting, and what getting there first costs."""
+    if not (courted := board.courted()):
+        return ""
+    values = {"rival": board.rival(), "state": view.state_name(courted)}
+    if board.approach(courted) is None:
+        return translate("{rival} is courting {state}, and you cannot prevent it.", **values)
+    threat = translate("{rival} is courting {state}, and wins it unless you go there now.", **values)
+    if board.is_night and board.allies[courted].relation == "friend":
+        return threat
+    more = percent(parameter(view, "calendar_outbid") - 1.0)
+    return f"{threat} {translate('With two suitors, it charges {share} more.', share=more)}"
 
 
 def member_tile(view: View, board: Board, member: str) -> Tile:
@@ -68,49 +114,92 @@ def member_tile(view: View, board: Board, member: str) -> Tile:
     figures = [(short_day(ask.occasions[0]), translate("may be called"))] if ask.occasions else []
     if answer is None or board.readings.outlook is None:
         return Tile(heading, quote(say(ask.entry.text)), figures, weight=WIDE)
-    before, after = board.readings.outlook.odds.get(member), answer.after.odds.get(member)
-    if before is not None and after is not None:
-        figures.insert(0, (text.format_shift(before.yes, after.yes), translate("its yes")))
-    return Tile(heading, quote(say(ask.entry.text)), [ruling_figure(board, answer), *figures], answer.id, weight=WIDE)
+    if answer.if_kept is not None:
+        figures.insert(0, (percent(answer.if_kept.ruling), translate("once it is kept")))
+    figures = [*yes_figures(view, board, answer, member), *ruling_figures(board, answer), *figures]
+    return Tile(heading, quote(say(ask.entry.text)), figures, answer.id, weight=WIDE)
 
 
 def pose_visit(view: View, board: Board, member: str, selected: Answer | None) -> Question:
     """Return a visit. The members' cards select its pledges."""
     calendar, abroad, stay = board.calendar, board.answer("visit:abroad"), board.answer("visit:stay")
-    advice = translate("Choose an ally above. A pledge wins it over today, and the bill comes only if the pledge is called.")
+    advice = translate(
+        "Choose an ally above. A pledge wins it over today. The bill comes only if the pledge is called, which has a chance of "
+        "{chance} on each of its occasions.", chance=percent(parameter(view, "calendar_call")),
+    )  # fmt: skip
     if not any(ask.status == "offered" and board.members[ask.entry.holder] for ask in board.asks):
         advice = translate("No ally has an open ask.")
-    tiles = [member_tile(view, board, member) if member else Tile(translate("Make a pledge"), advice, weight=WIDE)]
+    prompt = Tile(translate("Make a pledge"), advice, warning=describe_threat(view, board), weight=WIDE)
+    tiles = [member_tile(view, board, member) if member else prompt]
     if abroad is not None and (entry := calendar.entry.abroad) is not None:
         gain = text.format_points((stay or abroad).outcomes.independence, abroad.outcomes.independence)
         figures = [ruling_figure(board, abroad), (gain, translate("Independence").lower())]
         tiles.append(Tile(calendar.say(entry.title), calendar.say(entry.text), figures, abroad.id))
     if stay is not None:
         words = translate("You pledge nothing, and lose the visit.")
-        tiles.append(Tile(translate("Stay at home"), words, [ruling_figure(board, stay)], stay.id, weight=0.8))
-    rule = translate(
-        "After each visit, {rival} takes one open ask. A pledge is called on each of its occasions with a chance of {chance}.",
-        rival=calendar.say(calendar.entry.rival.name), chance=percent(parameter(view, "calendar_call")),
-    )  # fmt: skip
+        tiles.append(
+            Tile(translate("Stay at home"), words, [ruling_figure(board, stay, reply_label(board))], stay.id, weight=0.8)
+        )
     button = next((tile.heading for tile in tiles[1:] if selected and tile.move == selected.id), translate("Give your word"))
-    return Question(translate("You may make one visit"), tiles, rule, button)
+    return Question(translate("You may make one visit"), tiles, describe_threat(view, board) if member else "", button)
+
+
+def phone_tile(view: View, board: Board, member: str) -> Tile:
+    """Return what a member would say on the telephone. It is also the answer that dials it, if it would answer."""
+    answer, ally, name = board.approach(member), board.allies[member], view.state_name(member)
+    if answer is None:
+        return Tile(f"{name}: {phone_slip(view, board, member).label}", line_of(board, member), weight=WIDE)
+    figures, phone = yes_figures(view, board, answer, member), board.calendar.entry.allies[member].phone
+    assert phone is not None
+    if ally.relation == "friend":
+        heading, words = translate("Call in the favour"), line_of(board, member)
+        figures += yes_figures(view, board, answer, ally.sways)
+    else:
+        heading, words = board.calendar.say(phone.title), quote(board.calendar.say(phone.text))
+    return Tile(f"{name}: {heading}", words, [*figures, *ruling_figures(board, answer)], answer.id, weight=WIDE)
+
+
+def pose_phone(view: View, board: Board, member: str, selected: Answer | None) -> Question:
+    """Return a telephone call of the last night. The members' cards select whom to dial."""
+    advice = translate("Choose an ally above. One to whom you kept your word helps for nothing. The others want payment tonight.")
+    prompt = Tile(translate("Pick up the telephone"), advice, warning=describe_threat(view, board), weight=WIDE)
+    tiles = [phone_tile(view, board, member) if member else prompt]
+    if (wait := board.answer("phone:wait")) is not None:
+        words = translate("You pay nothing, and lose the call.")
+        tiles.append(Tile(translate("Call nobody"), words, [ruling_figure(board, wait, reply_label(board))], wait.id, weight=0.8))
+    button = translate("Call nobody") if selected is not None and not selected.order.whom else translate("Dial")
+    left = sum(step.kind == "phone" and not step.is_past for step in board.steps)
+    heading = translate("You have one call left") if left == 1 else translate("You may make two telephone calls")
+    return Question(heading, tiles, describe_threat(view, board) if member else "", button)
+
+
+def describe_breach(view: View, board: Board, state: str) -> str:
+    """Say what a member will do later if a pledge to it is broken."""
+    ally, parts = board.allies[state], []
+    if ally.sways:
+        parts.append(translate("It will warn {state}.", state=view.state_name(ally.sways)))
+    if ally.price is not None:
+        parts.append(translate("It will not answer your telephone in the last night."))
+    return " ".join(parts)
 
 
 def pose_call(view: View, board: Board, ask: AskView, scene: str, selected: Answer | None) -> Question:
     """Return a call: its scene, and what keeping and breaking the pledge do."""
     holder, keep, refuse = view.state_name(ask.entry.holder), board.answer("call:keep"), board.answer("call:break")
-    tiles = [Tile(f"{holder}: {board.calendar.say(ask.entry.title)}", scene, weight=1.35, hue="violet")]
+    picture = ally_scene(board, ask.entry.holder)
+    tiles = [Tile(f"{holder}: {board.calendar.say(ask.entry.title)}", scene, weight=1.35, hue="violet", scene=picture)]
     if keep is not None and refuse is not None:
         broken = [
             translate("Breaks your word to: {state}", state=view.state_name(state)) for state in dict.fromkeys(ask.conflicts)
         ]
         warning = " · ".join((*warnings_of(view, board, ask._replace(conflicts=())), *broken))
-        figures = [ruling_figure(board, keep), score_figure(board, keep)]
-        tiles.append(Tile(translate("Keep your word"), text.describe_bill(ask.entry.bill), figures, keep.id, warning))
-        words = translate("You pay nothing. {state} takes back the support that the pledge won.", state=holder)
-        tiles.append(
-            Tile(translate("Break your word"), words, [ruling_figure(board, refuse), score_figure(board, refuse)], refuse.id)
-        )
+        words, ally = text.describe_bill(ask.bill) + ".", board.allies[ask.entry.holder]
+        if ally.price is not None and ally.relation != "friend":
+            words += " " + translate("It will owe you a favour in the last night.")
+        tiles.append(Tile(translate("Keep your word"), words, [ruling_figure(board, keep)], keep.id, warning))
+        figures = [ruling_figure(board, refuse), *yes_figures(view, board, refuse, ask.entry.holder)]
+        later = describe_breach(view, board, ask.entry.holder)
+        tiles.append(Tile(translate("Break your word"), translate("You pay nothing."), figures, refuse.id, later))
     button = next((tile.heading for tile in tiles if selected and tile.move == selected.id), translate("Give your answer"))
     rule = translate("A thing that is pledged twice can be delivered only once.") if ask.conflicts else ""
     return Question(translate("{state} calls in your pledge", state=holder), tiles, rule, button)

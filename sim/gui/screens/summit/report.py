@@ -9,7 +9,7 @@ from sim.gui.screens.common.icons import signed
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.cards import result_tile
 from sim.gui.screens.summit.members import VOTE_WORDS
-from sim.gui.screens.summit.questions import parameter, ruling_figure
+from sim.gui.screens.summit.questions import parameter, ruling_figure, ruling_figures, yes_figures, yes_label
 from sim.gui.screens.summit.tiles import Tile
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
@@ -27,7 +27,7 @@ class Report:
         self.votes = {one.state: one.subject for one in followed if one.kind == "summit vote" and one.subject in VOTE_WORDS}
         self.votes = {state: self.votes[state] for state in before.members if state in self.votes}
         self.followed = [one for one in followed if one.kind != "summit vote"]
-        self.steps = len(self.votes) + len(self.tiles(view, before))
+        self.steps = len(self.votes) + len(self.tiles(view))
         self.revealed = 1
 
     @property
@@ -48,20 +48,26 @@ class Report:
         """Return the votes that have been revealed."""
         return dict([*self.votes.items()][: self.revealed])
 
-    def tiles(self, view: View, now: Board) -> list[Tile]:
-        """Return all tiles in order. `now` is the position after the answer."""
+    def tiles(self, view: View) -> list[Tile]:
+        """Return all tiles in order."""
         if self.before.card is not None:
             return [result_tile(view, self.before, self.before.card, self.answer)]
         tiles, calendar, released = [], self.before.calendar, []
         if self.answer.id == "visit:stay":
             tiles.append(Tile(translate("You stay at home"), translate("You pledge nothing, and lose the visit.")))
+        elif self.answer.id == "phone:wait":
+            tiles.append(Tile(translate("You call nobody"), translate("You pay nothing, and lose the call.")))
         for one in self.followed:
             if one.kind == "pledge released":
                 released.append(f"{view.state_name(one.state)}: {calendar.say(calendar.entry.asks[one.subject].title)}")
             elif one.kind == "visit abroad" and (entry := calendar.entry.abroad) is not None:
-                tiles.append(Tile(calendar.say(entry.title), calendar.say(entry.text), [ruling_figure(self.before, self.answer)]))
+                tiles.append(Tile(calendar.say(entry.title), calendar.say(entry.text), [self.own_ruling()]))
+            elif one.kind in ("ask taken", "rival outbid", "rival phoned"):
+                tiles.append(self.rival_tile(view, one))
+            elif one.kind in ("favour called", "price paid"):
+                tiles.append(self.phone_tile(view, one))
             elif one.state:
-                tiles += self.ask_tiles(view, one, now)
+                tiles += self.ask_tiles(view, one)
             else:
                 tiles.append(self.motion_tile(view, one))
         if released:
@@ -87,21 +93,19 @@ class Report:
         cost = signed(-parameter(view, "calendar_rebuff"), 0), translate("Office").lower()
         return Tile(translate("The motion fails"), title, [cost], warning=why, hue="danger")
 
-    def ask_tiles(self, view: View, one: Consequence, now: Board) -> list[Tile]:
-        """Return the tiles of a pledge that was made, kept or broken, or of an ask that the rival took."""
+    def ask_tiles(self, view: View, one: Consequence) -> list[Tile]:
+        """Return the tiles of a pledge that was made, kept or broken."""
         calendar, state = self.before.calendar, view.state_name(one.state)
         ask, say, figures = calendar.entry.asks[one.subject], calendar.say, self.yes_figures(view, one.state)
+        bill = text.describe_bill(next(shown.bill for shown in self.before.asks if shown.id == one.subject))
         if one.kind == "pledge made":
-            words = translate("{ask}. If it is called: {bill}.", ask=say(ask.title), bill=text.describe_bill(ask.bill))
+            words = translate("{ask}. If it is called: {bill}.", ask=say(ask.title), bill=bill)
             heading = translate("{state} has your word", state=state)
-            return [Tile(heading, words, [*figures, ruling_figure(self.before, self.answer)], hue="violet")]
-        if one.kind == "ask taken":
-            return [self.rival_tile(view, one, now)]
+            return [Tile(heading, words, [*figures, self.own_ruling()], hue="violet")]
         if one.kind == "pledge broken":
+            figures += self.yes_figures(view, self.before.allies[one.state].sways)
             return [Tile(f"{state}: {translate('You broke your word')}", say(ask.broken), figures, hue="danger")]
-        tiles = [
-            Tile(f"{state}: {translate('You kept your word')}", say(ask.kept), warning=text.describe_bill(ask.bill), hue="good")
-        ]
+        tiles = [Tile(f"{state}: {translate('You kept your word')}", say(ask.kept), warning=bill, hue="good")]
         if ask.offends is not None and self.before.members.get(ask.offends):
             heading = translate("{state} turns away", state=view.state_name(ask.offends))
             tiles.append(
@@ -109,27 +113,40 @@ class Report:
             )
         return tiles
 
-    def rival_tile(self, view: View, one: Consequence, now: Board) -> Tile:
-        """Return the rival's reply, with what it undid of the visit."""
-        calendar, between, after = self.before.calendar, self.answer.after, now.readings.outlook
-        ask, figures = calendar.entry.asks[one.subject], []
-        if after is not None and after != self.before.readings.outlook:  # the forecast of the new position has arrived
-            if one.state in between.odds and one.state in after.odds:
-                figures.append(
-                    (text.format_shift(between.odds[one.state].yes, after.odds[one.state].yes), yes_label(view, one.state))
-                )
-            figures.append((text.format_shift(between.ruling, after.ruling), translate("the ruling")))
-        words = translate("{taken}. You can no longer pledge: {ask}.", taken=calendar.say(ask.taken), ask=calendar.say(ask.title))
-        return Tile(translate("{rival} replies", rival=calendar.say(calendar.entry.rival.name)), words, figures, hue="bad")
+    def rival_tile(self, view: View, one: Consequence) -> Tile:
+        """Return the rival's move, with what it undid of the player's."""
+        calendar, values = self.before.calendar, {"rival": self.before.rival(), "state": view.state_name(one.state)}
+        if one.kind == "rival outbid":
+            words = translate("You got there first. {state} sends its other suitor away.", state=values["state"])
+            return Tile(translate("{rival} is outbid", rival=values["rival"]), words, hue="good")
+        between, after, figures = self.answer.before_reply or self.answer.after, self.answer.after, []
+        if one.state in between.odds and one.state in after.odds:
+            shift = text.format_shift(between.odds[one.state].yes, after.odds[one.state].yes)
+            figures.append((shift, yes_label(view, one.state)))
+        figures.append((text.format_shift(between.ruling, after.ruling), translate("the ruling")))
+        if one.kind == "rival phoned":
+            words = translate("{state} is on another line for a long time.", state=values["state"])
+        else:
+            ask, say = calendar.entry.asks[one.subject], calendar.say
+            words = translate("{taken}. You can no longer pledge: {ask}.", taken=say(ask.taken), ask=say(ask.title))
+        return Tile(translate("{rival} replies", rival=values["rival"]), words, figures, hue="bad")
+
+    def phone_tile(self, view: View, one: Consequence) -> Tile:
+        """Return what came of a telephone call."""
+        calendar, name = self.before.calendar, view.state_name(one.state)
+        phone, ally = calendar.entry.allies[one.state].phone, self.before.allies[one.state]
+        assert phone is not None and ally.price is not None
+        figures = self.yes_figures(view, one.state)
+        if one.kind == "favour called":
+            figures += [*self.yes_figures(view, ally.sways), self.own_ruling()]
+            return Tile(translate("{state} returns the favour", state=name), calendar.say(phone.favour), figures, hue="good")
+        heading, bill = f"{name}: {calendar.say(phone.title)}", text.describe_bill(ally.price)
+        return Tile(heading, calendar.say(phone.paid), [*figures, self.own_ruling()], warning=bill, hue="violet")
+
+    def own_ruling(self) -> tuple[str, str]:
+        """Return what the answer did to the chance of the ruling before the rival moved."""
+        return ruling_figures(self.before, self.answer)[0]
 
     def yes_figures(self, view: View, state: str) -> list[tuple[str, str]]:
-        """Return what the answer did to a member's chance of a yes; nothing if it has no vote."""
-        outlook, after = self.before.readings.outlook, self.answer.after.odds.get(state)
-        if outlook is None or after is None or state not in outlook.odds:
-            return []
-        return [(text.format_shift(outlook.odds[state].yes, after.yes), yes_label(view, state))]
-
-
-def yes_label(view: View, state: str) -> str:
-    """Return the label of a member's chance of a yes."""
-    return translate("{state} votes yes", state=view.state_name(state))
+        """Return what the answer did to a member's chance of a yes."""
+        return yes_figures(view, self.before, self.answer, state)

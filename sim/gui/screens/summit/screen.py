@@ -1,4 +1,4 @@
-"""The calendar's screen: one layout for visits, calls, summits and cards, on which time also passes between them.
+"""The calendar's screen: one layout for visits, calls, summits, cards and the last night, on which time also passes between them.
 
 The left and right arrows or the number keys select an answer, Enter gives it, and Enter or Space goes on.
 """
@@ -17,7 +17,7 @@ from sim.gui.screens.summit.board import Board, read_board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.screens.summit.header import draw_header, draw_timeline, title_of
 from sim.gui.screens.summit.members import draw_member
-from sim.gui.screens.summit.questions import Question, pose_question
+from sim.gui.screens.summit.questions import Question, describe_veto, pose_question
 from sim.gui.screens.summit.report import BEAT, Report
 from sim.gui.screens.summit.tiles import GAP, draw_tile, place_tiles
 from sim.gui.view_state import CALENDAR, NOTE_SECONDS, View
@@ -110,11 +110,11 @@ class SummitScreen:
     # -- input --------------------------------------------------------------------------------------------------------
     def moves(self, board: Board) -> list[str]:
         """Return the move ids of the answers in the order in which they are shown."""
-        pledges = [f"visit:pledge:{state}" for state in board.members if board.answer(f"visit:pledge:{state}")]
-        return [*pledges, *(tile.move for tile in pose_question(self.view, board, "", None).tiles if tile.move)]
+        approaches = [answer.id for state in board.members if (answer := board.approach(state))]
+        return [*approaches, *(tile.move for tile in pose_question(self.view, board, "", None).tiles if tile.move)]
 
     def select(self, move: str) -> None:
-        """Select an answer. A pledge also brings up its holder's words."""
+        """Select an answer. One that goes to a member also brings up its words."""
         answer = self.board.answer(move) if self.board is not None else None
         self.selected = move if answer is not None else ""
         if answer is not None and answer.order.whom:
@@ -205,19 +205,20 @@ class SummitScreen:
         after = board.expected_after(selected) if selected is not None and not selected.votes else None
         title = title_of(report.before if report is not None else board)
         stay("header", canvas.page._replace(h=HEADER), partial(draw_header, canvas, view, board, title, after, header))
-        stay("timeline", timeline, partial(draw_timeline, canvas, view, board, timeline))
+        stay("timeline", timeline._replace(x=0, w=canvas.page.w), partial(draw_timeline, canvas, view, board, timeline))
         boxes = cards._replace(x=page.x + (page.w - cards.w) / 2).columns(len(board.members), GAP)
         for member, box in zip(board.members, boxes, strict=True):
             stay(member, box, partial(self.draw_card, canvas, board, member, box, selected, votes.get(member, "")))
         stay("question", lower, partial(self.draw_question, canvas, board, lower), tuple(one.text for one in view.messages))
 
     def draw_card(self, canvas: Canvas, board: Board, member: str, box: Box, selected: Answer | None, vote: str) -> None:
-        """Draw a member's card. At a visit, pressing it selects the pledge."""
-        is_on = self.selected == f"visit:pledge:{member}" if board.kind else self.member == member and self.report is None
+        """Draw a member's card. Pressing it selects the pledge or the telephone call, if there is one."""
+        move = answer.id if (answer := board.approach(member)) else ""
+        is_on = bool(move) and self.selected == move if board.kind else self.member == member and self.report is None
         if draw_member(canvas, self.view, board, member, box, selected, is_on, vote) and self.report is None:
             self.member = member
-            if board.kind == "visit":
-                self.choose(canvas.ui, f"visit:pledge:{member}")
+            if board.kind in ("visit", "phone"):
+                self.choose(canvas.ui, move)
 
     def choose(self, ui: Ui, move: str) -> None:
         """Select the answer of a pressed card or tile. The focus is released, so that the next Enter gives the answer."""
@@ -228,7 +229,7 @@ class SummitScreen:
     def question(self, board: Board) -> tuple[Question, int]:
         """Return the lower part of the screen, and how many of its tiles are shown."""
         report = self.report
-        if report is None or self.board is None:
+        if report is None:
             question = pose_question(self.view, board, self.member, board.answer(self.selected))
             return question, len(question.tiles)
         is_counting = report.revealed <= len(report.votes)
@@ -236,7 +237,7 @@ class SummitScreen:
         button = translate("Go on") if report.is_complete else translate("Show all")
         if is_counting:
             return Question(heading, [report.tabled_tile()], "", button), 1
-        return Question(heading, report.tiles(self.view, self.board), "", button), report.revealed - len(report.votes)
+        return Question(heading, report.tiles(self.view), "", button), report.revealed - len(report.votes)
 
     def draw_question(self, canvas: Canvas, board: Board, box: Box) -> None:
         """Draw the heading with the chance of the ruling, the tiles, and the buttons."""
@@ -254,7 +255,8 @@ class SummitScreen:
         main, side = Box(box.right - 340, row.bottom + 10, 340, 42), Box(box.x, row.bottom + 14, 84, 34)
         refusals = [one.text for one in view.messages if one.kind == "refusal"]
         note = Box(side.right + 200, main.y + 6, main.x - side.right - 216, main.h)
-        canvas.paragraph(note, refusals[-1] if refusals else question.rule, 15, c.danger if refusals else c.second)
+        rule = question.rule or describe_veto(view, board)
+        canvas.paragraph(note, refusals[-1] if refusals else rule, 15, c.danger if refusals else c.second)
         is_unanswered = self.report is None and bool(board.kind) and board.answer(self.selected) is None
         reason = translate("Choose an answer first: click it, or use the arrow keys.") if is_unanswered else ""
         if canvas.button("summit.confirm", main, question.button, is_main=True, reason=reason):

@@ -11,6 +11,7 @@ GAP = 12.0
 LONGEST_LINE = 760.0
 FIGURES = 44.0
 """The height of a tile's figures with their labels."""
+SCENE_DIM = 0.72
 
 
 class Tile(NamedTuple):
@@ -21,6 +22,7 @@ class Tile(NamedTuple):
         move: The move id of the answer that it selects, or "".
         weight: Its width relative to the others in its row.
         hue: The name of the colour of its heading.
+        scene: The illustration behind a tile that is not an answer, or "".
     """
 
     heading: str
@@ -30,6 +32,7 @@ class Tile(NamedTuple):
     warning: str = ""
     weight: float = 1.0
     hue: str = "text"
+    scene: str = ""
 
 
 def place_tiles(tiles: Sequence[Tile], row: Box) -> list[Box]:
@@ -47,6 +50,8 @@ def draw_tile(canvas: Canvas, tile: Tile, box: Box, is_on: bool) -> bool:
     hit = canvas.hit(f"summit.answer.{tile.move}", box, tile.heading, is_on) if tile.move else None
     if hit is None:
         canvas.box(box, c.panel, 8, c.line if tile.hue == "text" else mix_colours(c.panel, hue, 0.6))
+        if tile.scene:
+            canvas.scene(tile.scene, box.inset(1, 1), SCENE_DIM, 7)
     elif is_on:
         canvas.box(box, mix_colours(c.bar, c.gold, 0.11), 8, c.gold, 2)
     else:

@@ -6,7 +6,8 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.theme import mix_colours
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
-from sim.gui.screens.summit.members import ROOMY, STATUS_HUES, STATUS_WORDS, VOTE_HUES, VOTE_WORDS, line_of
+from sim.gui.screens.summit.members import ROOMY, VOTE_HUES, VOTE_WORDS, line_of
+from sim.gui.screens.summit.slips import STATUS_HUES, STATUS_WORDS
 from sim.gui.screens.voting.council_members import face_of
 from sim.gui.view_state import View
 

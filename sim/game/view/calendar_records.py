@@ -1,0 +1,136 @@
+"""The records in which a seat reads its calendar (`sim.game.view.calendar`)."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import NamedTuple
+
+from sim.orders.order import Order
+from sim.scenario.models.calendars import AskEntry, BillEntry
+from sim.script import goals
+from sim.vocab.calendars import FULL
+
+ENOUGH = FULL * goals.ENOUGH
+"""The points from which an outcome counts as won."""
+
+
+class Outcomes(NamedTuple):
+    """The three things that a calendar scores, each from 0 to 100."""
+
+    security: float
+    office: float
+    independence: float
+
+    @property
+    def score(self) -> float:
+        """Their mean."""
+        return sum(self) / len(self)
+
+
+class Odds(NamedTuple):
+    """A member's chances of a yes and of a no. The rest is abstention."""
+
+    yes: float
+    no: float
+
+
+class Outlook(NamedTuple):
+    """What the council would do if the crisis came today: the chances of the ruling and of troops, and each ally's odds."""
+
+    ruling: float
+    troops: float
+    odds: Mapping[str, Odds]
+
+
+class AskView(NamedTuple):
+    """An ask that has been shown.
+
+    Attributes:
+        status: One of `calendars.ASK_STATUSES`.
+        occasions: The days on which it can still be called.
+        conflicts: The other members to which the same thing is owed.
+        bill: What keeping it costs, which is more than its entry says if the rival was outbid for it.
+    """
+
+    id: str
+    entry: AskEntry
+    status: str
+    since: date
+    occasions: tuple[date, ...]
+    conflicts: tuple[str, ...]
+    bill: BillEntry
+
+
+class Ally(NamedTuple):
+    """What a member remembers, and what it would say on the telephone.
+
+    Attributes:
+        relation: One of `calendars.RELATIONS`.
+        sways: The ally that listens to it, or "".
+        is_courted: Whether the rival goes to it after today's visit or telephone call.
+        change_of_mind: How its stance moved when the last night began, in logits.
+        has_spoken: Whether it has been telephoned in that night.
+        price: What it charges for a telephone call unless it is a friend; None if it cannot be telephoned.
+    """
+
+    relation: str
+    sways: str
+    is_courted: bool
+    change_of_mind: float
+    has_spoken: bool
+    price: BillEntry | None
+
+
+class Step(NamedTuple):
+    """A visit, a summit, a telephone call or the crisis, on the timeline."""
+
+    day: date
+    kind: str
+    title: str
+    is_past: bool
+
+
+class Answer(NamedTuple):
+    """An answer to today's decision.
+
+    Attributes:
+        id: Its move id, such as `visit:pledge:RUS`, `call:keep`, `summit:table:observers` or `phone:dial:RUS`.
+        subject: The id of the ask or motion that it is about, or "".
+        after: The outlook if it is made and, at a summit, passes. It includes the move that the rival has shown.
+        outcomes: The outcomes then. A pledge's bill is not in them until it is kept.
+        passes: The chance that a summit's motion is adopted; otherwise 1.
+        votes: Each ally's odds on a summit's motion.
+        before_reply: The outlook before the rival's move; None unless it is a visit or a telephone call.
+        if_kept: For a pledge that crosses a red line or is made twice, the outlook once it is kept; otherwise None.
+    """
+
+    id: str
+    order: Order
+    subject: str
+    after: Outlook
+    outcomes: Outcomes
+    passes: float
+    votes: Mapping[str, Odds]
+    before_reply: Outlook | None = None
+    if_kept: Outlook | None = None
+
+
+class Prospects(NamedTuple):
+    """The outlook and the answers of one position. `decision` is the serial of the decision that they answer, or 0."""
+
+    decision: int
+    outlook: Outlook
+    answers: tuple[Answer, ...]
+
+
+class Consequence(NamedTuple):
+    """Something that followed an answer.
+
+    Attributes:
+        kind: The name of its event, such as `ask taken`.
+        state: The member or outside power concerned, or "".
+        subject: The id of its ask or motion, a member's vote as one of `kinds.CHOICES`, or "".
+    """
+
+    kind: str
+    state: str
+    subject: str

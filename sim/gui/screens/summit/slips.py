@@ -1,0 +1,92 @@
+"""The box on a member's card: what it asks or is owed, or in the last night what it would say on the telephone."""
+
+from typing import NamedTuple
+
+from sim.game.view.calendar import AskView
+from sim.gui.i18n import translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.theme import mix_colours
+from sim.gui.screens.common.calendar_text import describe_bill
+from sim.gui.screens.summit.board import Board
+from sim.gui.screens.summit.canvas import Canvas
+from sim.gui.view_state import View
+
+STATUS_WORDS = {
+    "offered": "Asks", "owed": "You pledged", "kept": "You kept your word", "broken": "You broke your word",
+    "released": "No longer owed",
+}  # fmt: skip
+STATUS_HUES = {"offered": "second", "owed": "violet", "kept": "good", "broken": "danger", "taken": "bad", "released": "third"}
+
+
+class Slip(NamedTuple):
+    """The contents of the box. `hue` is the name of a colour, which also fills the box if it `is_marked`."""
+
+    label: str
+    hue: str
+    title: str = ""
+    detail: str = ""
+    warning: str = ""
+    is_live: bool = False
+    is_marked: bool = False
+
+
+def warnings_of(view: View, board: Board, ask: AskView) -> list[str]:
+    """Return whose red line keeping an ask crosses, and who else is owed the same thing."""
+    offended = [ask.entry.offends] if board.members.get(ask.entry.offends or "") else []
+    return [
+        *(translate("Crosses a red line: {state}", state=view.state_name(state)) for state in offended),
+        *(translate("Also pledged to: {state}", state=view.state_name(state)) for state in dict.fromkeys(ask.conflicts)),
+    ]
+
+
+def ask_slip(view: View, board: Board, state: str) -> Slip:
+    """Return what a member asks or is owed, with its bill."""
+    ask, say = board.main_ask(state), board.calendar.say
+    if ask is None:
+        return Slip("", "third", translate("Asks for nothing"))
+    title, hue = say(ask.entry.title), STATUS_HUES[ask.status]
+    if ask.status == "taken":
+        return Slip(translate("Taken by {rival}", rival=board.rival()), hue, title, say(ask.entry.taken))
+    slip = Slip(translate(STATUS_WORDS[ask.status]), hue, title)
+    if ask.status not in ("offered", "owed"):
+        return slip
+    slip = slip._replace(is_live=True, is_marked=ask.status == "owed")
+    if not ask.occasions and (board.call is None or board.call[0] != ask):
+        return slip._replace(detail=translate("Can no longer be called"))
+    return slip._replace(detail=describe_bill(ask.bill), warning=" · ".join(warnings_of(view, board, ask)))
+
+
+def phone_slip(view: View, board: Board, state: str) -> Slip:
+    """Return what telephoning a member would cost."""
+    ally = board.allies[state]
+    if ally.has_spoken:
+        return Slip(translate("You have spoken"), "good", translate("It takes no second call"))
+    if ally.relation == "betrayed":
+        return Slip(translate("Does not answer"), "danger", translate("You broke your word"))
+    if ally.price is None or not board.members[state] or (phone := board.calendar.entry.allies[state].phone) is None:
+        return Slip(translate("Does not answer"), "third")
+    if ally.relation == "friend":
+        also = translate("It will also speak to: {state}", state=view.state_name(ally.sways)) if ally.sways else ""
+        return Slip(translate("You kept your word"), "good", translate("Owes you a favour"), also, is_live=True, is_marked=True)
+    return Slip(translate("Its price"), "second", board.calendar.say(phone.title), describe_bill(ally.price), is_live=True)
+
+
+def read_slip(view: View, board: Board, state: str) -> Slip:
+    """Return the box of a member, marked if the rival is courting it."""
+    slip = phone_slip(view, board, state) if board.is_night and board.call is None else ask_slip(view, board, state)
+    if board.courted() != state:
+        return slip
+    return slip._replace(label=translate("{rival} is bidding", rival=board.rival()), hue="bad", is_marked=True)
+
+
+def draw_slip(canvas: Canvas, slip: Slip, shift: str, box: Box) -> None:
+    """Draw the box. `shift` is what going to the member does for the ruling, or ""."""
+    c, inner, hue = canvas.colours, box.inset(9, 6), getattr(canvas.colours, slip.hue)
+    canvas.box(box, mix_colours(c.bar, hue, 0.16) if slip.is_marked else c.bar, 6, hue if slip.is_marked else c.edge)
+    used = 6 + canvas.text(Box(inner.x + 40, inner.y, inner.w - 40, 17), shift, 15, c.gold, "bold", "right") if shift else 0.0
+    canvas.text(Box(inner.x, inner.y, inner.w - used, 17), slip.label.upper(), 12, hue, "bold")
+    title = Box(inner.x, inner.y + 19, inner.w, (inner.h - 19) * 0.52)
+    y = title.y + 2 + canvas.paragraph(title, slip.title, 17, c.text if slip.is_live else c.third, "medium")
+    rest = Box(inner.x, y, inner.w, box.bottom - y - 2)
+    used = canvas.paragraph(rest._replace(h=rest.h / 2) if slip.warning else rest, slip.detail, 14, c.second)
+    canvas.paragraph(Box(rest.x, y + used, rest.w, rest.h - used), slip.warning, 14, c.bad)
