@@ -169,6 +169,10 @@ class MotionFork:
         world.proposals["organ"][slot] = self.proposal.organ
         return MotionFork(space, self.setting, int(world.proposals["serial"][slot]))
 
+    def is_seated(self, state: int) -> bool:
+        """Return whether the state with this index sits in the body that votes, even if it is barred from this vote."""
+        return bool(self.bars[state, 1] >= 0)
+
     def votes(self) -> list[int]:
         """Return the indices of the states that have a vote."""
         return [int(state) for state in np.flatnonzero((self.bars[:, 1] >= 0) & (self.bars[:, 0] == kinds.NO_REASON))]

@@ -23,6 +23,8 @@ def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
     place = game.names.state(seat)
     fork = MotionFork(game.seen_by(seat), game.setting, serial)
     motion, yes, no = fork.proposal, kinds.CHOICES.index("yes"), kinds.CHOICES.index("no")
+    if not fork.is_seated(place):  # it has been suspended or has left since the motion was tabled
+        return False
     if motion.claim or place in (int(motion.proposer), int(motion.target)) or game.promises_on(serial, seat):
         return True
     is_routine = deals.NO_BUSINESS < motion.business < deals.AMENDMENT

@@ -4,8 +4,11 @@ import numpy as np
 import pytest
 
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
+from sim.game.turns.copies import copy_of
 from sim.game.turns.search import Search
 from sim.game.turns.table import Table
+from sim.game.turns.votes import is_worth_asking
+from sim.vocab import kinds
 
 NO_FIGHTS = ("hand", "card", "decision", "vote")
 
@@ -18,6 +21,16 @@ def january(seed: int = 1) -> Table:
 def test_a_baseline_plays_a_whole_game_reproducibly(make):
     first, second = (january().play_out(make()) for _ in range(2))
     assert first.game.is_over and first.game.digest() == second.game.digest()
+
+
+def test_a_seat_that_is_suspended_while_a_motion_is_open_is_not_asked_to_vote_on_it():
+    table = january()
+    while table.question.kind != "vote":
+        table.play(judgement(table))
+    game, serial = table.game, table.question.turn.subject
+    assert is_worth_asking(game, "KAZ", serial)
+    game.space.world.seats["status"][game.snapshot.focus, game.names.state("KAZ")] = kinds.SUSPENDED
+    assert not is_worth_asking(copy_of(game), "KAZ", serial)
 
 
 def test_looking_ahead_leaves_the_game_alone_and_pairs_its_futures():

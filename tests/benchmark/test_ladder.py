@@ -1,0 +1,56 @@
+"""The featured starts reward skill: idling does not win them, and suite v2 ranks the baselines."""
+
+from functools import cache
+from statistics import fmean
+
+import pytest
+
+from sim.benchmark.agents import Agent
+from sim.benchmark.games import Task, play
+from sim.benchmark.suites import SUITES
+from sim.benchmark.summary import Estimate
+from sim.gui.screens.flow.featured_starts import featured_starts
+
+CASES = SUITES["v2"].cases
+
+
+@cache
+def score(player: str, game: int) -> float:
+    return play(Task(Agent(player), CASES[game])).score
+
+
+def lead(better: str, worse: str, games: int) -> Estimate:
+    return Estimate.of([score(better, game) - score(worse, game) for game in range(games)])
+
+
+def test_the_menus_first_start_is_not_won_by_idling():
+    """The bound allows for the sample: the mean must not lie clearly above half of the points."""
+    games = [game for game, case in enumerate(CASES) if case.scenario == featured_starts()[0].world.id][:12]
+    idle = Estimate.of([score("autopilot", game) for game in games])
+    assert idle.mean - idle.margin <= 50 and idle.mean < 55
+
+
+def test_judgement_beats_passing():
+    assert lead("judgement", "autopilot", 24).mean > 0
+
+
+@pytest.mark.release
+def test_idling_averages_at_most_half_of_the_points_in_every_start():
+    for start in featured_starts():
+        assert fmean(score("autopilot", game) for game, case in enumerate(CASES) if case.scenario == start.world.id) <= 50
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("worse", "better"),
+    [
+        pytest.param(
+            "random", "autopilot", marks=pytest.mark.xfail(reason="random play scores as much as passing", strict=False)
+        ),
+        ("autopilot", "judgement"),
+        ("judgement", "planner"),
+    ],
+)
+def test_each_baseline_leads_the_one_below_by_more_than_its_interval(worse, better):
+    found = lead(better, worse, len(CASES))
+    assert found.mean > found.margin
