@@ -32,12 +32,14 @@ GAP = 14.0
 def rules_of(start: FeaturedStart) -> list[tuple[str, str, str]]:
     """Return the icon, title and text of each rule, in the order in which the player meets them."""
     visits, summits = sum(len(act.visits) for act in start.acts), len(start.acts)
-    pledge = translate("Each ally asks for something. Pledge it, and that ally warms to you at once. Then your rival moves.")
+    pledge = translate("Each ally asks for something. Pledge it, and that ally warms to you. Your rival bids for allies too.")
     call = translate("A pledge may be called. Keep it and pay the bill, or break it and lose what it won you.")
     summit = translate("Table a motion that makes the last vote easier. If it fails, your standing at home suffers.")
     ruling = translate(
         "For troops to come, the council must {ruling}. One veto can stop that.", ruling=localised_name(start.crisis.ruling)
     )
+    if start.has_last_night:
+        ruling += " " + translate("The night before, you can telephone allies.")
     return [
         ("plane", translate_plural("{n} visit", "{n} visits", visits), pledge),
         ("hand-coins", translate("The bills"), call),

@@ -37,6 +37,8 @@ if TYPE_CHECKING:
 
 PANELS, BUTTONS, GAP = 192.0, 46.0, 12.0
 """The heights of the row of outcomes and of the buttons, and the gap between all parts."""
+ENOUGH_GAMES = 25
+"""The number of the ministers' games from which a verdict is given, while the rest are still being played."""
 LISTED = 6
 """The most endings that the list has room for."""
 
@@ -100,16 +102,20 @@ class CalendarEnding:
         draw_scene(ui, bookmark_scene(self.game.scenario, self.game.setup.bookmark, self.seat), head, 0, 0.62, NIGHT, 0.5)
         row = Box((screen.w - wide) / 2, head.bottom + 4 * k, wide, PANELS * k)
         endings = Box(row.right - 300 * k, row.y - GAP - 150 * k, 300 * k, 150 * k)
-        self.draw_title(ui, Box(row.x, head.bottom - 150 * k, endings.x - row.x - 2 * GAP, 150 * k))
-        self.draw_endings(ui, endings)
         score, goals = row._replace(w=wide * 0.46), self.review.yours.goals
-        draw_score(ui, score, score_steps(self.review, self.expected, self.ministers), self.verdict(is_comparing))
-        outcomes = row._replace(x=score.right + GAP, w=wide - score.w - GAP)
-        for goal, part in zip(goals, outcomes.columns(len(goals), GAP), strict=True):
-            self.draw_outcome(ui, goal, part)
+        outcomes = row._replace(x=score.right + GAP, w=wide - score.w - GAP).columns(len(goals), GAP)
         buttons = Box(row.x, screen.h - (BUTTONS + 16) * k, wide, BUTTONS * k)
-        draw_allies(ui, self.queries, self.review, Box(row.x, row.bottom + GAP, wide, buttons.y - row.bottom - 2 * GAP))
-        self.draw_buttons(ui, buttons)
+        allies = Box(row.x, row.bottom + GAP, wide, buttons.y - row.bottom - 2 * GAP)
+        parts = [
+            partial(self.draw_title, ui, Box(row.x, head.bottom - 150 * k, endings.x - row.x - 2 * GAP, 150 * k)),
+            partial(self.draw_endings, ui, endings),
+            partial(draw_score, ui, score, score_steps(self.review, self.expected, self.ministers), self.verdict(is_comparing)),
+            *(partial(self.draw_outcome, ui, goal, part) for goal, part in zip(goals, outcomes, strict=True)),
+            partial(draw_allies, ui, self.queries, self.review, allies),
+            partial(self.draw_buttons, ui, buttons),
+        ]
+        for draw in parts[: ui.unfold("ending", 1 + len(parts)) - 1]:  # the picture has the first frame to itself
+            draw()
         if ui.take("escape"):
             self.app.pop()
 
@@ -174,7 +180,7 @@ class CalendarEnding:
 
     def verdict(self, is_comparing: bool) -> str:
         """Return the line below the scores."""
-        if is_comparing:
+        if is_comparing and (self.ministers is None or len(self.ministers.scores) < ENOUGH_GAMES):
             return translate("Replaying with your ministers alone …")
         if self.error or self.expected is None:
             return self.error

@@ -84,7 +84,7 @@ def meaning_of(step: ScoreStep) -> str:
     if step.id == "expected":
         return translate(
             "The mean of rehearsals from the first morning of the crisis, with and without allied troops, weighted by their "
-            "chance. It says most about your play, although calls and summits were partly chance too."
+            "chance. It says most about your play, although chance had a part before the crisis too."
         )
     return translate("The mean of the three outcomes, after the last vote, the fight and your decisions in it.")
 

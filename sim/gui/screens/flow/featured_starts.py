@@ -35,6 +35,7 @@ class FeaturedStart(NamedTuple):
     crisis: AnnouncedCrisis
     acts: tuple[ActEntry, ...]
     endings: tuple[str, ...]
+    has_last_night: bool
 
 
 def _read(id: str, sections: tuple[str, ...]) -> dict[str, Any]:
@@ -67,7 +68,7 @@ def _start_of(id: str) -> FeaturedStart | None:
                 WorldTitle(id, data.get("title", id), data.get("summary")), calendar["state"], name,
                 BookmarkEntry.model_validate(mark), RivalEntry.model_validate(calendar.get("rival")),
                 AnnouncedCrisis.model_validate(calendar.get("crisis")), tuple(map(ActEntry.model_validate, calendar["acts"])),
-                tuple(data.get("endings", ())),
+                tuple(data.get("endings", ())), "last_night" in calendar,
             )  # fmt: skip
     return None
 
