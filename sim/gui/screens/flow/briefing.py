@@ -17,6 +17,7 @@ from sim.gui.kit.widgets import button
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.card_text import story_text
 from sim.gui.screens.flow.featured_starts import TUTORIAL, FeaturedStart
+from sim.gui.screens.flow.fitted_text import draw_fitted
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.routes import game_screen
@@ -106,7 +107,7 @@ class Briefing(Loading):
         ui.icon(icon, inner.x, inner.y + 2 * k, 22 * k, c.gold)
         room = inner.w - 32 * k
         ui.text(inner.x + 32 * k, inner.y, title, ui.fitting(title, 20 * k, room, "bold"), c.text, "bold", most=room)
-        ui.paragraph(inner._replace(y=inner.y + 36 * k), text, 17 * k, c.second)
+        draw_fitted(ui, inner._replace(y=inner.y + 36 * k, h=inner.h - 30 * k), text, 17 * k, c.second)
 
     def draw_score(self, ui: Ui, box: Box) -> None:
         """Draw what the score is made of."""

@@ -75,7 +75,7 @@ def draw_allies(ui: Ui, queries: GameQueries, review: CalendarReview, box: Box) 
     count, rows, high = grid_of(ui, allies, area.w)
     columns = area.columns(count, GAP)
     with scroll(ui, "ending.allies", area._replace(w=area.w + 14), rows * (high + GAP) - GAP) as top:
-        for index, ally in enumerate(allies):
+        for index, ally in enumerate(allies[: ui.unfold("ending.allies", len(allies))]):
             row, column = divmod(index, count)
             draw_ally(ui, queries, ally, columns[column]._replace(y=top + row * (high + GAP), h=high), review.yours.is_forfeited)
 

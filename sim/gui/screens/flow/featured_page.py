@@ -5,12 +5,12 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.flags import flag_code
 from sim.gui.kit.scenes import NIGHT, draw_scene
-from sim.gui.kit.theme import Colour
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
 from sim.gui.place_names import localised_name
 from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.featured_starts import FeaturedStart, featured_starts, world_title
+from sim.gui.screens.flow.fitted_text import draw_fitted
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.protocols import MenuState
 from sim.gui.screens.flow.scenario_picker import FEATURED, WORLD
@@ -43,17 +43,6 @@ def draw_featured_page(ui: Ui, opening: MenuState, box: Box) -> None:
     for (id, title, text), part in zip(tiles, others.columns(len(tiles), GAP), strict=True):
         if draw_world(ui, id, title, text, part):
             opening.choose_world(id)
-
-
-def draw_fitted(ui: Ui, box: Box, text: str, size: float, colour: Colour, weight: str = "regular") -> float:
-    """Draw wrapped text, as much smaller as its box demands, and truncated if that is not enough. Return the height used."""
-    while size > 14 and ui.paragraph_height(box.w, text, size, weight) > box.h:
-        size -= 1
-    step = ui.line_height(size) + 2 * ui.growth(size)
-    lines = ui.lines_within(max(1, int((box.h + 0.5) // step)), text, box.w, size, weight)
-    for index, line in enumerate(lines):
-        ui.text(box.x, box.y + step * index, line, size, colour, weight, most=box.w + 2)
-    return step * len(lines)
 
 
 def draw_start(ui: Ui, start: FeaturedStart, box: Box, is_default: bool, record: StartRecord | None) -> bool:
