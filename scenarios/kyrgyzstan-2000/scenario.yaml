@@ -27,7 +27,7 @@ events:
     do:
       - force: {organisation: CSTO, kind: peacekeepers}
       - amend: {organisation: CSTO, set: {days: 1, votes: {use_of_force: {binds: willing}}}}
-    source: "assumption: without a force of the treaty's own, an appeal against armed bands would go to the Commonwealth"
+    source: "assumption: the treaty had no force of its own, and no way of deciding on one within days"
   batken_2000:
     title: "The second raid on Batken"
     at: 2000-08-11
@@ -41,7 +41,7 @@ events:
       clarity: 0.6
       men: 4400
       troops: regulars
-      cause: 0.3
+      cause: 0.4
       holders: 1500
       places:
         hodja-achkan: {kind: pass, name: Hodja-Achkan pass, at: [71.7, 39.7], worth: 0.3, status: held}

@@ -248,10 +248,10 @@ def check_recall(space: StateBuffer, theatre: int, state: int, value: float) -> 
 
 
 def check_talks(space: StateBuffer, theatre: int, state: int) -> Refusal | None:
-    """Refuse an offer of talks by a third party, a second offer in one turn, or an offer while an assault is ordered."""
+    """Refuse an offer of talks by a third party, a side's second offer in one turn, or an offer while an assault is ordered."""
     if side_of(space, theatre, state) < 0:
         return Refusal(None, "only the parties to a fight can offer talks")
-    if int(space.world.theatres["offer"][theatre]):
+    if int(space.world.theatres["offer"][theatre]) >> side_of(space, theatre, state) & 1:
         return Refusal(None, "talks have already been offered this turn")
     own, rows, serial = space.world.formations[theatre], space.world.decisions, int(space.world.theatres["crisis"][theatre])
     standing = (own["owner"] == state) & (own["men"] > 0.0) & (own["ordered"] > 0) & (own["task"] == words.ASSAULT)

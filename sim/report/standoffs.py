@@ -71,5 +71,7 @@ def read_standoff(world: World, slot: int) -> Standoff | None:
     theatre = world.theatres[slot]
     if theatre["standoff"] not in (words.FROZEN_LINE, words.TERRITORY_LOST):
         return None
-    awaits = "council" if theatre["reacts_on"] == NEVER else "reaction" if theatre["reacts_on"] else "troops"
-    return Standoff(awaits, read_relief(world, int(theatre["crisis"])))
+    relief = read_relief(world, int(theatre["crisis"]))
+    is_open = theatre["reacts_on"] == NEVER or (not theatre["reacts_on"] and relief.days_away is None)  # they are mustering
+    awaits = "council" if is_open else "reaction" if theatre["reacts_on"] else "troops"
+    return Standoff(awaits, relief)

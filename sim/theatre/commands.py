@@ -79,8 +79,8 @@ def recall(world, theatre, formation):
 
 @rule
 def hold_fire(world, theatre, state):
-    """Offer talks, and cancel the state's planned assaults in the meantime."""
-    world.theatres[theatre].offer = 1 if world.theatre_sides[theatre, words.HOLDER].state == state else 2
+    """Offer talks or accept the enemy's offer, and cancel the state's planned assaults in the meantime."""
+    world.theatres[theatre].offer |= 1 << side_led(world, theatre, state)
     for index in range(words.FORMATIONS):
         formation = world.formations[theatre, index]
         if formation.owner == state and formation.task == words.ASSAULT:

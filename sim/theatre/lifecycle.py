@@ -67,7 +67,8 @@ def take_turn(world, setting, theatre, crisis):
     was_paused = contest.standoff != words.RUNNING
     simulate_turn(world, setting, theatre, world.now[0].seed)
     if contest.standoff != words.RUNNING and not was_paused:
-        log_event(world, kinds.E_STANDOFF, who=record.aggressor, whom=record.target, subject=record.serial)
+        attacker = world.theatre_sides[theatre, words.CHALLENGER].state  # -1 for rebels, whoever is behind them
+        log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, subject=record.serial)
     serve(world, theatre, float(days_of(contest.turn - 1)))
     report_losses(world, theatre)
     lose_patience(world, setting, theatre)

@@ -21,7 +21,7 @@ from sim.theatre.prospects import (
 from sim.theatre.protests import heard, is_crowd, refuses, stay_at_home
 from sim.theatre.rising_size import is_too_small_to_rule
 from sim.theatre.setup import deployed_share
-from sim.theatre.standoff import has_enough, is_relieved
+from sim.theatre.standoff import has_enough, holds_out_for_more, is_relieved
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
@@ -189,6 +189,8 @@ def ripe_for_talks(world, setting, theatre, days):
     called for (Fortna, Peace Time, 2004). Such pressure does not stop a full-scale war.
     """
     p, contest = setting.parameters[0], world.theatres[theatre]
+    if contest.offer == words.BOTH_OFFER:
+        return 1.0
     if contest.aim == words.PROTEST and is_crowd(world, theatre):
         return heard(world, setting, theatre, days)
     holder, challenger = world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
@@ -223,8 +225,10 @@ def agreed(world, setting, theatre, key, days):
     """Return the outcome if talks succeed, the challenger leaves or rebels are defeated in this turn, else `RUNNING`."""
     contest = world.theatres[theatre]
     if uniform_for_key(key, DRAW_TALKS, 0) < ripe_for_talks(world, setting, theatre, days):
-        has_stopped = has_line(world, theatre) and not withdraws(world, theatre)
-        return words.FROZEN_LINE if has_stopped else outcome_without_front(contest)
+        if not has_line(world, theatre) or withdraws(world, theatre):
+            return outcome_without_front(contest)
+        if not holds_out_for_more(world, theatre):
+            return words.FROZEN_LINE
     if uniform_for_key(key, DRAW_BROKEN, 0) < rebel_defeat_probability(world, setting, theatre) * days / words.LONG_TURN:
         return words.HELD_OUT
     if uniform_for_key(key, DRAW_HOME, 0) < withdrawal_probability(world, setting, theatre, days):

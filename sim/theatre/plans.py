@@ -5,7 +5,7 @@ from sim.theatre.battle import chance, cover_of, is_kept, power_of
 from sim.theatre.insurgency import is_rebel_terrain
 from sim.theatre.losses import is_free
 from sim.theatre.marches import is_in_reach
-from sim.theatre.standoff import has_enough, is_relieved
+from sim.theatre.standoff import is_on_defensive
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio
 from sim.world.rng import uniform_for_key
@@ -92,7 +92,7 @@ def plan(world, setting, theatre, key, side):
     p, contest, record = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, side]
     record.target, record.shown, record.odds = -1, -1, 0.0
     record.gap = find_gap(world, theatre, side)
-    if record.strike <= 0.0 or (side == words.CHALLENGER and has_enough(contest) and is_relieved(world, theatre)):
+    if record.strike <= 0.0 or (side == words.CHALLENGER and is_on_defensive(world, theatre)):
         return
     best, second = 0.0, 0.0
     for index in range(words.PLACES):

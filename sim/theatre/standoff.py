@@ -4,13 +4,14 @@ A fight that the attacker has won in days would otherwise be over before any cou
 troops come, it ends as the fight would have ended.
 """
 
-from sim.compiler import rule
+from sim.compiler import rarely_called, rule
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.crises.standoff import holds_gains, reaction_at, widen, withdraw
 from sim.world.rng import uniform_for_key
 from sim.world.row_types import SettingRows, TheatreRow, WorldRows
+from sim.world.troops import side_helped
 
 DRAW_REACTION = 56
 """RNG index, within a turn, for the attacker's reaction in a forecast."""
@@ -18,9 +19,12 @@ DRAW_REACTION = 56
 
 @rule
 def first_relief(world: WorldRows, theatre: int) -> int:
-    """Return the day on which the first allied troops arrive that may attack a state for the holder; NEVER if none will."""
+    """Return the day on which the first allied troops arrive that may attack for the holder; NEVER if none will.
+
+    The enemy must be a state, or rebels that fight for land. Other rebels have no line on which they could wait.
+    """
     day = NEVER
-    if world.theatre_sides[theatre, words.CHALLENGER].state >= 0:
+    if world.theatre_sides[theatre, words.CHALLENGER].state >= 0 or world.theatres[theatre].aim == words.LAND:
         for index in range(words.FIRST[2], words.FIRST[3]):
             guest = world.formations[theatre, index]
             if guest.guest == 1 and guest.men > 0.0 and guest.may_assault == 1 and guest.side == words.HOLDER:
@@ -34,16 +38,61 @@ def is_relieved(world: WorldRows, theatre: int) -> bool:
     return first_relief(world, theatre) <= world.now[0].day
 
 
+@rarely_called
+@rule
+def holds_out_for_more(world: WorldRows, theatre: int) -> bool:
+    """Return True if a relieved holder refuses to stop along the front, because more such troops are coming.
+
+    One that has offered talks itself does not refuse.
+    """
+    if world.theatres[theatre].offer & 1 << words.HOLDER != 0 or not is_relieved(world, theatre):
+        return False
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        guest = world.formations[theatre, index]
+        if guest.men > 0.0 and guest.guest == 1 and guest.may_assault == 1 and world.now[0].day < guest.complete < NEVER:
+            return True
+    return False
+
+
+@rarely_called
+@rule
+def is_mustering(world: WorldRows, contest: TheatreRow) -> bool:
+    """Return True from the vote on a fighting force for the holder until its contingents set out, which dates their arrival."""
+    for force in range(world.now[0].deployments_used):
+        deployment = world.deployments[force]
+        if deployment.serial > 0 and deployment.crisis == contest.crisis and deployment.instrument != kinds.PEACEKEEPERS:
+            is_at_home = deployment.stage == kinds.MOBILISING or deployment.stage == kinds.MOVING
+            for state in range(world.states.shape[0]):
+                is_at_home = is_at_home and world.contingents[force, state].route == 0
+            if is_at_home:
+                return side_helped(contest) == words.HOLDER
+    return False
+
+
 @rule
 def awaits_allies(world: WorldRows, theatre: int) -> bool:
-    """Return True while the council's answer or the attacker's reaction is open, or the first such troops are on their way."""
-    return world.theatres[theatre].reacts_on != 0 or world.now[0].day < first_relief(world, theatre) < NEVER
+    """Return True while the answer or the attacker's reaction is open, or the first troops are raised or on their way."""
+    contest = world.theatres[theatre]
+    if contest.offer == words.BOTH_OFFER:  # a ceasefire that both governments have asked for waits for nobody
+        return False
+    return contest.reacts_on != 0 or world.now[0].day < first_relief(world, theatre) < NEVER or is_mustering(world, contest)
 
 
 @rule
 def has_enough(contest: TheatreRow) -> bool:
     """Return True if a limited offensive has reached its objective."""
     return contest.aim == words.LAND and contest.enough < 1.0 and contest.taken >= contest.enough * contest.wanted
+
+
+@rule
+def is_on_defensive(world: WorldRows, theatre: int) -> bool:
+    """Return True if allied troops have ended an offensive for land: it has its objective, or they alone outmatch its spearhead.
+
+    An attacker that went on would have to leave its gains unguarded before a stronger force.
+    """
+    contest = world.theatres[theatre]
+    is_outmatched = world.theatre_sides[theatre, words.HOLDER].allied > world.theatre_sides[theatre, words.CHALLENGER].strike
+    return (has_enough(contest) or (contest.aim == words.LAND and is_outmatched)) and is_relieved(world, theatre)
 
 
 @rule
@@ -87,7 +136,7 @@ def keeps_standing_off(world: WorldRows, theatre: int) -> bool:
             return False
         if awaits_allies(world, theatre):
             return True
-        if is_relieved(world, theatre):
+        if is_relieved(world, theatre) and contest.offer != words.BOTH_OFFER:
             contest.standoff, holder.will = words.RUNNING, max(holder.will, holder.cause)
             return False
     contest.outcome = contest.standoff

@@ -62,12 +62,11 @@ def simulate_turn(world, setting, theatre, seed):
     swell(world, setting, theatre, days)
     contest.outcome = verdict(world, setting, theatre, key, days)
     pause_if_awaited(world, theatre)
-    if contest.offer > 0:
+    if 0 < contest.offer < words.BOTH_OFFER:
         asked = 1.0 if contest.offer == 1 else -1.0
         holder.will = share(holder.will - asked * REFUSED_OFFER)
         challenger.will = share(challenger.will + asked * REFUSED_OFFER)
-        contest.offer = 0
-    contest.commands = 0
+    contest.commands, contest.offer = 0, 0
     if contest.outcome == words.RUNNING and contest.standoff == words.RUNNING:
         make_plans(world, setting, theatre, key)
     contest.turn += 1

@@ -654,7 +654,7 @@ E_REJECTED = event(
 )
 E_STANDOFF = event(
     "standoff", "crises",
-    "The fighting pauses: {who} holds its gains and waits to see what the allies of {whom|its target} will do",
+    "The fighting pauses: {who|the enemy} holds its gains and waits to see what the allies of {whom|its target} will do",
     Hook("standoff", "an attacker stops while its target's allies decide on troops or send them", ATTACKER, TARGET),
 )
 E_ATTACKER_WITHDREW = event(

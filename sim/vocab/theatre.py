@@ -36,6 +36,8 @@ LOST, CONTESTED, HELD = range(3)
 
 SIDES = ("holder", "challenger", "between")
 HOLDER, CHALLENGER, BETWEEN = range(3)
+BOTH_OFFER = 3
+"""A theatre's `offer`, which has one bit for each side, when both want talks. These then succeed."""
 
 PLACE_KINDS = (
     "none", "capital", "city", "town", "villages", "airport", "port", "crossing", "corridor", "pass", "valley", "dam", "bridge",

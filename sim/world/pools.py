@@ -6,10 +6,10 @@ Pools are sized for the worst year and are usually almost empty, so scans stop a
 """
 
 from sim.compiler import rule
-from sim.vocab import kinds, law
+from sim.vocab import calendars, kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import fail, log_event, new_serial, schedule_wakeup
-from sim.world.queries import has_measure, hearing_organisation, help_on_ladder, is_in_voting_body, peacekeeping_union
+from sim.world.queries import has_measure, hearing_organisation, help_on_ladder, is_in_voting_body, peacekeeping_union, protects
 from sim.world.row_types import CrisisRow, WorldRows
 from sim.world.yearly_counters import count_crisis
 
@@ -218,7 +218,10 @@ def ask_for_appeal(world, crisis):
     organisation = hearing_organisation(world, record.target)
     if organisation < 0:
         return
-    if is_fought_at_home(record) and not has_measure(world, organisation, kinds.PEACEKEEPERS):
+    if world.calendar[0].stage == calendars.IN_CRISIS and world.calendar[0].state == record.target:
+        focus = world.now[0].focus  # the council that it has courted, and whose odds it was shown
+        organisation = focus if protects(world, focus, record.target) else organisation
+    elif is_fought_at_home(record) and not has_measure(world, organisation, kinds.PEACEKEEPERS):
         keeper = peacekeeping_union(world, record.target)
         organisation = keeper if keeper >= 0 else organisation
     record.appeals += 1

@@ -144,6 +144,32 @@ def test_an_attacker_that_holds_must_face_the_troops():
     assert share(met, lambda one: one.end[0] != words.FROZEN_LINE) > 0.3
 
 
+VALLEY = """
+parameters: {contribute_habit: 4}
+actors: {BAND: {name: The Band, men: 5000}}
+organisations:
+  PACT: {charter: {ladder: [consultation, defence], in_case_of: {border: defence, otherwise: defence}, contestable: []}}
+events:
+  attack:
+    crisis:
+      enough: 0.6
+      men: 5000
+      places:
+        farms: {kind: villages, name: The farms, at: [41.0, 49], worth: 0.3, status: held}
+        town: {kind: town, name: The town, at: [41.1, 49], worth: 0.3, status: held}
+        road: {kind: road, name: The road, at: [41.2, 49], worth: 0.4, status: held}
+"""
+
+
+@pytest.mark.parametrize("enemy", ["{by: RIV}", "{kind: terror, by: BAND, aim: land, cause: 0.6, external: 1.0}"])
+def test_stronger_allied_troops_retake_the_ground_from_a_state_and_from_rebels(enemy):
+    start = start_of(VALLEY, f"events: {{attack: {{crisis: {enemy}}}}}")
+    runs = [history(start, seed, vote=kinds.YES, reaction=kinds.HOLD) for seed in SEEDS]
+    helped = [one for one in runs if one.has(kinds.E_MOBILISED)]
+    assert len(helped) >= len(SEEDS) / 2
+    assert share(helped, lambda one: one.end[0] in (words.HELD_OUT, words.SETTLED)) > 0.9
+
+
 def test_an_attacker_presses_on_after_a_refusal_only_if_it_had_feared_troops():
     feared, dismissed = (start_of(f"organisations: {{PACT: {{habits: {{help: {habit}}}}}}}") for habit in (8, -10))
     surprised, confirmed = ([history(start, seed, vote=kinds.NO) for seed in SEEDS] for start in (feared, dismissed))

@@ -40,7 +40,7 @@ THEATRES = Table(
         integer("turn", "0..", "turns fought so far: six of a day, six of a week, then of four weeks"),
         integer("quiet", "0..", "turns without an assault"),
         integer("commands", "0..", "orders that players have given this turn: two are free"),
-        integer("offer", "0..2", "who offers talks this turn: 1 the holder, 2 the challenger, 0 nobody"),
+        integer("offer", "0..3", "who offers talks this turn: 1 the holder, 2 the challenger, 3 both, 0 nobody"),
         flag("modest", "whether the government can meet the crowd's demands and stay in power"),
         flag("minority", "whether an elected government has no majority in parliament"),
         real("level", "index", UNIT, "the coded intensity at the start, which is the reference for `crises.intensity`"),
