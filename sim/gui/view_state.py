@@ -241,8 +241,8 @@ class View(NotificationState):
 
     def counted_on(self) -> int:
         """Return the day after the vote on the displayed motion, which the clock never skips, or else the end of the game."""
-        if self.seen.calendar.exists and self.seen.calendar.stage == "crisis" and self.seen.wars.last_vote() is None:
-            return self.game.day + 1  # its last vote may be today
+        if self.seen.calendar.exists and self.seen.calendar.stage == "crisis":
+            return self.game.day + 1  # its last vote, or the arrival of allied troops, may be today
         rows = self.snapshot.world.proposals
         pending = [
             int(rows["deadline"][p]) + 1 for p in self.snapshot.open_rows("proposals") if int(rows["serial"][p]) == self.shown

@@ -5,6 +5,7 @@ from datetime import date
 from typing import NamedTuple
 
 from sim.compiler import call
+from sim.judgement.terms import can_block
 from sim.orders.citations import citation
 from sim.report.names import UNSET_VALUES, describe_clause, display_name, sentence_case
 from sim.scenario.build import Start
@@ -20,6 +21,7 @@ from sim.vocab.number_format import percent
 from sim.world.buffer import StateBuffer
 from sim.world.facts import power_in
 from sim.world.law import CLAUSE
+from sim.world.queries import noes_tolerated
 
 RULES = (
     Message("consensus: it passes when nobody objects"),
@@ -30,6 +32,8 @@ RULES = (
     Message("the leading power decides"),
 )
 """A description of each of `kinds.DECISION_RULES`."""
+DISSENT = {1: Message("consensus: it passes despite one no"), 2: Message("consensus: it passes despite two noes")}
+"""A description of a consensus, by the noes that it survives."""
 CASES = translatable({
     "attack": "a non-member attacks a member's territory", "border": "the same on a border that was never agreed",
     "quarrel": "one member attacks another", "meddling": "internal violence with foreign backing",
@@ -52,7 +56,12 @@ CITED_AS = {
 
 
 class RuleInForce(NamedTuple):
-    """A council's current procedure for a matter, as values and as a sentence, with its article."""
+    """A council's current procedure for a matter, as values and as a sentence, with its article.
+
+    Attributes:
+        tolerated: The noes that a consensus survives.
+        vetoes: The holders of a veto that `text` names. If noes are tolerated, these are all who can block a motion alone.
+    """
 
     rule: str
     article: str
@@ -60,6 +69,13 @@ class RuleInForce(NamedTuple):
     majority: float
     quorum: float
     limited_format: bool
+    tolerated: int = 0
+    vetoes: tuple[str, ...] = ()
+
+    @property
+    def is_blocked_by_any_no(self) -> bool:
+        """Whether the no of any member defeats a motion."""
+        return self.rule in ("consensus", "unanimity") and not self.tolerated
 
 
 class CharterText(NamedTuple):
@@ -87,14 +103,18 @@ def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Nam
     row = space.world.procedures[organisation, matter]
     is_limited = int(row.limited_format) == 1 and not claim
     consent = matter == kinds.FOREIGN_BASE and int(space.world.charters["base_consent"][organisation]) == 1
-    sentence = RULES[int(row.rule)]
+    tolerated, vetoes = int(call(noes_tolerated, space.world, organisation, matter)), [int(row.veto)]
+    if tolerated:
+        vetoes = [state for state in range(len(names.states)) if call(can_block, space.world, organisation, matter, state)]
+    sentence = DISSENT[tolerated] if tolerated else RULES[int(row.rule)]
     phrases = [sentence.fill(percent(float(row.majority))) if "{}" in sentence else sentence]
     if consent:
         phrases = [Message("consent of all: one objection blocks a foreign base")]
     if float(row.quorum) > 0.0:
         phrases.append(Message("{} of the votes must be present", percent(float(row.quorum))))
     if is_limited and not consent:
-        phrases.append(Message("if nobody objects, those in favour may go ahead alone"))
+        alone = Message("if nobody objects, those in favour may go ahead alone")
+        phrases.append(Message("those in favour may go ahead alone") if tolerated else alone)
     if claim:
         phrases.append(Message("a ruling binds all members"))
     if int(row.absence_blocks) == 1:
@@ -103,11 +123,12 @@ def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Nam
         phrases.append(Message("abstentions count towards the total"))
     if int(row.parties_vote) == 0:
         phrases.append(Message("parties to the dispute do not vote"))
-    if int(row.veto) >= 0:
-        phrases.append(Message("{} has a veto", names.text("states", int(row.veto))))
+    phrases += [Message("{} has a veto", names.text("states", state)) for state in vetoes if state >= 0]
     rule = kinds.DECISION_RULES[int(row.rule)]
     article = names.article(organisation, claim or law.OF_MATTER[matter], int(space.world.now["day"][0]))
-    return RuleInForce(rule, article, join_messages("; ", phrases), float(row.majority), float(row.quorum), is_limited)
+    holders = tuple(names.states[state] for state in vetoes if state >= 0)
+    text = join_messages("; ", phrases)
+    return RuleInForce(rule, article, text, float(row.majority), float(row.quorum), is_limited, tolerated, holders)
 
 
 class CharterDescriber(NamedTuple):
@@ -135,9 +156,10 @@ class CharterDescriber(NamedTuple):
     def describe_voting(self, matter: int) -> Message:
         """Return the voting rule on one of `kinds.MATTERS`, with all vetoes and the organ that decides."""
         world = self.space.world
-        row, phrases = world.procedures[self.index, matter], [rule_in_force(self.space, self.index, matter, self.names).text]
+        row, rule = world.procedures[self.index, matter], rule_in_force(self.space, self.index, matter, self.names)
         holders = (state for state, bits in enumerate(world.seats["vetoes"][self.index].tolist()) if bits >> matter & 1)
-        phrases += [Message("{} has a veto", self.names.text("states", state)) for state in holders if state != row["veto"]]
+        others = (state for state in holders if self.names.states[state] not in rule.vetoes)
+        phrases = [rule.text, *(Message("{} has a veto", self.names.text("states", state)) for state in others)]
         phrases += [Message("each great power has a veto")] if row["great_powers_veto"] else []
         phrases += [Message("an aggressor has no vote")] if row["aggressor_barred"] else []
         return join_messages("; ", [*phrases, *self._describe_organ(int(row["organ"]))])

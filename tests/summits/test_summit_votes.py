@@ -8,6 +8,7 @@ import pytest
 from calendar_game import ALLIES, ENEMIES, FRIENDS, Play, leans
 
 from sim.engine.calendar_forecasts import read_outlook
+from sim.game.view.seat import SeatView
 
 
 def dissent(play: Play) -> int:
@@ -25,6 +26,17 @@ def test_the_veto_is_narrowed_one_step_at_a_time():
     assert "summit:table:two-vetoes" not in play.moves()
     assert dissent(play.answer("summit:table:one-veto")) == 1
     assert dissent(play.answer("summit:table:two-vetoes")) == 2
+
+
+def test_the_words_of_the_voting_rule_follow_the_amended_charter():
+    play = Play(FRIENDS)
+    seen = SeatView(play.game, "CEL").wars
+    assert seen.voting_rule().is_blocked_by_any_no and "nobody objects" in seen.voting_rule().text
+    for motion, tolerated, words in (("one-veto", 1, "one no"), ("two-vetoes", 2, "two noes")):
+        play.answer(f"summit:table:{motion}")
+        rule = seen.voting_rule()
+        assert (rule.tolerated, rule.vetoes, rule.is_blocked_by_any_no) == (tolerated, ("ARD",), False)
+        assert f"despite {words}" in rule.text and "Ardia has a veto" in rule.text and "nobody objects" not in rule.text
 
 
 def test_one_no_defeats_a_motion_costs_office_and_releases_only_that_members_pledge():

@@ -117,6 +117,14 @@ def is_suing(game: GamePosition, serial: int, state: str) -> bool:
     return given(game, serial, state)[-1:] == ["talks"] and not is_commanded(game, serial, state)
 
 
+def suing_enemy(game: GamePosition, serial: int, state: str) -> str:
+    """Return the enemy of a party to a fight if its offer of terms stands (`is_suing`), else ""."""
+    slot = theatre_of(game.space, serial)
+    side = side_of(game.space, slot, game.names.state(state)) if slot >= 0 else -1
+    enemy = game.space.world.theatre_sides["state"].item(slot, 1 - side) if side >= 0 else -1
+    return game.names.states[enemy] if enemy >= 0 and is_suing(game, serial, game.names.states[enemy]) else ""
+
+
 def is_left(game: GamePosition, serial: int, state: str) -> bool:
     """Return whether a state has delegated a fight to its General Staff."""
     return given(game, serial, state)[-1:] == [HANDED_OVER]

@@ -7,7 +7,7 @@ import numpy as np
 from sim.engine.calendar_forecasts import COLUMNS, OFFICE, SECURITY, rehearse_crisis
 from sim.game.forecasting.hidden_information import MaskedWorld
 
-REHEARSALS = 32
+REHEARSALS = 128
 """Fights for each case. Their seeds are fixed, so that a forecast moves only when the position does."""
 FIRST_SEED = 2**40
 

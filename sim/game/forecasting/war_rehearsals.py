@@ -9,6 +9,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
+from sim.engine.calendar_forecasts import force_votes
 from sim.engine.day import AT_AN_ERROR, OF_NOBODY, simulate_until
 from sim.game.core.forks import fork_with_orders, give_order
 from sim.game.forecasting.crisis_rehearsals import FIRST_SEED
@@ -32,10 +33,16 @@ MOST_DAYS, FEWEST = 20_000, 32
 
 
 class WarPlan(NamedTuple):
-    """Orders that are given today, and one that is given before every turn."""
+    """Orders that are given today, and the seat's and the enemy's that are given before every turn.
+
+    Attributes:
+        is_helped: Whether the council is made to vote troops or to refuse them, as in `crisis_rehearsals`. None leaves it free.
+    """
 
     orders: tuple[Order, ...] = ()
     standing: Order | None = None
+    theirs: Order | None = None
+    is_helped: bool | None = None
 
 
 class WarEnds(NamedTuple):
@@ -76,7 +83,7 @@ def rehearse_war(masked: MaskedWorld, names: Names, crisis: int, plans: Sequence
         for origin, plan in zip(origins, plans, strict=True):
             np.copyto(scratch.buffer, origin.buffer)
             scratch.world.now["seed"] = FIRST_SEED + len(rows)
-            _simulate(scratch, masked.setting, desk, crisis, slot, plan.standing)
+            _simulate(scratch, masked.setting, desk, crisis, slot, plan)
             days += scratch.world.now["day"].item(0) - today
             ends.append(
                 (*_read_fight(scratch, slot), _count_dead(scratch, slot) - dead, *_read_calendar(scratch, masked.setting))
@@ -85,16 +92,19 @@ def rehearse_war(masked: MaskedWorld, names: Names, crisis: int, plans: Sequence
     return [WarEnds(*columns) for columns in np.array(rows, dtype=float).transpose(1, 2, 0)]
 
 
-def _simulate(space: StateBuffer, setting: Setting, desk: Desk, crisis: int, slot: int, standing: Order | None) -> None:
+def _simulate(space: StateBuffer, setting: Setting, desk: Desk, crisis: int, slot: int, plan: WarPlan) -> None:
     """Simulate until a fight's theatre closes or, if the crisis is announced, until its calendar does."""
     world, is_scored = space.world, is_announced(space, setting, crisis)
     now, stage, fights, turns = world.now, world.calendar["stage"], world.theatres["crisis"], world.theatres["next_turn"]
     day, written, drained = now["day"], now["chronicle_written"], now["chronicle_drained"]
-    last = day.item(0) + HORIZON
+    last, standing = day.item(0) + HORIZON, [*filter(None, (plan.standing, plan.theirs))]
     while day.item(0) < last and (stage.item(0) == calendars.IN_CRISIS if is_scored else fights.item(slot) == crisis):
         drained[0], now["rulings_drained"] = written[0], now["rulings_written"]
-        if standing is not None and slot >= 0 and fights.item(slot) == crisis and turns.item(slot) <= day.item(0):
-            give_order(desk, standing)  # it is refused if it has been given for this turn already
+        if standing and slot >= 0 and fights.item(slot) == crisis and turns.item(slot) <= day.item(0):
+            for order in standing:
+                give_order(desk, order)  # it is refused if it has been given for this turn already
+        if plan.is_helped is not None:
+            call(force_votes, world, setting, crisis, plan.is_helped)
         if simulate_until(world, setting, day.item(0) + 1, OF_NOBODY) == AT_AN_ERROR:
             return
 

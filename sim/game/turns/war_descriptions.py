@@ -34,6 +34,10 @@ def describe_answer(seen: Wars, topic: str, answer: WarAnswer) -> Description:
     if forecast.granted is not None:
         facts["chance"] = round(forecast.granted, 3)
         effects.append(Message("The chance that you get it is {:.0%}.", forecast.granted))
+    if forecast.granted is not None and forecast.stakes is not None:
+        effects.append(
+            Message("Security is {:.0f} alone and {:.0f} with allied troops, as the fight has begun.", *forecast.stakes)
+        )
     if (outcomes := forecast.outcomes) is not None:
         outlook |= {**outcome_facts(outcomes), "score": round(outcomes.score, 1)}
         sentence = Message("Expected: security {:.0f}, office {:.0f}, independence {:.0f}; score {:.1f}.")

@@ -6,7 +6,7 @@ commands, and the record of orders therefore says what has been asked.
 
 from collections.abc import Iterable
 
-from sim.game.battles.battle import commands_today, days_of_commands, is_suing, next_turn
+from sim.game.battles.battle import commands_today, days_of_commands, is_suing, next_turn, suing_enemy
 from sim.game.session import Game
 from sim.game.turns.questions import RESERVES, TERMS, Turn
 from sim.game.view.wars import Wars
@@ -32,11 +32,20 @@ def due_question(game: Game, fight: Turn, passed: Iterable[int]) -> Turn | None:
     if not is_party or world.theatres["level"].item(slot) < SERIOUS or next_turn(game, serial) > game.day:
         return None
     days, seen = sorted({*passed, *days_of_commands(game, serial, fight.seat)}), Wars(game, fight.seat)
+    if is_suing(game, serial, fight.seat) and suing_enemy(game, serial, fight.seat):
+        return None  # both have agreed
     if not days and len(seen.options(RESERVES, serial)) > 1:
         return fight._replace(kind=RESERVES)
-    if len(days) > len(PAUSES) or (days and game.day < days[-1] + PAUSES[len(days) - 1]) or awaits_vote(game, serial):
+    is_early = len(days) > len(PAUSES) or (bool(days) and game.day < days[-1] + PAUSES[len(days) - 1])
+    if (is_early or awaits_vote(game, serial)) and not has_new_offer(game, fight, max(days, default=0)):
         return None
     return fight._replace(kind=TERMS) if len(seen.options(TERMS, serial)) > 1 else None
+
+
+def has_new_offer(game: Game, fight: Turn, asked_on: int) -> bool:
+    """Return whether the enemy has offered terms since the morning of `asked_on`, which is before today."""
+    enemy = suing_enemy(game, int(fight.subject), fight.seat)
+    return bool(enemy) and asked_on < game.day and asked_on <= max(days_of_commands(game, int(fight.subject), enemy))
 
 
 def awaits_vote(game: Game, crisis: int) -> bool:
@@ -52,4 +61,4 @@ def renew_offer(game: Game, fight: Turn) -> None:
     if next_turn(game, serial) <= game.day and is_suing(game, serial, seat):
         given = (*commands_today(game, serial, seat, "person"), *commands_today(game, serial, seat, "policy"))
         if all(order.option != "talks" for order in given):
-            game.give(Order(seat, "command", "talks", serial, by="policy"))  # refused if the enemy has offered them first
+            game.give(Order(seat, "command", "talks", serial, by="policy"))

@@ -7,6 +7,7 @@ from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
 from sim.game.view.law import Law
+from sim.game.view.relief import Relief
 from sim.game.view.situation import Situation
 from sim.game.view.wars import Wars
 
@@ -36,6 +37,11 @@ class SeatView:
     def wars(self) -> Wars:
         """Reserves, terms and the appeal in an announced crisis, with what each answer leads to."""
         return Wars(self.game, self.seat)
+
+    @property
+    def relief(self) -> Relief:
+        """What came of the troops that were voted in an announced crisis."""
+        return Relief(self.game, self.seat)
 
     @property
     def situation(self) -> Situation:

@@ -1,12 +1,13 @@
 """The three questions of a war, as one seat knows them: reserves, terms, and the appeal in a calendar's announced crisis."""
 
 from collections.abc import Callable
+from operator import attrgetter
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.compiler import call
-from sim.game.battles.battle import HANDED_OVER, RESERVES, is_suing
+from sim.game.battles.battle import HANDED_OVER, RESERVES, is_suing, suing_enemy
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.forecasting.hidden_information import fork_without_script
@@ -18,6 +19,7 @@ from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.orders.prices import open_crisis_index
 from sim.orders.troop_orders import side_of, theatre_of
+from sim.report.law import RuleInForce, rule_in_force
 from sim.report.ruling_view import RulingView
 from sim.theatre.commands import obey
 from sim.utils.messages import Message, join_messages
@@ -57,6 +59,8 @@ class WarForecast(NamedTuple):
         outcomes: What a calendar scores, if this is its announced crisis.
         falls: In that crisis, the chance that it leaves the government no office at all.
         granted: The chance that an appeal gets the help that it asks for; None for other answers.
+        stakes: The security after a refusal and after a vote for troops, while that vote is open. The rest is then their mean,
+            weighted by the calendar's chance of troops.
     """
 
     ground: float
@@ -65,6 +69,7 @@ class WarForecast(NamedTuple):
     outcomes: Outcomes | None
     falls: float
     granted: float | None
+    stakes: tuple[float, float] | None = None
 
 
 class Wars(Subject):
@@ -90,6 +95,12 @@ class Wars(Subject):
         return next((one for one in game.rulings if (one.crisis, one.organisation) == about and one.crisis and one.votes), None)
 
     @cached_until_change
+    def voting_rule(self) -> RuleInForce:
+        """Return the rule by which the alliance votes on troops, and on the ruling that they need."""
+        space = self.game.space
+        return rule_in_force(space, space.world.now["focus"].item(0), kinds.USE_OF_FORCE, self.game.names)
+
+    @cached_until_change
     def options(self, topic: str, crisis: int) -> tuple[WarAnswer, ...]:
         """Return the answers that the seat can give on one of the `TOPICS` today. The first leaves things as they are."""
         if topic == "appeal":
@@ -108,30 +119,47 @@ class Wars(Subject):
         space, setting, names, slot = self.sealed_world().fork(), game.setting, game.names, theatre_of(game.space, crisis)
         is_challenger = slot >= 0 and side_of(space, slot, names.state(self.seat)) == words.CHALLENGER
         is_scored, known = self.is_announced(crisis), self._chance_of_troops(crisis)
-        plans = [self._plan(answer.order, crisis) for answer in answers]
+        cases = [self._cases(answer.order, crisis, known) for answer in answers]
 
-        def summarise(answer: WarAnswer, ends: WarEnds) -> WarForecast:
-            granted, ground = None, float(ends.ground.mean())
+        def summarise(answer: WarAnswer, weights: list[float], ends: list[WarEnds]) -> WarForecast:
+            def mean(read: Callable[[WarEnds], np.ndarray]) -> float:
+                return float(np.dot(weights, [read(one).mean() for one in ends]))
+
+            granted, ground = None, mean(attrgetter("ground"))
             if answer.order.kind == "appeal" and answer.order.option != "none":
                 asked = min(kinds.PEACEKEEPERS, kinds.INSTRUMENTS.index(answer.order.option))
-                granted = known if asked == kinds.PEACEKEEPERS and known is not None else float(np.mean(ends.granted >= asked))
-            outcomes = Outcomes(*(float(one.mean()) for one in (ends.security, ends.office, ends.independence)))
-            settled, falls = float(np.mean(ends.outcome == words.SETTLED)), float(is_scored and np.mean(ends.office <= 0.0))
+                granted = known if len(ends) > 1 else mean(lambda one: one.granted >= asked)
+            outcomes = Outcomes(*(mean(attrgetter(name)) for name in Outcomes._fields)) if is_scored else None
+            settled, falls = mean(lambda one: one.outcome == words.SETTLED), is_scored * mean(lambda one: one.office <= 0.0)
+            stakes = (float(ends[0].security.mean()), float(ends[1].security.mean())) if len(ends) > 1 else None
             ground = 1.0 - ground if is_challenger else ground
-            return WarForecast(ground, float(ends.dead.mean()), settled, outcomes if is_scored else None, falls, granted)
+            return WarForecast(ground, mean(attrgetter("dead")), settled, outcomes, falls, granted, stakes)
 
         def compute() -> dict[str, WarForecast]:
-            rehearsed = rehearse_war(fork_without_script(space, setting), names, crisis, plans) if plans else []
-            return {answer.id: summarise(answer, ends) for answer, ends in zip(answers, rehearsed, strict=True)}
+            plans = [plan for weighted in cases for plan in weighted]
+            ends = iter(rehearse_war(fork_without_script(space, setting), names, crisis, plans) if plans else [])
+            return {
+                answer.id: summarise(answer, [*weighted.values()], [next(ends) for _ in weighted])
+                for answer, weighted in zip(answers, cases, strict=True)
+            }
 
         return compute
 
+    def _cases(self, order: Order, crisis: int, chance: float | None) -> dict[WarPlan, float]:
+        """Return an answer's plan with a weight of 1 or, given the `chance` of troops, the plans without and with them."""
+        plan = self._plan(order, crisis)
+        asks_less = order.kind == "appeal" and kinds.INSTRUMENTS.index(order.option) not in kinds.TROOPS
+        if chance is None or asks_less:
+            return {plan: 1.0}
+        return {plan._replace(is_helped=False): 1.0 - chance, plan._replace(is_helped=True): chance}
+
     def _plan(self, order: Order, crisis: int) -> WarPlan:
         """Return what the seat does after an answer. An offer of terms stands until it is withdrawn."""
-        talks = self._command("talks", crisis)
+        talks, enemy = self._command("talks", crisis), suing_enemy(self.game, crisis, str(self.seat))
+        theirs = talks._replace(state=enemy) if enemy else None
         if order.kind == "command" and order.option != "reinforce":
-            return WarPlan((), talks if order == talks else None)
-        return WarPlan((order,), talks if is_suing(self.game, crisis, str(self.seat)) else None)
+            return WarPlan((), talks if order == talks else None, theirs)
+        return WarPlan((order,), talks if is_suing(self.game, crisis, str(self.seat)) else None, theirs)
 
     def _is_barred(self, crisis: int, measure: str) -> bool:
         """Return whether the alliance's charter bars a measure in a crisis as it stands."""
@@ -198,9 +226,12 @@ class Wars(Subject):
             "Your envoys offer talks before every turn, and your troops do not attack. Each refusal costs you morale, and "
             "encourages the enemy."
         )
+        title = Message("Offer terms")
+        if suing_enemy(self.game, crisis, str(self.seat)):
+            title, offer = Message("Accept their terms"), Message("The enemy has offered talks. If you agree, the fighting ends.")
         fight_on = Message("Your envoys come home." if has_offered else "The General Staff attacks where it can.")
         answers = [
             WarAnswer("terms:fight", self._command(HANDED_OVER, crisis), Message("Fight on"), fight_on),
-            WarAnswer("terms:offer", self._command("talks", crisis), Message("Offer terms"), offer),
+            WarAnswer("terms:offer", self._command("talks", crisis), title, offer),
         ]
         return answers[::-1] if has_offered else answers

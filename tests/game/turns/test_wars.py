@@ -1,6 +1,10 @@
 """A war that is left to the General Staff asks about allies, reserves and terms, and its forecasts are those of the game."""
 
+from datetime import date
+from pathlib import Path
+
 import pytest
+import yaml
 from calendar_game import ENEMIES, FIVE, FRIENDS
 
 from sim.game.battles.battle import TAKEN_OVER
@@ -56,7 +60,9 @@ def test_the_appeal_shows_the_chance_of_the_calendar_and_the_planner_asks_friend
     table = at_the_appeal(FRIENDS)
     calendar, troops = SeatView(table.game, "CEL").calendar, table.question.move("appeal:collective_defence")
     assert troops.facts["chance"] == round(calendar.chance_at_crisis(), 3)
-    assert troops.facts["outlook"]["security"] == round(calendar.crisis_forecast().result().security, 1)
+    alone, helped = SeatView(table.game, "CEL").wars.rehearse("appeal", calendar.crisis()).result()[troops.id].stakes
+    assert troops.facts["outlook"]["security"] == round(alone + calendar.chance_at_crisis() * (helped - alone), 1)
+    assert helped > alone + 20 and f"{alone:.0f} alone and {helped:.0f} with allied troops" in troops.text
     assert planner(table) is troops
     assert "Expected: security" in troops.text and "Expected" not in troops.description.plain
 
@@ -99,3 +105,35 @@ def test_a_player_who_takes_command_is_given_the_turns_instead():
     assert table.game.give(Order("CEL", "command", TAKEN_OVER, table.question.turn.subject)) is None
     table.refresh()
     assert table.question.kind == "fight"
+
+
+def test_a_player_is_asked_about_the_enemys_offer_and_accepting_it_ends_the_fight():
+    table = Table.start(FIVE, ["CEL", "FEN"], seed=1, ask=WAR_KINDS, overrides=[ENEMIES, "states.FEN.playable=true"])
+    crisis = table.question.turn.subject
+    table.play("pass")
+    assert table.game.give(Order("FEN", "command", "talks", crisis)) is None
+    table.refresh()
+    assert (table.question.seat, table.question.kind) == ("CEL", "terms")
+    assert table.question.move("terms:offer").text.startswith("Accept their terms")
+    day, refusing = table.game.day, table.clone()
+    rest_of(table, "terms:offer")
+    rest_of(refusing, "terms:fight")
+    accepted, refused = (
+        next(event.day for event in one.game.events if (event.kind, event.subject) == ("crisis decided", crisis))
+        for one in (table, refusing)
+    )
+    assert accepted == day < refused
+
+
+def test_the_appeal_against_rebels_goes_to_the_alliance_whose_odds_were_shown(tmp_path):
+    world = yaml.safe_load(Path(FIVE).read_text(encoding="utf-8"))
+    charter = {"ladder": ["statement", "peacekeepers"], "in_case_of": {"otherwise": "peacekeepers"}}
+    world["organisations"]["CLUB"] = {"name": "The Club", "kind": "union", "members": {"ARD": {}, "CEL": {}}, "charter": charter}
+    world["events"]["war"]["crisis"] = {"kind": "insurgency", "target": "CEL", "intensity": 0.6, "external": 0.2}
+    del world["events"]["leak"]
+    world["events"]["corps"] = {"at": date(2000, 1, 2), "do": [{"force": {"organisation": "CLUB", "kind": "peacekeepers"}}]}
+    (path := tmp_path / "rising.yaml").write_text(yaml.safe_dump(world, sort_keys=False), encoding="utf-8")
+    table = Table.start(str(path), "CEL", "eve", 1, ("decision",))
+    while not (appeals := [one for one in table.game.waiting("CEL") if one.kind == "appeal"]):
+        table.play("pass")
+    assert [one.organisation for one in appeals] == ["PACT"]

@@ -79,7 +79,9 @@ def test_the_dialog_of_a_vote_uses_the_council_s_words():
     view = stage.app.top.view
     view.dialog = ("decision", next(one.serial for one in view.waiting() if one.kind == "vote"))
     stage.step(count=3)
-    assert stage.has("CSTO · Peacekeepers for Kazakhstan") and stage.has("Vote against. Under consensus, this blocks the motion.")
+    assert stage.has("CSTO · Peacekeepers for Kazakhstan") and stage.has(
+        "Vote against. Under a strict consensus, this blocks the motion."
+    )
     stage.app.close()
 
 

@@ -1,11 +1,13 @@
 """The crisis of a calendar in the window: the appeal, the reserves, the last vote, the terms, and the fight that is watched."""
 
-from calendar_game import ENEMIES, FIVE
+import pytest
+from calendar_game import ENEMIES, FIVE, FRIENDS, Play
 from gui.stage import Stage
 
 from sim.game.battles.battle import given
 from sim.game.turns.table import Table
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.voting.council import blocker_text, rule_words
 from sim.gui.screens.war.last_vote import BEAT
 from sim.gui.view_state import WAR
 
@@ -58,5 +60,39 @@ def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monk
         stage.app.settings.nightly_orders = True
         stage.step()
         assert not view.schedule.is_with_staff("CEL", crisis)
+    finally:
+        stage.app.close()
+
+
+@pytest.mark.parametrize(("deterrence", "title"), [(0, "They have come"), (6, "The attacker backs down")])
+def test_a_won_vote_follows_the_amended_rule_and_shows_the_troops_before_the_ending(monkeypatch, deterrence, title):
+    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
+    overrides = f"parameters.escalate_deterrence={deterrence}", "parameters.contribute_habit=4"
+    play = Play(FRIENDS, *overrides).answer("summit:table:one-veto")
+    while play.table.question.answers[-1].category != "appeal":
+        play.table.play("pass")
+    stage = Stage(lambda app: GameScreen(app, play.game), size=(1280, 720), nightly_orders=False)
+    screen = stage.app.top
+    view, rules = screen.view, set()
+    try:
+        view.paused = False
+        for _ in range(200):
+            stage.step(seconds=0.25)
+            for motion in (view.motion(serial) for serial in view.motions()):
+                rules |= {rule_words(motion.rule), blocker_text(view, motion)} if motion.matter == "use_of_force" else set()
+            if screen.war.relief is not None:
+                break
+            if screen.war.scene is not None:
+                stage.step(count=2, seconds=0.5)
+                stage.key("1")
+                stage.key("return")
+        assert rules == {"2 nays block", "It takes 2 nays to block it. Veto: Ardia."}
+        stage.step(count=3, seconds=0.5)
+        sent = view.seen.relief.turning_point().contingents["ARD"]
+        assert stage.app.top is screen and stage.has(title) and stage.has(f"{sent.troops:,.0f} soldiers") and not view.running
+        assert view.game.is_over == bool(deterrence) == stage.has("Fenland withdraws because the council has voted troops")
+        stage.key("return")
+        stage.step(count=2)
+        assert screen.war.relief is None and (stage.app.top is not screen) == view.game.is_over
     finally:
         stage.app.close()

@@ -97,7 +97,7 @@ OPTION_MEANINGS = {
     "membership stay": "Stay outside.",
     "membership apply": "The members vote on whether to admit us.",
     "vote yes": "Vote in favour.",
-    "vote no": "Vote against. Under consensus, this blocks the motion.",
+    "vote no": "Vote against. Under a strict consensus, this blocks the motion.",
     "vote abstain": "Attend, but vote neither for nor against.",
     "vote absent": "Stay away: cast no vote and do not count towards the quorum.",
 }

@@ -130,9 +130,11 @@ class GameScreen:
             ui.layers.take_turn()  # draw the reason for the pause first
         else:
             self.clock = (view.paused, view.speed, view.fight_waits)
-        if view.game.is_over and not self.was_over:
+        self.war.listen(ui)
+        is_over = view.game.is_over and self.war.relief is None  # the ending waits for the scene that explains it
+        if is_over and not self.was_over:
             self.end()
-        self.was_over = view.game.is_over
+        self.was_over = is_over
         if view.game.is_over:
             view.paused = True  # no days are left
         if ui.action("hide"):

@@ -21,9 +21,11 @@ from sim.gui.screens.voting.diplomacy_panel import diplomacy_panel
 from sim.gui.screens.voting.member_quotes import lines_of
 from sim.gui.screens.voting.own_vote import draw_own_vote, own_ballot
 from sim.gui.screens.voting.stakes_panel import stakes_part
+from sim.gui.screens.voting.vote_count import describe_blocking
 from sim.gui.view_state import View
 from sim.orders.order import Order
 from sim.report.claims import Claim
+from sim.report.law import RuleInForce
 from sim.report.names import sentence_case
 from sim.vocab.calendar import DAYS_IN_MONTH, DAYS_IN_YEAR
 from sim.vocab.number_format import percent
@@ -229,15 +231,22 @@ def draw_tile(ui: Ui, box: Box, icon: str, title: str, words: str) -> None:
     ui.text(x, box.y + 26, words, 13, c.second, most=box.right - x - 6)
 
 
+def rule_words(rule: RuleInForce) -> str:
+    """Return what decides a vote, in a few words."""
+    if rule.text.startswith("consent of all"):
+        return translate("one nay blocks a foreign base")
+    if rule.tolerated:
+        return translate_plural("{n} nay blocks", "{n} nays block", rule.tolerated + 1)
+    return translate(RULE_WORDS[rule.rule])
+
+
 def draw_rule_tile(ui: Ui, view: View, motion: MotionReading, box: Box) -> None:
     """Draw the voting rule as a gold tile that links to its article."""
     c, rule = ui.colours, motion.rule
     whole = translate_term(rule.text)
     hit = ui.hit("council.rule", box, text=f"{translate_term(rule.rule)}: {whole}", state=rule.article)
     ui.box(box, mix_colours(c.panel, c.gold, 0.16 if hit.hovered else 0.07), 6, mix_colours(c.panel, c.gold, 0.7))
-    words = (
-        translate("one nay blocks a foreign base") if rule.text.startswith("consent of all") else translate(RULE_WORDS[rule.rule])
-    )
+    words = rule_words(rule)
     draw_tile(ui, box, "scale", translate(RULE_TITLES[rule.rule]), words)
     ui.focus_ring("council.rule", box, 6)
     explain(
@@ -294,7 +303,9 @@ def blocker_text(view: View, motion: MotionReading) -> str:
         one.chosen is None and one.barred is None for one in motion.voters
     )
     paid = translate("It passes only if its supporters can pay for it.") if has_to_be_paid else ""
-    if motion.rule.rule not in ("consensus", "unanimity"):
+    if motion.rule.tolerated:
+        return dissent_text(view, motion)
+    if not motion.rule.is_blocked_by_any_no:
         return paid or ballot_text(view, motion) or sentence_case(translate(RULE_WORDS[motion.rule.rule]))
     blocked = next((one for one in motion.voters if one.barred is None and one.chosen == "no"), None)
     if blocked is not None and blocked.state == view.seat:
@@ -316,6 +327,17 @@ def blocker_text(view: View, motion: MotionReading) -> str:
         )
     worst = max(against, key=lambda one: one.no)
     return translate("One nay blocks it. The main risk is {state}.", state=view.state_name(worst.state))
+
+
+def dissent_text(view: View, motion: MotionReading) -> str:
+    """Return `blocker_text` for a consensus that survives some noes."""
+    voters = [one for one in motion.voters if one.barred is None]
+    cast = [one.state for one in voters if one.chosen == "no"]
+    if len(cast) > motion.rule.tolerated or set(cast) & set(motion.rule.vetoes):
+        return translate("Blocked by: {states}.", states=", ".join(map(view.state_name, cast)))
+    likely = [one.state for one in voters if one.chosen is None and one.state != view.seat and one.no >= 0.5]
+    nays = translate("Likely nays: {states}.", states=", ".join(map(view.state_name, cast + likely))) if cast or likely else ""
+    return f"{describe_blocking(view, motion.rule)} {nays}".strip()
 
 
 def chance_tip(view: View, motion: MotionReading) -> Tip:

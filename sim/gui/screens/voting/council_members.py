@@ -67,9 +67,9 @@ def draw_column_titles(ui: Ui, box: Box) -> float:
 
 def pivotal_member(motion: MotionReading, seat: str | None) -> str | None:
     """Return the pivotal member: the most likely to vote no if one no blocks, otherwise the most uncertain."""
-    one_is_enough = motion.rule.rule in ("consensus", "unanimity")
 
     def doubt(voter: Voter) -> float:
+        one_is_enough = motion.rule.is_blocked_by_any_no or (motion.rule.tolerated > 0 and voter.state in motion.rule.vetoes)
         return voter.no if one_is_enough and voter.no > SURE else SURE * 2 * min(voter.yes, 1.0 - voter.yes)
 
     open_votes = [

@@ -1,6 +1,6 @@
 """The vote count dialog: ballots are revealed one by one, followed by the result, its article and its consequences."""
 
-from sim.gui.i18n import translate, translate_citation, translate_term
+from sim.gui.i18n import translate, translate_citation, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
@@ -10,6 +10,7 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, explain
 from sim.gui.screens.common.icons import TERM_ICONS, choice_colour, motive_label, pill, signed
 from sim.gui.view_state import View
+from sim.report.law import RuleInForce
 from sim.report.names import sentence_case
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
@@ -95,6 +96,15 @@ def draw_count(ui: Ui, view: View) -> None:
 def title_of(ruling: RulingView) -> str:
     """Return the title of the motion."""
     return sentence_case(ruling.motion)
+
+
+def describe_blocking(view: View, rule: RuleInForce) -> str:
+    """Return a sentence on the nays that defeat a motion under consensus or unanimity; "" under another rule."""
+    if not rule.tolerated:
+        return translate("One nay blocks it.") if rule.is_blocked_by_any_no else ""
+    needed = translate_plural("It takes {n} nay to block it.", "It takes {n} nays to block it.", rule.tolerated + 1)
+    holders = ", ".join(view.state_name(state) for state in rule.vetoes)
+    return f"{needed} {translate('Veto: {states}.', states=holders)}" if holders else needed
 
 
 def tally(ui: Ui, ruling: RulingView, votes: list[VoteReason], box: Box, over: bool) -> None:

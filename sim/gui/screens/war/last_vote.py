@@ -8,7 +8,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.tiles import Tile, draw_tile
-from sim.gui.screens.voting.vote_count import follows, title_of, verdict_title, was_there
+from sim.gui.screens.voting.vote_count import describe_blocking, follows, title_of, verdict_title, was_there
 from sim.gui.screens.war.allies import draw_ally
 from sim.gui.screens.war.page import Page
 from sim.gui.view_state import View
@@ -78,7 +78,10 @@ class LastVote:
         figures = [(str(choices.count("yes")), translate("allies for")), (str(choices.count("no")), translate("allies against"))]
         if kinds.INSTRUMENTS.index(self.ruling.sought) in kinds.TROOPS:
             figures.append((percent(board.calendar.chance_at_crisis()), translate("chance of troops before the vote")))
-        tile = Tile(translate("The members vote"), translate("Nothing that you say now can change a vote."), figures)
+        is_on_force = self.ruling.matter == kinds.MATTERS[kinds.USE_OF_FORCE]
+        rule = describe_blocking(self.view, self.view.seen.wars.voting_rule()) if is_on_force else ""
+        words = f"{rule} {translate('Nothing that you say now can change a vote.')}".strip()
+        tile = Tile(translate("The members vote"), words, figures)
         if self.is_complete:
             figures.append((text.format_outcome(board.readings, "security"), translate("security to expect now")))
             hue = "good" if self.ruling.passed else "danger"

@@ -70,6 +70,9 @@ class WarQuestion:
         self.keys(ui)
         view, forecasts, page = self.view, self.forecasts(), Page(ui, self.view, None)
         after = forecasts[self.selected].outcomes if self.selected in forecasts else None
+        if board is not None:  # the outcomes are those of the first answer, so that selecting it shows no change
+            expected = next((forecast.outcomes for forecast in forecasts.values()), None)
+            board = board._replace(readings=board.readings._replace(expected=expected))
         page.header(view.crisis_title(view.crisis_place(self.crisis)), board, after)
         heading, cards, lower = page.divide(HEADING + TILES - 12)
         field = view.seen.fights.battlefield(self.crisis) if can_lead(view, self.crisis) else None
@@ -96,7 +99,11 @@ class WarQuestion:
         """Draw the question, its answers and the buttons."""
         canvas, view, answers = page.canvas, self.view, self.answers
         line, row = box._replace(h=HEADING - 18), Box(box.x, box.y + HEADING - 12, box.w, TILES)
-        canvas.text(line, translate_term(HEADINGS[self.topic]), 22, canvas.colours.gold, "bold")
+        used = canvas.text(line, translate_term(HEADINGS[self.topic]), 22, canvas.colours.gold, "bold") + 24
+        stakes = next((forecast.stakes for forecast in forecasts.values()), None)
+        if self.topic == "appeal" and stakes is not None:
+            beside = Box(line.x + used, line.y, line.w - used, line.h)
+            canvas.text(beside, describe_stakes(view, *stakes), 16, canvas.colours.text, align="right")
         tiles = [tile_of(answer, forecasts.get(answer.id)) for answer in answers]
         for tile, place in zip(tiles, place_tiles(tiles, row), strict=True):
             if draw_tile(canvas, tile, place, tile.move == self.selected):
@@ -116,7 +123,21 @@ class WarQuestion:
             if canvas.button("war.command", side, translate("Take command"), tell=tell):
                 self.left_for = "command" if view.give(Order(str(view.seat), "command", TAKEN_OVER, self.crisis)) else ""
         note = translate("The figures are what to expect at the end, if ministers and the General Staff do the rest.")
+        if self.topic == "appeal" and stakes is not None:
+            note = translate("The figures for troops are the mean of help and refusal, weighted by their chances.")
         canvas.paragraph(Box(side.right + 16, side.y, box.w - 340 - 314, 40), note, 15, canvas.colours.second)
+
+
+def describe_stakes(view: View, alone: float, helped: float) -> str:
+    """Say what troops would change, and why that differs from the last forecast that the calendar has shown."""
+    words = translate("Security {alone} alone, {helped} with allied troops", alone=round(alone), helped=round(helped))
+    before = view.background.previous(view.seen.calendar.stakes())
+    if before is None or (round(before.alone.security), round(before.helped.security)) == (round(alone), round(helped)):
+        return words
+    return translate(
+        "{stakes} ({alone} and {helped} before the real strength of both sides was known)", stakes=words,
+        alone=round(before.alone.security), helped=round(before.helped.security),
+    )  # fmt: skip
 
 
 def tile_of(answer: WarAnswer, forecast: WarForecast | None) -> Tile:

@@ -7,16 +7,42 @@ from sim.gui.screens.battle.screen import PANEL, Operations, can_lead
 from sim.gui.screens.summit.board import read_board
 from sim.gui.screens.war.last_vote import LastVote
 from sim.gui.screens.war.question import WarQuestion
+from sim.gui.screens.war.relief import ReliefScene
 from sim.gui.view_state import WAR, View
 
 
 class WarScreen:
-    """Presents `view.dialog` if it is a war's question, and `view.count` if it is a calendar's last vote."""
+    """Presents `view.dialog` if it is a war's question, and `view.count` if it is a calendar's last vote or its sequel.
+
+    Attributes:
+        relief: The scene that follows a vote for troops, from the day of its turning point until it has been read.
+        heard: The branch, the number of events and the day at which `listen` last looked.
+        was_in_crisis: Whether the calendar's crisis was under way then. One that the window never showed gets no scene.
+    """
 
     def __init__(self, view: View, operations: Operations) -> None:
         """Begin with no scene."""
         self.view, self.operations = view, operations
         self.scene: LastVote | WarQuestion | None = None
+        self.relief: ReliefScene | None = None
+        self.heard = (view.game.branch.number, view.game.seen_events, view.game.day)
+        self.was_in_crisis = False
+
+    def listen(self, ui: Ui) -> None:
+        """Begin the scene of the allied troops when the days that have just passed include its turning point."""
+        view, game = self.view, self.view.game
+        (branch, events, day), self.heard = self.heard, (game.branch.number, game.seen_events, game.day)
+        is_same_history = branch == game.branch.number and not game.is_past
+        if not is_same_history or (self.relief is not None and self.relief.is_closed):
+            self.relief = None
+        has_news = is_same_history and self.was_in_crisis and events < game.seen_events
+        self.was_in_crisis = view.seen.calendar.stage == "crisis"
+        if has_news and (point := view.seen.relief.turning_point()) and point.day >= day:
+            self.relief = ReliefScene(view, point, ui.instant)
+        if self.relief is not None and view.count is None:
+            view.show_count(self.relief.ruling)
+            ui.sounds.append("held" if self.relief.is_good else "lost")
+            self.scene, ui.focus = self.relief, None
 
     def tend(self, ui: Ui) -> None:
         """End a scene that the player has left, and begin the one that is due."""
@@ -45,7 +71,7 @@ class WarScreen:
     def go_on(self, crisis: int) -> None:
         """Put the day's next question, or else let time run while the player watches the fight."""
         view = self.view
-        if view.ask_next():
+        if view.game.is_over or view.ask_next():
             return
         view.paused = False
         if can_lead(view, crisis) and view.schedule.is_with_staff(str(view.seat), crisis):

@@ -1,0 +1,89 @@
+"""What came of the troops that a council voted in a calendar's announced crisis."""
+
+from collections import Counter
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.game.view.calendar import Calendar
+from sim.game.view.subject import Subject
+from sim.report.events import ChronicleEvent
+from sim.report.ruling_view import RulingView
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
+
+TURNS = ("arrived", "deterred", "spared", "late", "unsent")
+"""What a vote for troops leads to first: some arrive, or the attacker withdraws in answer to it. Or else the crisis ends before
+they are there: with nothing lost, with a loss, or with a loss and no troops on their way.
+"""
+KEPT = (words.HELD_OUT, words.SETTLED)
+"""The outcomes that leave the holder with all that it had."""
+MOBILISED, ARRIVED, WITHDREW, DECIDED, CLOSED = (
+    kinds.EVENT_KINDS[kind]
+    for kind in (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_ATTACKER_WITHDREW, kinds.E_OUTCOME, kinds.E_CALENDAR_CLOSED)
+)
+
+
+class Contingent(NamedTuple):
+    """The troops of one ally, of which `arrived` are in the country. `day` is when the first arrive, or `NEVER`."""
+
+    troops: float
+    arrived: float
+    day: int
+
+
+class TurningPoint(NamedTuple):
+    """The first consequence of a vote for troops.
+
+    Attributes:
+        kind: One of `TURNS`.
+        attacker: The state that has withdrawn, or "".
+        contingents: The allies that have sent troops, as of today.
+        vote: The vote that granted them.
+    """
+
+    kind: str
+    day: int
+    attacker: str
+    contingents: dict[str, Contingent]
+    vote: RulingView
+
+
+class Relief(Subject):
+    """The allied troops in the crisis that a seat's calendar has announced."""
+
+    def turning_point(self) -> TurningPoint | None:
+        """Return what the troops have led to, or None if none were voted or nothing has come of it yet."""
+        game, calendar = self.game, Calendar(self.game, self.seat)
+        crisis = calendar.crisis() if calendar.exists else 0
+        passed = [one for one in game.rulings if crisis and one.crisis == crisis and one.passed and one.claim is None]
+        vote = next((one for one in passed if kinds.INSTRUMENTS.index(one.instrument) in kinds.TROOPS), None)
+        if vote is None:
+            return None
+        since = [event for event in game.events if event.day >= vote.day]
+        forces = {event.subject for event in since if event.kind == MOBILISED and event.who == self.seat}
+        arrivals = [event for event in since if event.kind == ARRIVED and event.subject in forces]
+        ends = (event for event in since if event.kind == CLOSED or (event.kind == WITHDREW and event.subject == crisis))
+        # Troops move after the day's fighting, so those that arrive on its last day have not fought.
+        first = min((*arrivals, *ends), key=lambda event: (event.day, event.kind == ARRIVED, event.serial), default=None)
+        if first is None:
+            return None
+        contingents = self._contingents(crisis, arrivals)
+        is_spared = any(event.kind == DECIDED and event.subject == crisis and event.detail in KEPT for event in since)
+        ended = "spared" if is_spared else "late" if contingents else "unsent"
+        kind = {ARRIVED: "arrived", WITHDREW: "deterred"}.get(first.kind, ended)
+        return TurningPoint(kind, first.day, str(first.who) if kind == "deterred" else "", contingents, vote)
+
+    def _contingents(self, crisis: int, arrivals: list[ChronicleEvent]) -> dict[str, Contingent]:
+        world, states, found, arrived = self.game.space.world, self.game.names.states, {}, Counter[str]()
+        for event in arrivals:
+            arrived[str(event.who)] += round(event.value)
+        rows = world.contingents[(world.deployments["serial"] > 0) & (world.deployments["crisis"] == crisis)]
+        is_sent = (rows["answer"] == 1) & (rows["troops"] > 0.0)
+        for index in np.flatnonzero(is_sent.any(axis=0)).tolist():
+            own, state = rows[is_sent[:, index], index], states[index]
+            day = min((day for day in own["arrives"].tolist() if day > 0), default=NEVER)
+            found[state] = Contingent(max(float(own["troops"].sum()), arrived[state]), arrived[state], day)
+        found.pop(str(self.seat), None)
+        return found
