@@ -20,6 +20,8 @@ from sim.scenario.load import load
 from sim.vocab import calendars, kinds
 
 DICE = 48
+FIRST_SEED = 2000
+"""The starts were tuned on seeds 100 to 139."""
 TRAINING = range(9000, 9010)
 CLIMBS = 40
 
@@ -80,6 +82,13 @@ def scores(start, seeds, player):
     return [expected(play_to_crisis(start.table(seed), player)).score for seed in seeds]
 
 
+def exploited(start, seed):
+    table = start.table(seed, ("decision", "vote"))
+    while table.question is not None and view(table).stage == "open":
+        table.play(exploit(table))
+    return table
+
+
 def percent(values):
     values = list(values)
     return round(100 * fmean(values)) if values else None
@@ -131,10 +140,11 @@ def measure(start, seeds, is_quick):
     logs = [[] for _ in seeds]
     ends = [play_to_crisis(start.table(seed), planner(), log) for seed, log in zip(seeds, logs, strict=True)]
     own, field = [expected(end).score for end in ends], {name: scores(start, seeds, one) for name, one in SIMPLE.items()}
-    field["rule of thumb"] = scores(start, seeds, advised)
+    field["the exploit script"] = [expected(exploited(start, seed)).score for seed in seeds]
+    field["the rule of thumb"] = scores(start, seeds, advised)
     yield "planner's score", round(fmean(own), 1)
     for name, others in field.items():
-        yield f"beats {name} (70)", f"{beats(own, others)}, which scores {fmean(others):.1f}"
+        yield f"beats {name} (70)", f"{beats(own, others)} (it scores {fmean(others):.0f})"
     yield "an outcome below 50 (25)", percent(fmean(min(one) < 50 for one, _ in endings(end)) for end in ends)
     last_act = start.calendar.acts[-1].visits[0]
     late = [next((table for table, _ in log if table.game.today >= last_act), end) for log, end in zip(logs, ends, strict=True)]
@@ -148,15 +158,16 @@ def measure(start, seeds, is_quick):
         "the rival replies (50)",
         percent(rival_after(table, made) != rival_after(table, other) for table, made, other in firsts),
     )
-    for kind in ("visit", "phone"):
-        made = [(view(table).courted(), move) for log in logs for table, move in log if move.startswith(kind)]
-        yield f"{kind}: outbids the rival", percent(move.endswith(f":{courted}") for courted, move in made)
+    visits = [(view(table).courted(), move) for log in logs for table, move in log if move.startswith("visit")]
+    yield "visits that outbid the rival", percent(move.endswith(f":{courted}") for courted, move in visits)
     calls = [(view(table).allies(), move.split(":")[-1]) for log in logs for table, move in log if move.startswith("phone")]
     relations = [allies[whom].relation if whom in allies else "" for allies, whom in calls]
-    yield "phone: favours, prices, none", tuple(percent(one == kind for one in relations) for kind in ("friend", "neutral", ""))
+    favours, prices = (percent(one == relation for one in relations) for relation in ("friend", "neutral"))
+    yield "telephone calls for a favour, and at a price", f"{favours}, {prices}"
     shown = [view(end).chance_at_crisis() for end in ends]
     yield "the last vote is open (50)", percent(0.2 < chance < 0.85 for chance in shown)
-    yield "chance shown, and troops granted", (percent(shown), percent(fmean(came for _, came in endings(end)) for end in ends))
+    granted = percent(fmean(came for _, came in endings(end)) for end in ends)
+    yield "chance of troops shown, and granted", f"{percent(shown)}, {granted}"
     yield "the ruling moves security by 20 (40)", percent(one for one in map(troops_decide, ends) if one is not None)
     if not is_quick:
         yield from measure_variants(start, seeds, own, fmean(field["idle"]))
@@ -167,8 +178,6 @@ def measure_variants(start, seeds, own, idle_score):
     first_summit, plan = start.calendar.acts[0].summit.day, planner()
     early = scores(start, seeds, lambda seen: idle(seen) if seen.game.today <= first_summit else plan(seen))
     yield "idling in the first act hurts (50)", beats(own, early)
-    exploited = [start.table(seed, ("decision", "vote")).play_out(exploit).score(start.calendar.state) for seed in seeds]
-    yield "the exploit script's score, with the dice thrown", round(fmean(exploited), 1)
     fixed = fmean(scores(start, seeds, best_recipe(start)))
     yield "the best recipe's share of the lead (under 50)", round(100 * (fixed - idle_score) / (fmean(own) - idle_score))
     aims = Aim(security=3), Aim(independence=3)
@@ -183,7 +192,7 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("scenario")
     parser.add_argument("--seeds", type=int, default=60)
-    parser.add_argument("--first", type=int, default=2000, help="the first seed; the starts were tuned on 100 to 119")
+    parser.add_argument("--first", type=int, default=FIRST_SEED, help="the first seed")
     parser.add_argument("--quick", action="store_true")
     parser.add_argument("--set", action="append", default=[], metavar="PATH=VALUE")
     given = parser.parse_args()

@@ -141,7 +141,9 @@ class CalendarEntry(Strict):
     crisis: AnnouncedCrisis
     acts: Annotated[list[ActEntry], Field(min_length=1, max_length=4)] = Field(description="its acts, in order")
     abroad: AbroadEntry | None = None
-    last_night: Story | None = Field(None, description="the scene of the night before the crisis, which gives two telephone calls")
+    last_night: Story | None = Field(
+        None, description="the scene of the night before the crisis, which gives two telephone calls"
+    )
     allies: dict[Identifier, AllyEntry] = Field(default_factory=dict, description="the other members, by state")
     motions: Annotated[dict[Identifier, SummitMotionEntry], Field(max_length=calendars.MOST_MOTIONS)] = Field(
         default_factory=dict, description="what can be tabled at its summits"

@@ -63,7 +63,7 @@ def describe_veto(view: View, board: Board) -> str:
 
 def reply_label(board: Board) -> str:
     """Return the label of a chance that includes the rival's move, or "" if it will make none."""
-    return translate("once {rival} replies", rival=board.rival()) if board.courted() else ""
+    return translate("after the rival's move") if board.courted() else ""
 
 
 def ruling_figures(board: Board, answer: Answer) -> list[tuple[str, str]]:

@@ -1,0 +1,28 @@
+"""The targets of the featured starts, from `summit_targets.py`."""
+
+import sys
+from concurrent.futures import ProcessPoolExecutor
+from functools import partial
+
+from bench.measures.figure import ROOT, Figure, scaled, table
+
+STARTS = {"Armenia": "armenia-2020", "Kazakhstan": "kazakhstan-2021", "Russia": "russia-2020"}
+SEEDS = 60
+
+
+def measure_start(count: int, scenario: str) -> dict[str, object]:
+    """Return the figures of one start by name."""
+    sys.path.insert(0, str(ROOT / "tests" / "bench"))
+    from summit_targets import FIRST_SEED, Start, measure
+
+    return dict(measure(Start(scenario), range(FIRST_SEED, FIRST_SEED + count), is_quick=False))
+
+
+def measure_summits(scale: float) -> dict[str, Figure]:
+    """Play every featured start by the planner and the simple players."""
+    count = scaled(SEEDS, scale)
+    with ProcessPoolExecutor(len(STARTS)) as pool:
+        columns = list(pool.map(partial(measure_start, count), STARTS.values()))
+    rows = [(name[0].upper() + name[1:], *(column[name] for column in columns)) for name in columns[0]]
+    method = f"{count} seeds that were not used for tuning; a share of 50 % has a standard error of {50 / count**0.5:.0f} points."
+    return {"summits": Figure(table(("Measure (target)", *STARTS), rows), method)}
