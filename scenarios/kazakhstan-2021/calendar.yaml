@@ -3,8 +3,8 @@
 calendar:
   state: KAZ
   opens: 2021-01-18
-  office: 72
-  independence: 70
+  office: 80
+  independence: 76
   rival: {name: "The old guard"}
   crisis:
     event: kazakhstan_2022
@@ -115,7 +115,7 @@ calendar:
       text: >-
         You dig two fifths of the world's uranium, and sit in the dark. Let us build you a reactor. We supply the loan, the fuel
         and the engineers. It is only for sixty years.
-      bill: {independence: 13}
+      bill: {independence: 18}
       calls:
         - day: 2021-09-03
           text: >-
@@ -135,7 +135,7 @@ calendar:
       text: >-
         Three and a half million Russians live with you, mostly near us. We should hate them to feel abroad. Our deputies are
         excitable people, and some of them own old maps.
-      bill: {office: 9, independence: 3}
+      bill: {office: 13, independence: 4}
       calls:
         - day: 2021-08-16
           text: >-
@@ -155,7 +155,7 @@ calendar:
       text: >-
         You once said that you would not call it an annexation. That was a sentence with a hole in it. We should like to hear
         what you would call it.
-      bill: {office: 3, independence: 9}
+      bill: {office: 4, independence: 13}
       calls:
         - day: 2021-08-23
           text: >-
@@ -174,7 +174,7 @@ calendar:
       text: >-
         The Pentagon has built you a house for plague in Almaty. We are sure that it is for the marmots. We would be surer with
         a desk there, and a key.
-      bill: {independence: 10}
+      bill: {independence: 14}
       calls:
         - day: 2021-05-17
           text: >-
@@ -194,7 +194,7 @@ calendar:
       text: >-
         I have two fine refineries and one supplier, who turns the tap whenever I have an opinion. Sell me a million tonnes. Just
         so that he sees it go by in his own pipe.
-      bill: {office: 3}
+      bill: {office: 4}
       offends: RUS
       calls:
         - day: 2021-05-10
@@ -215,7 +215,7 @@ calendar:
       text: >-
         You were a big man at the United Nations, you know which fork to use. So go and tell them that I am a legitimate
         president! From you it will sound like a foreign language.
-      bill: {independence: 5}
+      bill: {independence: 7}
       calls:
         - day: 2021-05-28
           text: >-
@@ -235,7 +235,7 @@ calendar:
       text: >-
         NATO is clanking its tracks under my window. Send me your paratroops, and let the Poles see some new faces. I shall feed
         them. They will come home fat!
-      bill: {office: 2, troops: 0.2}
+      bill: {office: 3, troops: 0.2}
       calls:
         - day: 2021-09-09
           text: >-
@@ -255,7 +255,7 @@ calendar:
       text: >-
         One day you will want us to see an attack where others see a muddle. So shall we, and sooner. When Baku's soldiers stand
         on our land, will you say whose land it is?
-      bill: {independence: 4}
+      bill: {independence: 6}
       offends: BLR
       calls:
         - day: 2021-05-19
@@ -276,7 +276,7 @@ calendar:
       text: >-
         We buried four thousand boys, and our ally sent the winner congratulations. I do not ask you to weep. When the Turkic
         presidents raise their glasses, leave yours on the table.
-      bill: {office: 6}
+      bill: {office: 8}
       calls:
         - day: 2021-03-31
           text: >-
@@ -296,7 +296,7 @@ calendar:
       text: >-
         Our road to Iran now runs through their checkpoints. You have a brigade with blue helmets and good English. Baku might
         fire on us, but would it fire on a brother?
-      bill: {office: 2, troops: 0.2}
+      bill: {office: 3, troops: 0.2}
       calls:
         - day: 2021-08-26
           text: >-
@@ -316,7 +316,7 @@ calendar:
       text: >-
         You call us your closest brothers at every wedding. Good. When it comes to blows at Batken, remember that a brother does
         not hold both coats.
-      bill: {independence: 2}
+      bill: {independence: 3}
       offends: TJK
       calls:
         - day: 2021-04-30
@@ -338,7 +338,7 @@ calendar:
       text: >-
         The Toktogul reservoir is so low that you can see the old village. When Bishkek gets cold, it changes presidents. Lend
         us fuel. You do not want that habit to spread.
-      bill: {office: 6}
+      bill: {office: 8}
       calls:
         - day: 2021-09-27
           text: >-
@@ -357,7 +357,7 @@ calendar:
       text: >-
         We joined a customs union with you, and the queue got longer. Our apricots turn to jam at your border. Somebody there is
         getting very rich. Is it you? No? Then open it.
-      bill: {office: 5}
+      bill: {office: 7}
       calls:
         - day: 2021-04-19
           text: >-
@@ -377,7 +377,7 @@ calendar:
       text: >-
         We are the only Persians at a table of Turks, and we notice how the dishes are passed. When the Kyrgyz next provoke us,
         show me that this is an alliance and not a family.
-      bill: {office: 2}
+      bill: {office: 3}
       offends: KGZ
       calls:
         - day: 2021-05-19
@@ -399,7 +399,7 @@ calendar:
       text: >-
         In the nineties a Kazakh battalion stood on my river, and seventeen of its sons fell in one gorge. I have not forgotten.
         The Americans will not guard it. I have kept your place for you.
-      bill: {office: 2, troops: 0.2}
+      bill: {office: 3, troops: 0.2}
       calls:
         - day: 2021-08-24
           when: "fired(taliban_2021)"
@@ -420,7 +420,7 @@ calendar:
       text: >-
         Everybody is preparing to have tea with the Taliban. I alone have not forgotten what they are. They will eat your bread.
         When the day comes, let them ask my pardon for it first.
-      bill: {office: 4, independence: 2}
+      bill: {office: 6, independence: 3}
       calls:
         - day: 2021-09-28
           when: "fired(taliban_2021)"

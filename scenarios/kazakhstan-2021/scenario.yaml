@@ -13,7 +13,7 @@ include: [calendar.yaml, cards.yaml]
 
 parameters:
   calendar_pledge: 3.2
-  calendar_rival: 1.3
+  calendar_rival: 1.6
   calendar_resolve: 24
 
 events:

@@ -3,8 +3,8 @@
 calendar:
   state: RUS
   opens: 2020-12-07
-  office: 72
-  independence: 70
+  office: 80
+  independence: 76
   rival: {name: "The West"}
   crisis:
     event: valuyki_2022
@@ -115,7 +115,7 @@ calendar:
       text: >-
         We rotted in the same trenches, and I pay twice what Smolensk pays! Is it a different gas? Does it get tired on the way?
         Gazprom has room for one discount. I have room for it too.
-      bill: {office: 5}
+      bill: {office: 7}
       calls:
         - day: 2021-11-30
           text: >-
@@ -135,7 +135,7 @@ calendar:
       text: >-
         Give me Iskanders. Not your crews with my flag on the door: mine, with my own button. I shall not press it. I only want
         the Poles to wonder, and perhaps you a little.
-      bill: {independence: 8}
+      bill: {independence: 10}
       calls:
         - day: 2021-11-15
           text: >-
@@ -155,7 +155,7 @@ calendar:
       text: >-
         Your people keep bringing me road maps, and every road ends in the Kremlin. One currency, one parliament, and I am what,
         a governor? Burn the last map, and I am your brother for life.
-      bill: {office: 2, independence: 5}
+      bill: {office: 3, independence: 7}
       calls:
         - day: 2021-11-04
           text: >-
@@ -174,7 +174,7 @@ calendar:
       text: >-
         You are our ally, and you call yourself a mediator. Can a man be both? When they cross our border, say who crossed
         it. One sentence, with a subject and a verb.
-      bill: {independence: 4}
+      bill: {independence: 5}
       offends: KAZ
       calls:
         - day: 2021-05-17
@@ -197,7 +197,7 @@ calendar:
       text: >-
         Our air defence lies in a scrapyard in Baku, where they show it to schoolchildren. We will pay for more in advance. We
         ask for something unusual: that it then arrives.
-      bill: {office: 3, troops: 0.15}
+      bill: {office: 4, troops: 0.15}
       calls:
         - day: 2021-11-17
           text: >-
@@ -217,7 +217,7 @@ calendar:
       text: >-
         You have had a base with us for a quarter of a century, and it has watched two wars from the window. Put a brigade where
         the shooting is. They would not dare, if it were you.
-      bill: {office: 3, troops: 0.25}
+      bill: {office: 4, troops: 0.25}
       calls:
         - day: 2021-08-26
           text: >-
@@ -237,7 +237,7 @@ calendar:
       text: >-
         You own our pipes, our railway and the meter on my wall. We have lost a war and have refugees in every school. Could the
         ally have a word with the owner?
-      bill: {office: 3}
+      bill: {office: 4}
       calls:
         - day: 2021-12-13
           text: >-
@@ -256,7 +256,7 @@ calendar:
       text: >-
         Four fifths of our oil exports cross your land to Novorossiysk. We have observed that the weather there depends on our
         statements. A treaty might improve the climate.
-      bill: {independence: 7}
+      bill: {independence: 9}
       calls:
         - day: 2021-08-12
           text: >-
@@ -276,7 +276,7 @@ calendar:
       text: >-
         Certain of your deputies describe our northern provinces as a gift from Russia. We are sure that they speak only for
         themselves. It would be reassuring to see one of them lose something.
-      bill: {office: 6}
+      bill: {office: 8}
       calls:
         - day: 2021-08-18
           text: >-
@@ -296,7 +296,7 @@ calendar:
       text: >-
         Our north burns coal, and your pipes end just across the border. We would welcome them at a friendly price, provided that
         the pipes became ours. We mention that China has also called.
-      bill: {office: 3, independence: 2}
+      bill: {office: 4, independence: 3}
       offends: BLR
       calls:
         - day: 2021-10-07
@@ -317,7 +317,7 @@ calendar:
       text: >-
         You arm us, you arm them, and then you are sorry for our loss. The maps of that border are in your archive. Take them
         out, and say who is standing on whose land.
-      bill: {independence: 2}
+      bill: {independence: 3}
       offends: TJK
       calls:
         - day: 2021-05-04
@@ -339,7 +339,7 @@ calendar:
       text: >-
         A third of our economy is sent home from your building sites. Your police treat our boys as a cash machine, then ban
         them for five years. Tear up the blacklist. It costs you nothing.
-      bill: {office: 4}
+      bill: {office: 5}
       calls:
         - day: 2021-09-06
           text: >-
@@ -360,7 +360,7 @@ calendar:
       text: >-
         You have had an air base with us for years, rent free, more or less. We have an air defence too: he is called Bakyt, and
         he has binoculars. Give us something that goes up.
-      bill: {office: 2}
+      bill: {office: 3}
       offends: TJK
       calls:
         - day: 2021-05-24
@@ -382,7 +382,7 @@ calendar:
       text: >-
         I have been your friend through five Kyrgyz presidents. They come, they shout, they flee to Minsk or go to prison. When
         there is trouble at Vorukh, consider which of us will still be here.
-      bill: {independence: 2}
+      bill: {independence: 3}
       offends: KGZ
       calls:
         - day: 2021-05-08
@@ -404,7 +404,7 @@ calendar:
       text: >-
         I gave you a base until 2042 and asked no rent. I do count the men in it. When the Afghans come to the river, I wish to
         count more of them, and not fewer.
-      bill: {office: 3, troops: 0.25}
+      bill: {office: 4, troops: 0.25}
       calls:
         - day: 2021-08-24
           when: "fired(taliban_2021)"
@@ -425,7 +425,7 @@ calendar:
       text: >-
         You receive the Taliban in Moscow, and I learn of it from television. I do not ask for money. I ask that on Afghanistan
         you do nothing until you have heard me, to the end.
-      bill: {independence: 6}
+      bill: {independence: 8}
       calls:
         - day: 2021-10-19
           when: "fired(taliban_2021)"
