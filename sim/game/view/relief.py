@@ -13,16 +13,18 @@ from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 
-TURNS = ("arrived", "deterred", "spared", "late", "unsent")
+TURNS = ("arrived", "deterred", "spared", "late", "unsent", "refused", "unvoted")
 """What a vote for troops leads to first: some arrive, or the attacker withdraws in answer to it. Or else the crisis ends before
-they are there: with nothing lost, with a loss, or with a loss and no troops on their way.
+they are there: with nothing lost, with a loss, or with a loss and no troops on their way. The last two follow a ruling that was
+upheld: the council refuses troops all the same, or the crisis ends before it has decided.
 """
 KEPT = (words.HELD_OUT, words.SETTLED)
 """The outcomes that leave the holder with all that it had."""
-MOBILISED, ARRIVED, WITHDREW, DECIDED, CLOSED = (
-    kinds.EVENT_KINDS[kind]
-    for kind in (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_ATTACKER_WITHDREW, kinds.E_OUTCOME, kinds.E_CALENDAR_CLOSED)
+ANSWERED, MOBILISED, ARRIVED = (kinds.EVENT_KINDS[kind] for kind in (kinds.E_ANSWERED, kinds.E_MOBILISED, kinds.E_ARRIVED))
+WITHDREW, DECIDED, CLOSED = (
+    kinds.EVENT_KINDS[kind] for kind in (kinds.E_ATTACKER_WITHDREW, kinds.E_OUTCOME, kinds.E_CALENDAR_CLOSED)
 )
+REACTIONS = (WITHDREW, kinds.EVENT_KINDS[kinds.E_ATTACKER_HELD], kinds.EVENT_KINDS[kinds.E_ESCALATED])
 
 
 class Contingent(NamedTuple):
@@ -34,13 +36,13 @@ class Contingent(NamedTuple):
 
 
 class TurningPoint(NamedTuple):
-    """The first consequence of a vote for troops.
+    """The first consequence of a vote that was won.
 
     Attributes:
         kind: One of `TURNS`.
-        attacker: The state that has withdrawn, or "".
+        attacker: The state that has answered the vote by then: by withdrawing if "deterred", else by staying. Or "".
         contingents: The allies that have sent troops, as of today.
-        vote: The vote that granted them.
+        vote: The last vote on troops, or else the ruling.
     """
 
     kind: str
@@ -54,13 +56,15 @@ class Relief(Subject):
     """The allied troops in the crisis that a seat's calendar has announced."""
 
     def turning_point(self) -> TurningPoint | None:
-        """Return what the troops have led to, or None if none were voted or nothing has come of it yet."""
+        """Return what a won vote has led to, or None if none was won or nothing has come of it yet."""
         game, calendar = self.game, Calendar(self.game, self.seat)
         crisis = calendar.crisis() if calendar.exists else 0
-        passed = [one for one in game.rulings if crisis and one.crisis == crisis and one.passed and one.claim is None]
-        vote = next((one for one in passed if kinds.INSTRUMENTS.index(one.instrument) in kinds.TROOPS), None)
+        votes = [one for one in game.rulings if crisis and one.crisis == crisis and one.votes]
+        on_troops = [one for one in votes if kinds.INSTRUMENTS.index(one.instrument) in kinds.TROOPS]
+        vote = next((one for one in on_troops if one.passed), None)
         if vote is None:
-            return None
+            upheld = next((one for one in votes if one.claim is not None and one.passed), None)
+            return self._without_troops(upheld, on_troops) if upheld is not None else None
         since = [event for event in game.events if event.day >= vote.day]
         forces = {event.subject for event in since if event.kind == MOBILISED and event.who == self.seat}
         arrivals = [event for event in since if event.kind == ARRIVED and event.subject in forces]
@@ -73,7 +77,16 @@ class Relief(Subject):
         is_spared = any(event.kind == DECIDED and event.subject == crisis and event.detail in KEPT for event in since)
         ended = "spared" if is_spared else "late" if contingents else "unsent"
         kind = {ARRIVED: "arrived", WITHDREW: "deterred"}.get(first.kind, ended)
-        return TurningPoint(kind, first.day, str(first.who) if kind == "deterred" else "", contingents, vote)
+        reactions = (event for event in since if event.kind in REACTIONS and event.subject == crisis and event.day <= first.day)
+        return TurningPoint(kind, first.day, next((str(event.who) for event in reactions), ""), contingents, vote)
+
+    def _without_troops(self, upheld: RulingView, failed: list[RulingView]) -> TurningPoint | None:
+        """Return the end of an appeal that has won its ruling and none of its votes on troops, or None while it goes on."""
+        since = (event for event in self.game.events if event.day >= upheld.day and event.who == self.seat)
+        end = next((one for one in since if one.kind == CLOSED or (one.kind, one.subject) == (ANSWERED, upheld.crisis)), None)
+        if end is None:
+            return None
+        return TurningPoint("refused" if failed else "unvoted", end.day, "", {}, failed[-1] if failed else upheld)
 
     def _contingents(self, crisis: int, arrivals: list[ChronicleEvent]) -> dict[str, Contingent]:
         world, states, found, arrived = self.game.space.world, self.game.names.states, {}, Counter[str]()

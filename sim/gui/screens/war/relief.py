@@ -24,7 +24,8 @@ SUMMARY = 140.0
 """The height of the tile below the allies."""
 TITLE_WORDS = {
     "arrived": "They have come", "deterred": "The attacker backs down", "late": "The troops come too late",
-    "spared": "It is over before they are needed", "unsent": "Nobody has come",
+    "spared": "It is over before they are needed", "unsent": "Nobody has come", "refused": "A ruling, but no troops",
+    "unvoted": "It is over before the vote on troops",
 }  # fmt: skip
 STORY_WORDS = {
     "arrived": "The first allied troops are in your country. Your soldiers know it, and so does the enemy.",
@@ -34,6 +35,8 @@ STORY_WORDS = {
     ),
     "spared": "The council has voted troops, and the fighting has ended before they could join it. You have lost no ground.",
     "late": "The council voted troops, but the crisis was decided before they could join the fight.",
+    "refused": "The council upheld your claim. That allowed troops, but the vote on sending them has failed.",
+    "unvoted": "The council upheld your claim, but the crisis was decided before it could vote on troops.",
     "unsent": "The council voted troops, but none had set out when the crisis was decided.",
 }
 GOOD = ("arrived", "deterred", "spared")
@@ -72,9 +75,13 @@ class ReliefScene(LastVote):
         view, point, sent = self.view, self.point, self.point.contingents.values()
         total, arrived = sum(round(one.troops) for one in sent), sum(round(one.arrived) for one in sent)
         figures = [(format_number(total), translate("allied troops sent")), (format_number(arrived), translate("have arrived"))]
+        figures = figures if sent else []
         label = translate("security") if view.game.is_over else translate("security to expect now")
         figures.append((text.format_outcome(board.readings, "security"), label))
         story = translate(STORY_WORDS[point.kind], state=view.state_name(point.attacker) if point.attacker else "")
+        if point.kind == "arrived" and point.attacker:
+            stays = translate("{state} has not backed down, so there will be a fight.", state=view.state_name(point.attacker))
+            story = f"{story} {stays}"
         draw_tile(page.canvas, Tile(format_day(point.day), story, figures, hue=self.hue), box._replace(h=SUMMARY), False)
         if page.main_button(box, translate("Go on")):
             self.press(page.canvas.ui)
