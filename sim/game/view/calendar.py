@@ -108,13 +108,6 @@ class Calendar(Subject):
             )  # fmt: skip
         return allies
 
-    def tolerated_noes(self) -> tuple[int, str]:
-        """Return the noes that the ruling survives, and the ally whose no stops it all the same, or ""."""
-        world, focus = self.game.space.world, self.game.space.world.now["focus"].item(0)
-        leading = world.organisations["leading"].item(focus)
-        state = self.game.names.states[leading] if leading >= 0 else ""
-        return int(world.charters["dissent"][focus]), state if state != self.seat else ""
-
     def phone_bill(self, state: str) -> BillEntry:
         """Return what telephoning a member costs now, which is nothing for a friend."""
         ally = self.allies()[state]

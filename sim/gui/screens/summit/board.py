@@ -8,6 +8,7 @@ from sim.game.view.calendar_cards import Option
 from sim.gui.screens.common.calendar_readings import Readings, expect, read_calendar
 from sim.gui.screens.common.calendar_text import pledged
 from sim.gui.view_state import View
+from sim.report.law import RuleInForce
 
 
 class Board(NamedTuple):
@@ -17,6 +18,7 @@ class Board(NamedTuple):
         kind: The kind of the open decision, "card" for a card, or "" while time passes.
         members: Each ally and former ally, with whether it is a member today.
         is_night: Whether it is the night before the crisis.
+        rule: The rule by which the council will vote on the ruling.
         call: The pledge that is being called, with its scene.
         stakes_if_kept: The stakes if that pledge is kept, once they are known.
         pledged: The points of office and independence that are owed.
@@ -29,6 +31,7 @@ class Board(NamedTuple):
     members: dict[str, bool]
     allies: dict[str, Ally]
     is_night: bool
+    rule: RuleInForce
     asks: tuple[AskView, ...]
     call: tuple[AskView, str] | None
     readings: Readings
@@ -78,7 +81,8 @@ def read_board(view: View) -> Board:
     if_kept = view.latest(calendar.stakes_if_kept(call[0].id)) if call is not None and is_army_sent else readings.stakes
     board = Board(
         calendar, decision.kind if decision is not None else "", calendar.steps(), calendar.members(), calendar.allies(),
-        calendar.is_night, calendar.asks(), call, readings if decision is not None else readings._replace(answers=()), if_kept,
+        calendar.is_night, view.seen.wars.voting_rule(), calendar.asks(), call,
+        readings if decision is not None else readings._replace(answers=()), if_kept,
         {name: pledged(calendar, name) for name in ("office", "independence")},
     )  # fmt: skip
     return with_card(view, board, card) if card else board

@@ -115,8 +115,8 @@ def draw_member(
         canvas.box(Box(inner.x, y, inner.w, 30), mix_colours(c.bar, getattr(c, VOTE_HUES[vote]), 0.25), 5)
         canvas.text(Box(inner.x, y, inner.w, 30), translate(VOTE_WORDS[vote]), 18, c.text, "bold", "middle")
     elif odds is not None and after is not None:
-        tolerated, leading = board.calendar.tolerated_noes()
-        draw_odds(canvas, odds, after, is_motion or not tolerated or state == leading, Box(inner.x, y, inner.w, 32))
+        has_veto = is_motion or board.rule.is_blocked_by_any_no or state in board.rule.vetoes
+        draw_odds(canvas, odds, after, has_veto, Box(inner.x, y, inner.w, 32))
     else:
         canvas.paragraph(Box(inner.x, y, inner.w, 34), describe_absence(board, state), 15, c.bad if outlook else c.second)
     y += 36

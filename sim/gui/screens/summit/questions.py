@@ -5,7 +5,7 @@ from typing import NamedTuple
 from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer, AskView
 from sim.gui.date_format import format_day, short_day
-from sim.gui.i18n import translate, translate_plural
+from sim.gui.i18n import translate
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.cards import option_tile, scene_tile
@@ -51,14 +51,6 @@ def parameter(view: View, name: str) -> float:
 def ruling_figure(board: Board, answer: Answer, label: str = "") -> tuple[str, str]:
     """Return the chance of the ruling before and after an answer, with its label."""
     return text.format_shift(board.readings.ruling or 0.0, answer.after.ruling), label or translate("the ruling")
-
-
-def describe_veto(view: View, board: Board) -> str:
-    """Say how many noes the ruling survives, or return "" while every member has a veto."""
-    tolerated, leading = board.calendar.tolerated_noes()
-    rule = translate_plural("The ruling now survives {n} no.", "The ruling now survives {n} noes.", tolerated)
-    keeps = translate("{state} keeps its veto.", state=view.state_name(leading)) if leading else ""
-    return f"{rule} {keeps}".strip() if tolerated else ""
 
 
 def reply_label(board: Board) -> str:

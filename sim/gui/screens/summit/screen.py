@@ -17,9 +17,10 @@ from sim.gui.screens.summit.board import Board, read_board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.screens.summit.header import draw_header, draw_timeline, title_of
 from sim.gui.screens.summit.members import draw_member
-from sim.gui.screens.summit.questions import Question, describe_veto, pose_question
+from sim.gui.screens.summit.questions import Question, pose_question
 from sim.gui.screens.summit.report import BEAT, Report
 from sim.gui.screens.summit.tiles import GAP, draw_tile, place_tiles
+from sim.gui.screens.voting.vote_count import describe_blocking
 from sim.gui.view_state import CALENDAR, NOTE_SECONDS, View
 
 MARGIN, HEADER, TIMELINE, HEADING, TILES, FOOT = 24.0, 66.0, 80.0, 38.0, 144.0, 62.0
@@ -255,7 +256,7 @@ class SummitScreen:
         main, side = Box(box.right - 340, row.bottom + 10, 340, 42), Box(box.x, row.bottom + 14, 84, 34)
         refusals = [one.text for one in view.messages if one.kind == "refusal"]
         note = Box(side.right + 200, main.y + 6, main.x - side.right - 216, main.h)
-        rule = question.rule or describe_veto(view, board)
+        rule = question.rule or describe_blocking(view, board.rule)
         canvas.paragraph(note, refusals[-1] if refusals else rule, 15, c.danger if refusals else c.second)
         is_unanswered = self.report is None and bool(board.kind) and board.answer(self.selected) is None
         reason = translate("Choose an answer first: click it, or use the arrow keys.") if is_unanswered else ""
