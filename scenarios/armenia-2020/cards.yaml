@@ -1,12 +1,96 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The dated occasions are real. The answers, their sizes and all other scenes are invented, and no line is a quotation.
+# A logit costs about 3 points, or 5 with Russia. Few answers gain points on balance, so that selling goodwill is no recipe.
+# The cards with `comes` announce the great events. The rates of the others deal about three of them in a game.
 # The answers that ministers give roughly cancel out over a game.
 cards:
+  black-lake:
+    bookmark: ceasefire
+    seats: [ARM]
+    comes: 2021-05-20
+    when: "fired(syunik_2021)"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "Whose map is Black Lake on?"
+    text: >-
+      Baku's soldiers have climbed to Black Lake, three kilometres inside Armenia, and stayed. Your allies call it a border
+      incident: they do not care to defend a line that nobody has drawn. Moscow has the Soviet maps, and offers to draw it.
+    stake: "Who draws your border?"
+    answers:
+      moscow:
+        title: "Use Moscow's maps"
+        works:
+          says: &black-lake "Your border now lies in a safe in Moscow, which feels a certain responsibility for it."
+          do: [shift: {independence: me, by: -5}, shift: {stance: [RUS, me], by: 1}]
+      push:
+        title: "Push them off, without a shot"
+        chance: 0.5
+        works:
+          says: "Your men take back one hill with their fists. The country cheers, and Moscow puts away its maps."
+          do: [shift: {office: me, by: 6}, shift: {stance: [RUS, me], by: -0.3}]
+        fails:
+          says: "Six of your men are taken prisoner, and shown on television. Moscow says that it did offer."
+          do: [shift: {office: me, by: -5}, shift: {stance: [RUS, me], by: -0.3}]
+    leave: {answer: moscow, says: *black-lake}
+
+  almaty-burns:
+    bookmark: ceasefire
+    seats: [ARM]
+    comes: 2022-01-10
+    when: "fired(kazakhstan_2022) and not overthrown(KAZ)"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "Almaty has burned"
+    text: >-
+      Protests over fuel became a rising across Kazakhstan. Its president blames foreign bandits, and will now judge allies by
+      who agrees. Bishkek does not: one bandit, shown beaten on television, is a Kyrgyz jazz pianist. You chair today's
+      session.
+    stake: "Whose story do you read out?"
+    answers:
+      version:
+        title: "Blame the foreign bandits"
+        works:
+          says: "You read it out without looking up. Kazakhstan is grateful, and Yerevan recalls your own days in the street."
+          do: [shift: {office: me, by: -3}, shift: {stance: [KAZ, me], by: 1.5}, shift: {stance: [KGZ, me], by: -0.5}]
+      pianist:
+        title: "Ask about the pianist"
+        works:
+          says: &almaty-burns "Bishkek plays your question on every channel. The Kazakh minutes leave it out."
+          do: [shift: {stance: [KGZ, me], by: 1}, shift: {stance: [KAZ, me], by: -1}]
+    leave: {answer: pianist, says: *almaty-burns}
+
+  the-invasion:
+    bookmark: ceasefire
+    seats: [ARM]
+    comes: 2022-02-25
+    when: "fired(ukraine_2022)"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "Russia invades Ukraine"
+    text: >-
+      Russia invaded Ukraine yesterday, and is shelling its cities. The army that was to protect you is now busy: Moscow has
+      fewer soldiers to spare, but also fewer friends to lose. Today the Council of Europe votes on suspending it.
+    stake: "Will you be seen at Moscow's side?"
+    answers:
+      moscow:
+        title: "Vote with Moscow"
+        works:
+          says: "Two hands go up against, and one is Russia's own. Europe now files you under Moscow."
+          do: [shift: {independence: me, by: -7}, shift: {stance: [RUS, me], by: 1.2}, shift: {stance: [BLR, me], by: 0.3}]
+      abstain:
+        title: "Abstain"
+        works:
+          says: &the-invasion "Russia votes alone. Western ministers find time for you, and Moscow finds less."
+          do: [shift: {independence: me, by: 4}, shift: {stance: [RUS, me], by: -0.8}]
+    leave: {answer: abstain, says: *the-invasion}
+
   generals:
     bookmark: ceasefire
     seats: [ARM]
-    comes: 2021-02-25
-    when: "office(me) < 72"
+    since: 2021-03-01
+    rate: 0.25
+    once: true
+    when: "today < '2021-03-15'"
     place: capital
     speaker: {office: minister}
     title: "The generals want you out"
@@ -19,53 +103,53 @@ cards:
         title: "Sack the chief of staff"
         works:
           says: &generals "The square cheers. In Moscow, his classmates take it personally."
-          do: [shift: {office: me, by: 3}, shift: {stance: [RUS, me], by: -0.4}]
+          do: [shift: {office: me, by: 3}, shift: {stance: [RUS, me], by: -0.6}]
       retract:
         title: "Apologise to the missiles"
         works:
           says: "You were misinformed: the missiles are excellent. Moscow is soothed, and the square laughs."
-          do: [shift: {office: me, by: -3}, shift: {stance: [RUS, me], by: 0.4}]
+          do: [shift: {office: me, by: -4}, shift: {stance: [RUS, me], by: 0.8}]
     leave: {answer: dismiss, says: *generals}
 
-  black-lake:
+  washing-machines:
     bookmark: ceasefire
     seats: [ARM]
-    since: 2021-06-01
-    rate: 0.4
+    since: 2022-05-01
+    rate: 0.07
     once: true
-    when: "fired(syunik_2021) and today < '2021-07-15'"
+    when: "fired(ukraine_2022) and today < '2022-08-15'"
     place: capital
     speaker: {office: foreign minister}
-    title: "Whose map is Black Lake on?"
+    title: "A boom in washing machines"
     text: >-
-      In May, Baku's soldiers climbed to Black Lake and said that their map allowed it. Moscow has the Soviet originals, and
-      offers to draw your border for you. Paris has satellite pictures, and would like to be asked.
-    stake: "Who draws your border?"
+      Since the sanctions on Russia, Armenia imports more washing machines than it has kitchens. They all drive on north,
+      where somebody needs the chips. An American has come with a list, and asks you to look in the lorries.
+    stake: "Are you Russia's back door?"
     answers:
-      moscow:
-        title: "Use Moscow's maps"
+      wave:
+        title: "Wave them through"
         works:
-          says: &black-lake "Your border now lies in a safe in Moscow, which feels a certain responsibility for it."
-          do: [shift: {independence: me, by: -3}, shift: {stance: [RUS, me], by: 0.4}]
-      paris:
-        title: "Ask Paris"
+          says: "Moscow is grateful. Western banks stop answering, so you will bank with Moscow."
+          do: [shift: {independence: me, by: -5}, shift: {stance: [RUS, me], by: 1}]
+      inspect:
+        title: "Open the lorries"
         works:
-          says: "You have pictures of your own. Moscow suggests that you ask Paris for troops too."
-          do: [shift: {independence: me, by: 4}, shift: {stance: [RUS, me], by: -0.5}]
-    leave: {answer: moscow, says: *black-lake}
+          says: &washing-machines "The boom ends, and the traders blame you. The West notes that you have a policy of your own. So does Moscow."
+          do: [shift: {independence: me, by: 5}, shift: {office: me, by: -4}, shift: {stance: [RUS, me], by: -0.3}]
+    leave: {answer: inspect, says: *washing-machines}
 
   the-square:
     bookmark: ceasefire
     seats: [ARM]
-    rate: 0.5
+    rate: 0.07
     once: true
     when: "pledge_kept(belarusian-exiles) or pledge_kept(tajik-exiles) or pledge_kept(almaty) or pledge_kept(sanctions)"
     place: capital
     speaker: {office: minister}
     title: "The square remembers"
     text: >-
-      The people who carried you to power are back in the square, with your old speeches on their placards. They have heard you
-      defend Minsk, and ask which of its methods you admire most.
+      The people who carried you to power are back in the square, with your old speeches on their placards. They have heard
+      you defend Minsk, and ask which of its methods you admire most.
     stake: "Your old friends, or your new ones?"
     variants:
       - when: "pledge_kept(almaty)"
@@ -74,16 +158,16 @@ cards:
           would like to know whom you will invite against this one.
       - when: "pledge_kept(belarusian-exiles) or pledge_kept(tajik-exiles)"
         text: >-
-          The people who carried you to power are back in the square. They hold up photographs of the exiles whom you put on the
-          plane, and read out the names, and then begin again.
+          The people who carried you to power are back in the square. They hold up photographs of the exiles whom you put on
+          the plane, and read out the names, and then begin again.
     answers:
       apologise:
         title: "Go out and apologise"
         works:
           says: &the-square "You say what you think of dictators, and the square forgives you. Three of them were watching."
           do:
-            - shift: {office: me, by: 4}
-            - shift: {stance: [BLR, me], by: -0.3}
+            - shift: {office: me, by: 3}
+            - shift: {stance: [BLR, me], by: -0.4}
             - shift: {stance: [KAZ, me], by: -0.3}
             - shift: {stance: [TJK, me], by: -0.3}
       clear:
@@ -91,42 +175,42 @@ cards:
         works:
           says: "It takes the police an hour. Three presidents begin to see a colleague in you."
           do:
-            - shift: {office: me, by: -4}
-            - shift: {stance: [BLR, me], by: 0.4}
-            - shift: {stance: [KAZ, me], by: 0.4}
-            - shift: {stance: [TJK, me], by: 0.4}
+            - shift: {office: me, by: -5}
+            - shift: {stance: [BLR, me], by: 0.6}
+            - shift: {stance: [KAZ, me], by: 0.6}
+            - shift: {stance: [TJK, me], by: 0.5}
     leave: {answer: apologise, says: *the-square}
 
   the-embassy:
     bookmark: ceasefire
     seats: [ARM]
-    rate: 0.5
+    rate: 0.06
     once: true
     when: "pledge_kept(road-guards) or pledge_kept(second-base) or pledge_kept(syria) or pledge_kept(un-vote)"
     place: capital
     speaker: {office: minister}
     title: "A march on the embassy"
     text: >-
-      Students have added up what you have given Moscow, and painted the total on a bedsheet. On Saturday they will carry it to
-      the Russian embassy. The ambassador has asked whether you still control your capital.
+      Students have added up what you have given Moscow, and painted the total on a bedsheet. On Saturday they will carry it
+      to the Russian embassy. The ambassador has asked whether you still control your capital.
     stake: "Whose street is it?"
     answers:
       fence:
         title: "Ban the march"
         works:
           says: &the-embassy "The embassy has a quiet Saturday. The bedsheet now hangs opposite your own window."
-          do: [shift: {office: me, by: -3}, shift: {stance: [RUS, me], by: 0.4}]
+          do: [shift: {office: me, by: -5}, shift: {stance: [RUS, me], by: 1}]
       allow:
         title: "Let them march"
         works:
           says: "The students go home hoarse and content. The embassy sends Moscow the photographs."
-          do: [shift: {office: me, by: 3}, shift: {independence: me, by: 1}, shift: {stance: [RUS, me], by: -0.5}]
+          do: [shift: {office: me, by: 3}, shift: {stance: [RUS, me], by: -0.6}]
     leave: {answer: fence, says: *the-embassy}
 
   apricots:
     bookmark: ceasefire
     seats: [ARM]
-    rate: 0.5
+    rate: 0.2
     once: true
     when: "pledge_broken(road-guards) or pledge_broken(second-base) or pledge_broken(syria) or pledge_broken(un-vote)"
     place: capital
@@ -141,18 +225,137 @@ cards:
         title: "Sell the mine"
         works:
           says: "The lorries are found to be in order. Your largest taxpayer now reports to Moscow."
-          do: [shift: {independence: me, by: -5}, shift: {stance: [RUS, me], by: 0.8}]
+          do: [shift: {independence: me, by: -7}, shift: {stance: [RUS, me], by: 1.5}]
       reroute:
         title: "Look for other markets"
         works:
           says: &apricots "The brandy goes south through Iran, at half the price. The growers know whom to thank."
-          do: [shift: {office: me, by: -3}, shift: {independence: me, by: 3}]
+          do: [shift: {office: me, by: -4}, shift: {independence: me, by: 4}]
     leave: {answer: reroute, says: *apricots}
+
+  tractors:
+    bookmark: ceasefire
+    seats: [ARM]
+    rate: 0.2
+    once: true
+    when: "pledge_broken(sanctions) or pledge_broken(post-for-minsk) or pledge_broken(belarusian-exiles)"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "Minsk has tractors to sell"
+    text: >-
+      Since you broke your word, the president of Belarus has mentioned you in every speech. His ambassador thinks that an
+      order for five hundred tractors would change the subject. Your spies have the invoices for the rockets that he sold to
+      Baku.
+    stake: "Make up, or get even?"
+    answers:
+      buy:
+        title: "Buy the tractors"
+        works:
+          says: "He calls you a sound farmer. The refugees, who were promised flats, can look at the tractors."
+          do: [shift: {office: me, by: -6}, shift: {stance: [BLR, me], by: 2}]
+      invoices:
+        title: "Publish the invoices"
+        works:
+          says: &tractors "Yerevan agrees that such a man was owed nothing. His speeches get longer."
+          do: [shift: {office: me, by: 3}, shift: {stance: [BLR, me], by: -1}]
+    leave: {answer: invoices, says: *tractors}
+
+  the-leak:
+    bookmark: ceasefire
+    seats: [ARM]
+    rate: 0.02
+    once: true
+    when: "pledge_owed(road-guards) or pledge_owed(second-base) or pledge_owed(syria) or pledge_owed(un-vote)"
+    place: capital
+    speaker: {office: minister}
+    title: "Your promise has leaked"
+    text: >-
+      An opposition paper has printed what you promised in Moscow, with your initials on it. So far it has only a photograph
+      of a copy. The Russian embassy, which has the original, is waiting to hear what you will say.
+    stake: "Is that your signature?"
+    answers:
+      own:
+        title: "Stand by it in parliament"
+        works:
+          says: &the-leak "You defend it for three hours, among flying bottles. Moscow had not thought that you would."
+          do: [shift: {office: me, by: -4}, shift: {stance: [RUS, me], by: 0.8}]
+      deny:
+        title: "Call it a forgery"
+        chance: 0.6
+        works:
+          says: "The paper apologises, and the opposition looks foolish. Moscow notes how well you lie."
+          do: [shift: {office: me, by: 5}, shift: {stance: [RUS, me], by: -0.3}]
+        fails:
+          says: "The original appears on a Russian channel the same evening."
+          do: [shift: {office: me, by: -6}]
+    leave: {answer: own, says: *the-leak}
+
+  metsamor:
+    bookmark: ceasefire
+    seats: [ARM]
+    since: 2021-04-01
+    rate: 0.04
+    once: true
+    when: "stance(RUS, me) < 1"
+    place: capital
+    speaker: {office: minister of energy}
+    title: "Ten more years for Metsamor"
+    text: >-
+      Moscow is cool towards you, but Rosatom is not. Your one reactor makes a third of your electricity, and is older than
+      most of your ministers. Rosatom will nurse it on credit, if nobody else may bid for the next one.
+    stake: "Is there a side door to the Kremlin?"
+    answers:
+      sign:
+        title: "Sign with Rosatom"
+        works:
+          says: "Your lights will be Russian for sixty years. The Kremlin takes an interest in keeping them on."
+          do: [shift: {independence: me, by: -7}, shift: {stance: [RUS, me], by: 1.4}]
+      tariff:
+        title: "Pay for it from the tariff"
+        works:
+          says: &metsamor "The next reactor is yours to choose. Every household is reminded of it monthly."
+          do: [shift: {office: me, by: -4}, shift: {independence: me, by: 4}]
+    leave: {answer: tariff, says: *metsamor}
+
+  the-tour:
+    bookmark: ceasefire
+    seats: [ARM]
+    since: 2021-05-01
+    rate: 0.025
+    once: true
+    when: "stance(KAZ, me) < -1 or stance(KGZ, me) < -1 or stance(TJK, me) < -1"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "A week in Central Asia"
+    text: >-
+      Baku's envoys have been all over Central Asia, and yours have not. You could tour three capitals with brandy and
+      contracts. But it is the week in which the mothers of the missing are camped at your door.
+    stake: "Where are you needed this week?"
+    answers:
+      go:
+        title: "Make the tour"
+        works:
+          says: "Three presidents, three banquets, three warm communiqués. The mothers see the photographs."
+          do:
+            - shift: {office: me, by: -6}
+            - shift: {stance: [KAZ, me], by: 0.7}
+            - shift: {stance: [KGZ, me], by: 0.7}
+            - shift: {stance: [TJK, me], by: 0.7}
+      home:
+        title: "Stay, and see the mothers"
+        works:
+          says: &the-tour "You listen for five hours. Three capitals note that you cancelled."
+          do:
+            - shift: {office: me, by: 3}
+            - shift: {stance: [KAZ, me], by: -0.4}
+            - shift: {stance: [KGZ, me], by: -0.3}
+            - shift: {stance: [TJK, me], by: -0.3}
+    leave: {answer: home, says: *the-tour}
 
   observers-desk:
     bookmark: ceasefire
     seats: [ARM]
-    rate: 0.1
+    rate: 0.012
     once: true
     when: "motion_passed(observers)"
     place: capital
@@ -168,70 +371,43 @@ cards:
         works:
           says: &observers-desk "Your allies now know how weak the line is. Some of them dine with Baku's attaché."
           do:
-            - shift: {independence: me, by: -3}
-            - shift: {stance: [BLR, me], by: 0.3}
-            - shift: {stance: [KAZ, me], by: 0.3}
-            - shift: {stance: [KGZ, me], by: 0.3}
+            - shift: {independence: me, by: -5}
+            - shift: {stance: [BLR, me], by: 0.6}
+            - shift: {stance: [KAZ, me], by: 0.6}
+            - shift: {stance: [KGZ, me], by: 0.5}
       tents:
         title: "Send them warmer tents"
         works:
           says: "Your plans stay your own. The reports from the border are short, and mostly about the weather."
           do:
-            - shift: {independence: me, by: 2}
-            - shift: {stance: [BLR, me], by: -0.2}
-            - shift: {stance: [KAZ, me], by: -0.2}
-            - shift: {stance: [KGZ, me], by: -0.2}
+            - shift: {independence: me, by: 3}
+            - shift: {stance: [BLR, me], by: -0.4}
+            - shift: {stance: [KAZ, me], by: -0.3}
+            - shift: {stance: [KGZ, me], by: -0.3}
     leave: {answer: key, says: *observers-desk}
-
-  washing-machines:
-    bookmark: ceasefire
-    seats: [ARM]
-    since: 2022-05-01
-    rate: 0.2
-    once: true
-    when: "fired(ukraine_2022) and today < '2022-08-15'"
-    place: capital
-    speaker: {office: foreign minister}
-    title: "A boom in washing machines"
-    text: >-
-      Since the sanctions on Russia, Armenia imports more washing machines than it has kitchens. They all drive on north, where
-      somebody needs the chips. An American has come with a list, and asks you to look in the lorries.
-    stake: "Are you Russia's back door?"
-    answers:
-      wave:
-        title: "Wave them through"
-        works:
-          says: "Moscow is grateful. Western banks stop answering, so you will bank with Moscow."
-          do: [shift: {independence: me, by: -4}, shift: {stance: [RUS, me], by: 0.5}]
-      inspect:
-        title: "Open the lorries"
-        works:
-          says: &washing-machines "The West notes that you have a policy of your own. So does Moscow."
-          do: [shift: {independence: me, by: 3}, shift: {stance: [RUS, me], by: -0.3}]
-    leave: {answer: inspect, says: *washing-machines}
 
   a-rich-friend:
     bookmark: ceasefire
     seats: [ARM]
-    rate: 0.4
+    rate: 0.1
     once: true
-    when: "office(me) < 58"
+    when: "office(me) < 64"
     place: capital
     speaker: {office: minister}
     title: "A rich friend calls"
     text: >-
-      Your deputies have begun to sit nearer the door. A billionaire who made his money in Moscow offers his television channel
-      and his friends in parliament. He wants only the energy ministry, and to be consulted.
+      Your deputies have begun to sit nearer the door. A billionaire who made his money in Moscow offers his television
+      channel and his friends in parliament. He wants only the energy ministry, and to be consulted.
     stake: "What will you pay to stay in office?"
     answers:
       accept:
         title: "Give him the ministry"
         works:
           says: "The evening news discovers your virtues. The new minister spends his weekends in Moscow."
-          do: [shift: {office: me, by: 5}, shift: {independence: me, by: -5}]
+          do: [shift: {office: me, by: 7}, shift: {independence: me, by: -7}]
       audit:
         title: "Audit his companies"
         works:
           says: &a-rich-friend "He sells up and leaves. His channel spends its last month on your family."
-          do: [shift: {office: me, by: -2}, shift: {independence: me, by: 2}]
+          do: [shift: {office: me, by: -3}, shift: {independence: me, by: 3}]
     leave: {answer: audit, says: *a-rich-friend}

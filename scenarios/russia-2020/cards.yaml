@@ -1,64 +1,184 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The dated occasions are real. The answers, their sizes and all other scenes are invented, and no line is a quotation.
+# A logit costs about 3 points. Few answers gain points on balance, so that selling goodwill is no recipe.
+# The cards with `comes` announce the great events. The rates of the others deal about three of them in a game.
 # The answers that ministers give roughly cancel out over a game.
 cards:
+  almaty-burns:
+    bookmark: first-among-equals
+    seats: [RUS]
+    comes: 2022-01-10
+    when: "fired(kazakhstan_2022) and not overthrown(KAZ)"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "Almaty has burned"
+    text: >-
+      Protests over fuel became a rising across Kazakhstan, and its president is using it to destroy his predecessor's clan.
+      Every ruler in the alliance has seen how fast a capital can go. Minsk and Dushanbe want to know whether you stand by old
+      friends.
+    stake: "The new president, or the old one?"
+    answers:
+      president:
+        title: "Back him, and ask for nothing"
+        works:
+          says: &almaty-burns "He is now master at home, and owes you nothing in writing. You had a list of demands ready."
+          do: [shift: {independence: me, by: -4}, shift: {stance: [KAZ, me], by: 1.4}]
+      elder:
+        title: "Protect the old man's family"
+        works:
+          says: "The family keeps its heads and its villas. Two ageing presidents sleep better, and a third does not."
+          do: [shift: {stance: [KAZ, me], by: -1.2}, shift: {stance: [BLR, me], by: 0.6}, shift: {stance: [TJK, me], by: 0.6}]
+    leave: {answer: president, says: *almaty-burns}
+
+  the-invasion:
+    bookmark: first-among-equals
+    seats: [RUS]
+    comes: 2022-02-25
+    when: "fired(ukraine_2022)"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "The invasion has begun"
+    text: >-
+      Yesterday your army invaded Ukraine, and your missiles are falling on its cities. Minsk lent its land; the other allies
+      learned of it from television. They fear the sanctions, and your reasons even more. From now on, helping you means
+      sharing this war.
+    stake: "What do you ask of your allies today?"
+    answers:
+      demand:
+        title: "Demand their support"
+        works:
+          says: &the-invasion "Your channels report that the allies approve. Three of them issue corrections."
+          do:
+            - shift: {office: me, by: 4}
+            - shift: {stance: [KAZ, me], by: -0.7}
+            - shift: {stance: [ARM, me], by: -0.3}
+            - shift: {stance: [KGZ, me], by: -0.3}
+      neutral:
+        title: "Let them stay neutral"
+        works:
+          says: "They keep their Western banks, and your trade now depends on their goodwill."
+          do:
+            - shift: {independence: me, by: -6}
+            - shift: {stance: [KAZ, me], by: 1}
+            - shift: {stance: [ARM, me], by: 0.5}
+            - shift: {stance: [KGZ, me], by: 0.5}
+    leave: {answer: demand, says: *the-invasion}
+
+  jermuk:
+    bookmark: first-among-equals
+    seats: [RUS]
+    comes: 2022-09-13
+    when: "fired(armenia_sept_2022)"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "Baku attacks Armenia"
+    text: >-
+      With your army in retreat from Kharkiv, Azerbaijan has shelled Jermuk and crossed into Armenia. Yerevan has invoked the
+      treaty, and will answer your appeals as you answer this one. Minsk and the Kazakhs want no quarrel with Baku.
+    stake: "Does Baku still fear you?"
+    answers:
+      warn:
+        title: "Warn Baku off"
+        chance: 0.6
+        works:
+          says: "Baku takes the call, and names a price for its restraint. Yerevan gives you the credit."
+          do: [shift: {independence: me, by: -4}, shift: {stance: [ARM, me], by: 2.4}]
+        fails:
+          says: "Baku's president is said to be at dinner. By morning all Moscow knows it."
+          do: [shift: {office: me, by: -4}]
+      mission:
+        title: "Propose to study the facts"
+        works:
+          says: &jermuk "Two allies are relieved. In Yerevan, a crowd demands to leave the alliance."
+          do: [shift: {stance: [ARM, me], by: -1}, shift: {stance: [BLR, me], by: 0.5}, shift: {stance: [KAZ, me], by: 0.5}]
+    leave: {answer: mission, says: *jermuk}
+
   the-airliner:
     bookmark: first-among-equals
     seats: [RUS]
     since: 2021-06-01
-    rate: 0.4
+    rate: 0.12
     once: true
     when: "today < '2021-07-15'"
     place: capital
     speaker: {office: foreign minister}
     title: "An airliner lands in Minsk"
     text: >-
-      In May, Minsk forced down an airliner to arrest one blogger, and Europe has closed its skies to it. Its president wants a
-      loan, and to be seen on your yacht. After that, whatever he does next will be your doing too.
+      In May, Minsk forced down an airliner to arrest one blogger, and Europe has closed its skies to it. Its president wants
+      a loan, and to be seen on your yacht. After that, whatever he does next will be your doing too.
     stake: "Will you answer for Minsk?"
     answers:
       yacht:
         title: "Take him on the yacht"
         works:
-          says: &the-airliner "He swims, and takes the loan. His quarrels are now yours."
-          do: [shift: {independence: me, by: -2}, shift: {stance: [BLR, me], by: 0.8}]
+          says: "He swims, and takes the loan. His quarrels are now yours."
+          do: [shift: {independence: me, by: -5}, shift: {stance: [BLR, me], by: 1.6}]
       inquiry:
         title: "Support an inquiry"
         works:
-          says: "You keep your hands free. He tells a tractor factory what he thinks of elder brothers."
-          do: [shift: {independence: me, by: 2}, shift: {stance: [BLR, me], by: -0.7}]
-    leave: {answer: yacht, says: *the-airliner}
+          says: &the-airliner "You keep your hands free. He tells a tractor factory what he thinks of elder brothers."
+          do: [shift: {independence: me, by: 3}, shift: {stance: [BLR, me], by: -1}]
+    leave: {answer: inquiry, says: *the-airliner}
+
+  kabul:
+    bookmark: first-among-equals
+    seats: [RUS]
+    since: 2021-09-01
+    rate: 0.15
+    once: true
+    when: "fired(taliban_2021) and today < '2021-10-15'"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "Kabul has fallen"
+    text: >-
+      The Taliban have taken Kabul, and Central Asia remembers why it has an alliance. Dushanbe wants you to arm their enemies
+      in the Panjshir. The Kazakhs and the Kyrgyz would rather sell them flour and fuel.
+    stake: "Fight the Taliban, or do business?"
+    answers:
+      arm:
+        title: "Arm the Panjshir"
+        works:
+          says: "The crates go through Dushanbe, which now decides how deep you are in."
+          do: [shift: {independence: me, by: -5}, shift: {stance: [TJK, me], by: 1.7}]
+      talk:
+        title: "Keep your embassy open"
+        works:
+          says: &kabul "The Taliban guard it very correctly. The flour goes south, and Dushanbe gives their dead enemy a medal."
+          do: [shift: {stance: [TJK, me], by: -1}, shift: {stance: [KAZ, me], by: 0.5}, shift: {stance: [KGZ, me], by: 0.5}]
+    leave: {answer: talk, says: *kabul}
 
   the-election:
     bookmark: first-among-equals
     seats: [RUS]
-    comes: 2021-09-01
-    when: "office(me) < 72"
+    since: 2021-09-01
+    rate: 0.25
+    once: true
+    when: "today < '2021-09-15'"
     place: capital
     speaker: {office: minister}
     title: "A theme for the election"
     text: >-
-      The Duma election is this month, and the party's real figures are kept in a safe. Your advisers have found one theme that
-      works: raids on migrants' hostels, with cameras. The migrants' presidents watch the same channels.
+      The Duma election is this month, and the party's real figures are kept in a safe. Your advisers have found one theme
+      that works: raids on migrants' hostels, with cameras. The migrants' presidents watch the same channels.
     stake: "Votes at home, or votes in the council?"
     answers:
       raids:
         title: "Order the raids"
         works:
           says: "The figures improve. Bishkek and Dushanbe meet the deported at the airport."
-          do: [shift: {office: me, by: 2}, shift: {stance: [KGZ, me], by: -0.3}, shift: {stance: [TJK, me], by: -0.3}]
+          do: [shift: {office: me, by: 4}, shift: {stance: [KGZ, me], by: -0.7}, shift: {stance: [TJK, me], by: -0.7}]
       friendship:
         title: "Praise the guest workers"
         works:
           says: &the-election "It is shown twice in Bishkek and Dushanbe. At home, the count needs more help than usual."
-          do: [shift: {office: me, by: -3}, shift: {stance: [KGZ, me], by: 0.5}, shift: {stance: [TJK, me], by: 0.5}]
+          do: [shift: {office: me, by: -5}, shift: {stance: [KGZ, me], by: 0.8}, shift: {stance: [TJK, me], by: 0.8}]
     leave: {answer: friendship, says: *the-election}
 
   sugar:
     bookmark: first-among-equals
     seats: [RUS]
     since: 2022-04-01
-    rate: 0.35
+    rate: 0.12
     once: true
     when: "fired(ukraine_2022) and today < '2022-05-15'"
     place: capital
@@ -74,26 +194,28 @@ cards:
         works:
           says: "Your shelves fill. Three allies learn what the common market is worth."
           do:
-            - shift: {office: me, by: 3}
-            - shift: {stance: [ARM, me], by: -0.5}
+            - shift: {office: me, by: 4}
+            - shift: {stance: [ARM, me], by: -0.4}
             - shift: {stance: [KAZ, me], by: -0.5}
-            - shift: {stance: [KGZ, me], by: -0.5}
+            - shift: {stance: [KGZ, me], by: -0.4}
       exempt:
         title: "Exempt the allies"
         works:
           says: &sugar "The wagons roll south, and somebody in a queue films them."
           do:
-            - shift: {office: me, by: -2}
+            - shift: {office: me, by: -4}
             - shift: {stance: [ARM, me], by: 0.4}
-            - shift: {stance: [KAZ, me], by: 0.4}
+            - shift: {stance: [KAZ, me], by: 0.5}
             - shift: {stance: [KGZ, me], by: 0.4}
     leave: {answer: exempt, says: *sugar}
 
   the-exodus:
     bookmark: first-among-equals
     seats: [RUS]
-    comes: 2022-09-29
-    when: "fired(mobilisation_2022)"
+    since: 2022-10-01
+    rate: 0.25
+    once: true
+    when: "fired(mobilisation_2022) and today < '2022-10-15'"
     place: capital
     speaker: {office: chief of staff}
     title: "The reservists drive south"
@@ -107,25 +229,25 @@ cards:
         works:
           says: &the-exodus "Your patriots are pleased. Three allies resent being asked to act as your police."
           do:
-            - shift: {office: me, by: 2}
+            - shift: {office: me, by: 3}
             - shift: {stance: [ARM, me], by: -0.3}
-            - shift: {stance: [KAZ, me], by: -0.3}
+            - shift: {stance: [KAZ, me], by: -0.4}
             - shift: {stance: [KGZ, me], by: -0.3}
       thank:
         title: "Thank their hosts"
         works:
           says: "Three allies are relieved. Your patriots ask whether the war is voluntary."
           do:
-            - shift: {office: me, by: -3}
-            - shift: {stance: [ARM, me], by: 0.4}
-            - shift: {stance: [KAZ, me], by: 0.5}
-            - shift: {stance: [KGZ, me], by: 0.4}
+            - shift: {office: me, by: -5}
+            - shift: {stance: [ARM, me], by: 0.5}
+            - shift: {stance: [KAZ, me], by: 0.7}
+            - shift: {stance: [KGZ, me], by: 0.5}
     leave: {answer: demand, says: *the-exodus}
 
   stop-feeding-them:
     bookmark: first-among-equals
     seats: [RUS]
-    rate: 0.4
+    rate: 0.05
     once: true
     when: >-
       pledge_kept(gas-for-minsk) or pledge_kept(gas-for-yerevan) or pledge_kept(gas-for-the-north) or pledge_kept(migrants)
@@ -133,8 +255,8 @@ cards:
     speaker: {office: minister}
     title: "Stop feeding them"
     text: >-
-      A village near Smolensk, which still burns logs, has recorded an appeal. It has heard what you gave your allies, and asks
-      to be admitted to the alliance. Twenty million people have watched it.
+      A village near Smolensk, which still burns logs, has recorded an appeal. It has heard what you gave your allies, and
+      asks to be admitted to the alliance. Twenty million people have watched it.
     stake: "Your own people, or your allies?"
     answers:
       scold:
@@ -143,24 +265,24 @@ cards:
           says: "You read out the allies' debts on television. The country loves it, and they do not."
           do:
             - shift: {office: me, by: 4}
-            - shift: {stance: [BLR, me], by: -0.3}
-            - shift: {stance: [ARM, me], by: -0.3}
-            - shift: {stance: [KGZ, me], by: -0.3}
+            - shift: {stance: [BLR, me], by: -0.5}
+            - shift: {stance: [ARM, me], by: -0.4}
+            - shift: {stance: [KGZ, me], by: -0.4}
       defend:
         title: "Say that friends cost money"
         works:
           says: &stop-feeding-them "The allies quote you warmly. The village records a second appeal."
           do:
-            - shift: {office: me, by: -3}
-            - shift: {stance: [BLR, me], by: 0.2}
-            - shift: {stance: [ARM, me], by: 0.2}
-            - shift: {stance: [KGZ, me], by: 0.2}
+            - shift: {office: me, by: -4}
+            - shift: {stance: [BLR, me], by: 0.5}
+            - shift: {stance: [ARM, me], by: 0.4}
+            - shift: {stance: [KGZ, me], by: 0.4}
     leave: {answer: defend, says: *stop-feeding-them}
 
   other-callers:
     bookmark: first-among-equals
     seats: [RUS]
-    rate: 0.4
+    rate: 0.15
     once: true
     when: >-
       pledge_broken(pipeline) or pledge_broken(northern-border) or pledge_broken(gas-for-the-north) or
@@ -170,8 +292,8 @@ cards:
     speaker: {office: foreign minister}
     title: "Central Asia has visitors"
     text: >-
-      You broke your word in Central Asia, and all its capitals know. Now an American general is touring them with a catalogue.
-      Their presidents hint that a written promise to consult them would make him less interesting.
+      You broke your word in Central Asia, and all its capitals know. Now an American general is touring them with a
+      catalogue. Their presidents hint that a written promise to consult them would make him less interesting.
     stake: "What is your word worth now?"
     answers:
       write:
@@ -179,25 +301,112 @@ cards:
         works:
           says: "The general gets tea, and nothing else. You have three more people to ask before you act."
           do:
-            - shift: {independence: me, by: -2}
-            - shift: {stance: [KAZ, me], by: 0.5}
-            - shift: {stance: [KGZ, me], by: 0.5}
-            - shift: {stance: [TJK, me], by: 0.5}
+            - shift: {independence: me, by: -7}
+            - shift: {stance: [KAZ, me], by: 0.8}
+            - shift: {stance: [KGZ, me], by: 0.8}
+            - shift: {stance: [TJK, me], by: 0.8}
       remind:
         title: "Remind them who is near"
         works:
           says: &other-callers "You sign nothing, and mention that America is far away. They keep the catalogue."
           do:
-            - shift: {independence: me, by: 2}
-            - shift: {stance: [KAZ, me], by: -0.3}
+            - shift: {independence: me, by: 3}
+            - shift: {stance: [KAZ, me], by: -0.4}
             - shift: {stance: [KGZ, me], by: -0.3}
             - shift: {stance: [TJK, me], by: -0.3}
     leave: {answer: remind, says: *other-callers}
 
+  minsk-sulks:
+    bookmark: first-among-equals
+    seats: [RUS]
+    rate: 0.15
+    once: true
+    when: "pledge_broken(gas-for-minsk) or pledge_broken(iskanders) or pledge_broken(union-state)"
+    place: capital
+    speaker: {office: minister of energy}
+    title: "Minsk looks at the valve"
+    text: >-
+      Since you broke your word, the president of Belarus has discovered that your oil pipeline crosses his country, and may
+      need repairs. A port of his own on your Baltic coast would console him. Your oilmen say that they can go round him, at a
+      price.
+    stake: "Make up, or go round?"
+    answers:
+      port:
+        title: "Give him the port"
+        works:
+          says: "He inspects it in a captain's cap, and calls you brother again."
+          do: [shift: {independence: me, by: -6}, shift: {stance: [BLR, me], by: 2}]
+      valve:
+        title: "Send the oil by sea"
+        works:
+          says: &minsk-sulks "He has one valve fewer to turn. Your drivers pay for it at the pump."
+          do: [shift: {independence: me, by: 4}, shift: {office: me, by: -4}]
+    leave: {answer: valve, says: *minsk-sulks}
+
+  the-general-staff:
+    bookmark: first-among-equals
+    seats: [RUS]
+    rate: 0.035
+    once: true
+    when: >-
+      pledge_owed(iskanders) or pledge_owed(arms-for-yerevan) or pledge_owed(guards-for-syunik) or
+      pledge_owed(missiles-for-bishkek) or pledge_owed(base-201)
+    place: capital
+    speaker: {office: chief of staff}
+    title: "The generals have counted"
+    text: >-
+      The general staff has listed the men and missiles that you have promised to allies, and beside them what exists. It
+      would like the factories to work nights. Otherwise the allies could be shown the parade models, which look the same from
+      a distance.
+    stake: "What will the attachés see?"
+    answers:
+      overrule:
+        title: "Pay for the night shifts"
+        works:
+          says: &the-general-staff "The attachés see real missiles being built. The money was meant for hospitals."
+          do: [shift: {office: me, by: -5}, shift: {stance: [BLR, me], by: 0.9}, shift: {stance: [ARM, me], by: 0.8}]
+      models:
+        title: "Show them the models"
+        chance: 0.5
+        works:
+          says: "They write home that you have plenty for everybody."
+          do: [shift: {stance: [BLR, me], by: 0.9}, shift: {stance: [ARM, me], by: 0.8}]
+        fails:
+          says: "The Belarusian attaché leans on one, and it moves."
+          do: [shift: {stance: [BLR, me], by: -0.9}, shift: {stance: [ARM, me], by: -0.8}]
+    leave: {answer: overrule, says: *the-general-staff}
+
+  the-customs-desk:
+    bookmark: first-among-equals
+    seats: [RUS]
+    since: 2021-03-01
+    rate: 0.04
+    once: true
+    when: "stance(KAZ, me) < 1"
+    place: capital
+    speaker: {office: foreign minister}
+    title: "The Kazakhs want a say"
+    text: >-
+      Kazakhstan is cool towards you, and has asked for something dull. It wants the Eurasian commission to stop copying out
+      your trade bans, and a Kazakh at its customs desk. Bishkek, whose lorries would pass that desk, begs you to refuse.
+    stake: "Whose common market is it?"
+    answers:
+      share:
+        title: "Give them the desk"
+        works:
+          says: "Your next embargo will need a Kazakh signature. Their statements about you gain an adjective."
+          do: [shift: {independence: me, by: -6}, shift: {stance: [KAZ, me], by: 2}]
+      keep:
+        title: "Give it to a Kyrgyz"
+        works:
+          says: &the-customs-desk "Bishkek is astonished. Kazakhstan begins to speak of the limits of integration."
+          do: [shift: {stance: [KGZ, me], by: 1}, shift: {stance: [KAZ, me], by: -1}]
+    leave: {answer: keep, says: *the-customs-desk}
+
   a-seat-on-the-staff:
     bookmark: first-among-equals
     seats: [RUS]
-    rate: 0.08
+    rate: 0.015
     once: true
     when: "motion_passed(joint-staff)"
     place: capital
@@ -213,17 +422,17 @@ cards:
         works:
           says: &a-seat-on-the-staff "They feel like allies, and write home to say so. Every plan now comes back with remarks."
           do:
-            - shift: {independence: me, by: -2}
-            - shift: {stance: [ARM, me], by: 0.4}
-            - shift: {stance: [KAZ, me], by: 0.4}
-            - shift: {stance: [TJK, me], by: 0.4}
+            - shift: {independence: me, by: -5}
+            - shift: {stance: [ARM, me], by: 0.6}
+            - shift: {stance: [KAZ, me], by: 0.6}
+            - shift: {stance: [TJK, me], by: 0.5}
       ballet:
         title: "Take them to the ballet"
         works:
           says: "Your plans stay your own. The officers report that they have seen Swan Lake twice."
           do:
-            - shift: {independence: me, by: 2}
+            - shift: {independence: me, by: 3}
             - shift: {stance: [ARM, me], by: -0.4}
-            - shift: {stance: [KAZ, me], by: -0.4}
-            - shift: {stance: [TJK, me], by: -0.4}
+            - shift: {stance: [KAZ, me], by: -0.3}
+            - shift: {stance: [TJK, me], by: -0.3}
     leave: {answer: show, says: *a-seat-on-the-staff}
