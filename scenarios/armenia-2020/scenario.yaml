@@ -101,9 +101,15 @@ endings:
     title: "Too Little, Too Late"
     condition: 'granted(armenia_sept_2022) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the south."
+  # One appeal may be from an earlier crisis, and a statement may come unasked. Anything more proves an appeal in this one.
   alone:
     title: "The Oath Stops Short"
-    text: "No ally came. Your border will be defended as soon as somebody has drawn it."
+    condition: >-
+      asked(ARM, CSTO) > 1 or granted(armenia_sept_2022, CSTO) == "consultation" or granted(armenia_sept_2022, CSTO) >= "mission"
+    text: "No ally sent troops. Your border will be defended as soon as somebody has drawn it."
+  private-war:
+    title: "A Private War"
+    text: "You fought alone, and the council offered words at most. In Yerevan they ask what the treaty is for."
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(armenia_sept_2022) >= "peacekeepers"'}

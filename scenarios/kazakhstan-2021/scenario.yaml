@@ -83,29 +83,29 @@ bookmarks:
             lost: "Your foreign policy had many vectors. One is left."
 
 endings:
-  old-guard-returns:
-    title: "The Old Guard Returns"
-    condition: "overthrown(KAZ)"
-    text: "A newsreader announces that you have resigned for your health. The portraits never had to be changed."
   one-president:
     title: "One President"
-    condition: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
+    condition: "not overthrown(KAZ) and security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
     text: "The cities are quiet, the old guard is packing, and you owe no more than you can pay."
   governor-general:
     title: "The Governor-General"
-    condition: "security(KAZ) >= 50 and independence(KAZ) < 50"
+    condition: "not overthrown(KAZ) and security(KAZ) >= 50 and independence(KAZ) < 50"
     text: "You are rid of the man who stood behind your chair. Several ambassadors stand there now."
   quiet-streets:
     title: "Quiet Streets, Closed Shutters"
-    condition: "security(KAZ) >= 50"
+    condition: "not overthrown(KAZ) and security(KAZ) >= 50"
     text: "Order is back. Nobody thanks you for it, and nobody says so aloud."
   too-late:
     title: "Guards for the Ashes"
     condition: 'granted(kazakhstan_2022) >= "peacekeepers"'
     text: "The council voted troops, and the cities burned all the same."
+  old-guard-returns:
+    title: "The Old Guard Returns"
+    condition: "asked(KAZ, CSTO) > 0"
+    text: "You called, and no ally sent troops. The old guard has the cities, and the portraits never had to be changed."
   internal-affair:
     title: "An Internal Affair"
-    text: "No ally came. They wish the brotherly people of Kazakhstan a speedy return to calm, under whomever."
+    text: "You never called your allies. They wish the brotherly people of Kazakhstan a speedy return to calm, under whomever."
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(kazakhstan_2022) >= "peacekeepers"'}

@@ -131,12 +131,8 @@ endings:
     text: "The line has held, at a price that you can bear. The war goes on, and is now the alliance's too."
   tail-wags:
     title: "The Tail Wags the Bear"
-    condition: "security(RUS) >= 50 and independence(RUS) < 50"
-    text: "The line has held. Your allies have learned what you will pay, and are drawing up new lists."
-  milch-cow:
-    title: "The Milch Cow"
-    condition: "security(RUS) >= 50 and office(RUS) < 50"
-    text: "The line has held. At home they are adding up what the alliance has cost."
+    condition: "security(RUS) >= 50 and (independence(RUS) < 50 or office(RUS) < 50)"
+    text: "The line has held. Your allies know what you will pay, and at home they are adding up the bill."
   reprieve:
     title: "A Reprieve"
     condition: "security(RUS) >= 50"
@@ -147,7 +143,11 @@ endings:
     text: "The council voted troops, and they did not save the line. Nobody will vote them twice."
   first-among-nobody:
     title: "First Among Nobody"
-    text: "No ally came. They call on both sides to show restraint, in words that they learned from you."
+    condition: "asked(RUS, CSTO) > 2"  # Russia has appealed twice before the game begins
+    text: "You asked, and no ally sent troops. They call on both sides to show restraint, in words that they learned from you."
+  too-proud:
+    title: "Too Proud to Ask"
+    text: "You never asked, so nobody has refused you. The alliance is intact, and the line is not."
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(valuyki_2022) >= "peacekeepers"'}

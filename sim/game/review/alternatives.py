@@ -142,9 +142,10 @@ class Alternatives:
         """Recorded history up to the same day, or None if the scenario has no record that reaches it."""
         game = self._game
         occasions = past_of(game.setup.scenario)
-        # A variant with events of its own inherits a record that is not its history.
+        # A variant with events of its own inherits a record that is not its history. So does a calendar, whose events and rules
+        # are partly invented.
         is_own = any(game.names.knows("events", one.event or "") for one in occasions if one.type == "crisis")
-        if not is_own or game.day - 1 > int(game.setting.history["record_until"][0]):
+        if not is_own or game.scenario.calendar is not None or game.day - 1 > int(game.setting.history["record_until"][0]):
             return None
         replay = HistoryReplay(game.beginning.start, occasions)
         replay.live_to(game.day)

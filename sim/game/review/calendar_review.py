@@ -23,10 +23,16 @@ MINISTERS_GAMES = 100
 
 
 class Expectation(NamedTuple):
-    """The chance of allied troops on the morning of the crisis, and the outcomes to expect then."""
+    """The chance of allied troops on the morning of the crisis, and the outcomes to expect then.
+
+    Attributes:
+        day, standing: That morning, and the outcomes as they stood on it.
+    """
 
     troops: float
     outcomes: Outcomes
+    day: int
+    standing: Outcomes
 
 
 class CalendarResult(NamedTuple):
@@ -75,6 +81,7 @@ class AllyRecord(NamedTuple):
         ruling, force: Its votes (`kinds.CHOICES`) on the ruling and on troops; "" if no such vote was held.
         arrived: Its troops that arrived before the calendar closed.
         has_sent: Whether it has sent troops, even if they are still on their way.
+        lesser: Its vote on the strongest help short of troops that was adopted; "" if none was.
     """
 
     state: str
@@ -83,6 +90,7 @@ class AllyRecord(NamedTuple):
     force: str
     arrived: float
     has_sent: bool
+    lesser: str = ""
 
 
 def graded_seat(game: Game) -> str:
@@ -117,9 +125,8 @@ def expectation_of(game: Game, seat: str) -> Expectation | None:
     if stakes is None:
         return None
     expected, standing = stakes.expected(chance), morning.outcomes()
-    return Expectation(
-        chance, Outcomes(expected.security, max(0.0, standing.office - expected.office_lost), standing.independence)
-    )
+    outcomes = Outcomes(expected.security, max(0.0, standing.office - expected.office_lost), standing.independence)
+    return Expectation(chance, outcomes, day, standing)
 
 
 class CalendarReview:
@@ -127,6 +134,7 @@ class CalendarReview:
 
     Attributes:
         ruling, force: The council's last vote on the ruling, and its deciding vote on troops; None if it held none.
+        lesser: The vote that adopted the strongest help short of troops, or None.
     """
 
     def __init__(self, game: Game, seat: str) -> None:
@@ -137,6 +145,8 @@ class CalendarReview:
         on_troops = [one for one in votes if one.claim is None and one.matter == kinds.MATTERS[kinds.USE_OF_FORCE]]
         self.ruling = next((one for one in reversed(votes) if one.claim is not None), None)
         self.force = next((one for one in on_troops if one.passed), on_troops[-1] if on_troops else None)
+        adopted = (one for one in votes if one.passed and one.claim is None and one not in on_troops)
+        self.lesser = max(adopted, key=lambda one: kinds.INSTRUMENTS.index(one.instrument), default=None)
         self.allies = self._read_allies(game, calendar)
 
     def _read_allies(self, game: Game, calendar: Calendar) -> list[AllyRecord]:
@@ -147,7 +157,7 @@ class CalendarReview:
         return [
             AllyRecord(
                 state, tuple(ask for ask in pledges if ask.entry.holder == state), ruling.get(state, ""), force.get(state, ""),
-                float(arrived[state]), state in senders,
+                float(arrived[state]), state in senders, _choices(self.lesser).get(state, ""),
             )
             for state in game.names.states
             if state in known

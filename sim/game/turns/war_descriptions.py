@@ -36,7 +36,7 @@ def describe_answer(seen: Wars, topic: str, answer: WarAnswer) -> Description:
         effects.append(Message("The chance that you get it is {:.0%}.", forecast.granted))
     if forecast.granted is not None and forecast.stakes is not None:
         effects.append(
-            Message("Security is {:.0f} alone and {:.0f} with allied troops, as the fight has begun.", *forecast.stakes)
+            Message("Security is {:.0f} after a refusal and {:.0f} with allied troops, as the fight has begun.", *forecast.stakes)
         )
     if (outcomes := forecast.outcomes) is not None:
         outlook |= {**outcome_facts(outcomes), "score": round(outcomes.score, 1)}

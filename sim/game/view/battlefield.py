@@ -138,10 +138,17 @@ class Battlefield:
         present = [unit for unit in self.units if not unit.arrives]
         own, enemy = sum(unit.men for unit in present), sum(one.enemies for one in self.locations.values())
         sentence = Message("Against you: {}, with about {:,.0f} troops. Your side has {:,.0f}. Dead so far: {:,.0f}.")
+        if self.faces_crowd:
+            sentence = Message("Against you: {}, about {:,.0f} people. Your side has {:,.0f}. Dead so far: {:,.0f}.")
         sentences = [sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)]
         forces = self._world.deployments
         is_coming = (forces["crisis"] == self.battle.serial) & np.isin(forces["stage"], (kinds.MOBILISING, kinds.MOVING))
         return join_messages(" ", sentences + ([Message("A council is sending troops.")] if is_coming.any() else []))
+
+    @property
+    def faces_crowd(self) -> bool:
+        """Whether the seat's enemy is a crowd, whose people are no troops."""
+        return bool(self._theatre["aim"] == words.PROTEST) and not self.is_challenger
 
     @property
     def enemy_state(self) -> str:

@@ -34,19 +34,27 @@ HEADINGS = {
     "terms": Message("Do you offer terms?"),
 }
 WEAKER = {
-    "mission": (Message("Ask only for observers"), Message("No troops come, and no ruling is needed.")),
+    "mission": (
+        Message("Ask only for observers"),
+        Message("They need no ruling. They do not fight, and only help talks and intelligence."),
+    ),
     "statement": (Message("Ask only for words of support"), Message("No troops come, and no ruling is needed.")),
 }
 """The requests that can take the place of one for troops, strongest first."""
 
 
 class WarAnswer(NamedTuple):
-    """An answer to one of the `TOPICS`. `id` is its move id, such as `reserves:all`, and `text` says what it does and costs."""
+    """An answer to one of the `TOPICS`. `id` is its move id, such as `reserves:all`, and `text` says what it does and costs.
+
+    Attributes:
+        office: The points of office that it costs at once.
+    """
 
     id: str
     order: Order
     title: Message
     text: Message
+    office: float = 0.0
 
 
 class WarForecast(NamedTuple):
@@ -202,11 +210,11 @@ class Wars(Subject):
         for id, title, share in (("some", Message("Call up a quarter"), RESERVES), ("all", Message("Call up everybody"), 1.0)):
             order = self._command("reinforce", crisis, float(int(share * reserve)))
             if self.game.try_order(order) is None:
-                answers.append(WarAnswer(f"reserves:{id}", order, title, self._describe_call_up(order, slot, side)))
+                answers.append(WarAnswer(f"reserves:{id}", order, title, *self._describe_call_up(order, slot, side)))
         return answers
 
-    def _describe_call_up(self, order: Order, slot: int, side: int) -> Message:
-        """Say what a call-up costs, by obeying it in a copy of the world."""
+    def _describe_call_up(self, order: Order, slot: int, side: int) -> tuple[Message, float]:
+        """Say what a call-up costs, by obeying it in a copy of the world. Also return its cost in office."""
         game, state, readings = self.game, self.game.names.state(self.seat), []
         for orders in ((), (order,)):
             world = fork_with_orders(game.space, game.setting, game.names, orders).world
@@ -218,7 +226,7 @@ class Wars(Subject):
             Message("{:,.0f} reservists join at once, half of them unfit to attack.", order.value),
             Message("Morale falls by {:.0f} points, and readiness at home by {:.0f}.", will, readiness),
         ]
-        return join_messages(" ", sentences + ([Message("It costs {:.0f} office.", office)] if office >= 0.5 else []))
+        return join_messages(" ", sentences + ([Message("It costs {:.0f} office.", office)] if office >= 0.5 else [])), office
 
     def _terms(self, crisis: int) -> list[WarAnswer]:
         has_offered = is_suing(self.game, crisis, str(self.seat))

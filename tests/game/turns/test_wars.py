@@ -63,7 +63,7 @@ def test_the_appeal_shows_the_chance_of_the_calendar_and_the_planner_asks_friend
     assert troops.facts["chance"] == round(calendar.chance_at_crisis(), 3)
     alone, helped = SeatView(table.game, "CEL").wars.rehearse("appeal", calendar.crisis()).result()[troops.id].stakes
     assert troops.facts["outlook"]["security"] == round(alone + calendar.chance_at_crisis() * (helped - alone), 1)
-    assert helped > alone + 20 and f"{alone:.0f} alone and {helped:.0f} with allied troops" in troops.text
+    assert helped > alone + 20 and f"{alone:.0f} after a refusal and {helped:.0f} with allied troops" in troops.text
     assert planner(table) is troops
     assert "Expected: security" in troops.text and "Expected" not in troops.description.plain
 

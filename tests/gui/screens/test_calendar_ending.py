@@ -11,12 +11,16 @@ from sim.game.review.calendar_review import crisis_day, helpers_of
 from sim.game.session import Game
 from sim.game.turns.copies import copy_of, reseeded_opening
 from sim.game.view.calendar import Calendar
+from sim.game.view.seat import SeatView
 from sim.gui.i18n import choose, translate
 from sim.gui.kit.painter import CUT
 from sim.gui.screens.flow.calendar_ending import CalendarEnding
+from sim.gui.screens.flow.calendar_ending_allies import GRANTED_WORDS
 from sim.gui.screens.flow.downfall import Downfall, ending_of
 from sim.gui.screens.flow.epilogue import Epilogue
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.war.account import TERMS_WORDS
+from sim.gui.screens.war.places import whole_parts
 from sim.gui.settings import StartRecord, won_on
 from sim.vocab import history
 from sim.vocab.number_format import percent
@@ -94,7 +98,55 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     assert not [note.text for note in stage.ui.notes if note.state == CUT]
     stage.click("ending.history")
     assert isinstance(stage.app.top, Epilogue) and stage.has(f"{calendar.outcomes().office:.0f} of 100 points")
+    stage.app.top.wait()
+    stage.step()
+    assert stage.has("Ministers, with your luck") and not stage.has("Without you:") and not stage.has("AS RECORDED")
+    stage.key("escape")
+    assert stage.app.top is ending
     stage.app.close()
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+def test_a_fight_without_allies_is_accounted_for_before_the_ending(language):
+    game = copy_of(eve_of_crisis())
+    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), language=language)
+    screen, seen = stage.app.top, SeatView(game, SEAT)
+    while seen.wars.appeal() is None:
+        game.pass_time(game.day + 1, answers=False)
+    crisis = seen.calendar.crisis()
+    assert game.give(seen.wars.options("appeal", crisis)[1].order) is None  # observers
+    assert game.give(seen.wars.options("terms", crisis)[1].order) is None
+    leave_to_ministers(game, game.last_day + 1)
+    stage.until(lambda: isinstance(stage.app.top, CalendarEnding) and not stage.app.top.thread.is_alive())
+    ending, security = stage.app.top, seen.calendar.outcomes().security
+    account = ending.account.account
+    assert account.loss.ground > 0 and sum(account.loss) + security == pytest.approx(100) and screen.view.dialog is None
+    assert stage.has(translate("Why security is {n}", n=round(security))) and stage.has(translate(TERMS_WORDS[account.terms]))
+    assert not [note.text for note in stage.ui.notes if note.state == CUT]
+    stage.key("return")
+    assert ending.review.force is None and stage.has(translate(GRANTED_WORDS[ending.review.lesser.instrument]))
+    stage.click("ending.history")
+    stage.click("epilogue.tree")
+    assert stage.app.top is screen
+    stage.key("escape")
+    stage.key("escape")
+    assert isinstance(stage.app.top, CalendarEnding)
+    stage.app.close()
+    choose("en")
+
+
+def test_a_fight_that_outlasts_the_government_is_counted_as_it_stands():
+    game = copy_of(eve_of_crisis())
+    game.pass_time(game.day + 2, answers=False)
+    depose(game)
+    stage = shown(game)
+    stage.key("escape")
+    assert stage.has("The government falls") and stage.has("is counted as it stands")
+    stage.app.close()
+
+
+def test_rounded_shares_add_up():
+    assert whole_parts([0.4, 0.1, 0.3, 0.1], 100) == [45, 11, 33, 11] and whole_parts([0.0, 0.0], 0) == [0, 0]
 
 
 def test_the_ministers_games_share_the_players_opening_and_nothing_else():
@@ -111,17 +163,18 @@ def test_a_finished_game_is_recorded_and_leads_to_the_next(button, language):
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), records=records, language=language)
     leave_to_ministers(game, game.last_day + 1)
     stage.until(lambda: isinstance(stage.app.top, CalendarEnding) and not stage.app.top.thread.is_alive())
+    stage.click("account.on")
     reached = game.named_ending.name
     assert stage.app.settings.records[key] == StartRecord(best=game.score(SEAT), endings=["thankless", "since-removed", reached])
     states = [stage.note(f"ending.named.{name}").text.rpartition(": ")[2] for name in game.scenario.endings]
-    assert states.count(translate("Still to be found")) == 3 and not [one.text for one in stage.ui.notes if one.state == CUT]
+    assert states.count(translate("Still to be found")) == 4 and not [one.text for one in stage.ui.notes if one.state == CUT]
     stage.click(button)
     stage.until(lambda: isinstance(stage.app.top, GameScreen))
     again = stage.app.top.game
     assert again.day == game.first_day and (again.digest() == new_game().digest()) == (button == "ending.same")
     stage.app.pop()
     stage.step()
-    assert stage.has(translate("Endings: {n} of {all}", n=2, all=5))
+    assert stage.has(translate("Endings: {n} of {all}", n=2, all=6))
     stage.app.close()
     choose("en")
 

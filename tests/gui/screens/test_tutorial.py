@@ -83,6 +83,7 @@ def test_following_the_advice_teaches_every_lesson_and_brings_the_allies(languag
     assert isinstance(ending, CalendarEnding) and screen.game.named_ending.name == "they-came", NEW_SEED
     ending.wait()
     assert ending.expected.outcomes.score > ending.ministers.score + 5
+    stage.click("account.on")
     stage.key("return")
     assert isinstance(stage.app.top, OpeningScreen)
     stage.app.close()

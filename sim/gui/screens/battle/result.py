@@ -5,6 +5,7 @@ from datetime import date
 from sim.game.battles.battle import HANDED_OVER
 from sim.game.battles.battle_summary import Aftermath, Ally, aftermath, ended_fights
 from sim.game.review.alternatives import play_on_from_commands
+from sim.game.review.calendar_review import graded_seat
 from sim.game.view.battlefield import end_title
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
@@ -65,6 +66,8 @@ class BattleEndWatcher:
             self.waiting.clear()
         if game.seen_events > self.heard:
             for row in ended_fights(game, self.heard):
+                if game.is_calendar_over and graded_seat(game) and row["subject"] == view.seen.calendar.crisis():
+                    continue  # the ending begins with its account
                 people = sorted(game.seats.people, key=lambda state: state != view.seat)
                 found = next(filter(None, (aftermath(game, row, state) for state in people)), None)
                 if found is not None and needs_only_notification(view, found):

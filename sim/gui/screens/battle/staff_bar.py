@@ -20,7 +20,7 @@ def staff_bar(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
     x, room = inner.x + inner.h + 14, inner.w - wide - inner.h - 28
     title = translate("The General Staff commands this fight.")
     ui.text(x, inner.y + 2, title, ui.fitting(title, 17, room, "bold"), c.text, "bold", most=room)
-    note = translate("Your envoys are offering terms.") if front.is_suing else translate("Time stops when you are needed.")
+    note = translate("Your terms have not been accepted yet.") if front.is_suing else translate("Time stops when you are needed.")
     ui.text(x, inner.y + 28, note, 14, c.gold if front.is_suing else c.second, most=room)
     if button(ui, "operations.command", command, translate("Take command"), size=14):
         operations.take_command()

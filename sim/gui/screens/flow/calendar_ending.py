@@ -6,8 +6,10 @@ from typing import TYPE_CHECKING
 
 from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import CalendarResult, CalendarReview, Expectation, WithoutYou
+from sim.game.review.crisis_account import account_of
 from sim.game.session import Game
 from sim.game.turns.copies import restarted
+from sim.game.view.calendar_records import ENOUGH
 from sim.game.view.situation import goal_text
 from sim.gui.background import give_way, start_background_thread
 from sim.gui.date_format import format_day
@@ -31,6 +33,7 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.records import record_with
 from sim.gui.screens.flow.routes import game_screen
+from sim.gui.screens.war.account import AccountPage, Foresight
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -64,6 +67,9 @@ class CalendarEnding:
         self.headline = headline_of(game, self.review.yours)
         self.record = record_with(app.settings, game, seat)
         self.reached = ending.name if (ending := game.named_ending) is not None else ""
+        account = account_of(game, seat)
+        self.account = AccountPage(game, seat, account, self.review.yours) if account is not None else None
+        self.shows_account = False
         self.expected: Expectation | None = None
         self.ministers: WithoutYou | None = None
         """The ministers' games so far."""
@@ -81,6 +87,12 @@ class CalendarEnding:
         except (ValueError, RuntimeError) as error:
             self.ministers, self.error = None, str(error)
 
+    def begin_with_account(self, foresight: Foresight | None) -> None:
+        """Show how the fight ended first, if there was one. `foresight` is the last forecast that the player has answered by."""
+        if self.account is not None:
+            self.account.foresight, self.shows_account = foresight, True
+            self.app.ui.sounds.append("held" if self.account.outcomes.security >= ENOUGH else "lost")
+
     def wait(self) -> None:
         """Wait for the comparisons."""
         self.thread.join()
@@ -95,6 +107,10 @@ class CalendarEnding:
         screen, is_comparing = ui.screen, self.thread.is_alive()
         if is_comparing:
             ui.beat(WAIT)
+        if self.account is not None and self.shows_account:
+            if self.account.draw(ui, self.expected):
+                self.turn_page(ui)
+            return
         draw_night(ui)
         wide = min(1300 * k, screen.w - 48 * k)
         below = (PANELS + BUTTONS + 20) * k + 2 * GAP + allies_height(ui, self.review, wide)
@@ -116,8 +132,13 @@ class CalendarEnding:
         ]
         for draw in parts[: ui.unfold("ending", 1 + len(parts)) - 1]:  # the picture has the first frame to itself
             draw()
-        if ui.take("escape"):
-            self.app.pop()
+        if ui.take("escape") and self.account is not None:
+            self.turn_page(ui)
+
+    def turn_page(self, ui: Ui) -> None:
+        """Go from the account of the fight to the ending, or back."""
+        self.shows_account, ui.focus = not self.shows_account, None
+        self.app.fresh()
 
     def draw_title(self, ui: Ui, box: Box) -> None:
         """Draw the seat, the date and the named ending."""
@@ -207,7 +228,7 @@ class CalendarEnding:
         else:
             self.draw_next_games(ui, first, second, size)
         if button(ui, "ending.history", history, translate("What else you changed"), "git-branch", size=size):
-            self.app.replace(Epilogue(self.app, self.game, self.seat))
+            self.app.push(Epilogue(self.app, self.game, self.seat, is_over_ending=True))
         words = translate("Choose a full game") if is_tutorial else translate("Main menu")
         if button(ui, "ending.menu", menu, words, "home", primary=is_tutorial, default=is_tutorial, size=size):
             self.app.home(OpeningScreen(self.app))

@@ -15,6 +15,10 @@ from sim.gui.screens.flow.page_zoom import zoom_of
 
 VOTE_WORDS = {"yes": "for", "no": "against", "abstain": "abstained", "absent": "absent", "barred": "had no vote"}
 PLEDGE_WORDS = {"kept": "Pledge kept", "broken": "Pledge broken", "owed": "Never called", "released": "Pledge released"}
+LESSER_WORDS = {"mission": "On observers", "material_aid": "On supplies", "statement": "On a statement"}
+GRANTED_WORDS = {
+    "mission": "It approved observers.", "material_aid": "It approved supplies.", "statement": "It issued a statement.",
+}  # fmt: skip
 GAP, NARROWEST, HEAD, VOTE_ROW, TITLE = 12.0, 180.0, 72.0, 21.0, 28.0
 """The gap between cards, their least width, and the heights of a card's head, of one vote in it and of the title."""
 
@@ -26,42 +30,55 @@ def council_words(review: CalendarReview) -> str:
     if review.force is not None and review.force.passed:
         return translate("The council voted to send troops.")
     if review.ruling is not None and not review.ruling.passed:
-        return translate("The council refused the ruling, and sent no troops.")
-    if review.force is not None:
-        return translate("The council refused to send troops.")
-    return translate("Troops were never put to the vote.")
+        words = translate("The council refused the ruling, and sent no troops.")
+    elif review.force is not None:
+        words = translate("The council refused to send troops.")
+    else:
+        words = translate("The council never voted on troops.")
+    lesser = lesser_help(review)
+    return f"{words} {translate(GRANTED_WORDS[lesser])}" if lesser else words
+
+
+def lesser_help(review: CalendarReview) -> str:
+    """Return the help that the council granted in place of troops, or ""."""
+    if review.lesser is None or (review.force is not None and review.force.passed):
+        return ""
+    return review.lesser.instrument if review.lesser.instrument in LESSER_WORDS else ""
 
 
 def troop_words(ally: AllyRecord) -> str:
     """Say whether an ally came."""
     if ally.arrived:
         return translate("{n} troops came", n=format_number(ally.arrived))
-    return translate("Troops on their way") if ally.has_sent else translate("Did not come")
+    return translate("Troops on their way") if ally.has_sent else translate("Sent no troops")
 
 
-def votes_of(ally: AllyRecord) -> list[tuple[str, str]]:
+def votes_of(review: CalendarReview, ally: AllyRecord) -> list[tuple[str, str]]:
     """Return the subject and the ally's choice for each vote that it could have taken part in."""
-    votes = ((translate("On the ruling"), ally.ruling), (translate("On troops"), ally.force))
+    votes = [(translate("On the ruling"), ally.ruling), (translate("On troops"), ally.force)]
+    if lesser := lesser_help(review):
+        votes.append((translate(LESSER_WORDS[lesser]), ally.lesser))
     return [(subject, choice) for subject, choice in votes if choice in VOTE_WORDS]
 
 
-def card_height(ui: Ui, ally: AllyRecord, wide: float) -> float:
+def card_height(ui: Ui, review: CalendarReview, ally: AllyRecord, wide: float) -> float:
     """Return the height that an ally's card needs."""
     k = zoom_of(ui)
     pledges = sum(21 * k + ui.paragraph_height(wide - 28 * k, scenario_text(ask.entry.title), 14 * k) for ask in ally.pledges)
-    return (HEAD + VOTE_ROW * len(votes_of(ally)) + 18) * k + max(24 * k, pledges)
+    return (HEAD + VOTE_ROW * len(votes_of(review, ally)) + 18) * k + max(24 * k, pledges)
 
 
-def grid_of(ui: Ui, allies: list[AllyRecord], wide: float) -> tuple[int, int, float]:
+def grid_of(ui: Ui, review: CalendarReview, wide: float) -> tuple[int, int, float]:
     """Return the numbers of columns and rows of cards in a width, and the height of a card."""
+    allies = review.allies
     count = max(1, min(len(allies), int((wide + GAP) // (NARROWEST * zoom_of(ui) + GAP))))
-    high = max((card_height(ui, ally, (wide + GAP) / count - GAP) for ally in allies), default=0.0)
+    high = max((card_height(ui, review, ally, (wide + GAP) / count - GAP) for ally in allies), default=0.0)
     return count, -(-len(allies) // count), high
 
 
 def allies_height(ui: Ui, review: CalendarReview, wide: float) -> float:
     """Return the height in which `draw_allies` need not scroll."""
-    _, rows, high = grid_of(ui, review.allies, wide)
+    _, rows, high = grid_of(ui, review, wide)
     return TITLE * zoom_of(ui) + max(0.0, rows * (high + GAP) - GAP) + 1
 
 
@@ -72,19 +89,19 @@ def draw_allies(ui: Ui, queries: GameQueries, review: CalendarReview, box: Box) 
     area, allies = Box(box.x, box.y + TITLE * k, box.w, box.h - TITLE * k), review.allies
     if not allies:
         return
-    count, rows, high = grid_of(ui, allies, area.w)
+    count, rows, high = grid_of(ui, review, area.w)
     columns = area.columns(count, GAP)
     with scroll(ui, "ending.allies", area._replace(w=area.w + 14), rows * (high + GAP) - GAP) as top:
         for index, ally in enumerate(allies[: ui.unfold("ending.allies", len(allies))]):
             row, column = divmod(index, count)
-            draw_ally(ui, queries, ally, columns[column]._replace(y=top + row * (high + GAP), h=high), review.yours.is_forfeited)
+            draw_ally(ui, queries, review, ally, columns[column]._replace(y=top + row * (high + GAP), h=high))
 
 
-def draw_ally(ui: Ui, queries: GameQueries, ally: AllyRecord, box: Box, is_forfeited: bool) -> None:
+def draw_ally(ui: Ui, queries: GameQueries, review: CalendarReview, ally: AllyRecord, box: Box) -> None:
     """Draw one ally's card."""
     k = zoom_of(ui)
     c, game, inner, id = ui.colours, queries.game, box.inset(14 * k, 12 * k), f"ending.ally.{ally.state}"
-    name, troops = queries.state_name(ally.state), "" if is_forfeited else troop_words(ally)
+    name, troops = queries.state_name(ally.state), "" if review.yours.is_forfeited else troop_words(ally)
     ui.panel(box, 8, line=c.good if ally.has_sent else None)
     ui.hit(id, box, text=f"{name}: {troops}" if troops else name, group="ending.allies")
     ui.focus_ring(id, box, 8)
@@ -101,7 +118,7 @@ def draw_ally(ui: Ui, queries: GameQueries, ally: AllyRecord, box: Box, is_forfe
         most=room,
     )
     y = box.y + HEAD * k
-    for subject, choice in votes_of(ally):
+    for subject, choice in votes_of(review, ally):
         colour = {"yes": c.good, "no": c.bad}.get(choice, c.second)
         used = ui.text(inner.right, y, translate(VOTE_WORDS[choice]), 15 * k, colour, "bold", "right")
         ui.text(inner.x, y, subject, 15 * k, c.second, most=inner.w - used - 6 * k)

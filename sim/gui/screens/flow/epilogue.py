@@ -50,8 +50,12 @@ WHITE = (250, 250, 244)
 class Epilogue:
     """The last screen of a game. It can also be opened earlier, for the history so far."""
 
-    def __init__(self, app: "App", game: Game, state: str = "") -> None:
-        """Show the game as it ended for the player of `state`, by default the one at the screen."""
+    def __init__(self, app: "App", game: Game, state: str = "", is_over_ending: bool = False) -> None:
+        """Show the game as it ended for the player of `state`, by default the one at the screen.
+
+        With `is_over_ending`, a calendar's ending lies between this screen and the game's.
+        """
+        self.is_over_ending = is_over_ending
         self.app, self.game, self.view = app, game, GameQueries(app, game)
         self.state = state or game.at_table or next(iter(game.seats.people), "")
         """The player's state, or "" for a spectator."""
@@ -60,6 +64,8 @@ class Epilogue:
         self.goals = game.goals(self.state) if self.state else ()
         self.headline = headline_words(game, self.state)
         self.alternatives = Alternatives(game)
+        self.has_calendar = game.scenario.calendar is not None
+        """Whether "without you" means the mean of many games in this start, so that the one game here needs another name."""
         self.histories: list[tuple[str, Outcome]] = []
         """The columns of the table. Empty until the background thread has simulated them."""
         self.rows: list[Row] = []
@@ -73,7 +79,8 @@ class Epilogue:
     def _compare(self) -> None:
         """Simulate the other histories, and then trace each difference to its decision."""
         try:
-            found, differences = histories(self.alternatives, bool(self.state)), self.alternatives.differences()
+            found = histories(self.alternatives, bool(self.state), self.has_calendar)
+            differences = self.alternatives.differences()
             self.rows = rows_of(self.view, differences, [outcome for _, outcome in found])
             self.histories = found
             keys = [(GOAL, self.state, goal.name) for goal in self.goals] + [one.key for one in differences if one.is_yours]
@@ -142,7 +149,7 @@ class Epilogue:
         ui.text(box.right, 34, points, 33, WHITE, "medium", "right")
         told = translate("Replaying with your ministers alone …")
         if self.histories:
-            told = translate("Without you: {n}", n=f"{self.alternatives.ministers.scores[self.state]:.0f}")
+            told = self.ministers_words(self.alternatives.ministers.scores[self.state])
         ui.text(box.right, 80, told, 16, c.text, align="right", most=box.w * 0.29)
         if falls := self.cabinet.ledger.falls if self.cabinet is not None else ():
             month = format_month(date.fromordinal(falls[0].day), True)
@@ -150,6 +157,12 @@ class Epilogue:
                 "You lost office in {month}", "You lost office {n} times, first in {month}", len(falls), month=month
             )
             ui.text(box.right, 104, lost, 15, c.bad, align="right", most=box.w * 0.29)
+
+    def ministers_words(self, points: float) -> str:
+        """Say what the ministers reach in this same game."""
+        if self.has_calendar:
+            return translate("Ministers, with your luck: {n}", n=f"{points:.0f}")
+        return translate("Without you: {n}", n=f"{points:.0f}")
 
     def draw_goals(self, ui: Ui, box: Box) -> None:
         """Draw the goals in a column, which scrolls if they are many."""
@@ -182,7 +195,7 @@ class Epilogue:
         if not self.histories or goal.is_open:
             return
         if is_graded and (other := self.alternatives.ministers.facts.get(key)) is not None:
-            ui.text(foot.x, foot.y + 22, translate("Without you: {n}", n=f"{100 * other.size:.0f}"), 13, c.third, most=foot.w)
+            ui.text(foot.x, foot.y + 22, self.ministers_words(100 * other.size), 13, c.third, most=foot.w)
         elif self.alternatives.ministers.value(key) == goal.result:
             ui.text(foot.x, foot.y + 22, translate("The same without you"), 13, c.third, most=foot.w)
         else:
@@ -219,6 +232,8 @@ class Epilogue:
             parts.append(translate_plural("You changed {n} thing that lasts.", "You changed {n} things that last.", changed))
         elif self.state:
             parts.append(translate("Your ministers would have made the same history."))
+        if self.state and self.has_calendar:
+            parts.append(translate("This is one game with your luck; the ending's “Without you” is the mean of many."))
         if self.alternatives.record is not None:
             off = sum(row.difference.leaves_record for row in self.rows)
             differs = translate_plural("{n} result differs from the record.", "{n} results differ from the record.", off)
@@ -228,13 +243,20 @@ class Epilogue:
     def play_on(self, point: DecisionPoint) -> None:
         """Return to just before a decision, on a new branch with the same random numbers."""
         play_on_from(self.game, point)
-        self.app.pop()
+        self.return_to_game()
+
+    def return_to_game(self) -> None:
+        """Close the screens above the game's."""
+        for _ in range(1 + self.is_over_ending):
+            self.app.pop()
 
     def doors(self) -> list[tuple[str, str, str]]:
         """Return the id, label and icon of each navigation button, the most useful first."""
         game, doors = self.game, []
         if not game.is_over:
             doors.append(("back", translate("Back to the game"), "arrow-left"))
+        elif self.is_over_ending:
+            doors.append(("back", translate("Back to the ending"), "arrow-left"))
         if other := self.next_player():
             doors.append(("other", translate("How it went for {state}", state=self.view.state_name(other)), "users"))
         if seat := self.other_seat():
@@ -291,9 +313,9 @@ class Epilogue:
         elif id == "next":
             self.home(self.next_start(), "")
         elif id == "other":
-            self.app.replace(Epilogue(self.app, self.game, self.next_player()))
+            self.app.replace(Epilogue(self.app, self.game, self.next_player(), self.is_over_ending))
         elif id in ("tree", "comparison"):
-            self.app.pop()
+            self.return_to_game()
             view = getattr(self.app.top, "view", None)
             if view is not None:
                 view.open(id)

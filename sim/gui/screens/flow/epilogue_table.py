@@ -52,11 +52,11 @@ class Row(NamedTuple):
     """For each history, whether it has the same result as this game."""
 
 
-def histories(alternatives: Alternatives, has_players: bool) -> list[tuple[str, Outcome]]:
+def histories(alternatives: Alternatives, has_players: bool, has_calendar: bool = False) -> list[tuple[str, Outcome]]:
     """Return the table's columns with their titles. This runs the alternatives, so call it in the background."""
     found = [(translate("Your history") if has_players else translate("This history"), alternatives.yours)]
     if has_players:
-        found.append((translate("Without you"), alternatives.ministers))
+        found.append((translate("Your ministers") if has_calendar else translate("Without you"), alternatives.ministers))
     if alternatives.record is not None:
         found.append((translate("As recorded"), alternatives.record))
     return found

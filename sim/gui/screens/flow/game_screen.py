@@ -3,6 +3,7 @@
 from collections.abc import Callable, Hashable
 from typing import TYPE_CHECKING, Any
 
+from sim.game.review.calendar_review import graded_seat
 from sim.game.session import Game
 from sim.gui.i18n import chosen
 from sim.gui.kit.boxes import Box
@@ -13,6 +14,7 @@ from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.battle.result import BattleEndWatcher
 from sim.gui.screens.battle.screen import Operations
 from sim.gui.screens.cards.card_table import CardTable
+from sim.gui.screens.flow.calendar_ending import CalendarEnding
 from sim.gui.screens.flow.dialogs import draw_dialog
 from sim.gui.screens.flow.downfall import Downfall, ending_of
 from sim.gui.screens.flow.game_layout import lay_out
@@ -213,7 +215,10 @@ class GameScreen:
         """Store the players' results and show the ending. A failed game has no results."""
         if self.view.game.failure is None:
             remember(self.app, self.view.game)
-        self.app.push(ending_of(self.app, self.view.game))
+        ending = ending_of(self.app, self.view.game)
+        self.app.push(ending)
+        if isinstance(ending, CalendarEnding):
+            ending.begin_with_account(self.war.foresight)
 
     def layout(self, ui: Ui) -> dict[str, Box]:
         """Return the boxes of the screen's parts by name, omitting those that do not fit the window."""
@@ -282,11 +287,13 @@ class GameScreen:
             view.dialog = ("load", None)
 
     def escape(self, ui: Ui) -> None:
-        """Handle Esc: close the panel, or else open the menu. Called after all other key handlers."""
+        """Handle Esc: close the panel, or else open the menu or a finished calendar's ending. Called after other handlers."""
         pinned = any(tip.pinned for tip in tips_of(ui).stack)
         if not pinned and ui.action("menu"):
             if self.view.panel:
                 self.view.leave()
+            elif self.game.is_over and self.game.is_calendar_over and graded_seat(self.game):
+                self.app.push(ending_of(self.app, self.game))
             else:
                 self.view.dialog = ("menu", None)
 

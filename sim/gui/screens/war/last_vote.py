@@ -10,7 +10,7 @@ from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.tiles import Tile, draw_tile
 from sim.gui.screens.voting.vote_count import describe_blocking, follows, title_of, verdict_title, was_there
 from sim.gui.screens.war.allies import draw_ally
-from sim.gui.screens.war.page import Page
+from sim.gui.screens.war.page import TALL_BANNER, Page
 from sim.gui.view_state import View
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
@@ -63,8 +63,8 @@ class LastVote:
         page, shown = Page(ui, self.view, self.is_complete), self.order[: self.revealed]
         hidden = board._replace(readings=board.readings._replace(expected=None))
         page.header(translate("The council votes"), board if self.is_complete else hidden)
-        heading, cards, lower = page.divide(VERDICT)
-        page.stay("motion", heading, partial(page.heading, heading, title_of(self.ruling)))
+        heading, cards, lower = page.divide(VERDICT, TALL_BANNER)
+        page.banner("motion", heading, title_of(self.ruling), "hall", 24)
         members = [state for state in dict.fromkeys((*board.members, *self.votes)) if state in self.votes]
         for state, box in zip(members, page.columns(cards, len(members)), strict=True):
             vote = self.votes[state].choice if state in shown else ""

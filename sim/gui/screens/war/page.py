@@ -8,6 +8,7 @@ from sim.gui.date_format import format_day
 from sim.gui.i18n import text_languages
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
+from sim.gui.kit.scenes import NIGHT
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.screens.summit.header import draw_header
@@ -16,6 +17,8 @@ from sim.gui.view_state import View
 
 MARGIN, HEADER, HEADING, FOOT = 24.0, 66.0, 46.0, 62.0
 """Lengths in page units."""
+TALL_BANNER = 120.0
+"""The height of the banner on a page without answers."""
 WIDEST_CARD = 400.0
 
 
@@ -31,11 +34,11 @@ class Page:
         layers, id = self.canvas.ui.layers, f"war.{id}"
         layers.retain(id, self.canvas.logical(box), (self.state, key), draw, self.view.tick(), id not in layers.blocks)
 
-    def divide(self, tiles: float) -> tuple[Box, Box, Box]:
-        """Return the boxes of the heading, of the cards, and of a part with this height together with the buttons."""
+    def divide(self, tiles: float, banner: float = HEADING + 8) -> tuple[Box, Box, Box]:
+        """Return the boxes of the banner, of the cards, and of a part with the height `tiles` together with the buttons."""
         page = self.canvas.page.inset(MARGIN, 0)
         lower = Box(page.x, page.h - tiles - FOOT, page.w, tiles + FOOT)
-        heading = Box(page.x, HEADER + 2, page.w, HEADING - 2)
+        heading = Box(page.x, HEADER + 2, page.w, banner - 2)
         return heading, Box(page.x, heading.bottom, page.w, lower.y - heading.bottom - GAP), lower
 
     def columns(self, row: Box, count: int) -> list[Box]:
@@ -60,9 +63,18 @@ class Page:
         canvas.text(Box(x, 10, box.right - x, 28), title, 22, c.text, "bold")
         canvas.text(Box(x, 37, box.right - x, 20), f"{view.state_name(view.seat)} · {format_day(view.game.today)}", 15, c.second)
 
-    def heading(self, box: Box, text: str) -> None:
-        """Draw the line above the cards."""
-        self.canvas.text(box, text, 20, self.canvas.colours.text, "medium")
+    def banner(self, id: str, heading: Box, text: str, scene: str, size: float = 20.0, hue: str = "text") -> None:
+        """Show the line above the cards on a picture as wide as the page."""
+        canvas, box = self.canvas, Box(0, heading.y, self.canvas.page.w, heading.h - 8)
+
+        def draw() -> None:
+            canvas.scene(scene, box, 0.15)
+            line = heading._replace(h=box.h)
+            plate = Box(line.x - 10, box.centre[1] - size * 0.8, min(line.w, canvas.width(text, size, "bold")) + 20, size * 1.6)
+            canvas.box(plate, (*NIGHT, 190), 6)
+            canvas.text(line, text, size, getattr(canvas.colours, hue), "bold")
+
+        self.stay(id, box, draw)
 
     def main_button(self, lower: Box, text: str, reason: str = "") -> bool:
         """Draw the button that Enter presses, and return whether it was pressed."""

@@ -6,24 +6,28 @@ from sim.game.battles.battle import TAKEN_OVER
 from sim.game.view.battlefield import Battlefield
 from sim.game.view.wars import HEADINGS, WarAnswer, WarForecast
 from sim.gui.i18n import translate, translate_term
+from sim.gui.illustration_choice import in_climate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.number_format import format_number
+from sim.gui.screens.battle.result import SCENES
 from sim.gui.screens.battle.screen import can_lead
 from sim.gui.screens.battle.side_panels import look_of
-from sim.gui.screens.common.battle_text import PLACE_ICONS, PLACE_MEANINGS, format_troops, status_label
+from sim.gui.screens.common.battle_text import PLACE_MEANINGS, format_troops, status_label
 from sim.gui.screens.common.calendar_text import OUTCOME_WORDS, UNKNOWN
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.screens.summit.tiles import Tile, draw_tile, place_tiles
+from sim.gui.screens.war.account import Foresight
 from sim.gui.screens.war.allies import draw_ally
 from sim.gui.screens.war.page import FOOT, HEADING, Page
+from sim.gui.screens.war.places import PlaceCard, draw_place, scenes_of, shares_of
 from sim.gui.view_state import View
 from sim.orders.order import Order
 from sim.report.names import sentence_case
 from sim.vocab.number_format import percent
+from sim.vocab.theatre import HELD, LOST
 
 TILES = 196.0
 """The height of the answers."""
@@ -36,12 +40,14 @@ class WarQuestion:
 
     Attributes:
         left_for: How the player has left it: "answer", "command" or "map"; "" while it is open.
+        foresight: The forecast of the answer that was given in a calendar's crisis, if it had arrived.
     """
 
     def __init__(self, view: View, topic: str, crisis: int) -> None:
         """Put a question on one of `wars.TOPICS` about the crisis with this serial."""
         self.view, self.topic, self.crisis = view, topic, crisis
         self.selected, self.left_for = "", ""
+        self.foresight: Foresight | None = None
 
     @property
     def answers(self) -> tuple[WarAnswer, ...]:
@@ -77,7 +83,8 @@ class WarQuestion:
         heading, cards, lower = page.divide(HEADING + TILES - 12)
         field = view.seen.fights.battlefield(self.crisis) if can_lead(view, self.crisis) else None
         if field is not None:
-            page.stay("summary", heading, partial(page.heading, heading, translate_term(field.summary)))
+            scene = in_climate(SCENES.get(field.theatre.aim, "night"), field.theatre.places[0].at[1])
+            page.banner("summary", heading, translate_term(field.summary), scene)
         if board is not None and (self.topic == "appeal" or field is None):
             allies = [state for state, is_member in board.members.items() if is_member]
             for state, box in zip(allies, page.columns(cards, len(allies)), strict=True):
@@ -104,7 +111,7 @@ class WarQuestion:
         if self.topic == "appeal" and stakes is not None:
             beside = Box(line.x + used, line.y, line.w - used, line.h)
             canvas.text(beside, describe_stakes(view, *stakes), 16, canvas.colours.text, align="right")
-        tiles = [tile_of(answer, forecasts.get(answer.id)) for answer in answers]
+        tiles = [tile_of(answer, forecasts.get(answer.id), describe_difference(answer, forecasts)) for answer in answers]
         for tile, place in zip(tiles, place_tiles(tiles, row), strict=True):
             if draw_tile(canvas, tile, place, tile.move == self.selected):
                 self.selected, canvas.ui.focus = tile.move, None  # so that Enter gives the answer
@@ -113,6 +120,8 @@ class WarQuestion:
         label = translate_term(chosen.title) if chosen else translate("Give your answer")
         if page.main_button(box, label, reason) and chosen is not None and view.give(chosen.order):
             self.left_for = "answer"
+            if (forecast := forecasts.get(chosen.id)) is not None and forecast.outcomes is not None:
+                self.foresight = Foresight(view.game.day, forecast.outcomes.security, forecast.falls)
         side = Box(box.x, box.bottom - FOOT + 14, 84, 34)
         tell = partial(Tip, translate("Map"), canvas.ui.hint("menu"), note=translate("You are asked again when time goes on."))
         if canvas.button("war.map", side, translate("Map"), tell=tell):
@@ -130,7 +139,7 @@ class WarQuestion:
 
 def describe_stakes(view: View, alone: float, helped: float) -> str:
     """Say what troops would change, and why that differs from the last forecast that the calendar has shown."""
-    words = translate("Security {alone} alone, {helped} with allied troops", alone=round(alone), helped=round(helped))
+    words = translate("Security {alone} after a refusal, {helped} with allied troops", alone=round(alone), helped=round(helped))
     before = view.background.previous(view.seen.calendar.stakes())
     if before is None or (round(before.alone.security), round(before.helped.security)) == (round(alone), round(helped)):
         return words
@@ -140,8 +149,21 @@ def describe_stakes(view: View, alone: float, helped: float) -> str:
     )  # fmt: skip
 
 
-def tile_of(answer: WarAnswer, forecast: WarForecast | None) -> Tile:
-    """Return an answer's tile, with what a calendar scores or else with the course of the fight."""
+def describe_difference(answer: WarAnswer, forecasts: dict[str, WarForecast]) -> str:
+    """Explain figures that seem at odds with an answer's words, beside those of doing nothing."""
+    idle = next((id for id in forecasts if id.endswith(":none")), answer.id)
+    if idle == answer.id or (before := forecasts[idle].outcomes) is None or (after := forecasts[answer.id].outcomes) is None:
+        return ""
+    if answer.order.kind == "appeal" and [*map(round, before)] == [*map(round, after)]:
+        return translate("Here it makes next to no difference.")
+    regained = round(answer.office) - (round(before.office) - round(after.office))
+    if round(answer.office) and regained > 0:
+        return translate("The fight then costs {n} less office on average.", n=regained)
+    return ""
+
+
+def tile_of(answer: WarAnswer, forecast: WarForecast | None, note: str) -> Tile:
+    """Return an answer's tile, with what a calendar scores or else with the course of the fight. `note` follows its text."""
     figures, warning = [(UNKNOWN, "")], ""
     if forecast is not None and (outcomes := forecast.outcomes) is not None:
         figures = [(f"{getattr(outcomes, name):.0f}", translate(words).lower()) for name, words in OUTCOME_WORDS.items()]
@@ -156,26 +178,20 @@ def tile_of(answer: WarAnswer, forecast: WarForecast | None) -> Tile:
     title = translate_term(answer.title)
     if forecast is not None and forecast.granted is not None:
         title = translate("{request}: {chance}", request=title, chance=percent(forecast.granted))
-    return Tile(title, translate_term(answer.text), figures, answer.id, warning)
+    return Tile(title, f"{translate_term(answer.text)} {note}".strip(), figures, answer.id, warning)
 
 
 def draw_location(canvas: Canvas, field: Battlefield, place: int, box: Box) -> None:
-    """Draw a location with who holds it, its share of the stake, and the troops that are there."""
-    c, ui, location, inner = canvas.colours, canvas.ui, field.locations[place], box.inset(16, 14)
-    kind, hue = field.theatre.places[field.battle.places.index(place)].kind, look_of(ui, location.status)[1]
-    canvas.box(box, mix_colours(c.bar, hue, 0.08), 8, hue)
-    x, y = inner.centre[0], inner.y + max(36.0, (inner.h - 190) / 2 + 6)
-    canvas.disc(x, y, 34, mix_colours(c.bar, hue, 0.3))
-    ui.icon(PLACE_ICONS[kind], x * canvas.unit, y * canvas.unit, 34 * canvas.unit, c.text, centre=True)
-    line = Box(inner.x, y + 42, inner.w, 28)
-    canvas.text(line, sentence_case(field.location_name(place)), 21, c.text, "bold", "middle")
-    status = f"{sentence_case(status_label(location.status, field.is_challenger))} · {translate(PLACE_MEANINGS[kind])}"
-    canvas.text(line._replace(y=line.bottom, h=22), status, 16, hue, "medium", "middle")
+    """Draw a location with who holds it, its share of the stake, and the forces in it or before it."""
+    location, index, theatre = field.locations[place], field.battle.places.index(place), field.theatre
+    meaning = translate(PLACE_MEANINGS[theatre.places[index].kind])
     own = sum(unit.men for unit in field.units if unit.stood == place and not unit.arrives)
+    ours = translate("Our forces outside it") if location.status == LOST and own else translate("Our forces there")
+    theirs = translate("Enemy outside it") if location.status == HELD and location.enemies else translate("Enemy, as last seen")
     rows = (
-        (translate("Share of what is at stake"), percent(location.worth)), (translate("Our troops there"), format_troops(own)),
-        (translate("Enemy, as last seen"), format_troops(location.enemies)),
+        (translate("Share of what is at stake"), percent(shares_of(theatre)[index])), (ours, format_troops(own)),
+        (translate("In the streets") if field.faces_crowd else theirs, format_troops(location.enemies)),
     )  # fmt: skip
-    for number, (label, value) in enumerate(rows):
-        row = Box(inner.x, inner.bottom - 24 * (len(rows) - number), inner.w, 24)
-        canvas.text(row._replace(w=row.w - 8 - canvas.text(row, value, 17, c.text, "bold", "right")), label, 15, c.second)
+    status = f"{sentence_case(status_label(location.status, field.is_challenger))} · {meaning}"
+    name, hue = sentence_case(field.location_name(place)), look_of(canvas.ui, location.status)[1]
+    draw_place(canvas, PlaceCard(name, scenes_of(theatre)[index], status, hue, rows), box)

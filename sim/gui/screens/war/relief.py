@@ -12,11 +12,12 @@ from sim.gui.number_format import format_number
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
+from sim.gui.screens.summit.members import SCENE_HEIGHT, ally_scene
 from sim.gui.screens.summit.tiles import Tile, draw_tile
 from sim.gui.screens.voting.council_members import face_of
 from sim.gui.screens.war.allies import draw_record
 from sim.gui.screens.war.last_vote import LastVote
-from sim.gui.screens.war.page import Page
+from sim.gui.screens.war.page import TALL_BANNER, Page
 from sim.gui.view_state import View
 from sim.vocab.calendar import NEVER
 
@@ -59,16 +60,13 @@ class ReliefScene(LastVote):
             self.press(ui)
         view, names, page = self.view, self.view.game.names, Page(ui, self.view, None)
         page.header(names.title(names.event(board.calendar.entry.crisis.event)), board)
-        heading, cards, lower = page.divide(SUMMARY)
-        page.stay("turn", heading, partial(self.draw_title, page.canvas, heading))
+        heading, cards, lower = page.divide(SUMMARY, TALL_BANNER)
+        scene = "pass" if self.point.contingents else "hall"
+        page.banner("turn", heading, translate(TITLE_WORDS[self.point.kind]), scene, 30, self.hue)
         allies = [*dict.fromkeys((*filter(board.members.get, board.members), *self.point.contingents))]
         for state, box in zip(allies, page.columns(cards, len(allies)), strict=True):
             page.stay(f"sent.{state}", box, partial(draw_sender, page.canvas, view, board, self.point, state, box))
         page.stay("relief", lower, partial(self.draw_summary, page, board, lower))
-
-    def draw_title(self, canvas: Canvas, box: Box) -> None:
-        """Draw what has happened in a few words."""
-        canvas.text(box, translate(TITLE_WORDS[self.point.kind]), 28, getattr(canvas.colours, self.hue), "bold")
 
     def draw_summary(self, page: Page, board: Board, box: Box) -> None:
         """Draw what has happened with the totals, and the button."""
@@ -113,6 +111,8 @@ def draw_sender(canvas: Canvas, view: View, board: Board, point: TurningPoint, s
         )
     canvas.box(box, mix_colours(c.bar, hue, 0.1) if sent else c.bar, 8, hue if sent else c.line, 2 if sent else 1)
     canvas.hit(f"war.ally.{state}", box, f"{view.state_name(state)}: {troops}", focusable=False)
+    if scene := ally_scene(board, state):
+        canvas.scene(scene, Box(box.x + 2, box.y + 2, box.w - 4, SCENE_HEIGHT), 0.55, 6, c.bar)
     office, tint = face_of(view, state)
     canvas.face(office, getattr(c, tint), inner.x, inner.y, 54.0, view.flag(state))
     canvas.text(Box(inner.x + 66, inner.y + 14, inner.w - 66, 26), view.state_name(state), 20, c.text, "bold")

@@ -1,0 +1,84 @@
+"""How the fight in a calendar's announced crisis ended, and how that makes the security figure."""
+
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.compiler import call
+from sim.game.battles.battle import given, is_commanded
+from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, ended_fights, fates_of
+from sim.game.session import Game
+from sim.game.view.calendar import Calendar
+from sim.orders.troop_orders import theatre_of
+from sim.report.theatres import TheatreView, seen_theatre
+from sim.theatre.outcome import SPENT
+from sim.theatre.setbacks import lose_security
+from sim.vocab import calendars
+from sim.vocab.theatre import HOLDER
+
+
+class SecurityLoss(NamedTuple):
+    """The points of security that the lost ground, the dead and earlier fights have cost. With what is left, they make 100."""
+
+    ground: float
+    dead: float
+    earlier: float
+
+
+class CrisisAccount(NamedTuple):
+    """The last fight of a calendar.
+
+    Attributes:
+        after: Its end, or None if it was still going on when the calendar closed.
+        fates: Each location's fate (`battle_summary.FATES`).
+        terms: What came of the player's offer: "accepted", "refused" or "withdrawn"; "" if none was made.
+        was_commanded: Whether the player had taken command from the General Staff.
+        is_spent: Whether the player's side had run out of will or men.
+    """
+
+    seen: TheatreView
+    after: Aftermath | None
+    fates: tuple[str, ...]
+    terms: str
+    loss: SecurityLoss
+    was_commanded: bool
+    is_spent: bool
+
+
+def account_of(game: Game, seat: str) -> CrisisAccount | None:
+    """Return the account of a game whose calendar has closed, or None if nobody fought in its crisis."""
+    calendar = Calendar(game, seat)
+    crisis = calendar.crisis() if game.is_calendar_over else 0
+    if not crisis:
+        return None
+    end = next((row for row in reversed(ended_fights(game, 0)) if row["subject"] == crisis), None)
+    slot = theatre_of(game.space, crisis) if end is None else closed_row(game.space, end)
+    if slot < 0:
+        return None
+    after, world = aftermath(game, end, seat) if end is not None else None, game.space.world
+    own = world.theatre_sides[slot, HOLDER]
+    return CrisisAccount(
+        seen_theatre(world, slot, game.names, game.place_names, game.names.language), after, fates_of(world, slot),
+        _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security),
+        is_commanded(game, crisis, seat), bool(own["will"] < SPENT or own["men"] < SPENT * own["start"]),
+    )  # fmt: skip
+
+
+def _terms(commands: list[str], after: Aftermath | None) -> str:
+    if "talks" not in commands:
+        return ""
+    if [command for command in commands if command != "reinforce"][-1] != "talks":
+        return "withdrawn"
+    return "accepted" if after is not None and after.stopped == "talks" else "refused"
+
+
+def _loss(game: Game, seat: str, slot: int, security: float) -> SecurityLoss:
+    """Apply the model's rule to full security in a copy of the world, with the dead and without them."""
+    world, state, left = game.space.fork().world, game.names.state(seat), []
+    world.calendar["stage"] = calendars.IN_CRISIS
+    for _ in range(2):
+        world.outcomes["security"][state] = calendars.FULL
+        call(lose_security, world, game.setting, slot)
+        left.append(world.outcomes["security"].item(state))
+        world.theatres["dead"][slot] = world.theatres["civilians"][slot] = 0.0
+    return SecurityLoss(*np.maximum(0.0, -np.diff((calendars.FULL, left[1], left[0], security))).tolist())
