@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sim.game.view.cards import past_card_text
 from sim.gui.game_reader import GameQueries
 from sim.gui.i18n import translate, translate_term
+from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.icons import CHOICE_WORDS, men
 from sim.gui.view_state import View
 from sim.report.choices import option_index, scripted_choice
@@ -15,7 +16,7 @@ from sim.report.deals import BUSINESS, payment_words, term_words
 from sim.report.motions import describe_motion
 from sim.report.names import describe_clause, sentence_case
 from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction
-from sim.vocab import deals
+from sim.vocab import calendars, deals
 
 if TYPE_CHECKING:
     from sim.orders.dispatch import OpenDecision
@@ -157,6 +158,10 @@ def order_words(view: GameQueries, entry: dict[str, Any]) -> str:
     if kind == "choose":
         found = scripted_choice(view.game.setting, view.game.names, int(entry["subject"]))
         return f"{found.title}: {found.answers[option_index(option)].title}"
+    if kind == "summit" and option != "nothing" and (calendar := view.game.scenario.calendar) is not None:
+        return scenario_text([*calendar.motions.values()][calendars.SUMMITS.index(option) - 1].title)
+    if (kind, option) == ("phone", "dial"):
+        return translate("Telephone call: {state}", state=view.state_name(entry["whom"]))
     if words := bargain_words(view, entry) or council_words(view, entry) or contingent_words(view, entry):
         return words
     if f"{kind} {option}" in OPTION_WORDS:

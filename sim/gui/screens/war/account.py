@@ -84,6 +84,8 @@ class AccountPage:
             title = translate("The government falls") if self.result.has_fallen else translate("No end in sight")
             return title, " ".join([*terms, translate("The fighting goes on, and is counted as it stands today.")])
         title = end_title(after.seen, after.end, False, after.fates, self.game.names.language)
+        if after.end == "held":
+            terms.append(translate("In the end they gave way."))
         if after.stopped == "spent":
             terms.append(translate("Your forces could not go on." if account.is_spent else "The enemy could not go on."))
         if account.terms == "accepted" or after.stopped == "spent":

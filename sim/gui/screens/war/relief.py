@@ -13,7 +13,7 @@ from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.screens.summit.members import SCENE_HEIGHT, ally_scene
-from sim.gui.screens.summit.tiles import Tile, draw_tile
+from sim.gui.screens.summit.tiles import GAP, Tile, draw_tile
 from sim.gui.screens.voting.council_members import face_of
 from sim.gui.screens.war.allies import draw_record
 from sim.gui.screens.war.last_vote import LastVote
@@ -21,8 +21,8 @@ from sim.gui.screens.war.page import TALL_BANNER, Page
 from sim.gui.view_state import View
 from sim.vocab.calendar import NEVER
 
-SUMMARY = 140.0
-"""The height of the tile below the allies."""
+SUMMARY, PICTURE = 140.0, 340.0
+"""The height of the tile below the allies, and the width of the picture beside it."""
 TITLE_WORDS = {
     "arrived": "They have come", "deterred": "The attacker backs down", "late": "The troops come too late",
     "spared": "It is over before they are needed", "unsent": "Nobody has come", "refused": "A ruling, but no troops",
@@ -61,8 +61,7 @@ class ReliefScene(LastVote):
         view, names, page = self.view, self.view.game.names, Page(ui, self.view, None)
         page.header(names.title(names.event(board.calendar.entry.crisis.event)), board)
         heading, cards, lower = page.divide(SUMMARY, TALL_BANNER)
-        scene = "pass" if self.point.contingents else "hall"
-        page.banner("turn", heading, translate(TITLE_WORDS[self.point.kind]), scene, 30, self.hue)
+        page.banner("turn", heading, translate(TITLE_WORDS[self.point.kind]), "masts", 30, self.hue)
         allies = [*dict.fromkeys((*filter(board.members.get, board.members), *self.point.contingents))]
         for state, box in zip(allies, page.columns(cards, len(allies)), strict=True):
             page.stay(f"sent.{state}", box, partial(draw_sender, page.canvas, view, board, self.point, state, box))
@@ -80,7 +79,9 @@ class ReliefScene(LastVote):
         if point.kind == "arrived" and point.attacker:
             stays = translate("{state} has not backed down, so there will be a fight.", state=view.state_name(point.attacker))
             story = f"{story} {stays}"
-        draw_tile(page.canvas, Tile(format_day(point.day), story, figures, hue=self.hue), box._replace(h=SUMMARY), False)
+        tile = box._replace(w=box.w - PICTURE - GAP, h=SUMMARY)
+        draw_tile(page.canvas, Tile(format_day(point.day), story, figures, hue=self.hue), tile, False)
+        page.canvas.scene("airfield" if sent else "office", tile._replace(x=tile.right + GAP, w=PICTURE), 0.0, 8)
         if page.main_button(box, translate("Go on")):
             self.press(page.canvas.ui)
 
