@@ -11,8 +11,8 @@ FIVE_WITH_CARDS = str(Path(FIVE).with_name("five_with_cards.yaml"))
 ALLIES = ("ARD", "BOR", "DUN", "EST")
 PLEDGE, RED_LINE, RIVAL = 2.8, 1.5, 0.8
 WITH_RIVAL = f"parameters.calendar_rival={RIVAL}"
-PHONE = "phone: {title: A price, text: Pay., paid: Paid., favour: Gladly., bill: {independence: 10}}"
-WITH_NIGHT = ("calendar.last_night=Tomorrow.", f"calendar.allies={{ARD: {{sways: DUN, {PHONE}}}, BOR: {{{PHONE}}}}}")
+PHONE_ENTRY = "phone: {title: A price, text: Pay., paid: Paid., favour: Gladly., bill: {independence: 10}}"
+WITH_NIGHT = ("calendar.last_night=Tomorrow.", f"calendar.allies={{ARD: {{sways: DUN, {PHONE_ENTRY}}}, BOR: {{{PHONE_ENTRY}}}}}")
 
 
 def leans(**logits: float) -> str:

@@ -105,8 +105,8 @@ calendar:
         favour: "He is woken, and is gracious. He will speak to Minsk, as one veteran to another."
   motions:
     observers: {title: "Observers on the border", text: "An attack becomes harder to deny", ease: 1.0, stance: 0.8}
-    one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}
-    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "Russia keeps its own veto", dissent: 2}
+    one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1, ease: -0.5}
+    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "Russia keeps its own veto", dissent: 2, ease: -1.0}
   asks:
     road-guards:
       holder: RUS
@@ -115,7 +115,7 @@ calendar:
       text: >-
         You signed for a road to Nakhchivan. Somebody must stand on it whom both sides fear. Our border guards are already in
         the district, and need only your checkpoints.
-      bill: {independence: 12}
+      bill: {independence: 15}
       calls:
         - day: 2021-11-15
           text: >-
@@ -172,7 +172,7 @@ calendar:
       text: >-
         Gyumri faces Turkey. Your trouble faces the other way. Give us the airfield at Sisian for forty-nine years, and we
         shall be near when you need us.
-      bill: {independence: 9}
+      bill: {independence: 11}
       calls:
         - day: 2022-01-24
           text: >-
@@ -193,7 +193,7 @@ calendar:
       text: >-
         They call me a dictator and you a democrat. Good! Then they will listen when you tell them to leave my potash alone.
         You have one speech in you. Save it for me.
-      bill: {office: 3, independence: 3}
+      bill: {office: 4, independence: 4}
       calls:
         - day: 2021-11-15
           text: >-
@@ -229,7 +229,7 @@ calendar:
       text: >-
         Some of my citizens have taken a long holiday in Yerevan. They write a lot. We have a convention on extradition, you
         and I. I may send a list.
-      bill: {office: 4}
+      bill: {office: 6}
       calls:
         - day: 2021-05-25
           text: >-
@@ -249,7 +249,7 @@ calendar:
       text: >-
         Our country is entirely stable. Should that ever change, it would be valuable to have among the first arrivals a
         leader who was himself brought in by a crowd.
-      bill: {office: 7}
+      bill: {office: 10}
       calls:
         - day: 2022-01-06
           when: "crisis_open(kazakhstan_2022)"
@@ -405,7 +405,7 @@ calendar:
       text: >-
         Certain Pamiris have found that Yerevan needs no visa. They call themselves journalists. A stable country, like a
         good family, settles such things at home.
-      bill: {office: 4}
+      bill: {office: 6}
       calls:
         - day: 2021-04-12
           text: >-

@@ -107,7 +107,7 @@ calendar:
   motions:
     watch-list: {title: "A joint watch on foreign agitators", text: "A foreign hand becomes easier to see", ease: 1.0, stance: 0.8}
     one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}
-    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "Russia keeps its own veto", dissent: 2}
+    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "Russia keeps its own veto", dissent: 2, ease: -1.0}
   asks:
     reactor:
       holder: RUS

@@ -15,6 +15,8 @@ parameters:
   calendar_pledge: 3.2
   calendar_rival: 1.6
   calendar_resolve: 24
+  calendar_spread: 0.6
+  calendar_abroad: 2
 
 events:
   riots_are_internal:

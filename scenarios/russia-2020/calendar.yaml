@@ -135,7 +135,7 @@ calendar:
       text: >-
         Give me Iskanders. Not your crews with my flag on the door: mine, with my own button. I shall not press it. I only want
         the Poles to wonder, and perhaps you a little.
-      bill: {independence: 10}
+      bill: {independence: 15}
       calls:
         - day: 2021-11-15
           text: >-
@@ -155,7 +155,7 @@ calendar:
       text: >-
         Your people keep bringing me road maps, and every road ends in the Kremlin. One currency, one parliament, and I am what,
         a governor? Burn the last map, and I am your brother for life.
-      bill: {office: 3, independence: 7}
+      bill: {office: 5, independence: 8}
       calls:
         - day: 2021-11-04
           text: >-
@@ -197,7 +197,7 @@ calendar:
       text: >-
         Our air defence lies in a scrapyard in Baku, where they show it to schoolchildren. We will pay for more in advance. We
         ask for something unusual: that it then arrives.
-      bill: {office: 4, troops: 0.15}
+      bill: {office: 6, troops: 0.15}
       calls:
         - day: 2021-11-17
           text: >-
@@ -217,7 +217,7 @@ calendar:
       text: >-
         You have had a base with us for a quarter of a century, and it has watched two wars from the window. Put a brigade where
         the shooting is. They would not dare, if it were you.
-      bill: {office: 4, troops: 0.25}
+      bill: {office: 11, troops: 0.25}
       calls:
         - day: 2021-08-26
           text: >-
@@ -256,7 +256,7 @@ calendar:
       text: >-
         Four fifths of our oil exports cross your land to Novorossiysk. We have observed that the weather there depends on our
         statements. A treaty might improve the climate.
-      bill: {independence: 9}
+      bill: {independence: 13}
       calls:
         - day: 2021-08-12
           text: >-
@@ -276,7 +276,7 @@ calendar:
       text: >-
         Certain of your deputies describe our northern provinces as a gift from Russia. We are sure that they speak only for
         themselves. It would be reassuring to see one of them lose something.
-      bill: {office: 8}
+      bill: {office: 9}
       calls:
         - day: 2021-08-18
           text: >-
@@ -339,7 +339,7 @@ calendar:
       text: >-
         A third of our economy is sent home from your building sites. Your police treat our boys as a cash machine, then ban
         them for five years. Tear up the blacklist. It costs you nothing.
-      bill: {office: 5}
+      bill: {office: 9}
       calls:
         - day: 2021-09-06
           text: >-
@@ -404,7 +404,7 @@ calendar:
       text: >-
         I gave you a base until 2042 and asked no rent. I do count the men in it. When the Afghans come to the river, I wish to
         count more of them, and not fewer.
-      bill: {office: 4, troops: 0.25}
+      bill: {office: 10, troops: 0.25}
       calls:
         - day: 2021-08-24
           when: "fired(taliban_2021)"

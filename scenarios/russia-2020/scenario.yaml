@@ -20,9 +20,11 @@ include: [calendar.yaml, cards.yaml]
 
 parameters:
   calendar_pledge: 3.2
-  calendar_rival: 1.3
+  calendar_rival: 1.15
   calendar_resolve: 24
-  calendar_defeat: 0.7  # a ruler who began the war answers for a defeat at home
+  calendar_spread: 0.6
+  calendar_abroad: 2
+  calendar_defeat: 1.0  # a ruler who began the war answers for a defeat at home
 
 events:
   donbas_line_freezes:
@@ -74,7 +76,7 @@ events:
       delimited: false
       self_inflicted: true
       enough: 0.8
-      men: 7000
+      men: 8500
       troops: modern
       holders: 2000
       loyalty: 0.8

@@ -10,6 +10,7 @@ from sim.judgement.beneficiary import concerned, outlay, service
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, logistic
 from sim.world.aid_costs import part_of_bill
+from sim.world.calendars import has_calendar
 from sim.world.consultation import note_chance
 from sim.world.pools import crisis_slot
 from sim.world.promises import pull_on_vote
@@ -19,6 +20,9 @@ from sim.world.row_types import SettingRows, VoteRow, WorldRows
 
 HAND, PURSE = 0, 1
 """RNG steps of a vote: the choice, and whether the voter pays for the aid it supports."""
+
+COMMITTED = 12.0
+"""The logits by which a state backs the appeal for which it has campaigned through a calendar."""
 
 
 @rule
@@ -112,6 +116,8 @@ def weigh(world: WorldRows, setting: SettingRows, motion: int, voter: int, leani
         scale_terms(vote, plainness)
     if may_not_abstain(world, motion, voter) and not is_ruling(proposal):  # a ruling needs its active support
         vote.term_anticipation += abstention_band(world, setting, motion)  # without an objection, it votes yes
+    if proposal.proposer == voter and proposal.target == voter and has_calendar(world, voter):
+        vote.term_anticipation += COMMITTED  # the others follow its leaning, which leaves this term out
     vote.utility = total(vote)
     vote.probability = logistic(vote.utility)
     return vote.utility

@@ -11,6 +11,7 @@ from sim.summits.outlook import chance_of_rescue, restore_stances, save_stances,
 from sim.summits.pledges import (
     arouse_jealousy,
     bill_factor,
+    credibility,
     is_displaced_by,
     move_stances_by_answer,
     offered_by,
@@ -70,7 +71,7 @@ def is_pledged_elsewhere(world: WorldRows, setting: SettingRows, ask: int) -> bo
 def gain_of_pledge(world: WorldRows, setting: SettingRows, ask: int, present: float, resolve: float) -> float:
     """Return what pledging an ask adds to the prospect `present`, less the bill and the offence that keeping it may bring."""
     p, definition = setting.parameters[0], setting.ask_definitions[ask]
-    shift_stance(world, definition.holder, p.calendar_pledge)
+    shift_stance(world, definition.holder, p.calendar_pledge * credibility(world, setting))
     if definition.offends >= 0:
         shift_stance(world, definition.offends, -p.calendar_call * p.calendar_red_line)
     return prospect(world, setting, resolve) - p.calendar_call * bill_of(world, setting, ask) - present

@@ -10,7 +10,7 @@ from sim.world.chronicle import log_event
 from sim.world.rng import L_CALENDAR, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
-DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT = range(5)
+DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT, DRAW_RIVAL = range(6)
 """The occasions of a calendar's random numbers."""
 MOST_AWAY = 0.9
 """The largest share of the defenders that can serve elsewhere."""
@@ -123,11 +123,22 @@ def offered_by(world: WorldRows, setting: SettingRows, member: int) -> int:
 
 
 @rule
+def credibility(world: WorldRows, setting: SettingRows) -> float:
+    """Return the share of its first worth that the state's word still has."""
+    share = 1.0
+    for ask in range(world.asks.shape[0]):
+        if world.asks[ask].status == calendars.BROKEN:
+            share *= 1.0 - setting.parameters[0].calendar_doubt
+    return share
+
+
+@rule
 def make_pledge(world: WorldRows, setting: SettingRows, ask: int) -> None:
     """Pledge an ask, which wins its holder at once. The bill comes when it is called."""
     set_status(world, ask, calendars.OWED)
     world.asks[ask].is_outbid = 1 if setting.ask_definitions[ask].holder == world.calendar[0].courted else 0
-    shift_stance(world, setting.ask_definitions[ask].holder, setting.parameters[0].calendar_pledge)
+    world.asks[ask].won = setting.parameters[0].calendar_pledge * credibility(world, setting)
+    shift_stance(world, setting.ask_definitions[ask].holder, world.asks[ask].won)
     log_ask(world, setting, kinds.E_PLEDGED, ask)
 
 
@@ -162,10 +173,11 @@ def is_displaced_by(world: WorldRows, setting: SettingRows, other: int, ask: int
 
 
 @rule
-def resent_breach(world: WorldRows, setting: SettingRows, member: int) -> None:
-    """Let a member take back what a broken pledge had won, and warn the ally that listens to it."""
-    shift_stance(world, member, -setting.parameters[0].calendar_pledge)
-    shift_listener(world, setting, member, -setting.parameters[0].calendar_warning)
+def resent_breach(world: WorldRows, setting: SettingRows, ask: int) -> None:
+    """Let the holder take back what a broken pledge had won, turn to the rival that it sent away, and warn its listener."""
+    p, member = setting.parameters[0], setting.ask_definitions[ask].holder
+    shift_stance(world, member, -world.asks[ask].won - p.calendar_rival * world.asks[ask].is_outbid)
+    shift_listener(world, setting, member, -p.calendar_warning)
 
 
 @rule
@@ -173,13 +185,13 @@ def move_stances_by_answer(world: WorldRows, setting: SettingRows, ask: int, kee
     """Move the stances as the answer to a call does, and change nothing else."""
     p, definition = setting.parameters[0], setting.ask_definitions[ask]
     if not keeps:
-        resent_breach(world, setting, definition.holder)
+        resent_breach(world, setting, ask)
         return
     if definition.offends >= 0:
         shift_stance(world, definition.offends, -p.calendar_red_line)
     for other in range(world.asks.shape[0]):
         if is_displaced_by(world, setting, other, ask):
-            resent_breach(world, setting, setting.ask_definitions[other].holder)
+            resent_breach(world, setting, other)
 
 
 @rule

@@ -3,13 +3,16 @@
 from sim.compiler import rule
 from sim.summits.advice import gain_of_pledge, prospect
 from sim.summits.outlook import chance_of_rescue, is_ally, save_stances, shift_stance
-from sim.summits.pledges import log_ask, offered_by, set_status
+from sim.summits.pledges import DRAW_RIVAL, log_ask, offered_by, set_status
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import log_event
+from sim.world.rng import L_CALENDAR, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
 LEAST_EFFORT = 0.25
 """The rival's effort against a state without a chance, as a share of its effort at even odds."""
+LEAST_HARM = 0.01
+"""Added to every harm, in points, so that the rival still moves when no member matters."""
 
 
 @rule
@@ -20,11 +23,11 @@ def effort(world: WorldRows, setting: SettingRows) -> float:
 
 @rule
 def choose_courted(world: WorldRows, setting: SettingRows, is_night: bool) -> None:
-    """Let the rival choose the member whose loss hurts most, by the state's own rule of thumb.
+    """Let the rival draw a member, with a chance in proportion to the harm that its loss does by the state's rule of thumb.
 
     At a visit it needs an open ask to meet. At night it can reach anybody, even a member that the state no longer can.
     """
-    push, resolve, target, most = effort(world, setting), setting.parameters[0].calendar_resolve, -1, 0.0
+    push, resolve, target, total = effort(world, setting), setting.parameters[0].calendar_resolve, -1, 0.0
     world.calendar[0].courted = -1
     if push <= 0.0:
         return
@@ -37,8 +40,10 @@ def choose_courted(world: WorldRows, setting: SettingRows, is_night: bool) -> No
             harm = present - prospect(world, setting, resolve)
             if ask >= 0:
                 harm += max(0.0, gain_of_pledge(world, setting, ask, present, resolve))
-            if target < 0 or harm > most:
-                target, most = member, harm
+            weight, key = LEAST_HARM + max(0.0, harm), derive_key(DRAW_RIVAL, world.calendar[0].next_step, 0)
+            total += weight
+            if total * random_uniform(world.now[0].seed, L_CALENDAR, key, world.states[member].number, 0) <= weight:
+                target = member
     world.calendar[0].courted = target
 
 

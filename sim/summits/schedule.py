@@ -176,6 +176,9 @@ def close_calendar(world: WorldRows, setting: SettingRows) -> None:
         lose_security(world, setting, world.crises[crisis].theatre)
     cost = calendars.FULL if is_deposed(world) else cost_of_defeat(setting, world.outcomes[calendar.state].security)
     shift_outcomes(world, -cost, 0.0)
+    outcomes = world.outcomes[calendar.state]  # whole points, so that an outcome that is shown as 50 has reached 50
+    outcomes.security, outcomes.office = float(int(outcomes.security + 0.5)), float(int(outcomes.office + 0.5))
+    outcomes.independence = float(int(outcomes.independence + 0.5))
     calendar.stage, calendar.due = calendars.CLOSED, NEVER
     log_event(world, kinds.E_CALENDAR_CLOSED, who=calendar.state, value=world.outcomes[calendar.state].security)
     for goal_slot in range(world.goals.shape[1]):

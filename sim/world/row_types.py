@@ -1154,6 +1154,7 @@ class AskRow:
     status: int
     since: int
     is_outbid: int
+    won: float
 
 
 class SummitMotionRow:
@@ -1953,6 +1954,7 @@ class ParameterRow:
     calendar_rival: float
     calendar_outbid: float
     calendar_warning: float
+    calendar_doubt: float
     calendar_nerves: float
     calendar_phone: float
     calendar_red_line: float

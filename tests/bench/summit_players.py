@@ -57,6 +57,19 @@ def always_yes(seen):
     return [*seen.orders()][-1]
 
 
+def go_it_alone(seen):
+    """Collect independence abroad, and ignore the allies."""
+    return "visit:abroad" if "visit:abroad" in seen.orders() else "pass"
+
+
+def outbid_and_break(seen):
+    """Stop the rival with pledges that are kept only to Russia, and table what will probably pass."""
+    if seen.decision().kind == "visit":
+        return f"visit:pledge:{seen.courted()}" if seen.courted() else "visit:stay"
+    is_leader = (call := seen.call()) is not None and call[0].entry.holder == "RUS"
+    return Script(keep_below=999 if is_leader else -1, pledge_above=1)(seen)
+
+
 def advised(seen):
     """The rule of thumb of computer states."""
     return seen.advice()
@@ -98,5 +111,7 @@ SIMPLE = {
     "always yes": always_yes,
     "buy and keep": Script(keep_below=999, pledge_above=0),
     "buy and break": Script(keep_below=-1, pledge_above=0, twice=True),
+    "outbid and break": outbid_and_break,
+    "going it alone": go_it_alone,
     "never bargain": Script(pledge_above=1),
 }

@@ -1,5 +1,6 @@
 """A calendar from its first day to its close: the crisis, the score, the computer's play, and saves."""
 
+import math
 from datetime import date
 
 import pytest
@@ -117,3 +118,9 @@ def test_a_rewound_pledge_is_forgotten():
     day, before = play.game.today, (play.statuses(), play.stances(), play.view.outcomes(), play.view.decision())
     play.answer("visit:pledge:ARD", "call:keep").game.rewind(day)
     assert (play.statuses(), play.stances(), play.view.outcomes(), play.view.decision()) == before
+
+
+def test_a_reluctant_state_does_not_veto_its_own_appeal():
+    play = Play(FRIENDS, "parameters.vote_habit=-1", "parameters.vote_solidarity=0").reach("visit")
+    allies = math.prod(1.0 - odds.no for odds in play.view.outlook().odds.values())
+    assert play.view.outlook().ruling == pytest.approx(allies, abs=0.005)

@@ -3,13 +3,13 @@
 from datetime import date
 
 import pytest
-from calendar_game import FIVE, PLEDGE, WITH_NIGHT, WITH_RIVAL, Play
+from calendar_game import FIVE, FRIENDS, PHONE_ENTRY, PLEDGE, WITH_NIGHT, WITH_RIVAL, Play
 
 from sim.orders.order import Order
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 
-PHONE, WARNING = 2.0, 0.8
+PHONE, WARNING = 1.6, 0.6
 CALM = "parameters.calendar_nerves=0"
 
 
@@ -54,12 +54,14 @@ def test_members_make_up_their_minds_only_when_the_night_has_come():
 
 
 def test_the_rival_telephones_the_member_that_it_courts_unless_the_player_does():
-    play = Play(*WITH_NIGHT, CALM, WITH_RIVAL, "calendar.allies.ARD.lean=-3").reach("phone")
+    doubter, friend = (f"{{lean: {lean}, {PHONE_ENTRY}}}" for lean in (-3, 10))
+    only_doubter = (WITH_NIGHT[0], CALM, WITH_RIVAL, FRIENDS, f"calendar.allies.ARD={doubter}", f"calendar.allies.BOR={friend}")
+    play = Play(*only_doubter).reach("phone")
     before = play.stances()
-    assert play.view.courted() == "ARD" and play.view.phone_bill("ARD").independence == 15
-    blocked = Play(*WITH_NIGHT, CALM, WITH_RIVAL, "calendar.allies.ARD.lean=-3").answer("phone:dial:ARD")
+    assert play.view.courted() == "ARD" and play.view.phone_bill("ARD").independence == 20
+    blocked = Play(*only_doubter).answer("phone:dial:ARD")
     assert blocked.stances() == pytest.approx(before | {"ARD": before["ARD"] + PHONE})
-    assert blocked.view.outcomes().independence == 45
+    assert blocked.view.outcomes().independence == 40
     assert play.answer("phone:wait").stances()["ARD"] < before["ARD"]
 
 

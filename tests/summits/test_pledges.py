@@ -1,5 +1,6 @@
 """Visits, the rival's replies and calls."""
 
+from collections import Counter
 from datetime import date
 
 import pytest
@@ -51,19 +52,20 @@ def test_the_rival_takes_the_ask_that_hurts_most_and_tries_harder_against_good_o
     assert f"visit:pledge:{waverer}" not in play.reach("visit").moves()
 
 
-@pytest.mark.parametrize(("dear", "courted"), [("side", "EST"), ("hills", "BOR")])
-def test_the_rival_courts_the_ask_that_would_be_cheap_to_pledge(dear, courted):
-    bills = [f"calendar.asks.{ask}.bill={{office: {90 if ask == dear else 1}}}" for ask in ("side", "hills")]
-    assert Play(WITH_RIVAL, leans(ARD=10, BOR=0, DUN=10, EST=0), *bills).reach("visit").view.courted() == courted
+def test_the_rival_usually_courts_the_ask_that_would_be_cheap_to_pledge():
+    bills = ("calendar.asks.side.bill={office: 90}", "calendar.asks.hills.bill={office: 1}")
+    plays = (Play(WITH_RIVAL, leans(ARD=10, BOR=0, DUN=10, EST=0), *bills, seed=seed) for seed in range(30))
+    courted = Counter(play.reach("visit").view.courted() for play in plays)
+    assert courted["EST"] > 2 * courted["BOR"] > 0
 
 
 def test_going_to_the_courted_member_stops_the_rival_and_raises_the_bill():
     play = Play(WITH_RIVAL, leans(ARD=10, BOR=-2, DUN=10, EST=10)).reach("visit")
-    assert play.view.courted() == "BOR" and {ask.id: ask.bill.office for ask in play.view.asks()}["side"] == 3
+    assert play.view.courted() == "BOR" and {ask.id: ask.bill.office for ask in play.view.asks()}["side"] == 4
     play.answer("visit:pledge:BOR")
     assert "taken" not in play.statuses().values() and play.stances()["BOR"] == pytest.approx(PLEDGE - 2)
-    assert play.reach("call").view.call()[0].bill.office == 3
-    assert play.answer("call:keep").view.outcomes().office == 67
+    assert play.reach("call").view.call()[0].bill.office == 4
+    assert play.answer("call:keep").view.outcomes().office == 66
 
 
 @pytest.mark.parametrize("move", ["visit:stay", "visit:abroad", "visit:pledge:BOR", "visit:pledge:EST"])
@@ -92,6 +94,13 @@ def test_a_broken_pledge_loses_what_it_won_and_wakes_its_hook():
     play = Play().answer("visit:pledge:ARD", "call:break")
     assert play.stances() == {} and play.view.outcomes() == (100, 70, 60) and play.statuses()["base"] == "broken"
     assert play.reach("visit").flag("is_known") and not play.flag("is_delivered")
+
+
+def test_a_breach_makes_later_pledges_worth_less_and_sends_an_outbid_holder_to_the_rival():
+    play = Play().answer("visit:pledge:ARD", "call:break", "visit:pledge:BOR")
+    assert play.view.credibility() == 0.9 and play.stances() == pytest.approx({"BOR": 0.9 * PLEDGE})
+    play = Play(WITH_RIVAL, leans(ARD=10, BOR=-2, DUN=10, EST=10)).answer("visit:pledge:BOR", "call:break")
+    assert play.stances()["BOR"] == pytest.approx(-2 - RIVAL)
 
 
 def test_a_red_line_is_crossed_by_keeping_and_not_by_pledging():

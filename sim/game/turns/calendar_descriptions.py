@@ -103,6 +103,7 @@ def describe_position(seen: Calendar) -> Description:
         "visits_left": left.count("visit"), "summits_left": left.count("summit"),
         "asks": [_ask_facts(seen, ask) for ask in asks], **rival.facts, **summit.facts,
         "phone_calls_left": left.count("phone"), "allies": _ally_facts(seen), "courted": seen.courted() or None,
+        "credibility": round(seen.credibility(), 3),
     }  # fmt: skip
     if seen.stage != "open":
         facts["outlook"] = {"troops": round(seen.chance_at_crisis(), 3)}

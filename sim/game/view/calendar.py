@@ -89,7 +89,7 @@ class Calendar(Subject):
                 tuple(other.holder for key, other in owed if other.thing == ask.thing and key != name),
                 multiply(ask.bill, calendar_forecasts.read_bill_factor(self.game.space.world, self.game.setting, index)),
             )
-            for index, ((name, ask), (status, since, _)) in enumerate(rows)
+            for index, ((name, ask), (status, since, *_)) in enumerate(rows)
             if status != calendars.UNSEEN
         )  # fmt: skip
 
@@ -97,6 +97,7 @@ class Calendar(Subject):
     def allies(self) -> dict[str, Ally]:
         """Return what each of `members` remembers and charges."""
         world, setting, members, allies = self.game.space.world, self.game.setting, self.members(), {}
+        leading = world.organisations["leading"].item(world.now["focus"].item(0))
         for state in members:
             entry, index = self.entry.allies.get(state) or AllyEntry(), self.game.names.state(state)
             is_courted, noted = world.calendar["courted"].item(0) == index, world.outcomes[index]
@@ -104,9 +105,13 @@ class Calendar(Subject):
             allies[state] = Ally(
                 calendars.RELATIONS[calendar_forecasts.read_relation(world, setting, index)],
                 entry.sways if entry.sways and members.get(entry.sways) else "", is_courted, float(noted["change_of_mind"]),
-                bool(noted["has_spoken"]), multiply(entry.phone.bill, factor) if entry.phone else None,
+                bool(noted["has_spoken"]), index == leading, multiply(entry.phone.bill, factor) if entry.phone else None,
             )  # fmt: skip
         return allies
+
+    def credibility(self) -> float:
+        """Return what a new pledge wins, as a share of what it would before any breach."""
+        return float(calendar_forecasts.read_credibility(self.game.space.world, self.game.setting))
 
     def phone_bill(self, state: str) -> BillEntry:
         """Return what telephoning a member costs now, which is nothing for a friend."""

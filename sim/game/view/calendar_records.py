@@ -69,6 +69,7 @@ class Ally(NamedTuple):
         is_courted: Whether the rival goes to it after today's visit or telephone call.
         change_of_mind: How its stance moved when the last night began, in logits.
         has_spoken: Whether it has been telephoned in that night.
+        is_leading: Whether it is the leading power.
         price: What it charges for a telephone call unless it is a friend; None if it cannot be telephoned.
     """
 
@@ -77,6 +78,7 @@ class Ally(NamedTuple):
     is_courted: bool
     change_of_mind: float
     has_spoken: bool
+    is_leading: bool
     price: BillEntry | None
 
 

@@ -69,7 +69,7 @@ class PhoneEntry(Strict):
 
     title: AnswerTitle = Field(description="its price, unless it is a friend")
     text: Story = Field(description="how it names that price, in its own voice")
-    bill: BillEntry
+    bill: BillEntry = Field(description="what that price costs, at once")
     paid: Said = Field(description="what follows if the price is paid")
     favour: Said = Field(description="what follows if it is a friend, and returns the favour")
 

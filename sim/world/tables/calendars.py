@@ -31,6 +31,7 @@ ASKS = Table(
         integer("status", f"0..{len(calendars.ASK_STATUSES) - 1}", "`calendars.ASK_STATUSES`"),
         integer("since", "0..", "day on which it got that status; 0 while unseen", "day"),
         flag("is_outbid", "whether it was pledged while the rival courted its holder, which raises its bill"),
+        real("won", "logit", "0..10", "the stance that pledging it won"),
     ),
 )
 

@@ -65,12 +65,13 @@ class BattleEndWatcher:
             self.branch, self.heard = game.branch.number, game.seen_events
             self.waiting.clear()
         if game.seen_events > self.heard:
+            is_preparing = view.seen.calendar.exists and view.seen.calendar.stage == "open"  # ministers handled the fight
             for row in ended_fights(game, self.heard):
                 if game.is_calendar_over and graded_seat(game) and row["subject"] == view.seen.calendar.crisis():
                     continue  # the ending begins with its account
                 people = sorted(game.seats.people, key=lambda state: state != view.seat)
                 found = next(filter(None, (aftermath(game, row, state) for state in people)), None)
-                if found is not None and needs_only_notification(view, found):
+                if found is not None and (is_preparing or needs_only_notification(view, found)):
                     headline = end_title(found.seen, found.end, False, found.fates, game.names.language)
                     view.tell(f"{headline}. {story_words(found)}")
                 elif found is not None:

@@ -67,8 +67,9 @@ def describe_next_step(calendar: Calendar) -> str:
 def pledged(calendar: Calendar, name: str) -> float:
     """Return the points of office or independence that keeping all owed pledges can cost. Each thing is delivered only once."""
     bills: dict[str, float] = {}
+    called = call[0] if (call := calendar.call()) is not None else None
     for ask in calendar.asks():
-        if ask.status == "owed" and ask.occasions:
+        if ask.status == "owed" and (ask.occasions or ask == called):
             thing = ask.entry.thing or ask.id
             bills[thing] = max(bills.get(thing, 0.0), getattr(ask.bill, name))
     return sum(bills.values())

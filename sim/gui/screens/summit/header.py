@@ -64,9 +64,9 @@ def draw_outcome(canvas: Canvas, board: Board, name: str, after: Outcomes | None
     canvas.fill(Box(box.x + box.w * ENOUGH / 100 - 1, track.y - 3, 2, track.h + 6), c.text)
     used = canvas.text(box._replace(h=26), shown, 22, ink, "bold", "right")
     canvas.text(Box(box.x, box.y + 3, box.w - used - 6, 24), label, 16, c.text)
-    note = translate("expected, after the crisis")
+    note = translate("expected, after the crisis") if board.calendar.stage != "closed" else ""
     if name != "security" and board.calendar.stage == "open":
-        note = translate("pledges may cost {n}", n=round(owed)) if owed else translate("nothing is pledged")
+        note = translate("pledges may cost {n}", n=round(owed)) if owed else translate("no pledge will cost this")
         if name == "office" and (stakes := board.readings.stakes) is not None:
             defeat = round(stakes.alone.office_lost)
             note = translate("pledges may cost {n}, defeat {defeat}", n=round(owed), defeat=defeat)

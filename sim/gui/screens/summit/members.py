@@ -69,6 +69,8 @@ def member_tip(view: View, board: Board, state: str) -> Tip:
     lines, sways = [line_of(board, state), *(words for words, _ in notes_of(board, state))], board.allies[state].sways
     if sways:
         lines.append(translate("{state} listens to it, for good or ill.", state=view.state_name(sways)))
+    if board.allies[state].is_leading:
+        lines.append(translate("It leads the alliance: when it warms or cools, all the others follow a little."))
     note = "\n".join(filter(None, lines))
     return Tip(view.state_name(state), note=note, flag=view.flag(state))
 
@@ -93,12 +95,12 @@ def draw_member(
     if len(notes) > MOST_NOTES:
         notes[MOST_NOTES - 1 :] = [(translate_plural("{n} more", "{n} more", len(notes) - MOST_NOTES + 1), "second")]
     has_line = is_roomy and len(notes) < 2
-    tell = None if has_line else partial(member_tip, view, board, state)
+    tell = None if has_line and board.kind in ("visit", "phone") else partial(member_tip, view, board, state)
     hit = canvas.hit(f"summit.member.{state}", box, view.state_name(state), is_on, tell)
     fill = mix_colours(c.bar, c.gold, 0.09) if is_on else c.raised if hit.hovered else c.bar
     canvas.box(box, fill, 8, getattr(c, VOTE_HUES[vote]) if vote else edge, 2 if vote or is_on else 1)
     if scene := ally_scene(board, state):
-        canvas.scene(scene, Box(box.x + 2, box.y + 2, box.w - 4, SCENE_HEIGHT), 0.55, 6, c.bar)
+        canvas.scene(scene, Box(box.x + 2, box.y + 2, box.w - 4, SCENE_HEIGHT), 0.62, 6, c.bar)
     (office, hue), side = face_of(view, state), 54.0 if is_roomy else 36.0
     canvas.face(office, getattr(c, hue), inner.x, inner.y, side, view.flag(state))
     beside = Box(inner.x + side + 12, inner.y + side / 2 - 23, inner.w - side - 12, 26)
@@ -107,7 +109,9 @@ def draw_member(
     if odds is not None and (is_motion or vote):
         canvas.text(below, translate("on this motion"), 14, c.gold)
     elif ally.sways:
-        canvas.text(below, translate("sways {state}", state=view.state_name(ally.sways)), 14, c.text)
+        words = translate("leads; sways {state}", state=view.state_name(ally.sways))
+        words = words if ally.is_leading else translate("sways {state}", state=view.state_name(ally.sways))
+        canvas.text(below, words, 14, c.text)
     elif odds is not None:
         canvas.text(below, translate("on the ruling"), 14, c.third)
     y = inner.y + side + 8
@@ -121,13 +125,14 @@ def draw_member(
         canvas.paragraph(Box(inner.x, y, inner.w, 34), describe_absence(board, state), 15, c.bad if outlook else c.second)
     y += 36
     if has_line:
-        canvas.paragraph(
-            Box(inner.x, y, inner.w, 52), line_of(board, state), 14, getattr(c, RELATION_HUES.get(ally.relation, "second"))
-        )
+        ink = getattr(c, RELATION_HUES.get(ally.relation, "second"))
+        is_belied = ally.relation == "friend" and vote == "no"
+        canvas.paragraph(Box(inner.x, y, inner.w, 52), "" if is_belied else line_of(board, state), 14, ink)
         y += 56
     ask_box = Box(inner.x, y, inner.w, min(ASK_HEIGHT * (1.0 if is_roomy else 1.2), inner.bottom - y - 32))
     answer = board.approach(state)
-    shift = format_shift(board.readings.ruling, answer.after.ruling) if answer and board.readings.ruling is not None else ""
+    own, ruling = answer.before_reply if answer else None, board.readings.ruling
+    shift = format_shift(ruling, own.ruling) if own is not None and ruling is not None else ""
     draw_slip(canvas, read_slip(view, board, state), shift, ask_box)
     y = ask_box.bottom + 4
     for left, (words, tint) in zip(range(len(notes), 0, -1), notes, strict=True):

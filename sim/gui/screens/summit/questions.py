@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer, AskView
-from sim.gui.date_format import format_day, short_day
+from sim.gui.date_format import format_day, format_with_pattern, short_day
 from sim.gui.i18n import translate
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board
@@ -17,6 +17,7 @@ from sim.vocab.number_format import percent
 
 WIDE = 2.2
 """The weight of a tile with a member's speech."""
+NOTABLE_DRIFT = 0.04
 
 
 class Question(NamedTuple):
@@ -51,6 +52,14 @@ def parameter(view: View, name: str) -> float:
 def ruling_figure(board: Board, answer: Answer, label: str = "") -> tuple[str, str]:
     """Return the chance of the ruling before and after an answer, with its label."""
     return text.format_shift(board.readings.ruling or 0.0, answer.after.ruling), label or translate("the ruling")
+
+
+def describe_drift(before: float | None, now: float | None) -> str:
+    """Say how the chance of the ruling has moved between two decisions; "" if it has hardly moved."""
+    if before is None or now is None or abs(now - before) < NOTABLE_DRIFT:
+        return ""
+    shift = text.format_shift(before, now)
+    return translate("Since your last decision, the allies' own wars and quarrels have moved the ruling: {shift}.", shift=shift)
 
 
 def reply_label(board: Board) -> str:
@@ -88,6 +97,8 @@ def describe_threat(view: View, board: Board) -> str:
     if board.approach(courted) is None:
         return translate("{rival} is courting {state}, and you cannot prevent it.", **values)
     threat = translate("{rival} is courting {state}, and wins it unless you go there now.", **values)
+    if board.is_night and sum(step.kind == "phone" and not step.is_past for step in board.steps) > 1:
+        threat += " " + translate("It bids again after this call, even for an ally that you have called.")
     if board.is_night and board.allies[courted].relation == "friend":
         return threat
     more = percent(parameter(view, "calendar_outbid") - 1.0)
@@ -103,7 +114,8 @@ def member_tile(view: View, board: Board, member: str) -> Tile:
     if ask.status not in ("offered", "owed"):
         after = {"taken": ask.entry.taken, "kept": ask.entry.kept, "broken": ask.entry.broken}.get(ask.status)
         return Tile(heading, say(after) or translate("It voted against you, so you owe it nothing."), weight=WIDE)
-    figures = [(short_day(ask.occasions[0]), translate("may be called"))] if ask.occasions else []
+    months = ", ".join(format_with_pattern(day, "LLL y") for day in ask.occasions)
+    figures = [(months, translate("may be called"))] if months else []
     if answer is None or board.readings.outlook is None:
         return Tile(heading, quote(say(ask.entry.text)), figures, weight=WIDE)
     if answer.if_kept is not None:
@@ -133,7 +145,10 @@ def pose_visit(view: View, board: Board, member: str, selected: Answer | None) -
             Tile(translate("Stay at home"), words, [ruling_figure(board, stay, reply_label(board))], stay.id, weight=0.8)
         )
     button = next((tile.heading for tile in tiles[1:] if selected and tile.move == selected.id), translate("Give your word"))
-    return Question(translate("You may make one visit"), tiles, describe_threat(view, board) if member else "", button)
+    heading, credibility = translate("You may make one visit"), calendar.credibility()
+    if credibility < 1.0:
+        heading = translate("One visit. Your word is now worth {share}", share=percent(credibility))
+    return Question(heading, tiles, describe_threat(view, board) if member else "", button)
 
 
 def phone_tile(view: View, board: Board, member: str) -> Tile:
@@ -168,10 +183,12 @@ def pose_phone(view: View, board: Board, member: str, selected: Answer | None) -
 def describe_breach(view: View, board: Board, state: str) -> str:
     """Say what a member will do later if a pledge to it is broken."""
     ally, parts = board.allies[state], []
-    if ally.sways:
-        parts.append(translate("It will warn {state}.", state=view.state_name(ally.sways)))
     if ally.price is not None:
-        parts.append(translate("It will not answer your telephone in the last night."))
+        parts.append(translate("{state} will not answer in the last night.", state=view.state_name(state)))
+    if ally.sways:
+        parts.append(translate("{state} cools too.", state=view.state_name(ally.sways)))
+    if (doubt := parameter(view, "calendar_doubt")) and any(step.kind == "visit" and not step.is_past for step in board.steps):
+        parts.append(translate("Later pledges win {share} less.", share=percent(doubt)))
     return " ".join(parts)
 
 
@@ -191,7 +208,9 @@ def pose_call(view: View, board: Board, ask: AskView, scene: str, selected: Answ
         tiles.append(Tile(translate("Keep your word"), words, [ruling_figure(board, keep)], keep.id, warning))
         figures = [ruling_figure(board, refuse), *yes_figures(view, board, refuse, ask.entry.holder)]
         later = describe_breach(view, board, ask.entry.holder)
-        tiles.append(Tile(translate("Break your word"), translate("You pay nothing."), figures, refuse.id, later))
+        tiles.append(
+            Tile(translate("Break your word"), "" if later else translate("You pay nothing."), figures, refuse.id, later)
+        )
     button = next((tile.heading for tile in tiles if selected and tile.move == selected.id), translate("Give your answer"))
     rule = translate("A thing that is pledged twice can be delivered only once.") if ask.conflicts else ""
     return Question(translate("{state} calls in your pledge", state=holder), tiles, rule, button)

@@ -35,7 +35,7 @@ def warnings_of(view: View, board: Board, ask: AskView) -> list[str]:
     offended = [ask.entry.offends] if board.members.get(ask.entry.offends or "") else []
     return [
         *(translate("Crosses a red line: {state}", state=view.state_name(state)) for state in offended),
-        *(translate("Also pledged to: {state}", state=view.state_name(state)) for state in dict.fromkeys(ask.conflicts)),
+        *(translate("Rules out your pledge to: {state}", state=view.state_name(state)) for state in dict.fromkeys(ask.conflicts)),
     ]
 
 
@@ -50,9 +50,11 @@ def ask_slip(view: View, board: Board, state: str) -> Slip:
     slip = Slip(translate(STATUS_WORDS[ask.status]), hue, title)
     if ask.status not in ("offered", "owed"):
         return slip
+    if ask.status == "offered" and not any(step.kind == "visit" and not step.is_past for step in board.steps):
+        return slip._replace(label=translate("Never pledged"), hue="third")
     slip = slip._replace(is_live=True, is_marked=ask.status == "owed")
     if not ask.occasions and (board.call is None or board.call[0] != ask):
-        return slip._replace(detail=translate("Can no longer be called"))
+        return slip._replace(detail=translate("Its occasions have passed: you pay nothing"))
     return slip._replace(detail=describe_bill(ask.bill), warning=" · ".join(warnings_of(view, board, ask)))
 
 

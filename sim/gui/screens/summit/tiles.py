@@ -11,7 +11,7 @@ GAP = 12.0
 LONGEST_LINE = 760.0
 FIGURES = 44.0
 """The height of a tile's figures with their labels."""
-SCENE_DIM = 0.72
+SCENE_DIM = 0.82
 
 
 class Tile(NamedTuple):

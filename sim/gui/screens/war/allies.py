@@ -6,7 +6,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.theme import mix_colours
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
-from sim.gui.screens.summit.members import ROOMY, VOTE_HUES, VOTE_WORDS, line_of
+from sim.gui.screens.summit.members import ROOMY, SCENE_HEIGHT, VOTE_HUES, VOTE_WORDS, ally_scene, line_of
 from sim.gui.screens.summit.slips import STATUS_HUES, STATUS_WORDS
 from sim.gui.screens.voting.council_members import face_of
 from sim.gui.view_state import View
@@ -27,12 +27,14 @@ def draw_ally(canvas: Canvas, view: View, board: Board, state: str, box: Box, od
     c, inner = canvas.colours, box.inset(12 if box.w >= ROOMY else 8, 10)
     hue, ballot = getattr(c, VOTE_HUES.get(vote, "second")), translate((VOTE_WORDS | ABSENCE_WORDS)[vote]) if vote else ""
     canvas.box(box, mix_colours(c.bar, hue, 0.1) if vote else c.bar, 8, hue if vote else c.line, 2 if vote else 1)
+    if scene := ally_scene(board, state):
+        canvas.scene(scene, Box(box.x + 2, box.y + 2, box.w - 4, SCENE_HEIGHT), 0.62, 6, c.bar)
     canvas.hit(f"war.ally.{state}", box, f"{view.state_name(state)}: {ballot or odds}", focusable=False)
     (office, tint), side = face_of(view, state), 54.0 if box.w >= ROOMY else 36.0
     canvas.face(office, getattr(c, tint), inner.x, inner.y, side, view.flag(state))
     beside = Box(inner.x + side + 12, inner.y + side / 2 - 23, inner.w - side - 12, 26)
     canvas.text(beside, view.state_name(state), 20, c.text, "bold")
-    canvas.text(beside._replace(y=beside.bottom, h=19), odds, 15, c.second)
+    canvas.text(beside._replace(y=beside.bottom, h=19), odds, 15, c.text)
     y = inner.y + side + 8
     if box.h >= 300:
         banner = Box(inner.x, y, inner.w, 44)
