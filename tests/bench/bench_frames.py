@@ -18,7 +18,7 @@ which a busy machine disturbs less: judge by that. `anew` is the same when every
 
 `bench_frames.py --council [OTHER_PYTHON]` prints the worst frames while bargaining instead (`council_frames.py`). With the
 interpreter of an environment in which another version is installed, it also prints the ratios to that version.
-`bench_frames.py --cards` prints the worst frames at the card table (`card_frames.py`).
+`bench_frames.py --cards` prints the worst frames at the card table (`card_frames.py`), and `--calendar` those of a calendar.
 """
 
 import itertools
@@ -36,7 +36,7 @@ sys.path.insert(0, str(Path(__file__).parents[2]))
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
 import pygame
-from bench import card_frames, council_frames
+from bench import calendar_frames, card_frames, council_frames
 from gui.games import leave_fights
 from gui.stage import Stage
 
@@ -187,8 +187,8 @@ def main() -> None:
     if given[:1] == ["--council"]:
         council_frames.print_table(given[1] if len(given) > 1 else None)
         return
-    if given == ["--cards"]:
-        card_frames.print_table()
+    if given in (["--cards"], ["--calendar"]):
+        (card_frames if given == ["--cards"] else calendar_frames).print_table()
         return
     sizes = SIZES
     if given:

@@ -80,5 +80,5 @@ def _loss(game: Game, seat: str, slot: int, security: float) -> SecurityLoss:
         world.outcomes["security"][state] = calendars.FULL
         call(lose_security, world, game.setting, slot)
         left.append(world.outcomes["security"].item(state))
-        world.theatres["dead"][slot] = world.theatres["civilians"][slot] = 0.0
+        world.theatres["dead"][slot] = world.theatres["civilians"][slot] = world.theatre_sides["lost"][slot] = 0.0
     return SecurityLoss(*np.maximum(0.0, -np.diff((calendars.FULL, left[1], left[0], security))).tolist())
