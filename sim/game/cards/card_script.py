@@ -1,5 +1,6 @@
 """Run the conditions and effects of one government's cards."""
 
+import threading
 from collections.abc import Mapping
 from itertools import islice, takewhile
 
@@ -27,16 +28,19 @@ SPARE_ROWS = 4096
 
 _DECKS: dict[tuple[int, str, int], Deck] = {}
 KEPT_DECKS = 16
+_LOCK = threading.RLock()
+"""Guards the decks. Games in background threads compile into the same deck as the one on screen."""
 
 
 def deck_for(game: GamePosition, state: str) -> Deck:
     """Return a government's deck. Games of one scenario share it, so that each card is compiled once."""
     key = id(game.scenario), state, len(game.setting.instructions)  # the deck keeps the scenario alive
-    if key not in _DECKS:
-        if len(_DECKS) >= KEPT_DECKS:
-            del _DECKS[next(iter(_DECKS))]
-        _DECKS[key] = Deck(game.scenario, game.names, state, key[2])
-    return _DECKS[key]
+    with _LOCK:
+        if key not in _DECKS:
+            if len(_DECKS) >= KEPT_DECKS:
+                del _DECKS[next(iter(_DECKS))]
+            _DECKS[key] = Deck(game.scenario, game.names, state, key[2])
+        return _DECKS[key]
 
 
 class CardScript:
@@ -51,17 +55,20 @@ class CardScript:
 
     def suits(self, name: str, whom: str) -> bool:
         """Return whether a card can be compiled. A generic one may name a base or a clause that the scenario lacks."""
-        return not self.deck.compiled(name, self.cards[name], whom).missteps
+        with _LOCK:
+            return not self.deck.compiled(name, self.cards[name], whom).missteps
 
     def number(self, sort: str, name: str, whom: str) -> int:
         """Return the index of an id, or of what a name such as `me` stands for on a card about `whom`; -1 if unknown."""
-        self.deck.bind(whom)
-        return self.deck.lookup.number(sort, name)
+        with _LOCK:
+            self.deck.bind(whom)
+            return self.deck.lookup.number(sort, name)
 
     def state(self, name: str, whom: str) -> str:
         """Return the id of a state that a card about `whom` names."""
-        self.deck.bind(whom)
-        return self.deck.lookup.aliases.get(("state", name), name)
+        with _LOCK:
+            self.deck.bind(whom)
+            return self.deck.lookup.aliases.get(("state", name), name)
 
     def organisation(self, name: str | None) -> str:
         """Return the id of an organisation that a card names, by default the alliance in focus."""
@@ -73,13 +80,14 @@ class CardScript:
         Raises:
             ScenarioError: The card names something that the scenario lacks.
         """
-        compiled = self.deck.compiled(name, self.cards[name], whom)
-        if compiled.missteps:
-            raise ScenarioError(to_diagnostic(misstep, None) for misstep in compiled.missteps)
-        first = compiled.parts.get(key, 0)
-        if first >= self.deck.first_row + self._copied:
-            self._copy_rows()
-        return first
+        with _LOCK:
+            compiled = self.deck.compiled(name, self.cards[name], whom)
+            if compiled.missteps:
+                raise ScenarioError(to_diagnostic(misstep, None) for misstep in compiled.missteps)
+            first = compiled.parts.get(key, 0)
+            if first >= self.deck.first_row + self._copied:
+                self._copy_rows()
+            return first
 
     def _copy_rows(self) -> None:
         """Append the rows compiled since the last call to the instruction table."""
