@@ -46,3 +46,8 @@ def test_a_text_seat_is_told_how_far_a_graded_goal_was_met():
         session.play("pass")
         told.append(session.view().text)
     assert "Goal missed" not in "".join(told) and re.search(r"Office: \d+ of 100\.", told[-1])
+
+
+def test_a_start_that_differs_only_in_a_card_is_not_taken_from_the_cache():
+    conditions = [at_card(*edit).game.scenario.cards["square"].when for edit in ((), ("cards.square.when=office(me) < 9",), ())]
+    assert conditions == ["pledge_kept(base)", "office(me) < 9", "pledge_kept(base)"]

@@ -76,8 +76,8 @@ def last_day(scenario: Scenario, bookmark: BookmarkEntry, length: str) -> date:
     return {HOUR: bookmark.until, EVENING: evening, CAMPAIGN: max(scenario.span.last, evening)}[length]
 
 
-_made: dict[tuple[str, ...], Start] = {}
-"""A cache of recent bookmark states, for replaying the same bookmark."""
+_made: dict[tuple[str, ...], tuple[Scenario, Start]] = {}
+"""A cache of recent bookmark states, for replaying the same bookmark. Each has the scenario from which it was made."""
 MADE = 4
 
 
@@ -92,7 +92,8 @@ def begun_at(start: Start, world: str, bookmark: str, length: str) -> Start:
     if bookmark not in known:
         raise ValueError(f"{start.scenario.id} has no bookmark {bookmark!r}; it has {', '.join(known)}")
     key = (world, start.digest, bookmark, length)
-    if key not in _made:
+    source = _made[key][0] if key in _made else None
+    if source is not start.scenario and source != start.scenario:  # the digest leaves out cards and texts
         entry = known[bookmark]
         is_first = not entry.seats
         begun = (
@@ -103,5 +104,5 @@ def begun_at(start: Start, world: str, bookmark: str, length: str) -> Start:
         begun.space.world.now["last_day"] = last_day(begun.scenario, entry, length).toordinal()
         while len(_made) >= MADE:
             del _made[next(iter(_made))]
-        _made[key] = begun
-    return _made[key]
+        _made[key] = start.scenario, begun
+    return _made[key][1]
