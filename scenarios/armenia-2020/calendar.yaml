@@ -20,7 +20,7 @@ calendar:
     title: "Fly to Washington"
     text: "Warm words, a grant and a photograph. Moscow studies the photograph."
   last_night: >-
-    Baku's guns have moved up, and its field hospitals are unpacked. It will be tomorrow. Five capitals are making up their
+    Baku's guns have moved up, and its field hospitals are unpacked. It will be tomorrow. Your allies are making up their
     minds tonight, and you have time for two telephone calls.
   allies:
     RUS:
@@ -115,7 +115,7 @@ calendar:
       text: >-
         You signed for a road to Nakhchivan. Somebody must stand on it whom both sides fear. Our border guards are already in
         the district, and need only your checkpoints.
-      bill: {independence: 15}
+      bill: {independence: 12}
       calls:
         - day: 2021-11-15
           text: >-
@@ -136,7 +136,7 @@ calendar:
       text: >-
         A day may come when many hands are raised against us in New York. We shall not count those. We shall count the ones
         that stay down, and look for yours.
-      bill: {office: 3, independence: 7}
+      bill: {office: 2, independence: 6}
       calls:
         - day: 2022-04-07
           when: "fired(ukraine_2022)"
@@ -172,7 +172,7 @@ calendar:
       text: >-
         Gyumri faces Turkey. Your trouble faces the other way. Give us the airfield at Sisian for forty-nine years, and we
         shall be near when you need us.
-      bill: {independence: 11}
+      bill: {independence: 9}
       calls:
         - day: 2022-01-24
           text: >-
@@ -193,7 +193,7 @@ calendar:
       text: >-
         They call me a dictator and you a democrat. Good! Then they will listen when you tell them to leave my potash alone.
         You have one speech in you. Save it for me.
-      bill: {office: 4, independence: 4}
+      bill: {office: 3, independence: 3}
       calls:
         - day: 2021-11-15
           text: >-
@@ -229,7 +229,7 @@ calendar:
       text: >-
         Some of my citizens have taken a long holiday in Yerevan. They write a lot. We have a convention on extradition, you
         and I. I may send a list.
-      bill: {office: 6}
+      bill: {office: 5}
       calls:
         - day: 2021-05-25
           text: >-
@@ -249,7 +249,7 @@ calendar:
       text: >-
         Our country is entirely stable. Should that ever change, it would be valuable to have among the first arrivals a
         leader who was himself brought in by a crowd.
-      bill: {office: 10}
+      bill: {office: 8}
       calls:
         - day: 2022-01-06
           when: "crisis_open(kazakhstan_2022)"
@@ -405,7 +405,7 @@ calendar:
       text: >-
         Certain Pamiris have found that Yerevan needs no visa. They call themselves journalists. A stable country, like a
         good family, settles such things at home.
-      bill: {office: 6}
+      bill: {office: 5}
       calls:
         - day: 2021-04-12
           text: >-

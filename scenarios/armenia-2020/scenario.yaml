@@ -14,8 +14,8 @@ include: [calendar.yaml, cards.yaml]
 
 parameters:
   calendar_pledge: 3.2
-  calendar_rival: 1.3
-  calendar_resolve: 24
+  calendar_rival: 1.15
+  calendar_resolve: 40
   calendar_spread: 0.6
   calendar_abroad: 2
   calendar_defeat: 0.7  # a second lost war would finish the government

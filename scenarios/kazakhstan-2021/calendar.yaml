@@ -21,7 +21,7 @@ calendar:
     title: "Fly to Ankara"
     text: "Drones, and a toast to the Turkic world. Moscow asks for a map of that world."
   last_night: >-
-    The squares of the west are full, and Almaty's police have stopped answering. It will be tomorrow. Five capitals are
+    The squares of the west are full, and Almaty's police have stopped answering. It will be tomorrow. Your allies are
     making up their minds tonight, and you have time for two telephone calls.
   allies:
     RUS:

@@ -14,7 +14,7 @@ include: [calendar.yaml, cards.yaml]
 parameters:
   calendar_pledge: 3.2
   calendar_rival: 1.6
-  calendar_resolve: 24
+  calendar_resolve: 40
   calendar_spread: 0.6
   calendar_abroad: 2
 

@@ -20,7 +20,7 @@ calendar:
     title: "Fly to Beijing"
     text: "A buyer for your gas who asks no favours yet. Your allies read about it in the papers."
   last_night: >-
-    Kyiv's brigades have left their woods, and the road to Valuyki is open. It will be tomorrow. Five capitals are making up
+    Kyiv's brigades have left their woods, and the road to Valuyki is open. It will be tomorrow. Your allies are making up
     their minds tonight, and you have time for two telephone calls.
   allies:
     BLR:

@@ -21,7 +21,7 @@ include: [calendar.yaml, cards.yaml]
 parameters:
   calendar_pledge: 3.2
   calendar_rival: 1.15
-  calendar_resolve: 24
+  calendar_resolve: 40
   calendar_spread: 0.6
   calendar_abroad: 2
   calendar_defeat: 1.0  # a ruler who began the war answers for a defeat at home

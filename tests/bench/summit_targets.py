@@ -20,8 +20,8 @@ from sim.scenario.load import load
 from sim.vocab import calendars, kinds
 
 DICE = 48
-FIRST_SEED = 2000
-"""The starts were tuned on seeds 100 to 139."""
+FIRST_SEED = 3000
+"""Seeds below this were seen while the starts were tuned."""
 TRAINING = range(9000, 9010)
 CLIMBS = 40
 

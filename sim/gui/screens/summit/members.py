@@ -131,8 +131,7 @@ def draw_member(
         y += 56
     ask_box = Box(inner.x, y, inner.w, min(ASK_HEIGHT * (1.0 if is_roomy else 1.2), inner.bottom - y - 32))
     answer = board.approach(state)
-    own, ruling = answer.before_reply if answer else None, board.readings.ruling
-    shift = format_shift(ruling, own.ruling) if own is not None and ruling is not None else ""
+    shift = f"→ {percent(answer.after.ruling)}" if answer is not None else ""
     draw_slip(canvas, read_slip(view, board, state), shift, ask_box)
     y = ask_box.bottom + 4
     for left, (words, tint) in zip(range(len(notes), 0, -1), notes, strict=True):

@@ -82,7 +82,7 @@ def read_slip(view: View, board: Board, state: str) -> Slip:
 
 
 def draw_slip(canvas: Canvas, slip: Slip, shift: str, box: Box) -> None:
-    """Draw the box. `shift` is what going to the member does for the ruling, or ""."""
+    """Draw the box. `shift` is the chance of the ruling after going to the member and the rival's move, or ""."""
     c, inner, hue = canvas.colours, box.inset(9, 6), getattr(canvas.colours, slip.hue)
     canvas.box(box, mix_colours(c.bar, hue, 0.16) if slip.is_marked else c.bar, 6, hue if slip.is_marked else c.edge)
     used = 6 + canvas.text(Box(inner.x + 40, inner.y, inner.w - 40, 17), shift, 15, c.gold, "bold", "right") if shift else 0.0
