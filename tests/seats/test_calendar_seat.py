@@ -28,7 +28,8 @@ def test_a_pledge_prints_its_bill_and_the_odds_that_follow_it(opening):
     table = opening.clone()
     session = SeatSession(table)
     view = session.view()
-    before, pledge = view.facts["calendar"], next(move for move in view.facts["moves"] if move["id"] == "visit:pledge:RUS")
+    before = view.facts["calendar"]
+    pledge = next(move for move in view.facts["moves"] if move["id"] == f"visit:pledge:{before['courted']}")
     old, new = (pledge["outlook"][when] for when in ("before", "after"))
     assert {"meters", "goals", "score", "influence"} <= json.loads(json.dumps(view.facts)).keys()
     assert old["ruling"] == before["outlook"]["ruling"] < new["ruling"]
@@ -39,7 +40,7 @@ def test_a_pledge_prints_its_bill_and_the_odds_that_follow_it(opening):
     view = session.view()
     after = view.facts["calendar"]
     assert [(ask["id"], ask["bill"]) for ask in after["asks"] if ask["status"] == "owed"] == [(pledge["ask"], pledge["bill"])]
-    assert after["visits_left"] == 5 and before["courted"] == "RUS" and after["rival"] is None
+    assert after["visits_left"] == 5 and after["rival"] is None
     session.play("visit:stay")
     view = session.view()
     rival = view.facts["calendar"]["rival"]

@@ -63,12 +63,13 @@ def test_a_visit_shows_its_effect_and_the_rivals_reply_before_time_goes_on(begin
     for key in ("return", "space", "escape", "space"):  # no key loses the visit
         stage.key(key)
     assert (view.panel, view.game.day, view.running) == (CALENDAR, day, False)
-    answer = next(one for one in calendar.answers() if one.id == "visit:pledge:KAZ")
-    stage.click("summit.member.KAZ")
+    answer = next(one for one in calendar.answers() if one.order.whom and one.order.whom != calendar.courted())
+    stage.click(f"summit.member.{answer.order.whom}")
     assert says(stage, calendar.say(calendar.entry.asks[answer.subject].text))
-    assert says(stage, format_shift(calendar.outlook().ruling, answer.after.ruling))
+    assert says(stage, format_shift(calendar.outlook().ruling, answer.before_reply.ruling))
+    assert says(stage, f"→ {percent(answer.after.ruling)}")
     stage.key("return")
-    assert says(stage, "Kazakhstan has your word") and not says(stage, "Baku replies")
+    assert says(stage, f"{view.state_name(answer.order.whom)} has your word") and not says(stage, "Baku replies")
     stage.step(count=2, seconds=1.0)
     statuses = {ask.status: ask for ask in calendar.asks()}
     assert statuses["owed"].id == answer.subject

@@ -63,12 +63,13 @@ class Board(NamedTuple):
         return expect(answer.outcomes, answer.after, stakes) if stakes is not None else None
 
     def main_ask(self, state: str) -> AskView | None:
-        """Return the ask on a member's card: the one being called or settled today, else the open one, else the latest."""
+        """Return the ask on a member's card: the one being called or settled today, else one to pledge, else the latest."""
         if self.call is not None and self.call[0].entry.holder == state:
             return self.call[0]
         asks = (ask for ask in self.asks if ask.entry.holder == state and ask.status != "withdrawn")
         today = self.calendar.game.today if self.kind != "visit" else None
-        return max(asks, key=lambda ask: (ask.since == today, ask.status == "offered", ask.since), default=None)
+        can_pledge = any(step.kind == "visit" and not step.is_past for step in self.steps)
+        return max(asks, key=lambda ask: (ask.since == today, (ask.status == "offered") == can_pledge, ask.since), default=None)
 
 
 def read_board(view: View) -> Board:
