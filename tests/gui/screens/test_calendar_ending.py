@@ -100,7 +100,7 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     assert isinstance(stage.app.top, Epilogue) and stage.has(f"{calendar.outcomes().office:.0f} of 100 points")
     stage.app.top.wait()
     stage.step()
-    assert stage.has("Ministers, with your luck") and not stage.has("Without you:") and not stage.has("AS RECORDED")
+    assert stage.has("Ministers, with your seed") and not stage.has("Without you:") and not stage.has("AS RECORDED")
     stage.key("escape")
     assert stage.app.top is ending
     stage.app.close()

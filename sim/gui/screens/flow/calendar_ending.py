@@ -25,7 +25,7 @@ from sim.gui.kit.widgets import bar, button, explain
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.calendar_ending_allies import allies_height, draw_allies
-from sim.gui.screens.flow.calendar_ending_score import draw_score, luck_words, score_steps, skill_words
+from sim.gui.screens.flow.calendar_ending_score import chance_words, draw_score, score_steps, skill_words
 from sim.gui.screens.flow.epilogue import WAIT, WHITE, Epilogue
 from sim.gui.screens.flow.featured_starts import TUTORIAL, tutorial_start
 from sim.gui.screens.flow.loading import Loading
@@ -207,7 +207,7 @@ class CalendarEnding:
             return self.error
         expected = self.expected.outcomes.score
         skill = [skill_words(expected, self.ministers)] if self.ministers is not None else []
-        return " ".join([*skill, luck_words(self.review.yours.score, expected)])
+        return " ".join([*skill, chance_words(self.review.yours.score, expected)])
 
     def play_again(self, seed: int) -> None:
         """Begin the same start with a seed."""
@@ -235,10 +235,16 @@ class CalendarEnding:
 
     def draw_next_games(self, ui: Ui, first: Box, second: Box, size: float) -> None:
         """Draw the buttons for a game with another seed, and for one with the same."""
-        words, note = translate("Play a new deal"), translate("The same start, with other moods among the allies and other luck.")
+        words, note = (
+            translate("Play a new deal"),
+            translate("The same start with a new seed: other moods among the allies, and other chance events."),
+        )
         tell = partial(Tip, words, note=note)
         if button(ui, "ending.again", first, words, "shuffle", primary=True, default=True, tell=tell, size=size):
             self.play_again(secrets.randbelow(10**9))
-        words, note = translate("Same allies again"), translate("The same opening and the same luck. Only your choices differ.")
+        words, note = (
+            translate("Same allies again"),
+            translate("The same seed, so the same opening and chance events. Only your choices differ."),
+        )
         if button(ui, "ending.same", second, words, "rotate-ccw", tell=partial(Tip, words, note=note), size=size):
             self.play_again(self.game.setup.seed)

@@ -53,7 +53,7 @@ def skill_words(expected: float, ministers: WithoutYou) -> str:
     return translate("You outplayed your ministers." if expected > ministers.score else "Your ministers would have done better.")
 
 
-def luck_words(score: float, expected: float) -> str:
+def chance_words(score: float, expected: float) -> str:
     """Say how the crisis went, compared with what was to be expected on its morning."""
     if abs(score - expected) < CHANCE_MARGIN:
         return translate("The crisis went as expected.")
@@ -78,7 +78,7 @@ def meaning_of(step: ScoreStep) -> str:
     """Return the explanation in a row's tooltip."""
     if step.id == "ministers":
         return translate(
-            "The mean of many games from your opening position, each with other luck. Your ministers make no pledges and "
+            "The mean of many games from your opening position, each with another seed. Your ministers make no pledges and "
             "table nothing."
         )
     if step.id == "expected":
@@ -111,5 +111,5 @@ def draw_step(ui: Ui, box: Box, step: ScoreStep, above: float | None, colour: Co
     part = track._replace(x=track.x + track.w * low / 100, w=track.w * (high - low) / 100)
     ui.fill(part, hue if change >= 0 else mix_colours(c.panel, hue, 0.55))
     by = signed(change, 0)
-    words = translate("{n} by luck and last orders", n=by) if is_main else translate("{n} by your diplomacy", n=by)
+    words = translate("{n} by chance and last orders", n=by) if is_main else translate("{n} by your diplomacy", n=by)
     ui.text(track.x, box.y + 3 * k, words, ui.fitting(words, 14 * k, track.w, "medium"), hue, "medium", most=track.w)

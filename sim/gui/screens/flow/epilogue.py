@@ -161,7 +161,7 @@ class Epilogue:
     def ministers_words(self, points: float) -> str:
         """Say what the ministers reach in this same game."""
         if self.has_calendar:
-            return translate("Ministers, with your luck: {n}", n=f"{points:.0f}")
+            return translate("Ministers, with your seed: {n}", n=f"{points:.0f}")
         return translate("Without you: {n}", n=f"{points:.0f}")
 
     def draw_goals(self, ui: Ui, box: Box) -> None:
@@ -233,7 +233,7 @@ class Epilogue:
         elif self.state:
             parts.append(translate("Your ministers would have made the same history."))
         if self.state and self.has_calendar:
-            parts.append(translate("This is one game with your luck; the ending's “Without you” is the mean of many."))
+            parts.append(translate("This is one game with your seed; the ending's “Without you” is the mean of many."))
         if self.alternatives.record is not None:
             off = sum(row.difference.leaves_record for row in self.rows)
             differs = translate_plural("{n} result differs from the record.", "{n} results differ from the record.", off)

@@ -28,7 +28,7 @@ from sim.vocab.number_format import percent
 HEAD, TILES = 190.0, 176.0
 """The heights of the headline's picture and of the tiles."""
 SURPRISE = 15.0
-"""The points of security by which a result must miss its forecast to be called luck."""
+"""The points of security by which a result must miss its forecast to be called a surprise."""
 TERMS_WORDS = {
     "accepted": "They accepted your offer of terms.",
     "refused": "They did not accept your offer of terms.",
@@ -64,7 +64,7 @@ class AccountPage:
         page = canvas.page.inset(MARGIN, 0)
         row = Box(page.x, page.h - FOOT - TILES, page.w, TILES)
         places = Box(page.x, HEAD + 4, page.w, row.y - HEAD - 4 - GAP).columns(len(seen.places), GAP)
-        tiles = [self.security_tile(), self.luck_tile(morning)]
+        tiles = [self.security_tile(), self.forecast_tile(morning)]
         parts = [
             partial(self.draw_head, canvas),
             *(partial(draw_place, canvas, card, box) for card, box in zip(self.cards(canvas), places, strict=True)),
@@ -129,7 +129,7 @@ class AccountPage:
         heading = translate("Why security is {n}", n=security)
         return Tile(heading, " ".join(words), [*figures, (f"= {security}", translate("security"))], hue="gold")
 
-    def luck_tile(self, morning: Expectation | None) -> Tile:
+    def forecast_tile(self, morning: Expectation | None) -> Tile:
         """Return the result beside its last forecast, and what the crisis has done to the other outcomes."""
         known, security = self.foresight, self.outcomes.security
         if known is None and morning is not None:
