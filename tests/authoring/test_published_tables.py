@@ -242,3 +242,75 @@ def test_a_member_joins_and_leaves_twice_in_a_run(tmp_path):
     run.finish()
     assert run.fault is None
     assert "members leave on the table's dates" in (tmp_path / "w" / "import-notes.txt").read_text()
+
+
+def panel(heading, *series):
+    """Return a table from (labels, years, values) triples."""
+    return heading + "\n" + "".join(f"{labels},{year},{values}\n" for labels, years, values in series for year in years)
+
+
+def test_a_union_has_the_sum_of_its_parts_until_they_leave(generate):
+    years = range(1980, 2001, 5)
+    people = {"Russia": "140,1000", "Ukraine": "50,500", "Czechia": "10,2000", "Slovakia": "5,1000", "Germany": "79,9000"}
+    table = panel("country,year,pop,gdp_per_capita", *((name, years, values) for name, values in people.items()))
+    scenario = generate("1980:1989", states=table)
+    found = {state["name"]: (state["population"], state["gdp"]) for state in scenario["states"].values()}
+    assert found == {"Soviet Union": (190e6, 165e9), "Czechoslovakia": (15e6, 25e9), "West Germany": (79e6, 711e9)}
+    assert "UKR; the table has none for ARM" in scenario["notes"] and "may include the German Democratic" in scenario["notes"]
+    states = generate("1985:2000", states=table)["states"]
+    assert states["RUS"]["population"] == {1985: 190e6, 1991: 190e6, 1992: 140e6, 2000: 140e6}
+    assert states["CZE"]["population"] == {1985: 15e6, 1992: 15e6, 1993: 10e6, 2000: 10e6}
+    assert generate("1993:2000", states=table)["states"]["RUS"]["population"] == 140e6
+
+
+@pytest.mark.parametrize(
+    ("people", "expected"),
+    [({"Russia": 260, "Ukraine": 50}, 260e6), ({"USSR": 260, "Russia": 140, "Ukraine": 50}, 260e6), ({"Russia": 140}, 140e6)],
+)
+def test_a_union_is_not_counted_twice_and_missing_parts_are_noted(people, expected, generate):
+    rows = ((name, range(1980, 1983), value) for name, value in (people | {"Poland": 36}).items())
+    scenario = generate("1980:1982", states=panel("country,year,population", *rows))
+    assert scenario["states"]["RUS"]["population"] == expected
+    assert ("Russia alone" in scenario["notes"]) == (expected == 140e6)
+
+
+def test_polity_has_its_own_numbers_and_two_rows_where_they_change(generate):
+    table = panel(
+        "ccode,country,year,polity",
+        ("626,Sudan-North", range(2011, 2014), -4),
+        ("625,Sudan", range(2008, 2012), -2),
+        ("341,Kosovo", range(2008, 2014), 8),
+    )
+    states = generate("2011:2013", states=table)["states"]
+    assert {id: state["democracy"] for id, state in states.items()} == {"SDN": 0.3, "XKX": 0.9}
+
+
+@pytest.mark.parametrize(("years", "exists"), [(range(1945, 1991), False), ((1945, 1990), False), (range(1985, 2001), True)])
+def test_a_state_outlives_its_end_only_if_its_rows_do(years, exists, generate):
+    table = panel("country,year,democracy", ("East Germany", years, 0.2), ("Poland", (1990, 2000), 0.8))
+    assert ("DDR" in generate("1992:2000", states=table)["states"]) == exists
+
+
+@pytest.mark.parametrize("values", ["3100.0,6200,45", "3.1,6.2,45000", '"3,100","6,200,000",45', "3.100,6200000000,0.045"])
+def test_units_are_inferred_from_the_size_of_the_states(values, generate):
+    table = panel(
+        "country,year,population,gdp,troops", *((name, range(2000, 2003), values) for name in ("Armenia", "Somaliland"))
+    )
+    scenario = generate("2000:2002", states=table)
+    assert [scenario["states"]["ARM"][name] for name in ("population", "gdp", "active_military")] == [3.1e6, 6.2e9, 45e3]
+    assert "judging by the size" in scenario["notes"] and "Somaliland (rows 5-7)" in scenario["notes"]
+
+
+@pytest.mark.parametrize(
+    ("column", "other", "message"),
+    [
+        ("population", ("Armenia", 1500), "keep one of rows 2, 5"),
+        ("population", ("Kazakstan", 15000), "Kazakhstan"),
+        ("population", ("Poland", 38), "cannot be the population"),
+        ("population_millions", ("Poland", 38000), "cannot be the population"),
+    ],
+)
+def test_a_panel_that_contradicts_itself_is_refused(column, other, message, generate):
+    rows = ((name, range(2000, 2003), value) for name, value in (("Armenia", 3100), other))
+    with pytest.raises(ScenarioError, match=message):
+        generate("2000:2002", states=panel(f"country,year,{column}", *rows))

@@ -18,11 +18,14 @@ from sim.utils.tables.table import Row, Table, quoted
 
 SYSTEMS = {
     "id": "ISO 3166", "iso2": "ISO 3166", "iso_number": "ISO 3166", "abbreviation": "the Correlates of War",
-    "number": "the Correlates of War", "gw": "Gleditsch and Ward's list", "name": "the list of names",
+    "number": "the Correlates of War", "gw": "Gleditsch and Ward's list", "polity": "Polity", "name": "the list of names",
 }  # fmt: skip
 """The code systems, with the source of each for messages."""
-_NUMERIC_HEADINGS = {r"iso|m49|^un_": "iso_number", r"^gw|statenumber": "gw", r"ccode|cow|^state.no$|^mem\d$": "number"}
-_LETTER_HEADINGS = {r"iso|alpha|country_text_id|wb_?code": "id", r"abb|cowc$|state_?[12lh]_?ab$|gwc$|stateid": "abbreviation"}
+_NUMERIC_HEADINGS = {r"iso|m49|^un_": "iso_number", r"^gw|statenum": "gw", r"ccode|cow|^state.no$|^mem\d$": "number"}
+_LETTER_HEADINGS = {
+    r"iso|alpha|country_text_id|wb_?code": "id",
+    r"abb|cowc$|state_?[12lh]_?ab$|gwc$|stateid|^scode": "abbreviation",
+}
 MANY_STATES = 50
 """A table with more codes than this is taken to be a published one, in which unknown codes are skipped, not refused."""
 
@@ -62,6 +65,7 @@ def system_of(table: Table, columns: Iterable[str], preferred: str | None = None
     for pattern, system in (_NUMERIC_HEADINGS if is_numeric else _LETTER_HEADINGS).items():
         if all(re.search(pattern, column) for column in columns):
             system = "iso2" if system == "id" and is_short else system
+            system = _numbering(table, columns[0], named) if system == "number" else system
             _check_names(table, columns[0], system, rows, named)
             return system
     if is_numeric and "atopid" in table.columns:
@@ -90,6 +94,15 @@ def system_of(table: Table, columns: Iterable[str], preferred: str | None = None
     _check_names(table, columns[0], system, rows, named)
     if system != "name":
         table.note(f"column {quoted(table.columns[columns[0]])} was read as codes of {SYSTEMS[system]}")
+    return system
+
+
+def _numbering(table: Table, column: str, named: Mapping[str, str]) -> str:
+    """Return the list that fits the names best, of the three whose numbers are all published as `ccode`."""
+    lists = ("polity", "number", "gw") if "scode" in table.columns else ("number", "gw", "polity")
+    system = max(lists, key=lambda one: sum(_is_same(look_up(cell, one), id) for cell, id in named.items()))
+    if system != "number":
+        table.note(f"column {quoted(table.columns[column])} was read as codes of {SYSTEMS[system]}")
     return system
 
 
@@ -147,7 +160,7 @@ class Codes:
             )
             id = id or state_named(cell)
             if id is None and not is_nothing(cell):
-                if system not in ("number", "gw") and len(rows) <= MANY_STATES and not is_not_a_state(cell):
+                if system not in ("number", "gw", "polity") and len(rows) <= MANY_STATES and not is_not_a_state(cell):
                     hint = did_you_mean(cell, self.exact) or "every state in this table must also be in the table of states"
                     raise table.error(row, column, f"no state is called {quoted(cell)}", hint)
                 unknown.append(cell)

@@ -62,11 +62,13 @@ def quantity_columns(table: Table, quantities: Mapping[str, NumericColumn]) -> d
     return columns
 
 
-def read_numbers(table: Table, rows: Sequence[Row], column: str, whole: bool = False) -> list[float | None]:
+def read_numbers(
+    table: Table, rows: Sequence[Row], column: str, whole: bool = False, is_noted: bool = True
+) -> list[float | None]:
     """Return a column's number in each row, or None where it is missing. Raises TableError at an invalid cell."""
     mark = decimal_mark(row.cells[column] for row in table)
     grouped = next((row for row in rows if re.fullmatch(r"[1-9]\d{0,2}[.,]\d{3}", row.cells[column])), None)
-    if mark is None and whole and grouped:
+    if mark is None and whole and grouped and is_noted:
         cell = grouped.cells[column]
         table.note(f"column {quoted(table.columns[column])}: {cell} was read as {re.sub('[.,]', '', cell)}, being a count")
     values: list[float | None] = []
@@ -79,7 +81,14 @@ def read_numbers(table: Table, rows: Sequence[Row], column: str, whole: bool = F
 
 
 def read_quantity(
-    table: Table, rows: Sequence[Row], name: str, quantity: NumericColumn, column: str, factor: float, lenient: bool = False
+    table: Table,
+    rows: Sequence[Row],
+    name: str,
+    quantity: NumericColumn,
+    column: str,
+    factor: float,
+    lenient: bool = False,
+    is_inferred: bool = False,
 ) -> list[float | None]:
     """Return a quantity in the scenario's unit for each row, or None where it is missing.
 
@@ -91,13 +100,15 @@ def read_quantity(
         column: Its column.
         factor: The column's unit.
         lenient: Treat a few values out of range as missing and report them, as suits a published table.
+        is_inferred: The unit was inferred from the cells read as counts, so `3,100` must again be 3100.
 
     Raises:
         TableError: A cell is invalid or out of range.
     """
     values: list[float | None] = []
     outside = []
-    for row, written in zip(rows, read_numbers(table, rows, column, quantity.whole and factor == 1), strict=True):
+    is_count = quantity.whole and (factor == 1 or is_inferred)
+    for row, written in zip(rows, read_numbers(table, rows, column, is_count), strict=True):
         cell = row.cells[column]
         value = None if written is None else written * (1 if cell.endswith("%") and factor < 1 else factor)
         if value is not None and not quantity.low <= value <= quantity.high:

@@ -24,7 +24,7 @@ OTHER_NAMES = {
     "KOR": "Republic of Korea", "LAO": "Lao PDR|Lao People's DR", "LKA": "Ceylon", "MDA": "Moldavia",
     "MKD": "Macedonia|Macedonia, FYR|TFYR of Macedonia", "MMR": "Burma", "PRK": "DPRK|DPR Korea|Korea, People's Republic of",
     "PSE": "West Bank and Gaza|Palestine/West Bank", "ROU": "Rumania", "RVN": "South Vietnam",
-    "RUS": "USSR", "SRB": "Serbia and Montenegro", "SWZ": "Swaziland",
+    "RUS": "USSR|Former USSR", "SDN": "North Sudan", "SRB": "Serbia and Montenegro|Former Yugoslavia", "SWZ": "Swaziland",
     "TLS": "East Timor", "TUR": "Turkey|Ottoman Empire", "TZA": "U.R. of Tanzania: Mainland",
     "USA": "US|USA", "VEN": "Venezuela, RB", "VNM": "North Vietnam|Democratic Republic of Vietnam", "WRT": "Wuerttemburg",
     "YAR": "North Yemen", "YMD": "South Yemen|People's Democratic Republic of Yemen",

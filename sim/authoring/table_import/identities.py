@@ -2,19 +2,24 @@
 
 import re
 from collections.abc import Mapping
+from difflib import get_close_matches
 
 from sim.authoring.table_import.codes import MANY_STATES, look_up, normal_code, system_of
 from sim.authoring.table_import.columns import DateColumns, ascii_id, rows_text, year_of
 from sim.authoring.table_import.country_names import is_not_a_state, state_named
 from sim.authoring.table_import.headings import BEGINS, CODES, ENDS, NAMES, PLACE
-from sim.authoring.table_import.known_states import FORMER_UNIONS, Period, known_states
+from sim.authoring.table_import.known_states import Period, known_states, name_in
 from sim.authoring.table_import.layouts import Layout
 from sim.scenario.errors import ID_RULE, did_you_mean
 from sim.utils.tables.cells import is_nothing
-from sim.utils.tables.table import Row, Table, TableError, quoted
+from sim.utils.tables.table import Row, Table, TableError, plain, quoted
 
 MAX_STATES = 2_000
-LAST_YEAR_OF_UNIONS = 1991
+LAST_YEARS = {"RUS": 1991, "SRB": 1991, "DEU": 1989}
+"""The last year of the former state that has the same id as a country of today."""
+_FORMER_STATE = re.compile(
+    r"^(sun|csk|yug|gfr|yar)$|ussr|soviet|yugoslav|czechoslov|serbia_and|west_germany|germany_west|german_federal"
+)
 
 
 def rows_by_state(table: Table, layout: Layout, span: Period) -> tuple[dict[str, list[Row]], str, str | None]:
@@ -56,13 +61,15 @@ def rows_by_state(table: Table, layout: Layout, span: Period) -> tuple[dict[str,
             (begins(row) or span[0]) <= span[1] and (ends(row) or span[1]) >= span[0] for row in rows
         )
         is_territory = any(is_not_a_state(cell) for cell in cells)
-        if cells and (not states or (matters and layout is Layout.OWN and len(states) <= MANY_STATES and not is_territory)):
+        # In a panel, a unit such as Somaliland is skipped, but a misspelt state is still an error.
+        is_meant = layout is Layout.OWN or (layout is Layout.PANEL and bool(cells) and _is_misspelt(cells[-1]))
+        if cells and (not states or (matters and is_meant and len(states) <= MANY_STATES and not is_territory)):
             raise _unknown(table, rows[0], key, cells[0])
     _report(table, unknown, [*([names] if names else []), *columns])
     if not states:
         raise table.error(None, key, "no row names a state", "fill in this column")
-    if layout is Layout.STATISTICS:
-        _prefer_unions(table, states, key)
+    if layout is not Layout.SYSTEM:
+        _prefer_former_states(table, states)
     return {id: sorted(rows, key=lambda row: row.number) for id, rows in states.items()}, key, systems[key]
 
 
@@ -104,6 +111,12 @@ def _valid_id(table: Table, row: Row, column: str, id: str) -> str:
     return id
 
 
+def _is_misspelt(cell: str) -> bool:
+    """Return whether a cell is a bare code, or very close to the name of a known state."""
+    names = [state.name for state in known_states().values()]
+    return (len(cell) <= 3 and cell.isalpha()) or bool(get_close_matches(cell, names, cutoff=0.85))
+
+
 def _unknown(table: Table, row: Row, key: str, cell: str) -> TableError:
     """Return the error for a row of an unknown state."""
     states = known_states()
@@ -122,12 +135,27 @@ def _report(table: Table, unknown: list[list[Row]], columns: list[str]) -> None:
         table.note(f"skipped, a territory, a group of countries or no known state: {', '.join(labels)}")
 
 
-def _prefer_unions(table: Table, states: Mapping[str, list[Row]], key: str) -> None:
-    """Where a table has both the USSR and Russia, or Yugoslavia and Serbia, use the union's rows while it existed."""
-    for code, id in FORMER_UNIONS.items():
-        rows = states.get(id, [])
-        if len({row.cells[key].casefold() == code for row in rows}) == 2:
-            rows[:] = [
-                row for row in rows if (row.cells[key].casefold() == code) == ((year_of(table, row) or 0) <= LAST_YEAR_OF_UNIONS)
-            ]
-            table.note(f"{id} has the figures of {code.upper()} until {LAST_YEAR_OF_UNIONS}, and its own after that")
+def label_of(row: Row) -> tuple[str, ...]:
+    """Return the codes and names by which a row calls its state."""
+    return tuple(row.cells[column] for column in (*CODES, *NAMES) if column in row.cells)
+
+
+def names_former_state(row: Row) -> bool:
+    """Return whether a row is expressly about a former state, such as the USSR, and not about its successor."""
+    return any(_FORMER_STATE.search(plain(cell)) for cell in label_of(row))
+
+
+def _prefer_former_states(table: Table, states: Mapping[str, list[Row]]) -> None:
+    """Where a table has, for example, both the USSR and Russia in the same years, keep the one that existed."""
+    for id, last in LAST_YEARS.items():
+        rows = [(row, names_former_state(row), year_of(table, row) or 0) for row in states.get(id, [])]
+        former = [year for _, is_former, year in rows if is_former and 0 < year <= last]
+        present = [year for _, is_former, year in rows if not is_former and year > last]
+        kept = []
+        for row, is_former, year in rows:
+            other = present if is_former else former
+            if not (other and min(other) <= year <= max(other)):
+                kept.append(row)
+        if len(kept) < len(rows):
+            states[id][:] = kept
+            table.note(f"where both are listed, {id} has the figures of {name_in(id, last)} until {last}, and its own after that")

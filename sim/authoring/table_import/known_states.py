@@ -43,6 +43,11 @@ OTHER_NUMBERS = {"260": "DEU", "340": "SRB"}
 """Numbers of West Germany and, in Gleditsch and Ward's list, of Serbia, which the reference list has under another number."""
 GLEDITSCH_WARD = {"678": "YEM", "970": "KIR", "971": "NRU", "972": "TON", "973": "TUV"}
 """The numbers that mean another state in Gleditsch and Ward's list than in the Correlates of War."""
+POLITY = {
+    "341": "XKX", "342": "SRB", "347": "SRB", "348": "MNE", "364": "RUS", "525": "SSD", "529": "ETH", "626": "SDN",
+    "769": "PAK", "818": "VNM",
+}  # fmt: skip
+"""Likewise for Polity, which gives a state a new number when its territory changes."""
 CONTINUED_BY = {"CSK": "CZE", "YAR": "YEM"}
 """Former states, and the successor that has the same capital."""
 FORMER_UNIONS = {"sun": "RUS", "yug": "SRB"}
@@ -88,12 +93,14 @@ def ids_by(system: str) -> dict[str, str]:
     """Return the ids of the reference states by their lower-case code.
 
     Args:
-        system: `number` or `abbreviation` (Correlates of War), `gw` (Gleditsch and Ward), `id`, `iso2` or `iso_number`
-            (ISO 3166), or `name`.
+        system: `number` or `abbreviation` (Correlates of War), `gw` (Gleditsch and Ward), `polity`, `id`, `iso2` or
+            `iso_number` (ISO 3166), or `name`.
     """
     states = known_states()
     if system == "gw":
         return ids_by("number") | GLEDITSCH_WARD
+    if system == "polity":
+        return ids_by("number") | POLITY
     if system in ("iso2", "iso_number"):
         import pycountry  # deferred: slow to load, and most tables have other codes
 

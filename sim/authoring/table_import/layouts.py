@@ -2,9 +2,11 @@
 
 import re
 from enum import Enum
+from statistics import median
 
+from sim.authoring.table_import.codes import MANY_STATES
 from sim.authoring.table_import.columns import YEAR, rows_text, split_heading
-from sim.authoring.table_import.headings import HEADINGS, INDICATORS, QUANTITY_HEADINGS
+from sim.authoring.table_import.headings import CODES, HEADINGS, INDICATORS, NAMES, PLACE, QUANTITY_HEADINGS
 from sim.utils.tables.cells import is_nothing
 from sim.utils.tables.table import Row, Table, plain
 
@@ -13,6 +15,8 @@ HEADERLESS = {r"\d+\t[A-Z]{3}\t[^\t\n]+\t\d\d:\d\d:\d{4}\t": ("gwcode", "gwc", "
 _YEAR_HEADING = re.compile(r"(?:x|yr)?(\d{4})(?:_yr\d{4})?")
 """A year as a heading: 1990, R's X1990, or DataBank's 1990 [YR1990]."""
 _KNOWN = frozenset(HEADINGS)
+PANEL_YEARS = 3
+"""A table in which the median state has this many years is a panel."""
 
 
 class Layout(Enum):
@@ -24,6 +28,8 @@ class Layout(Enum):
     """Correlates of War, or Gleditsch and Ward. It lists a state exactly while it exists."""
     STATISTICS = "statistics"
     """World Bank, V-Dem or Maddison. It also lists colonies, territories and groups of countries."""
+    PANEL = "panel"
+    """Any other series of observations by country and year. A row does not prove that its country was independent."""
 
 
 def is_needed(column: str) -> bool:
@@ -32,7 +38,7 @@ def is_needed(column: str) -> bool:
 
 
 def layout_of(table: Table) -> Layout:
-    """Return the layout of a table of states, judging by its headings."""
+    """Return the layout of a table of states, judging by its headings and then by its rows."""
     columns = table.columns
     is_maddison = columns.get("country_code") == "countrycode" and "year" in columns
     is_world_bank = any(re.search(r"sp_pop_totl|ny_gdp_|ms_mil_|^(indicator|series)_(code|name)$", column) for column in columns)
@@ -41,7 +47,19 @@ def layout_of(table: Table) -> Layout:
     has_numbers = columns.keys() & {"ccode", "gwcode", "gwno", "gwn", "statenumber"}
     telling = {"version", "cinc", "milper", "tpop", "styear", "stateabb", "start", "start_date"}
     is_system = (has_numbers and columns.keys() & telling) or ("stateabb" in columns and columns.keys() & {"styear", "cinc"})
-    return Layout.SYSTEM if is_system else Layout.OWN
+    return Layout.SYSTEM if is_system else Layout.PANEL if _is_panel(table) else Layout.OWN
+
+
+def _is_panel(table: Table) -> bool:
+    """Return whether a table observes many countries or years. A small one that places its own capitals is the user's world."""
+    key, year = (next((one for one in headings if one in table.columns), None) for headings in ((*CODES, *NAMES), YEAR))
+    if key is None or year is None or not table.rows:
+        return False
+    years: dict[str, set[str]] = {}
+    for row in table:
+        years.setdefault(row.cells[key], set()).add(row.cells[year])
+    has_places = bool(table.columns.keys() & {*PLACE["latitude"]})
+    return len(years) > MANY_STATES or (not has_places and median(map(len, years.values())) >= PANEL_YEARS)
 
 
 def reshape(table: Table) -> None:

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from itertools import pairwise
 from typing import NamedTuple
 
-from sim.authoring.table_import.columns import DateColumns, rows_text, year_of
+from sim.authoring.table_import.columns import DateColumns, year_of
 from sim.authoring.table_import.headings import BEGINS, ENDS
 from sim.authoring.table_import.known_states import ALWAYS, CONTINUED_BY, Period, known_states
 from sim.authoring.table_import.layouts import Layout
@@ -77,7 +77,7 @@ def lives_of(
     is_yearly = bool(steps) and steps.count(1) >= 0.8 * len(steps)
     window = span[0].year - AROUND, span[1].year + AROUND
     covers_span = any(window[0] <= year <= window[1] for year in covered)
-    lives, unused = {}, []
+    lives = {}
     for id, rows in states.items():
         reference = known_states()[id].periods if id in known_states() else (ALWAYS,)
         if dated:
@@ -88,6 +88,8 @@ def lives_of(
             periods = []
         elif years[id] and layout is not Layout.OWN:
             periods = _reference_periods(id, reference, span, notes)
+            if layout is Layout.PANEL:
+                periods = _panel_periods(id, years[id], periods, CONTINUED_BY.get(id) in states, span, notes)
         else:
             periods = _own_periods(id, years[id], reference, span, notes)
         periods = [period for period in periods if overlaps(period, span)]
@@ -95,8 +97,6 @@ def lives_of(
         if kept and layout is not Layout.OWN:
             first, last = max(window[0], periods[0][0].year), min(window[1], periods[-1][1].year)
             kept = [row for row in kept if first <= (year_of(table, row) or first) <= last] or kept
-        kept_numbers = {row.number for row in kept}
-        unused += [row for row in rows if row.number not in kept_numbers]
         if not periods:
             exists = not dated and any(overlaps(period, span) for period in reference)
             notes.left_out.append(f"{id}: {'has no rows' if exists else 'did not exist'} from {span[0]} to {span[1]}")
@@ -105,11 +105,10 @@ def lives_of(
             notes.add("a scenario cannot interrupt a state, so these exist throughout", f"{id} from {end} to {restart}")
         lives[id] = Life(periods[0][0], periods[-1][1], kept)
     if not lives:
-        raise table.error(None, None, f"no state exists from {span[0]} to {span[1]}", "choose other years with --span")
+        remedy = "choose other years with --span, or give other dates in the columns `appears` and `ends`"
+        raise table.error(None, None, f"no state exists from {span[0]} to {span[1]}", remedy)
     if covered and not covers_span:
         table.note(f"its years, {covered[0]} to {covered[-1]}, are far from the span; the nearest values were used")
-    if unused:
-        table.note(f"skipped, outside the span or the state's existence: {rows_text(unused)}")
     return lives, _merge_successors(lives, span, notes)
 
 
@@ -137,10 +136,25 @@ def _reference_periods(id: str, reference: Sequence[Period], span: Period, notes
     return [*reference]
 
 
+def _panel_periods(
+    id: str, years: Sequence[int], periods: list[Period], has_successor: bool, span: Period, notes: Notes
+) -> list[Period]:
+    """Adapt the reference periods to a panel. Rows before independence are usual there, but rows after a state's end are not."""
+    (begins, _), (restart, ends) = periods[0], periods[-1]
+    if years[0] < begins.year and span[0] < begins:
+        notes.add("absent until their independence, despite earlier rows; a column `appears` gives other dates", id)
+    if years[-1] > ends.year + 1 and not has_successor and ends < span[1]:
+        notes.add("present after their real end, because their rows continue; a column `ends` gives other dates", id)
+        return [*periods[:-1], (restart, date.max)]
+    return periods
+
+
 def _own_periods(id: str, years: Sequence[int], reference: Sequence[Period], span: Period, notes: Notes) -> list[Period]:
     """Return the periods of a state listed without dates. Rows from other years than its real ones may mean another history."""
     if years and all(any(first.year <= year <= last.year for first, last in reference) for year in years):
         return _reference_periods(id, reference, span, notes)
+    if years and reference[-1][1] < span[1] and years[-1] <= reference[-1][1].year:
+        return [(date.min, reference[-1][1])]  # early rows are no reason to outlive its end
     if not any(first <= span[0] and span[1] <= last for first, last in reference):
         what = "present throughout, although not independent throughout; the columns `appears` and `ends` give dates"
         notes.add(what, id)

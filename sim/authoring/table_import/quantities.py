@@ -1,16 +1,18 @@
-"""Read the population, economy and forces of states, check their units, and fill in what no table gives."""
+"""Read the population, economy and forces of states, and fill in what no table gives."""
 
-from collections.abc import Mapping
-from math import log10
-from statistics import median
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sim.authoring.table_import.columns import quantity_columns, read_numbers, read_quantity, year_of
+from sim.authoring.table_import.columns import quantity_columns, read_quantity, rows_text, year_of
 from sim.authoring.table_import.headings import CONSTANT_PRICES, QUANTITIES
+from sim.authoring.table_import.identities import label_of
 from sim.authoring.table_import.known_states import Period, known_states
 from sim.authoring.table_import.layouts import Layout
+from sim.authoring.table_import.lifetimes import Life
 from sim.authoring.table_import.notes import Notes
-from sim.authoring.table_import.series import at, series_of
+from sim.authoring.table_import.series import Dated, Figures, at, series_of
+from sim.authoring.table_import.unions import add_parts, note_other_half, rows_of_parts
+from sim.authoring.table_import.units import UNIT_NAMES, check_unit, inferred_unit
 from sim.utils.tables.table import Row, Table, quoted
 
 PEOPLE, WEALTH, SOLDIERS = 10_000_000, 5_000, 0.004
@@ -20,72 +22,79 @@ MILITARY_BURDEN, WEALTH_RANGE, DOLLARS_SINCE = 0.025, (200, 50_000), 1914
 which the Correlates of War count it in dollars, not pounds."""
 MODERN = 1970
 """Before this year a GDP at current prices can be as small as a later one in the wrong unit."""
-PLAUSIBLE = {"population": (0.004, 50.0), "gdp": (30.0, 500_000.0), "active_military": (0.00004, 0.4)}
-"""Bounds on the median state's value per inhabitant (for the population: per inhabitant today). Beyond them the unit is wrong."""
-Dated = dict[int | None, float]
 
 
-def series_by_state(table: Table, states: Mapping[str, list[Row]], layout: Layout, span: Period) -> dict[str, dict[str, Any]]:
-    """Return each state's series by quantity.
+def series_by_state(
+    table: Table, states: Mapping[str, list[Row]], lives: Mapping[str, Life], layout: Layout, span: Period, notes: Notes
+) -> dict[str, dict[str, Any]]:
+    """Return the series of each state in `lives` by quantity. `states` has all rows, also those of a union's parts.
 
     Raises:
         TableError: A cell is invalid, a column seems to be in another unit, or two rows contradict each other.
     """
-    owners = [id for id, rows in states.items() for _ in rows]
-    rows = [row for some in states.values() for row in some]
-    values: dict[str, dict[str, Dated]] = {id: {} for id in states}
-    columns = quantity_columns(table, QUANTITIES)
-    for name, (column, factor) in columns.items():
+    rows = [(id, row) for id, life in lives.items() for row in life.rows]
+    figures: dict[str, Figures] = {id: {} for id in lives}
+    parts = {} if layout is Layout.SYSTEM else rows_of_parts(table, states, lives, span)
+    part_rows = [(id, row) for id, some in parts.items() for row in some]
+    part_figures: dict[str, Figures] = {id: {} for id in parts}
+    for name, (column, expected) in quantity_columns(table, QUANTITIES).items():
         heading = quoted(table.columns[column])
-        if column == "pop" and layout is Layout.STATISTICS:
-            factor = _unit_of_population(table, rows, owners, column)
-        if factor > 1 and column in QUANTITIES[name].headings:
-            table.note(f"column {heading} was read in {'thousands' if factor == 1e3 else 'millions'}, as its source publishes it")
+        inferred = inferred_unit(table, rows, column, name, expected, figures, span[0].year)
+        factor = inferred or expected
+        if inferred:
+            table.note(f"column {heading} was read in {UNIT_NAMES[factor]}, judging by the size of its states")
+        elif factor > 1 and column in QUANTITIES[name].headings:
+            table.note(f"column {heading} was read in {UNIT_NAMES[factor]}, as its source publishes it")
         if column in CONSTANT_PRICES or "constant" in column:
             table.note(f"column {heading} is at constant prices and was not converted to current dollars")
-        numbers = read_quantity(table, rows, name, QUANTITIES[name], column, factor, lenient=layout is not Layout.OWN)
-        for id, row, value in zip(owners, rows, numbers, strict=True):
-            if value is None:
-                continue
-            dated, year = values[id].setdefault(name, {}), year_of(table, row)
-            if dated.get(year, value) != value:
-                which = f"{id} in {year}" if year else id
-                if layout is Layout.OWN:
-                    remedy = "delete one of the rows, or tell them apart with a column `year`"
-                    raise table.error(row, column, f"an earlier row gives another value for {which}", remedy)
-                table.note(f"several rows describe {which}; the last was used")
-            dated[year] = value
+        every = [row for _, row in (*rows, *part_rows)]
+        numbers = read_quantity(table, every, name, QUANTITIES[name], column, factor, layout is not Layout.OWN, bool(inferred))
+        for some, values, target in ((rows, numbers[: len(rows)], figures), (part_rows, numbers[len(rows) :], part_figures)):
+            cells = [(id, row, value) for (id, row), value in zip(some, values, strict=True) if value is not None]
+            for id, dated in _by_year(table, column, cells, layout, span).items():
+                target[id][name] = dated
         if name != "gdp" or span[0].year >= MODERN:
-            _check_unit(table, column, name, values)
-    return {id: _series(quantities, span) for id, quantities in values.items()}
+            check_unit(table, column, name, figures)
+    for id in () if layout is Layout.SYSTEM else lives:
+        add_parts(table, id, figures[id], part_figures, lives, span, notes)
+        note_other_half(id, figures, lives[id], span, notes)
+    used = {row.number for _, row in (*rows, *part_rows)}
+    if unused := [row for some in states.values() for row in some if row.number not in used]:
+        table.note(f"skipped, outside the span or the state's existence: {rows_text(unused)}")
+    return {id: _series(quantities, span) for id, quantities in figures.items()}
 
 
-def _unit_of_population(table: Table, rows: list[Row], owners: list[str], column: str) -> float:
-    """Return the unit of `pop`, which is thousands in Maddison and millions in the Penn World Table, from its magnitude."""
-    numbers = zip(owners, read_numbers(table, rows, column, whole=True), strict=True)
-    ratios = [known_states()[id].population / value for id, value in numbers if value and value > 0 and id in known_states()]
-    # Populations have grown up to a hundredfold, so the ratio errs upwards.
-    return 1e3 ** min(2, max(0, int((log10(median(ratios)) + 0.7) // 3))) if ratios else 1e3
+def _by_year(
+    table: Table, column: str, cells: Sequence[tuple[str, Row, float]], layout: Layout, span: Period
+) -> dict[str, Dated]:
+    """Return one value for each state and year. In the year of a change of code or name, the one that continues is used.
 
-
-def _check_unit(table: Table, column: str, name: str, values: Mapping[str, Mapping[str, Dated]]) -> None:
-    """Refuse a column whose values are about a thousand times too small or too large for its states."""
-    if name not in PLAUSIBLE:
-        return
-    shares = []
-    for id, quantities in values.items():
-        today = known_states()[id].population if id in known_states() else None
-        people = today if name == "population" else max(quantities.get("population", {}).values(), default=today)
-        if people and (value := max(quantities.get(name, {}).values(), default=0)):
-            shares.append((value / people, id, value))
-    if not shares:
-        return
-    share, id, value = sorted(shares)[len(shares) // 2]
-    low, high = PLAUSIBLE[name]
-    if not low <= share <= high:
-        message = f"the values are too {'small' if share < low else 'large'}: {id} would have {value:,.0f} as its {name}"
-        remedy = f"check the unit: call the column {name} for units, or {name}_thousands or {name}_millions"
-        raise table.error(None, column, message, f"{remedy}. An invented state needs an id of its own")
+    Raises:
+        TableError: Rows contradict each other: within the span in the user's own table, or in many years of any table.
+    """
+    groups: dict[tuple[str, int | None], list[tuple[Row, float]]] = {}
+    last_years: dict[tuple[str, ...], int] = {}
+    for id, row, value in cells:
+        year, label = year_of(table, row), label_of(row)
+        groups.setdefault((id, year), []).append((row, value))
+        last_years[label] = max(year or 0, last_years.get(label, 0))
+    conflicts = {key for key, group in groups.items() if len({value for _, value in group}) > 1}
+    is_systematic = 2 * len(conflicts) > len(groups)
+    values: dict[str, Dated] = {}
+    for (id, year), group in groups.items():
+        if (id, year) in conflicts:
+            group.sort(key=lambda cell: last_years[label_of(cell[0])])
+            rows, which = [row for row, _ in group], f"{id} in {year}" if year else id
+            is_succession = last_years[label_of(rows[-2])] < last_years[label_of(rows[-1])]
+            matters = year is None or span[0].year <= year <= span[1].year
+            if not is_succession and (is_systematic or (layout is Layout.OWN and matters)):
+                remedy = f"keep one of {rows_text(rows)}" + (
+                    ", so that each state has one row a year" if year else ", or give each its year in a column `year`"
+                )
+                raise table.error(rows[-1], column, f"an earlier row gives another value for {which}", remedy)
+            table.note(f"{rows_text(rows)} describe {which}; row {rows[-1].number} was used")
+        values.setdefault(id, {})[year] = group[-1][1]
+    return values
 
 
 def _series(quantities: dict[str, Dated], span: Period) -> dict[str, Any]:
@@ -99,11 +108,13 @@ def _series(quantities: dict[str, Dated], span: Period) -> dict[str, Any]:
     return series
 
 
-def fill_in(entry: dict[str, Any], id: str, span: Period, notes: Notes) -> None:
-    """Complete a state's required quantities with estimates that are labelled as assumed."""
+def fill_in(entry: dict[str, Any], id: str, span: Period, notes: Notes, parts: Sequence[str] = ()) -> None:
+    """Complete a state's required quantities with estimates that are labelled as assumed. `parts` are countries within it."""
     if "population" not in entry and id in known_states():
-        entry["population"] = _assumed(known_states()[id].population, "the latest population")
+        entry["population"] = _assumed(sum(known_states()[one].population for one in (id, *parts)), "the latest population")
         notes.assumed("the present-day population, from GeoNames", id)
+        if parts:
+            notes.told.append(f"{entry['name']}: the assumed population includes {', '.join(parts)}")
     elif "population" not in entry:
         entry["population"] = _assumed(PEOPLE, "no table gives it")
         notes.assumed(f"a population of {PEOPLE:,}", id)

@@ -8,6 +8,10 @@ import numpy as np
 
 NEAR = 0.02
 """Default tolerance for simplifying a series, as a share of its largest value. No coding is more precise."""
+Dated = dict[int | None, float]
+"""Values by year. None stands for a row without a year."""
+Figures = dict[str, Dated]
+"""A state's values by quantity."""
 
 
 def series_of(dated: Iterable[tuple[int | None, float]], span: tuple[date, date], near: float = NEAR) -> Any:

@@ -7,13 +7,14 @@ from typing import Any, NamedTuple
 
 from sim.authoring.table_import.codes import Codes
 from sim.authoring.table_import.columns import DateColumns, rows_text, year_of
-from sim.authoring.table_import.headings import MEMBER_SINCE, MEMBER_UNTIL, NAMES, PLACE
+from sim.authoring.table_import.headings import BEGINS, MEMBER_SINCE, MEMBER_UNTIL, NAMES, PLACE
 from sim.authoring.table_import.identities import rows_by_state
-from sim.authoring.table_import.known_states import Period, known_states, name_in
+from sim.authoring.table_import.known_states import CONTINUED_BY, Period, known_states, name_in
 from sim.authoring.table_import.layouts import Layout, layout_of
 from sim.authoring.table_import.lifetimes import Life, lives_of
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.quantities import fill_in, series_by_state
+from sim.authoring.table_import.unions import parts_in, restore_predecessors
 from sim.utils.tables.cells import Unclear, decimal_mark, is_nothing, number
 from sim.utils.tables.table import Row, Table, quoted
 
@@ -46,8 +47,10 @@ def states_of(table: Table, span: Period, notes: Notes) -> States:
     """Read the states that exist within a span. Raises TableError for an invalid table."""
     layout = layout_of(table)
     rows, key, system = rows_by_state(table, layout, span)
+    if layout in (Layout.STATISTICS, Layout.PANEL) and not DateColumns(table, *BEGINS).exists:
+        restore_predecessors(table, rows, span)
     lives, merged = lives_of(table, rows, layout, span, notes)
-    series = series_by_state(table, {id: life.rows for id, life in lives.items()}, layout, span)
+    series = series_by_state(table, rows, lives, layout, span, notes)
     entries: dict[str, dict[str, Any]] = {}
     own = dict(merged)
     for id, life in lives.items():
@@ -56,7 +59,8 @@ def states_of(table: Table, span: Period, notes: Notes) -> States:
         if life.begins > span[0]:
             entries[id]["appears"] = str(life.begins)
         entries[id] |= series[id]
-        fill_in(entries[id], id, span, notes)
+        # The reference population of a former state already has its parts.
+        fill_in(entries[id], id, span, notes, [] if id in CONTINUED_BY else parts_in(id, span[1].year, lives))
         own |= {name: id, **{row.cells[key]: id for row in life.rows if not is_nothing(row.cells[key])}}
         if layout is Layout.OWN and len(life.rows) > 1 and all(year_of(table, row) is None for row in life.rows):
             table.note(f"{rows_text(life.rows)} were all read as {id}")
@@ -80,7 +84,7 @@ def _name(table: Table, id: str, life: Life, layout: Layout, span: Period, notes
     today = known_states()[id].name
     at_first, at_last = (name_in(id, day.year) for day in span)
     # Published tables give a state one name for all of its history.
-    is_outdated = layout is not Layout.OWN and at_first == at_last != today
+    is_outdated = layout is not Layout.OWN and (at_first == at_last != today or id in CONTINUED_BY)
     name = at_last if not written or written == id or is_outdated else written
     if at_first != at_last:
         notes.add("renamed within the span, but a scenario gives a state one name", f"{at_first} to {at_last}")
