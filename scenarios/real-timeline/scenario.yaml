@@ -19,6 +19,7 @@ include:
   - pressures.yaml
   - hindsight.yaml
   - leaders.yaml
+  - portraits.yaml
   - exercises.yaml
   - polls.yaml
   - hazards.yaml

@@ -78,6 +78,13 @@ class GameReadings(Bargaining, GameRecord):
         self._narrator = narrator, self.branch, len(events)
         return events
 
+    def leader_name(self, state: str) -> Mapping[str, str] | None:
+        """Return the name of a state's present leader by language, as the chronicle has it, or None if it has none."""
+        count = len(self.events)
+        narrator = self._narrator_after(count)
+        self._narrator = narrator, self.branch, count
+        return narrator.leaders.current[self.names.state(state)]
+
     def _narrator_after(self, count: int) -> Narrator:
         """Return a narrator that has followed the first `count` rows of this branch."""
         cached, self._narrator = self._narrator, None

@@ -1,12 +1,18 @@
 """Choose portraits: from the sex, age and occupation in a card's caption, or from the speaker's office if it has none.
 
-A government has the same portrait and colour on every screen (`government_of`). Captions are short, such as `Woman at the
+A government is shown by its leader, in the same colour everywhere (`government_in`). Captions are short, such as `Woman at the
 bakery`. English rarely marks sex and other languages often do, so translations are checked too.
 """
 
 import re
+import weakref
 from collections.abc import Callable
+from functools import lru_cache
 
+from sim.game.session import Game
+from sim.gui.kit.portrait_drawing import Mood
+from sim.gui.kit.portraits import face_key, read_face
+from sim.gui.leader_portraits import Incumbent, derived_features, incumbent, leader_portrait, scripted_incumbent
 from sim.scenario.models.cards import SpeakerEntry
 from sim.scenario.models.schema import Scenario
 from sim.utils.recognised_words import recognised
@@ -42,23 +48,37 @@ HEADED = re.compile(r"\b(secretary general|attorney general|chief of|head of|gov
 """Captions that name an office, and so use the office's portrait."""
 
 
-GOVERNMENTS = ("foreign minister", "minister", "president", "ambassador", "envoy", "minister of energy", "secretary general")
-"""Offices that represent a government if the bookmark names none."""
 HUES = ("blue", "good", "gold", "violet", "bad", "danger")
 """Government colours, assigned by state index."""
+_SCRIPTED: dict[tuple[int, str, str, Mood], tuple[str, str]] = {}
+"""The results of `government_of`, which reads every event, for as long as their scenario lives. A scenario is not hashable."""
 
 
-def government_of(scenario: Scenario, state: str, bookmark: str = "") -> tuple[str, str]:
-    """Return the office and colour that represent a government on all screens.
+def _government(scenario: Scenario, state: str, leader: Incumbent, mood: Mood) -> tuple[str, str]:
+    return face_key(leader_portrait(scenario, state, leader), mood), HUES[[*scenario.states].index(state) % len(HUES)]
 
-    The office comes from the bookmark if the state is playable there, and otherwise from the state's index.
-    """
-    place = [*scenario.states].index(state)
-    seats = scenario.bookmarks[bookmark].seats if bookmark in scenario.bookmarks else {}
-    if state in seats:
-        return seats[state].office, HUES[place % len(HUES)]
-    others = [office for office in GOVERNMENTS if office not in {seat.office for seat in seats.values()}] or [*GOVERNMENTS]
-    return others[place % len(others)], HUES[place % len(HUES)]
+
+def government_in(game: Game, state: str, mood: Mood = "neutral") -> tuple[str, str]:
+    """Return the face of a state's present leader in a `mood`, and the name of the state's colour."""
+    return game.cached(("leader's face", state, mood), lambda: _government(game.scenario, state, incumbent(game, state), mood))
+
+
+def government_of(scenario: Scenario, state: str, bookmark: str = "", mood: Mood = "neutral") -> tuple[str, str]:
+    """Return the same as `government_in` for the scripted leader on the day of a `bookmark`, or on the first day."""
+    key = id(scenario), state, bookmark, mood
+    if key not in _SCRIPTED:
+        day = scenario.bookmarks[bookmark].day if bookmark in scenario.bookmarks else scenario.span.first
+        _SCRIPTED[key] = _government(scenario, state, scripted_incumbent(scenario, state, day), mood)
+        weakref.finalize(scenario, _SCRIPTED.pop, key)
+    return _SCRIPTED[key]
+
+
+@lru_cache(maxsize=512)
+def local_face(speaker: str, state: str) -> str:
+    """Return the face of a stock `speaker`, such as `commander`, with colouring that is common in a `state`."""
+    local = derived_features(state, speaker)
+    colouring = {key: local[key] for key in ("skin", "hair_colour", "eyes", "eye_colour")}
+    return face_key(read_face(speaker)[0].model_copy(update=colouring))
 
 
 def face_of(speaker: SpeakerEntry) -> str:

@@ -364,6 +364,12 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "open a crisis whose place names the `piece`; for a treaty, use `cede` or add `settle`",
     ),
     CodeInfo(
+        "unused-portrait",
+        "meaning",
+        "a key of `portraits` is neither a leader's name nor a state's id",
+        "spell the name as in `government.leader` or the `leader` effect",
+    ),
+    CodeInfo(
         "unguarded-leader",
         "meaning",
         "in living history, an event's title or a card names a leader, and nothing asks whether that leader is in office",

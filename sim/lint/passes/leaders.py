@@ -4,6 +4,7 @@ import calendar
 import re
 from collections.abc import Iterator
 from datetime import date
+from difflib import get_close_matches
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -141,6 +142,20 @@ def _named_on_card(
         for key, child in node.items() if isinstance(node, dict) else enumerate(node):
             if key not in NOT_SHOWN:
                 yield from _named_on_card(index, (*path, key), child, guarded, day)
+
+
+def portraits_of_nobody(view: LintContext) -> None:
+    """Report a portrait whose key is neither a leader's name nor a state's id."""
+    scenario = view.scenario
+    names = [leader.name for leader in _named_leaders(scenario)]
+    names += [name for state in scenario.states.values() for name in state.government.invented_names]
+    known = {*scenario.states, *(text for name in names for text in name.values())}
+    for key in scenario.portraits:
+        # A variant that drops a leader need not remove the portrait that it inherits.
+        if key not in known and (view.own or view.written).value(("portraits", key)) is not None:
+            near = get_close_matches(key, sorted(known), 1)
+            hint = f"did you mean {near[0]}?" if near else "write a state's id, its `government.leader` or a new leader's `name`"
+            view.tell("unused-portrait", ("portraits", key), f"no leader or state is called {key}", hint, at_key=True)
 
 
 def titles_without_effect(view: LintContext) -> None:

@@ -25,7 +25,7 @@ from sim.lint.passes.lands import (
     states_without_land,
     swapped_capitals,
 )
-from sim.lint.passes.leaders import leaders_without_successor, titles_without_effect, unguarded_leaders
+from sim.lint.passes.leaders import leaders_without_successor, portraits_of_nobody, titles_without_effect, unguarded_leaders
 from sim.lint.passes.measures import measures_never_taken
 from sim.lint.passes.membership import neutral_states_asked, seats_by_date
 from sim.lint.passes.names import (
@@ -57,6 +57,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     unguarded_leaders,
     titles_without_effect,
     leaders_without_successor,
+    portraits_of_nobody,
     clauses_without_use,
     rulings_without_effect,
     seats_by_date,

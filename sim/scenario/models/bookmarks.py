@@ -51,7 +51,7 @@ class SeatStart(Strict):
     """A country that can be played from a bookmark."""
 
     line: Line = Field(description="description of the country on the selection screen")
-    office: Office = Field("minister", description="the portrait that represents the country")
+    office: Office = Field("minister", description="accepted for older files; a country is shown by its leader's portrait")
     begins: Levels = Field(MIDDLE, description="accepted for older files; the meters are readings of the world")
     drawn_to: Levels = Field(MIDDLE, description="accepted for older files; the meters are readings of the world")
     treasury: Annotated[float, Field(ge=0, le=20)] = Field(

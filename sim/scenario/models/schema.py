@@ -37,6 +37,7 @@ from sim.scenario.models.flags import FlagEntry
 from sim.scenario.models.history_entries import ExplainsEntry, GovernmentEntry, Pair, ReferenceEntry, RiskEntry
 from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.objectives import Difficulty, ExpectEntry, MeasureEntry, ObjectiveEntry
+from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.resources import Amount, BudgetEntry, GarrisonEntry, RouteEntry, StockEntry, SupplyEntry
 from sim.scenario.models.triggers import Hazard, Hooked, RateEntry
 
@@ -392,4 +393,7 @@ class Scenario(Strict):
     calendar: CalendarEntry | None = None
     bookmarks: dict[Identifier, BookmarkEntry] = Field(default_factory=dict, description="dates on which a game can start")
     cards: dict[Identifier, CardEntry] = Field(default_factory=dict, description="decisions presented to a government")
+    portraits: dict[str, PortraitEntry] = Field(
+        default_factory=dict, description="how leaders look, by a leader's name, or by a state's id for its other leaders"
+    )
     map: MapEntry = Field(default_factory=MapEntry)

@@ -37,6 +37,7 @@ MERGED = (
     "measures",
     "expect",
     "bookmarks",
+    "portraits",
     "cards",
 )
 """The sections whose entries may be spread over several files."""

@@ -12,6 +12,7 @@ from sim.gui.kit.portraits import draw_face
 from sim.gui.kit.theme import Colour, Tint, mix_colours, with_alpha
 from sim.gui.map.marker_data import CoveredArea
 from sim.gui.map.marker_layout import FAR, LabelPosition, clear_of, place_marker_labels, separate_markers, shared
+from sim.gui.portrait_choice import local_face
 from sim.gui.screens.battle.side_panels import format_frequency, look_of, shared_contingent_name
 from sim.gui.screens.battle.state import BattleView
 from sim.gui.screens.common.battle_text import PLACE_ICONS, TASK_ICONS, TASK_WORDS, format_troops, status_label
@@ -309,7 +310,8 @@ class TheatreMap:
                 ui.circle(*at, radius, with_alpha(hue, alpha))
         army = front.enemy_state
         flag = self.ground.view.flag(army)
-        draw_face(ui, "commander" if army else "armed", hue, at[0] - size / 2, at[1] - size / 2, size, flag)
+        face = local_face("commander", army) if army else local_face("armed", front.state)
+        draw_face(ui, face, hue, at[0] - size / 2, at[1] - size / 2, size, flag)
         label = Box(box.x, box.y, box.w, box.h - size - 4)
         ui.box(label, mix_colours((12, 20, 30), hue, 0.16), 6, hue)
         first = translate("They are attacking {place}", place=front.location_name(target)) if target >= 0 else front.waits()

@@ -10,6 +10,7 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
 from sim.gui.number_format import format_number
+from sim.gui.portrait_choice import local_face
 from sim.gui.screens.battle.protocols import BattleControls
 from sim.gui.screens.battle.state import BattleView, OrderOption
 from sim.gui.screens.common.battle_text import (
@@ -56,7 +57,7 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         ui.paragraph(Box(box.x, box.y, box.w, box.h), translate("Choose a unit on the map."), 15, c.second)
         return
     if size:
-        draw_face(ui, "commander", c.gold, box.x, box.y + 2, size, view.flag(unit.state))
+        draw_face(ui, local_face("commander", unit.state), c.gold, box.x, box.y + 2, size, view.flag(unit.state))
     ui.text(x, box.y, front.unit_label(unit.row), 18 if tall else 15, c.text, "bold", most=wide)
     fatigue = translate("rested") if unit.ready >= 0.85 else translate("tired") if unit.ready >= 0.45 else translate("worn out")
     y = box.y + (27 if tall else 21)

@@ -18,7 +18,6 @@ from sim.gui.kit.scenes import draw_scene
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, explain
-from sim.gui.portrait_choice import face_of
 from sim.gui.screens.cards.answer_odds import answer_words, describe_foresight
 from sim.gui.screens.cards.card_history import LISTED, draw_events, draw_story, led_to, story_of
 from sim.gui.screens.common.card_text import (
@@ -27,6 +26,7 @@ from sim.gui.screens.common.card_text import (
     format_budget,
     matter_of,
     odds_colour,
+    speaker_face,
     speaker_of,
 )
 from sim.gui.screens.voting.council_levers import lost_words
@@ -140,7 +140,7 @@ class EventCard:
             self.put_back()
         top = scene.bottom - (62 if low else 76)
         size = 128.0 if not low else 104.0 if box.h > 680 else 72.0 if tiny else 88.0
-        draw_face(ui, face_of(card.entry.speaker), hue, box.x + 26, top, size, flag_of(view, card))
+        draw_face(ui, speaker_face(view, card), hue, box.x + 26, top, size, flag_of(view, card))
         x = box.x + 46 + size
         title = card.say(card.entry.title)
         large = ui.fitting(title, 30 if low else 34, box.right - x - 24, "bold", 20)

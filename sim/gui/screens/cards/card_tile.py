@@ -12,9 +12,8 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.portraits import draw_face
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
-from sim.gui.portrait_choice import face_of
 from sim.gui.screens.cards.protocols import TableControls
-from sim.gui.screens.common.card_text import flag_of, matter_of, price_ranges, speaker_of
+from sim.gui.screens.common.card_text import flag_of, matter_of, price_ranges, speaker_face, speaker_of
 
 LOW = 400.0
 """Height below which a card has a small portrait, to leave space for its text."""
@@ -37,7 +36,7 @@ def draw_card(ui: Ui, table: TableControls, card: DealtCard, box: Box, place: in
         inset = max(0.0, 8.0 - 3.2 * step)  # the corners are round
         row = (head.x + inset, head.y + step * 3, head.w - 2 * inset, 3)
         ui.fill(row, mix_colours(c.panel, hue, 0.34 * (1 - step / 28)))
-    draw_face(ui, face_of(card.entry.speaker), hue, box.x + 13, box.y + 12, face, flag_of(table.view, card))
+    draw_face(ui, speaker_face(table.view, card), hue, box.x + 13, box.y + 12, face, flag_of(table.view, card))
     if ui.text_width(matter.upper(), 13, "bold") + 1.2 * len(matter) > box.right - beside - 14:
         matter = matter.partition(" · ")[0]  # the date is also shown with the goals
     ui.text(beside, box.y + 14, matter.upper(), 13, hue, "bold", spacing=1.2, most=box.right - beside - 14)

@@ -16,7 +16,7 @@ from sim.gui.i18n import chosen, text_languages, translate, translate_term
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
 from sim.gui.number_format import format_number
-from sim.gui.portrait_choice import flag_beside
+from sim.gui.portrait_choice import face_of, flag_beside, local_face
 from sim.gui.screens.common.icons import dollars
 from sim.gui.view_state import View
 from sim.scenario.models.bookmarks import BookmarkEntry
@@ -51,6 +51,11 @@ def speaker_of(view: View, card: DealtCard) -> str:
     if not whom or whom == view.seat:  # the player's own officials need no country
         return office
     return translate("{office} of {state}", office=office, state=view.state_name(whom))
+
+
+def speaker_face(view: View, card: DealtCard) -> str:
+    """Return the face of a card's speaker."""
+    return local_face(face_of(card.entry.speaker), card.entry.speaker.of or card.whom or str(view.seat))
 
 
 def flag_of(view: View, card: DealtCard) -> str:

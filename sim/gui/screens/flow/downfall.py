@@ -24,6 +24,7 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import localised_name
+from sim.gui.portrait_choice import local_face
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.cause_text import ICONS, format_causes
 from sim.gui.screens.common.emblem import emblem
@@ -190,9 +191,8 @@ class Downfall:
         ui.text(box.x, box.y, translate("Your successor").upper(), 14, c.gold, "bold", spacing=1.4)
         size = min(112.0, box.h * 0.34)
         state = self.cabinet.state
-        draw_face(
-            ui, FACES[fall.cause], c.danger, box.x, box.y + 28, size, flag_code(state, self.game.names.words("flags", state))
-        )
+        face = local_face(FACES[fall.cause], state)
+        draw_face(ui, face, c.danger, box.x, box.y + 28, size, flag_code(state, self.game.names.words("flags", state)))
         beside = Box(box.x + size + 14, box.y + 30, box.w - size - 14, size)
         ui.paragraph(beside, translate(SUCCESSOR_WORDS[fall.cause]), 18, c.text, "bold")
         y = box.y + 28 + size + 16

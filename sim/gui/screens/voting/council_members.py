@@ -10,11 +10,12 @@ from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import Segment, diverging
 from sim.gui.kit.core import Ui
+from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.kit.portraits import draw_face
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain, term
-from sim.gui.portrait_choice import government_of
+from sim.gui.portrait_choice import government_in
 from sim.gui.screens.common.icons import CHOICE_WORDS, TERM_ICONS, motive_label, pill, signed, weight
 from sim.gui.screens.common.objective_text import aims_of
 from sim.gui.screens.common.panel import Flow
@@ -146,23 +147,22 @@ def draw_member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: F
         ui.line(at.name, row.bottom - 1, row.right, row.bottom - 1, c.line)
 
 
-def face_of(view: View, state: str) -> tuple[str, str]:
-    """The office and the colour in which a government is seen: the same in every scene."""
-    cabinet = view.game.cabinet
-    return government_of(view.game.scenario, state, cabinet.bookmark if cabinet is not None else "")
+def face_of(view: View, state: str, mood: Mood = "neutral") -> tuple[str, str]:
+    """Return the face of a state's present leader in a `mood`, for `draw_face`, and the name of the state's colour."""
+    return government_in(view.game, state, mood)
 
 
 def draw_speaker(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: Columns, line: str) -> None:
     """Draw a member's portrait, name, tags and quote. A short row leaves the quote to its tooltip."""
     c, name = ui.colours, view.state_name(voter.state)
-    office, colour = face_of(view, voter.state)
+    face, colour = face_of(view, voter.state)
     hue = getattr(c, colour)
     tint = c.text if voter.barred is None else c.third
     said = translate("“{line}”", line=line) if line and not line.startswith("(") else line
     if voter.barred is not None:
         said = translate_term(voter.barred.text)
     if row.h >= TALL:
-        draw_face(ui, office, hue, row.x, row.y + 4, row.h - 9, view.flag(voter.state))
+        draw_face(ui, face, hue, row.x, row.y + 4, row.h - 9, view.flag(voter.state))
         more = 2 if row.h >= ROOMY else 0
         y = row.y + (row.h - 44 - 2 * more) / 2
         wide = ui.text(at.name, y, name, 16 + more, tint, "bold", most=at.vote - at.name - 60)
@@ -171,7 +171,7 @@ def draw_speaker(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: B
         size = ui.fitting(said, 15 + more, room)
         ui.text(at.name, y + 22 + more, said, size, c.second if voter.barred is None else c.third, most=room)
         return
-    draw_face(ui, office, hue, row.x, row.y + 1, 26)
+    draw_face(ui, face, hue, row.x, row.y + 1, 26)
     ui.flag(view.flag(voter.state), row.x + 31, row.y + (row.h - 13) / 2, 13)
     y = row.y + (row.h - 22) / 2
     room = at.vote - at.name - 8
