@@ -20,6 +20,8 @@ parameters:
   calendar_abroad: 2
   calendar_defeat: 0.7  # a second lost war would finish the government
 
+flags: {appealed: false}  # in the announced crisis
+
 events:
   armenia_sept_2022:
     title: "Azerbaijan attacks Armenia"
@@ -33,9 +35,10 @@ events:
       clarity: 0.6
       delimited: false
       enough: 0.6
-      men: 7000
+      men: 5500
       troops: modern
-      holders: 3000
+      holders: 1500
+      loyalty: 0.85
       places:
         jermuk: {kind: town, name: Jermuk, at: [45.7, 39.8], worth: 0.25, status: held, inhabitants: 4000}
         jermuk-heights: {kind: pass, name: Heights above Jermuk, at: [45.8, 39.9], worth: 0.25, gate: false, status: held}
@@ -47,6 +50,9 @@ events:
     after: ukraine_2022
     do: [{shift: {stance: [RUS, ARM], by: 2.2}}]
     source: "assumption: it offsets two thirds of what the war takes from Russia's will to help"
+  allies_called:
+    on: {what: appeal_made, crisis: armenia_sept_2022, organisation: CSTO}
+    do: [{set: {flag: appealed, to: true}}]
 
 bookmarks:
   ceasefire:
@@ -70,8 +76,8 @@ bookmarks:
             text: "How little land and life the attack costs."
             score: "security(ARM) / 100"
             day: 2023-01-31
-            won: "The road to the south is still yours."
-            lost: "The border now runs where Baku drew it."
+            won: "Baku has not got the border that it came for."
+            lost: "The south has paid more than the country could afford."
           office:
             title: "Office"
             text: "What is left of your standing at home."
@@ -88,6 +94,10 @@ bookmarks:
             lost: "Too much is now decided in other capitals."
 
 endings:
+  own-hands:
+    title: "With Our Own Hands"
+    condition: 'security(ARM) >= 50 and granted(armenia_sept_2022) < "peacekeepers"'
+    text: "The border has held, and no ally stood on it. Nobody in Yerevan expects that to work twice."
   oath-covers-syunik:
     title: "The Oath Covers Syunik"
     condition: "security(ARM) >= 50 and office(ARM) >= 50 and independence(ARM) >= 50"
@@ -104,15 +114,13 @@ endings:
     title: "Too Little, Too Late"
     condition: 'granted(armenia_sept_2022) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the south."
-  # One appeal may be from an earlier crisis, and a statement may come unasked. Anything more proves an appeal in this one.
   alone:
     title: "The Oath Stops Short"
-    condition: >-
-      asked(ARM, CSTO) > 1 or granted(armenia_sept_2022, CSTO) == "consultation" or granted(armenia_sept_2022, CSTO) >= "mission"
+    condition: "flag(appealed)"
     text: "No ally sent troops. Your border will be defended as soon as somebody has drawn it."
   private-war:
     title: "A Private War"
-    text: "You fought alone, and the council offered words at most. In Yerevan they ask what the treaty is for."
+    text: "You never called your allies, and fought alone. In Yerevan they ask what the treaty is for."
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(armenia_sept_2022) >= "peacekeepers"'}

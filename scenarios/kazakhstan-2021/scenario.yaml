@@ -18,6 +18,8 @@ parameters:
   calendar_spread: 0.6
   calendar_abroad: 2
 
+flags: {appealed: false}  # in the announced crisis
+
 events:
   riots_are_internal:
     title: "The allies agree that a riot is an internal affair, unless a foreign hand is behind it"
@@ -33,17 +35,21 @@ events:
       intensity: 0.8
       external: 0.35
       clarity: 0.6
-      men: 20000
-      cause: 0.62
-      united: true
-      holders: 4000
-      loyalty: 0.36
+      aim: power  # a protest is won or lost whole, while a fight for power leaves each city to one side
+      men: 2000
+      troops: militia
+      cause: 0.36
+      holders: 800
+      loyalty: 0.8
       places:
-        almaty: {kind: city, name: Almaty, at: [76.9, 43.2], worth: 0.4, cover: 1.0, status: contested}
-        almaty-airport: {kind: airport, name: Almaty airport, at: [77.0, 43.4], worth: 0.1, status: contested}
-        astana: {kind: capital, name: Astana, worth: 0.3, cover: 1.5, people: 0.4, status: held}
-        taraz: {kind: town, name: Taraz, at: [71.4, 42.9], worth: 0.1, cover: 1.0, people: 0.3, status: contested}
-    source: "real-timeline's rising of January 2022, without its recorded end; a better organised crowd and half the police are assumptions"
+        almaty: {kind: city, name: Almaty, at: [76.9, 43.2], worth: 0.3, cover: 1.0, status: held}
+        almaty-airport: {kind: airport, name: Almaty airport, at: [77.0, 43.4], worth: 0.15, status: held}
+        astana: {kind: capital, name: Astana, worth: 0.2, cover: 3.0, people: 0.4, status: held}
+        taraz: {kind: town, name: Taraz, at: [71.4, 42.9], worth: 0.15, cover: 1.0, people: 0.3, status: contested}
+    source: "real-timeline's rising of January 2022, as a fight between armed bands and a loyal guard; the sizes are assumptions"
+  allies_called:
+    on: {what: appeal_made, crisis: kazakhstan_2022, organisation: CSTO}
+    do: [{set: {flag: appealed, to: true}}]
 
 bookmarks:
   two-presidents:
@@ -67,44 +73,44 @@ bookmarks:
             text: "How few cities and lives the rising costs."
             score: "security(KAZ) / 100"
             day: 2022-03-31
-            won: "The cities answer your telephone again."
+            won: "Most of the country is out of the old guard's reach."
             lost: "The cities took their orders from somebody else."
           office:
             title: "Office"
             text: "What is left of your standing at home."
             score: "office(KAZ) / 100"
             day: 2022-03-31
-            won: "There is one president now, and it is you."
-            lost: "When people say the president, they mean the other one."
+            won: "Your ministers still stand up when you enter."
+            lost: "Few at home would be sorry to see you go."
           independence:
             title: "Independence"
             text: "How little you have signed away."
             score: "independence(KAZ) / 100"
             day: 2022-03-31
-            won: "You can still say no in every direction."
+            won: "Kazakhstan can still say no in every direction."
             lost: "Your foreign policy had many vectors. One is left."
 
 endings:
   one-president:
     title: "One President"
-    condition: "not overthrown(KAZ) and security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
-    text: "The cities are quiet, the old guard is packing, and you owe no more than you can pay."
+    condition: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
+    text: "The bid for power has failed, the old guard is packing, and you owe no more than you can pay."
   governor-general:
     title: "The Governor-General"
-    condition: "not overthrown(KAZ) and security(KAZ) >= 50 and independence(KAZ) < 50"
+    condition: "security(KAZ) >= 50 and independence(KAZ) < 50"
     text: "You are rid of the man who stood behind your chair. Several ambassadors stand there now."
   quiet-streets:
-    title: "Quiet Streets, Closed Shutters"
-    condition: "not overthrown(KAZ) and security(KAZ) >= 50"
-    text: "Order is back. Nobody thanks you for it, and nobody says so aloud."
+    title: "Closed Shutters"
+    condition: "security(KAZ) >= 50"
+    text: "The bid for power has failed. Nobody thanks you for it, and nobody says so aloud."
   too-late:
     title: "Guards for the Ashes"
     condition: 'granted(kazakhstan_2022) >= "peacekeepers"'
     text: "The council voted troops, and the cities burned all the same."
   old-guard-returns:
     title: "The Old Guard Returns"
-    condition: "asked(KAZ, CSTO) > 0"
-    text: "You called, and no ally sent troops. The old guard has the cities, and the portraits never had to be changed."
+    condition: "flag(appealed)"
+    text: "You called, and no ally sent troops. Where the old guard rules, the portraits never had to be changed."
   internal-affair:
     title: "An Internal Affair"
     text: "You never called your allies. They wish the brotherly people of Kazakhstan a speedy return to calm, under whomever."

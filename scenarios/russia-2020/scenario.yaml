@@ -26,6 +26,8 @@ parameters:
   calendar_abroad: 2
   calendar_defeat: 1.0  # a ruler who began the war answers for a defeat at home
 
+flags: {appealed: false}  # in the announced crisis
+
 events:
   donbas_line_freezes:
     title: "The ceasefire of July 2020 stills the line in the Donbas"
@@ -75,17 +77,21 @@ events:
       clarity: 0.6
       delimited: false
       self_inflicted: true
-      enough: 0.8
-      men: 8500
+      enough: 0.65
+      men: 9500
       troops: modern
-      holders: 2000
-      loyalty: 0.8
+      cause: 0.8
+      holders: 900
+      loyalty: 0.95
       places:
-        troitske: {kind: town, name: Troitske, at: [38.3, 49.9], worth: 0.2, status: held, inhabitants: 7000}
+        troitske: {kind: town, name: Troitske, at: [38.3, 49.9], worth: 0.2, status: contested, inhabitants: 7000}
         urazovo: {kind: villages, name: Urazovo, at: [38.05, 50.08], worth: 0.2, status: held, inhabitants: 7000}
         oskol-bridge: {kind: bridge, name: The Oskol bridge, at: [38.07, 50.15], worth: 0.25, status: held}
-        valuyki: {kind: town, name: Valuyki, at: [38.11, 50.21], worth: 0.35, status: held, inhabitants: 33000}
+        valuyki: {kind: town, name: Valuyki, at: [38.11, 50.21], worth: 0.35, cover: 2.0, status: held, inhabitants: 33000}
     source: "invented, after the Kharkiv offensive of September 2022 and the Kursk incursion of 2024; the sizes are assumptions"
+  allies_called:
+    on: {what: appeal_made, crisis: valuyki_2022, organisation: CSTO}
+    do: [{set: {flag: appealed, to: true}}]
 
 bookmarks:
   first-among-equals:
@@ -109,7 +115,7 @@ bookmarks:
             text: "How little ground and life the counter-attack costs."
             score: "security(RUS) / 100"
             day: 2023-01-31
-            won: "The trains still run through Valuyki."
+            won: "Kyiv's counter-attack has fallen short."
             lost: "The war that you sent abroad has come home."
           office:
             title: "Office"
@@ -133,8 +139,12 @@ endings:
     text: "The line has held, at a price that you can bear. The war goes on, and is now the alliance's too."
   tail-wags:
     title: "The Tail Wags the Bear"
-    condition: "security(RUS) >= 50 and (independence(RUS) < 50 or office(RUS) < 50)"
-    text: "The line has held. Your allies know what you will pay, and at home they are adding up the bill."
+    condition: "security(RUS) >= 50 and independence(RUS) < 50"
+    text: "The line has held. Your allies know what you will pay, and they will ask again."
+  bill-comes-home:
+    title: "The Bill Comes Home"
+    condition: 'granted(valuyki_2022) >= "peacekeepers" and security(RUS) >= 50'
+    text: "The line has held. At home they are adding up what the allies were paid for it."
   reprieve:
     title: "A Reprieve"
     condition: "security(RUS) >= 50"
@@ -145,7 +155,7 @@ endings:
     text: "The council voted troops, and they did not save the line. Nobody will vote them twice."
   first-among-nobody:
     title: "First Among Nobody"
-    condition: "asked(RUS, CSTO) > 2"  # Russia has appealed twice before the game begins
+    condition: "flag(appealed)"
     text: "You asked, and no ally sent troops. They call on both sides to show restraint, in words that they learned from you."
   too-proud:
     title: "Too Proud to Ask"

@@ -93,7 +93,7 @@ def test_the_baselines_follow_the_advice_and_the_plan_and_appeal_for_troops(open
     values = calendar.plan().result()
     assert judgement(table).id == calendar.advice() and values[planner(table).id] == max(values.values())
     while table.question is not None and calendar.stage == "open":
-        table.play("pass")
+        table.play(judgement(table))  # without any chance of troops, the planner would spare itself the refusal
     assert judgement(table).option == planner(table).option == calendar.entry.crisis.measure
     session = SeatSession(table.play_out(judgement))
     outcomes = session.view().facts["calendar"]["outcomes"]

@@ -1,7 +1,5 @@
 """A featured start names a defeat after a refusal otherwise than one in which the player never asked."""
 
-from statistics import mode
-
 import pytest
 
 from sim.game.review.alternatives import leave_to_ministers
@@ -35,5 +33,5 @@ def defeats(scenario: str, bookmark: str, seat: str, answer: int) -> list[str]:
 
 @pytest.mark.parametrize(("scenario", "bookmark", "seat", "refused", "unasked"), STARTS)
 def test_a_refusal_and_no_appeal_have_their_own_endings(scenario, bookmark, seat, refused, unasked):
-    assert mode(defeats(scenario, bookmark, seat, 0)) == refused  # Armenia's condition can miss a first appeal
+    assert set(defeats(scenario, bookmark, seat, 0)) == {refused}
     assert set(defeats(scenario, bookmark, seat, -1)) == {unasked}

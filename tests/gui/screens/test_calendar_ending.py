@@ -168,14 +168,14 @@ def test_a_finished_game_is_recorded_and_leads_to_the_next(button, language):
     reached = game.named_ending.name
     assert stage.app.settings.records[key] == StartRecord(best=game.score(SEAT), endings=["thankless", "since-removed", reached])
     states = [stage.note(f"ending.named.{name}").text.rpartition(": ")[2] for name in game.scenario.endings]
-    assert states.count(translate("Still to be found")) == 4 and not [one.text for one in stage.ui.notes if one.state == CUT]
+    assert states.count(translate("Still to be found")) == 5 and not [one.text for one in stage.ui.notes if one.state == CUT]
     stage.click(button)
     stage.until(lambda: isinstance(stage.app.top, GameScreen))
     again = stage.app.top.game
     assert again.day == game.first_day and (again.digest() == new_game().digest()) == (button == "ending.same")
     stage.app.pop()
     stage.step()
-    assert stage.has(translate("Endings: {n} of {all}", n=2, all=6))
+    assert stage.has(translate("Endings: {n} of {all}", n=2, all=7))
     stage.app.close()
     choose("en")
 

@@ -42,7 +42,7 @@ PANELS, BUTTONS, GAP = 192.0, 46.0, 12.0
 """The heights of the row of outcomes and of the buttons, and the gap between all parts."""
 ENOUGH_GAMES = 25
 """The number of the ministers' games from which a verdict is given, while the rest are still being played."""
-LISTED = 6
+LISTED = 7
 """The most endings that the list has room for."""
 
 
