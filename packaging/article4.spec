@@ -31,7 +31,7 @@ found = Analysis(
     hiddenimports=["sim.cli.play", "sim.cli.replay", "sim.cli.shot", "sim.gui.screens.flow.game_screen", "sim.gui.screens.flow.main_menu"],
     excludes=[
         "numba", "scipy", "polars", "mesa", "networkx", "pandas", "matplotlib", "tkinter", "dask", "distributed", "pytest",
-        "IPython", "jedi", "PIL", "psutil", "hypothesis", "jsonschema", "setuptools", "pkg_resources",
+        "IPython", "jedi", "psutil", "hypothesis", "jsonschema", "setuptools", "pkg_resources",
     ],  # fmt: skip
     module_collection_mode={"sim": "py"},
 )

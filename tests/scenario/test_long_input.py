@@ -31,12 +31,12 @@ def test_a_long_text_is_scanned_once(case):
 
 
 @pytest.mark.parametrize("repeated", ["<!--", "<?xml"])
-def test_an_oversized_flag_is_refused(repeated, tmp_path):
+def test_a_long_unfinished_flag_is_refused(repeated, tmp_path):
     (tmp_path / "flag.svg").write_text(f"<svg>{repeated * LENGTH}", encoding="utf-8")
     text = "format: 3\nid: mod\nextends: tutorial\nstates: {RUS: {flag: {picture: flag.svg}}}\n"
     (tmp_path / "scenario.yaml").write_text(text, encoding="utf-8")
     with time_limit(PATIENCE):
-        assert any("at most 20000 characters" in fault.message for fault in examine(tmp_path).faults)
+        assert any("invalid SVG" in fault.message for fault in examine(tmp_path).faults)
 
 
 def test_a_long_chain_of_parents_is_not_followed_to_its_end(tmp_path):

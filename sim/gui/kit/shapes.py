@@ -14,7 +14,8 @@ import pygame
 
 from sim.gui.kit.fonts import font
 from sim.gui.kit.theme import Tint
-from sim.scenario.reader.pictures import EMBEDDED, content_of
+from sim.scenario.reader.pictures import EMBEDDED, InvalidPicture, content_of
+from sim.scenario.reader.svg import rasterised
 from sim.utils.asset_paths import asset
 
 FINER = 4
@@ -205,15 +206,17 @@ def flag(code: str, high: int) -> pygame.Surface:
     """Render a flag from SVG, a data URI or the name of a shipped flag. Otherwise, render a shield with the state's letters."""
     size = (max(1, round(high * 4 / 3)), max(1, high))
     path = asset("flags", f"{code}.svg") if code.replace("-", "").isalnum() and code.islower() else None
-    picture = io.BytesIO(code.encode()) if code.startswith("<") else str(path) if path and path.is_file() else None
-    try:
-        large = pygame.image.load_sized_svg(picture, (size[0] * 4, size[1] * 4)) if picture else None
-    except pygame.error:
-        large = None
     if code.startswith(EMBEDDED):
         large = pygame.image.load(io.BytesIO(content_of(code)))
-    if large is None:
-        return shield("" if code.startswith("<") else code, size)
+    elif "<" in code:
+        try:
+            large = pygame.image.load(io.BytesIO(rasterised(code)))
+        except InvalidPicture:
+            return shield("", size)
+    elif path and path.is_file():
+        large = pygame.image.load_sized_svg(str(path), (size[0] * 4, size[1] * 4))
+    else:
+        return shield(code, size)
     image = pygame.Surface(size, pygame.SRCALPHA)
     image.blit(pygame.transform.smoothscale(large.convert(image), size), (0, 0))
     pygame.draw.rect(image, (8, 12, 18), image.get_rect(), 1)

@@ -1,12 +1,10 @@
-"""Schema of a state's flag: bands of colour, an SVG picture of simple shapes, or a raster picture.
+"""Schema of a state's flag: bands of colour, or a picture.
 
-The picture is embedded in the scenario, so that saved games and shared scenarios include it. Because it is untrusted, only
-shapes, numbers and colours are allowed: no scripts, links, text or styles.
+The picture is embedded in the scenario, so that saved games and shared scenarios include it.
 """
 
 import re
 from typing import Annotated, ClassVar
-from xml.etree import ElementTree
 
 from pydantic import AfterValidator, Field, model_validator
 
@@ -14,6 +12,7 @@ from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Strict
 from sim.scenario.models.pictures import LongText
 from sim.scenario.reader import pictures
+from sim.scenario.reader.svg import rasterised
 
 COLOURS = {
     "white": "ffffff", "black": "000000", "grey": "9aa0a6", "brown": "6b4423", "violet": "5f259f",
@@ -21,22 +20,6 @@ COLOURS = {
     "green": "00843d", "dark-green": "004d2c", "light-blue": "6cace4", "blue": "0050a0", "dark-blue": "0a2240",
 }  # fmt: skip
 """Named colours, in the shades that flags commonly use."""
-LONGEST_PICTURE = 20_000
-"""Maximum characters of a picture, about a hundred times what three bands need."""
-SHAPES = {
-    "svg": {"viewbox", "width", "height", "xmlns", "version"},
-    "g": set(),
-    "rect": {"x", "y", "width", "height", "rx", "ry"},
-    "circle": {"cx", "cy", "r"},
-    "ellipse": {"cx", "cy", "rx", "ry"},
-    "line": {"x1", "y1", "x2", "y2"},
-    "polygon": {"points"},
-    "polyline": {"points"},
-    "path": {"d"},
-}
-"""The allowed SVG elements, with the geometry attributes of each."""
-PAINT = {"fill", "stroke", "stroke-width", "fill-rule", "opacity", "transform"}
-_PLAIN = re.compile(r"[A-Za-z0-9 ,.#()+\-\n\t]*")
 
 
 def _colour(written: str) -> str:
@@ -48,28 +31,13 @@ def _colour(written: str) -> str:
 
 
 def _picture(written: str) -> str:
-    """Validate an SVG that contains only simple shapes, or an embedded picture."""
+    """Validate the text of an SVG, or an embedded picture."""
     if written.startswith(pictures.EMBEDDED):
         return pictures.verified(written, pictures.FLAG)
-    if len(written) > LONGEST_PICTURE:
-        raise ValueError(f"a picture has at most {LONGEST_PICTURE} characters, and this has {len(written)}: simplify it")
-    if "<!" in written or "<?" in written or "&" in written:
-        raise ValueError("a picture must begin with <svg and contain only shapes: remove any preamble, comments and entities")
     try:
-        root = ElementTree.fromstring(written)
-    except ElementTree.ParseError as error:
-        raise ValueError(f"invalid SVG ({error}): expected something like <svg viewBox='0 0 4 3'><rect …/></svg>") from None
-    for element in root.iter():
-        name = element.tag.rpartition("}")[2]
-        if name not in SHAPES:
-            raise ValueError(f"a picture cannot contain <{name}>: the allowed elements are {', '.join(SHAPES)}")
-        for key, value in element.attrib.items():
-            if key.lower() not in SHAPES[name] | PAINT or not _PLAIN.fullmatch(value) or "url" in value.lower():
-                raise ValueError(
-                    f"<{name}> does not accept {key}={value[:30]!r}: give numbers, and colours by `fill` and `stroke`"
-                )
-    if root.tag.rpartition("}")[2] != "svg":
-        raise ValueError("a picture must begin with <svg viewBox='0 0 4 3'>")
+        rasterised(written)
+    except pictures.InvalidPicture as error:
+        raise ValueError(": ".join(error.args)) from None
     return written
 
 
@@ -83,7 +51,7 @@ class FlagEntry(Strict):
     )
     upright: bool = Field(False, description="whether the bands are vertical, starting at the pole")
     picture: Annotated[LongText, AfterValidator(_picture)] | None = Field(
-        None, description="an SVG of plain shapes, or a PNG, JPEG, WebP or such an SVG file in the scenario's folder; 4 by 3"
+        None, description="an SVG, PNG, JPEG or WebP file in the scenario's folder, or the text of an SVG; drawn 4 by 3"
     )
     source: str | None = None
 

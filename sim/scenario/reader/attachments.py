@@ -10,14 +10,13 @@ from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_y
 from sim.scenario.reader import pictures
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.geojson import in_parts, read_borders
-from sim.scenario.reader.text_files import MAX_BYTES, bytes_of, decoded
+from sim.scenario.reader.svg import rasterised
+from sim.scenario.reader.text_files import MAX_BYTES, bytes_of
 from sim.scenario.reader.zip_archive import DEEPEST, NOT_IN_NAMES
 
 BORDERS = ("map", "borders")
 BORDER_ENDINGS = (".geojson", ".json")
 _FILE_NAME = re.compile(r"[^<>\n]*\.[A-Za-z]{2,7}")
-_PREAMBLE = re.compile(r"<\?xml[^<>]*\?>|<!--.*?-->|(<!--.*)", re.DOTALL)
-"""Matches a declaration or a comment. The group takes the rest after an unclosed comment, so that it is scanned only once."""
 Origins = dict[KeyPath, tuple[Document, KeyPath]]
 
 
@@ -153,13 +152,10 @@ def _content(file: Path) -> bytes:
     return content
 
 
-def _picture(file: Path, content: bytes, use: pictures.Use) -> tuple[str | list[str], Document]:
-    """Return a picture as scenario data, and the document that stands for its file. Raises UnusableFile or ScenarioError."""
-    if file.suffix.lower() == ".svg":
-        value = _PREAMBLE.sub(r"\1", decoded(bytes_of(file, str(file)), str(file))).strip()
-        return value, _document(str(file), hash(value))
+def _picture(file: Path, content: bytes, use: pictures.Use) -> tuple[list[str], Document]:
+    """Return a picture as scenario data, and the document that stands for its file. Raises UnusableFile."""
     try:
-        uri = pictures.embedded(content, use)
+        uri = pictures.embedded(rasterised(content) if file.suffix.lower() == ".svg" else content, use)
     except pictures.InvalidPicture as error:
         raise UnusableFile("bad-picture", f"{file.name}: {error.args[0]}", error.args[1]) from None
     return in_parts(uri), _document(str(file), hash(uri))

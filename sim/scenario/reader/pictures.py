@@ -38,7 +38,7 @@ def embedded(content: bytes, use: Use) -> str:
     """Return a picture as a data URI: upright, reduced for its use and without metadata. Raises InvalidPicture."""
     from PIL import Image  # deferred: few scenarios have pictures
 
-    image = _upright(_opened(content, MAX_PIXELS))
+    image = _upright(opened(content, MAX_PIXELS))
     if image.mode.startswith("I"):  # 16-bit grey, which `convert` would clip to white
         image = image.convert("I").point(lambda value: value * (1 / 256))
     image = image.convert("RGBA")
@@ -68,17 +68,17 @@ def content_of(uri: str) -> bytes:
     return base64.b64decode(uri.partition(",")[2], validate=True)
 
 
-@lru_cache(maxsize=32)
+@lru_cache(maxsize=512)
 def verified(uri: str, use: Use) -> str:
     """Return a data URI after checking that it holds a whole picture no larger than its use allows. Raises ValueError."""
     try:
-        _opened(content_of(uri), use.size[0] * use.size[1])
+        opened(content_of(uri), use.size[0] * use.size[1])
     except InvalidPicture as error:
         raise ValueError(f"{error.args[0]}: name a picture file instead of embedding it") from None
     return uri
 
 
-def _opened(content: bytes, max_pixels: int) -> "Image":
+def opened(content: bytes, max_pixels: int) -> "Image":
     """Decode a picture. Its size is checked first, because a small file can unpack to gigabytes. Raises InvalidPicture."""
     from PIL import Image
 
