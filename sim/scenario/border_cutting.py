@@ -6,24 +6,20 @@ borders. The result is an atlas like the shipped one: each stretch of border occ
 
 from collections import defaultdict
 from collections.abc import Iterator
+from copy import copy
 from functools import lru_cache
 from itertools import pairwise
 from typing import Any, NamedTuple
 
 import numpy as np
 import shapely
-from shapely.affinity import translate
 
 from sim.scenario.atlas import SEA, Atlas, shipped_atlas
+from sim.scenario.border_fitting import strips_beside
 from sim.scenario.map_lines import Polylines
 from sim.scenario.models.maps import Regions
+from sim.scenario.outline_shapes import GRID, SLIVER, Shape, land_of, pieces_under, shape_of
 
-GRID = 1e-4
-"""Crossings are rounded to this many degrees (about 10 m), which makes the geometry robust."""
-SLIVER = 0.002
-"""An overlap of less than this many square degrees (about 15 square km) is taken as imprecise drawing. The first region wins."""
-WEST_END = -169.0
-"""The longitude at which the atlas is cut."""
 Point = tuple[float, float]
 
 
@@ -43,24 +39,14 @@ class Cut(NamedTuple):
     landless: tuple[str, ...]
 
 
-def invalidity(outline: str) -> str | None:
-    """Return why an outline in well-known text is not a valid polygon, or None if it is one."""
-    shape = shapely.from_wkt(outline, on_invalid="ignore")
-    if shape is None or shape.is_empty or shape.geom_type not in ("Polygon", "MultiPolygon"):
-        return "it is not a polygon"
-    if not (np.abs(shapely.get_coordinates(shape)) <= (360, 90)).all():
-        return "it has a point that is not on Earth"
-    reasons = (shapely.is_valid_reason(part) for part in shapely.get_parts(shape) if not part.is_valid)
-    return next((reason.lower().replace("[", " at ").removesuffix("]") for reason in reasons), None)
-
-
 @lru_cache(maxsize=8)
 def cut(regions: Regions) -> Cut:
-    """Return the shipped atlas with some regions cut out of it. Their outlines must be valid. Raises AtlasError."""
+    """Return the shipped atlas with some regions cut out of it. Their outlines must be usable. Raises AtlasError."""
     base = shipped_atlas()
-    shapes = [_shape(region.outline) for region in regions]
+    shapes = [shape_of(region.outline) for region in regions]
     extended = [base.place(region.id) for region in regions if region.id in base.pieces]
-    lands = _lands_near(base, shapes, extended)
+    lands = {piece: copy(land_of(piece)) for piece in (*pieces_under(shapes), *extended)}
+    shapely.prepare(list(lands.values()))
     takes = [
         {piece for piece, land in lands.items() if _is_within(base, piece, region.within) and shape.intersects(land)}
         for region, shape in zip(regions, shapes, strict=True)
@@ -68,7 +54,9 @@ def cut(regions: Regions) -> Cut:
     touched = sorted(set(extended).union(*takes))
     is_redrawn = np.asarray(np.isin(base.sides, touched).any(axis=1))
     old_lines = [shapely.LineString(base.lines.line(int(line))) for line in np.flatnonzero(is_redrawn)]
-    edges = shapely.get_parts(shapely.union_all([*old_lines, *(shape.boundary for shape in shapes)], grid_size=GRID))
+    strips = {piece: _strips(piece, regions, shapes, takes) for piece in touched}
+    new_lines = shapely.boundary([*shapes, *(strip for own in strips.values() for strip in own.values())])
+    edges = shapely.get_parts(shapely.union_all([*old_lines, *new_lines], grid_size=GRID))
     added = [region for region in regions if region.id not in base.pieces]
     pieces = (*base.pieces, *(region.id for region in added))
 
@@ -83,6 +71,7 @@ def cut(regions: Regions) -> Cut:
         claims = [
             one.id for one, shape, own in zip(regions, shapes, takes, strict=True) if piece in own and shape.contains(inner)
         ]
+        claims = claims or [id for id, strip in strips[piece].items() if strip.contains(inner)]
         claimed.update(claims)
         for other in claims[1:] if face.area > SLIVER else ():
             overlaps.setdefault((claims[0], other), Overlap(claims[0], other, (inner.x, inner.y)))
@@ -103,37 +92,10 @@ def _is_within(base: Atlas, piece: int, within: tuple[str, ...]) -> bool:
     return not within or base.pieces[piece] in within or base.owners[piece] in within
 
 
-def _shape(outline: str) -> Any:
-    """Return an outline as one shape. What lies west of the atlas's cut is repeated at its eastern end."""
-    shape = shapely.union_all(shapely.get_parts(shapely.from_wkt(outline)))
-    if shape.bounds[0] < WEST_END:
-        shape = shapely.union(shape, translate(shape, 360.0))
-    shapely.prepare(shape)
-    return shape
-
-
-def _lands_near(base: Atlas, shapes: list[Any], more: list[int]) -> dict[int, Any]:
-    """Return the area of each piece that has a ring whose bounding box meets one of the shapes, and of the pieces `more`."""
-    points, start = base.lines.points[base.rings.points], base.rings.start[:-1]
-    boxes = shapely.box(*np.minimum.reduceat(points, start).T, *np.maximum.reduceat(points, start).T)
-    near = np.any([shapely.intersects(shape, boxes) for shape in shapes], axis=0)
-    lands = {}
-    for piece in {*base.ring_piece[near].tolist(), *more}:
-        rings = [
-            shapely.LinearRing(base.lines.points[base.rings.line(int(one))]) for one in np.flatnonzero(base.ring_piece == piece)
-        ]
-        lands[piece] = _area(rings)
-        shapely.prepare(lands[piece])
-    return lands
-
-
-def _area(rings: list[Any]) -> Any:
-    """Return the area that some rings enclose. Only those that meet another are sorted into shells and holes, which is slow."""
-    polygons = shapely.polygons(rings)
-    first, second = shapely.STRtree(polygons).query(polygons, predicate="intersects")
-    meets = np.isin(np.arange(len(rings)), first[first != second])
-    nested = shapely.build_area(shapely.union_all(np.array(rings)[meets]))
-    return shapely.multipolygons([*polygons[~meets], *shapely.get_parts(nested)])
+def _strips(piece: int, regions: Regions, shapes: list[Shape], takes: list[set[int]]) -> dict[str, Shape]:
+    """Return the strips along the edge of a piece that each region gains."""
+    outlines = {region.id: shape for region, shape, own in zip(regions, shapes, takes, strict=True) if piece in own}
+    return strips_beside(piece, outlines) if outlines else {}
 
 
 def _rings(area: Any) -> Iterator[list[Point]]:

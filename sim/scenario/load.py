@@ -37,6 +37,7 @@ from sim.scenario.migration.retired import drop_retired_parameters
 from sim.scenario.models.common import Text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario, Span
+from sim.scenario.reader.attachments import BORDERS, PUBLISHED_MAP
 from sim.scenario.reader.cache import made_once, read
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.formats import FORMAT
@@ -212,6 +213,7 @@ def _examined(
 ) -> ExaminedScenario:
     """Apply the overrides, then validate and check the scenario."""
     faults = translate_texts(written, layers) + expand_shorthand(written)
+    faults += _published_land(written, layers)
     faults += overridden(written, overrides) + drop_retired_parameters(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
     found = diagnose(written, layers[-1].written if len(layers) > 1 else None)
@@ -220,6 +222,20 @@ def _examined(
         return ExaminedScenario(told, written, found.scenario, layers=layers)
     loaded = LoadedScenario(found.scenario, found.names, found.script, told, written, file, overrides)
     return ExaminedScenario(told, written, found.scenario, loaded, layers)
+
+
+def _published_land(written: MergedSource, layers: tuple[Layer, ...]) -> list[Diagnostic]:
+    """Apply the published map of the last layer that has one, unless a later layer removes it, and return its diagnostics."""
+    newer: set[str] = set()
+    for layer in reversed(layers):
+        newer.update(drawn if isinstance(drawn := layer.written.value(BORDERS), dict) else ())
+        if PUBLISHED_MAP in layer.written.origins and isinstance(written.value(BORDERS), dict):
+            from sim.scenario.published_map import apply_published_map  # deferred: imports NumPy and Shapely
+
+            return apply_published_map(written, layer.written.origins[PUBLISHED_MAP][0], newer)
+        if any(cut.path in (BORDERS, BORDERS[:1]) for cut in layer.cuts):
+            break
+    return []
 
 
 def _told(faults: Iterable[Diagnostic], layers: tuple[Layer, ...]) -> tuple[Diagnostic, ...]:

@@ -5,7 +5,6 @@ from datetime import date
 import pytest
 import yaml
 
-from sim.authoring.table_import.country_names import state_named
 from sim.authoring.table_import.world import Tables, files_of
 from sim.cli import main
 from sim.engine.run import Run
@@ -13,6 +12,7 @@ from sim.lint.check import report
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
+from sim.utils.countries.country_names import state_named
 
 FOUR = "iso3\nRUS\nARM\nKAZ\nUZB\n"
 

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from sim.authoring.table_import.known_states import known_states
 from sim.cli import main
 from sim.engine.run import Run
 from sim.lint.check import report
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.schema import Scenario
+from sim.utils.countries.known_states import known_states
 
 # As the Correlates of War write them: state system with capabilities, dyads with similarity and trade, alliances by member.
 STATES = """\

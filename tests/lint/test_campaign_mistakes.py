@@ -85,6 +85,7 @@ def redraw(world: Path, swapped: bool = False, **properties) -> None:
         ({"swapped": True, "within": None}, "swapped-coordinates", "longitude, then latitude"),
         ({"within": ["Germany"]}, "unknown-land", "write DEU"),
         ({"id": "GDR"}, "no-land", "if the outline GDR is meant for DDR"),
+        ({"id": None, "within": None, "name": "Gaul"}, "bad-border", "the id of its state"),
         ({"id": None}, "bad-border", '"properties"'),
     ],
 )

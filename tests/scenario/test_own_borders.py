@@ -15,8 +15,11 @@ from sim.gui.kit import scenes, shapes
 from sim.gui.map.atlas import SEA, atlas
 from sim.gui.map.marker_anchors import land_at
 from sim.gui.map.territory import Territory
+from sim.scenario.feature_matching import StateMatcher
 from sim.scenario.load import examine, examine_text, load, load_text
+from sim.scenario.outline_shapes import land_of
 from sim.scenario.reader import pictures
+from sim.scenario.reader.geojson import Feature
 
 WORLD = """format: 3
 id: two
@@ -45,6 +48,7 @@ bookmarks:
     seats:
       DDR: {line: Hold on, aims: {stay: {title: Stay, day: 1990-12-01, condition: "member(DDR, PACT)", won: In, lost: Out}}}
 """
+NAMES_THE_MAP = "map: {borders: borders.geojson}\n"
 BERLIN, BONN, POZNAN = (13.4, 52.5), (7.1, 50.7), (16.9, 52.4)
 
 
@@ -117,7 +121,7 @@ def test_the_cut_atlas_has_each_border_once_with_the_right_sides(tmp_path):
     ("second", "key", "words"),
     [
         (feature(box(9, 51, 12, 53), id="MID"), "overlapping-borders", "overlaps DDR"),
-        (feature([[6, 49], [9, 52], [9, 49], [6, 52]], id="BOW"), "bad-border", "self-intersection at 7.5 50.5"),
+        (feature([[6, 49], [7, 50], [8, 51]], id="LINE"), "bad-border", "enclose no area"),
         (feature(box(-40, 30, -39, 31), id="SEA"), "bad-border", "encloses no land"),
         (feature(box(1e6, 6e6, 2e6, 7e6), id="METRES"), "bad-border", "WGS 84"),
         (feature(box(6, 49, 7, 50), id="W", name="West\0"), "bad-border", "U+0000"),
@@ -130,6 +134,89 @@ def test_the_cut_atlas_has_each_border_once_with_the_right_sides(tmp_path):
 def test_a_bad_feature_is_reported_at_its_line(tmp_path, second, key, words):
     assert errors(write(tmp_path, EAST, second)) == [(key, "borders.geojson", 3)]
     assert words in examine(tmp_path).faults[0].render()
+
+
+def test_outlines_are_repaired_with_a_warning_only_where_the_repair_is_a_guess(tmp_path):
+    inlet = [[16, 51], [20, 51], [20, 53], [18.00002, 53], [18.00002, 52], [18.00001, 52], [18.00001, 53], [16, 53]]
+    write(tmp_path, feature(inlet, id="DDR"), feature([[6, 49], [9, 52], [9, 49], [6, 52]], id="BOW", within="DEU"))
+    (warning,) = load(tmp_path).warnings
+    assert "self-intersection at 7.5 50.5" in warning.message and warning.place.line == 3
+    assert owners_at(tmp_path, POZNAN, BONN, (8.8, 50.5)) == ["DDR", "BOW", "BOW"]
+
+
+@pytest.mark.parametrize(("west", "east"), [(170, -160), (-160, 170), (170, 200), (-190, -160)])
+def test_an_outline_crosses_the_180th_meridian_the_short_way(tmp_path, west, east):
+    write(tmp_path, feature(box(west, 60, east, 71), id="DDR"))
+    assert owners_at(tmp_path, (172, 67), (184, 67), (-163, 65.3), (-105, 63)) == ["DDR", "DDR", "DDR", "CAN"]
+
+
+COARSE_EAST = [[11, 50.4], [12.3, 50.4], [14.8, 51.1], [14.5, 52.5], [14, 52.9], [14.1, 53.6], [13, 54.2], [11, 53.8]]
+BALTIC_COAST, RUEGEN, ODER, KIEL = (11.8, 54.08), (13.4, 54.42), (14.25, 53.3), (10.0, 54.25)
+
+
+@pytest.mark.parametrize("properties", [{"id": "DDR", "within": "DEU"}, {"NAME": "East Germany"}])
+def test_a_coarse_outline_takes_the_strips_along_its_coast_and_border_but_not_its_hole(tmp_path, properties):
+    east = feature(COARSE_EAST, **properties)
+    east["geometry"]["coordinates"].append(box(13.1, 52.4, 13.35, 52.6))
+    assert owners_at(write(tmp_path, east), BALTIC_COAST, RUEGEN, ODER, KIEL, (13.2, 52.5)) == ["DDR"] * 3 + ["DEU"] * 2
+
+
+@pytest.mark.parametrize(
+    "properties",
+    [{"NAME": "EAST GERMANY", "id": 7}, {"cntry_name": "German Democratic Republic"}, {"ISO_A3": "-99", "ADM0_A3": "DDR"},
+     {"gwcode": 265.0}, {"NAME": "Saxony", "SUBJECTO": "GDR"}],
+)  # fmt: skip
+def test_a_published_feature_is_matched_by_name_or_code_and_the_rest_get_one_note(tmp_path, properties):
+    others = feature(box(0, 45, 4, 48), NAME="Gaul"), feature(box(20, 0, 21, 1), NAME=None), {"geometry": None}
+    loaded = load(write(tmp_path, feature(COARSE_EAST, **properties), *others))
+    assert loaded.written.notes == ("map.borders: 1 of 3 features are used; land goes to DDR; skipped: Gaul",)
+    assert not loaded.warnings and owners_at(tmp_path, BERLIN, BONN, (2, 47)) == ["DDR", "DEU", "FRA"]
+
+
+def coarse(piece, **properties):
+    """A country as a small-scale map would show it, spilling over its borders and straits."""
+    shape = land_of(atlas().place(piece)).buffer(0.1).simplify(0.12)
+    return {"properties": properties, "geometry": shape.__geo_interface__}
+
+
+def test_whole_countries_of_a_published_map_keep_their_ids_and_take_no_slivers(tmp_path):
+    entry = load(write(tmp_path, *(coarse(piece, NAME="East Germany") for piece in ("CZE", "SVK", "TUR")))).scenario.map
+    assert entry.shown_as == {"DDR": ["CZE", "SVK", "TUR"]} and not entry.borders
+
+
+def test_a_mod_matches_a_published_map_to_inherited_states_and_can_draw_over_it(tmp_path):
+    city = feature(box(13, 52.2, 13.8, 52.8), id="CITY", within="DEU")
+    write(
+        tmp_path,
+        feature(COARSE_EAST, NAME="GDR"),
+        city,
+        world="format: 3\nid: mod\ntitle: Mod\nextends: base.yaml\n" + NAMES_THE_MAP,
+    )
+    (tmp_path / "base.yaml").write_text(WORLD.replace(NAMES_THE_MAP, ""))
+    assert owners_at(tmp_path, BERLIN, BALTIC_COAST, BONN) == ["CITY", "DDR", "DEU"]
+    packed = pack_world(str(tmp_path), tmp_path / "mod.article4world")
+    saved = GameStart(Setup(str(tmp_path))).scenario_text.decode()
+    assert load(packed.file).scenario.map == load(tmp_path).scenario.map == load_text(saved).scenario.map
+
+
+def test_a_former_name_goes_to_the_former_state():
+    matcher = StateMatcher({"RUS": ("Russia",), "SUN": ("Soviet Union",)})
+    features = (Feature(None, (("name", name),), "", None) for name in ("USSR", "Russian Federation", "Belarus"))
+    assert list(map(matcher.state_of, features)) == ["SUN", "RUS", None]
+
+
+@pytest.mark.parametrize(
+    ("one", "words"),
+    [
+        (feature(COARSE_EAST, NAME="Gaul"), "the file has Gaul"),
+        (feature(COARSE_EAST, NAME="GDR"), "different years"),
+        (feature(box(1e6, 6e6, 2e6, 7e6), NAME="GDR"), "WGS 84"),
+        ({"properties": {"NAME": "GDR"}, "geometry": {"type": "LineString"}}, "no polygons"),
+    ],
+)
+def test_an_unsuitable_published_map_gets_one_message(tmp_path, one, words):
+    (fault,) = examine(write(tmp_path, one, one)).faults
+    assert words in fault.render()
 
 
 def test_neighbours_may_share_a_border_and_overlap_at_sea(tmp_path):

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from sim.authoring.table_import.codes import normal_code
 from sim.authoring.table_import.columns import YEAR, DateColumns, flag, rows_text, year_of
 from sim.authoring.table_import.headings import CODES, NAMES
-from sim.authoring.table_import.known_states import Period
 from sim.authoring.table_import.lifetimes import join_periods, overlaps
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.pairs import SIDES
 from sim.authoring.table_import.states import Membership, States
+from sim.utils.countries.known_states import Period
 from sim.utils.recognised_words import recognised
 from sim.utils.tables.cells import is_nothing
 from sim.utils.tables.table import Row, Table

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from datetime import date
 
 from sim.authoring.table_import.columns import flag, year_of
-from sim.authoring.table_import.known_states import Period, known_states
 from sim.authoring.table_import.lifetimes import join_periods
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.states import States
+from sim.utils.countries.known_states import Period, known_states
 from sim.utils.tables.table import Row, Table
 
 CONTIGUITY = ("conttype", "contig", "contiguous", "contiguity", "land_border", "border", "neighbours", "neighbors")

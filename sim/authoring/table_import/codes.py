@@ -10,9 +10,9 @@ import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
 
 from sim.authoring.table_import.columns import rows_text
-from sim.authoring.table_import.country_names import is_not_a_state, state_named
-from sim.authoring.table_import.known_states import CONTINUED_BY, ids_by, known_states
 from sim.scenario.errors import did_you_mean
+from sim.utils.countries.country_names import is_not_a_state, state_named
+from sim.utils.countries.known_states import CONTINUED_BY, ids_by, known_states
 from sim.utils.tables.cells import is_nothing
 from sim.utils.tables.table import Row, Table, quoted
 

@@ -6,11 +6,11 @@ from difflib import get_close_matches
 
 from sim.authoring.table_import.codes import MANY_STATES, look_up, normal_code, system_of
 from sim.authoring.table_import.columns import DateColumns, ascii_id, rows_text, year_of
-from sim.authoring.table_import.country_names import is_not_a_state, state_named
 from sim.authoring.table_import.headings import BEGINS, CODES, ENDS, NAMES, PLACE
-from sim.authoring.table_import.known_states import Period, known_states, name_in
 from sim.authoring.table_import.layouts import Layout
 from sim.scenario.errors import ID_RULE, did_you_mean
+from sim.utils.countries.country_names import is_not_a_state, state_named
+from sim.utils.countries.known_states import Period, known_states, name_in
 from sim.utils.tables.cells import is_nothing
 from sim.utils.tables.table import Row, Table, TableError, plain, quoted
 

@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from sim.authoring.table_import.columns import DateColumns, year_of
 from sim.authoring.table_import.headings import BEGINS, ENDS
-from sim.authoring.table_import.known_states import ALWAYS, CONTINUED_BY, Period, known_states
 from sim.authoring.table_import.layouts import Layout
 from sim.authoring.table_import.notes import Notes
+from sim.utils.countries.known_states import ALWAYS, CONTINUED_BY, Period, known_states
 from sim.utils.tables.table import Row, Table
 
 AROUND = 10

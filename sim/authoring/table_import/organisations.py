@@ -6,12 +6,12 @@ from typing import Any
 
 from sim.authoring.table_import.alliances import Pact, default_pact, read_pacts
 from sim.authoring.table_import.columns import ascii_id
-from sim.authoring.table_import.known_states import Period
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.quantities import is_assumed
 from sim.authoring.table_import.series import at
 from sim.authoring.table_import.states import States
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
+from sim.utils.countries.known_states import Period
 from sim.utils.tables.table import Table
 
 MOST = 12

@@ -6,13 +6,13 @@ from typing import Any
 from sim.authoring.table_import.columns import quantity_columns, read_quantity, rows_text, year_of
 from sim.authoring.table_import.headings import CONSTANT_PRICES, QUANTITIES
 from sim.authoring.table_import.identities import label_of
-from sim.authoring.table_import.known_states import Period, known_states
 from sim.authoring.table_import.layouts import Layout
 from sim.authoring.table_import.lifetimes import Life
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.series import Dated, Figures, at, series_of
 from sim.authoring.table_import.unions import add_parts, note_other_half, rows_of_parts
 from sim.authoring.table_import.units import UNIT_NAMES, check_unit, inferred_unit
+from sim.utils.countries.known_states import Period, known_states
 from sim.utils.tables.table import Row, Table, quoted
 
 PEOPLE, WEALTH, SOLDIERS = 10_000_000, 5_000, 0.004

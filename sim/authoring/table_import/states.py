@@ -9,12 +9,12 @@ from sim.authoring.table_import.codes import Codes
 from sim.authoring.table_import.columns import DateColumns, rows_text, year_of
 from sim.authoring.table_import.headings import BEGINS, MEMBER_SINCE, MEMBER_UNTIL, NAMES, PLACE
 from sim.authoring.table_import.identities import rows_by_state
-from sim.authoring.table_import.known_states import CONTINUED_BY, Period, known_states, name_in
 from sim.authoring.table_import.layouts import Layout, layout_of
 from sim.authoring.table_import.lifetimes import Life, lives_of
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.quantities import fill_in, series_by_state
 from sim.authoring.table_import.unions import parts_in, restore_predecessors
+from sim.utils.countries.known_states import CONTINUED_BY, Period, known_states, name_in
 from sim.utils.tables.cells import Unclear, decimal_mark, is_nothing, number
 from sim.utils.tables.table import Row, Table, quoted
 

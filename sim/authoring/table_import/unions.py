@@ -10,10 +10,10 @@ from typing import NamedTuple
 
 from sim.authoring.table_import.columns import year_of
 from sim.authoring.table_import.identities import names_former_state
-from sim.authoring.table_import.known_states import CONTINUED_BY, Period, known_states, name_in
 from sim.authoring.table_import.lifetimes import AROUND, Life, overlaps
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.series import Dated, Figures, at
+from sim.utils.countries.known_states import CONTINUED_BY, Period, known_states, name_in
 from sim.utils.tables.table import Row, Table
 
 

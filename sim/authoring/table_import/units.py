@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from statistics import median
 
 from sim.authoring.table_import.columns import read_numbers, split_heading, year_of
-from sim.authoring.table_import.known_states import known_states
 from sim.authoring.table_import.series import Figures
+from sim.utils.countries.known_states import known_states
 from sim.utils.tables.table import Row, Table
 
 UNIT_NAMES = {1.0: "units", 1e3: "thousands", 1e6: "millions", 1e9: "billions", 1e12: "trillions"}

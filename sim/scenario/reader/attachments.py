@@ -11,10 +11,12 @@ from sim.scenario.reader import pictures
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.geojson import in_parts, read_borders
 from sim.scenario.reader.svg import rasterised
-from sim.scenario.reader.text_files import MAX_BYTES, bytes_of
+from sim.scenario.reader.text_files import MAX_BYTES
 from sim.scenario.reader.zip_archive import DEEPEST, NOT_IN_NAMES
 
 BORDERS = ("map", "borders")
+PUBLISHED_MAP = (*BORDERS, "")
+"""The key among the origins of a published map, which waits there until the inherited states are known."""
 BORDER_ENDINGS = (".geojson", ".json")
 _FILE_NAME = re.compile(r"[^<>\n]*\.[A-Za-z]{2,7}")
 Origins = dict[KeyPath, tuple[Document, KeyPath]]
@@ -49,9 +51,10 @@ def embed_files(data: dict[str, Any], origins: Origins, folder: Path | None) -> 
             endings = BORDER_ENDINGS if path == BORDERS else (*pictures.ENDINGS, *([".svg"] if path[-1] == "picture" else []))
             file = _located(name, folder, endings)
             if path == BORDERS:
-                features, faults = read_borders(str(file), bytes_of(file, str(file)))
+                features, published, faults = read_borders(file)
                 holder[path[-1]] = {piece: dict(document.data) for piece, document in features.items()}
                 origins |= {(*path, piece): (document, (*path, piece)) for piece, document in features.items()}
+                origins |= {PUBLISHED_MAP: (published, PUBLISHED_MAP)} if published else {}
                 yield from faults
             else:
                 holder[path[-1]], document = _picture(

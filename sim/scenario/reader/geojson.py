@@ -1,20 +1,28 @@
-"""Read a scenario's own borders from GeoJSON (RFC 7946) into the entries of `map.borders`.
+"""Read a scenario's borders from GeoJSON (RFC 7946).
 
-Only the structure is checked here. Whether outlines are valid and disjoint is checked in `sim.scenario.validation.check_borders`.
+Features that the author drew become entries of `map.borders`. Those of a published map are kept for `sim.scenario.published_map`.
+Only the structure is checked here; outlines are repaired in `sim.scenario.outline_shapes`.
 """
 
 import json
 import re
+from bisect import bisect_right
+from dataclasses import replace
 from functools import lru_cache
 from itertools import islice
-from typing import Any
+from pathlib import Path
+from typing import Any, NamedTuple
 
-from sim.scenario.errors import ID_RULE, Diagnostic, ScenarioError, Source, quote
+from sim.scenario.errors import ID_RULE, Diagnostic, ScenarioError, Source, SourceLocation, quote
 from sim.scenario.reader.document import Document
-from sim.scenario.reader.text_files import FORBIDDEN, MAX_FAULTS, decoded, source_of
+from sim.scenario.reader.text_files import FORBIDDEN, MAX_FAULTS, bytes_of, decoded
 
-WEST, EAST, POLE = -180, 191, 90
-"""The limits of coordinates in degrees. Longitudes may continue past 180 to the Bering Strait, where the map is cut."""
+TURN, POLE = 360, 90
+"""The limits of coordinates in degrees. Longitudes may continue past 180, as on maps centred on the Pacific."""
+MAX_MAP_BYTES = 16_000_000
+"""The largest file, which leaves room for the rest of a packed scenario."""
+MANY_COUNTRIES = 20
+"""A file with this many country codes as ids is taken as a published map."""
 PART = 50_000
 """Long embedded values are split into parts of this many characters, to stay below the YAML reader's limit for one value."""
 _ID = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
@@ -26,35 +34,120 @@ class InvalidFeature(ValueError):
     """A feature cannot be used. The arguments are the cause and the remedy."""
 
 
+class NotOnEarth(InvalidFeature):
+    """A feature's coordinates are not degrees, which usually holds for the whole file."""
+
+
+class Feature(NamedTuple):
+    """A feature of a published map. Its properties have lower-case keys, and its outline is well-known text."""
+
+    id: str | None
+    properties: tuple[tuple[str, str], ...]
+    outline: str
+    place: SourceLocation
+
+
+class Borders(NamedTuple):
+    """The content of a GeoJSON file."""
+
+    drawn: dict[str, Document]
+    """By id, a document for each drawn feature, whose data is its entry and whose location is the feature's."""
+    published: Document | None
+    """A document whose data is a tuple of the other features, if there are any."""
+    faults: tuple[Diagnostic, ...]
+
+
 def in_parts(text: str) -> list[str]:
     """Split a long text into parts of at most `PART` characters."""
     return [text[start : start + PART] for start in range(0, len(text), PART)]
 
 
+def read_borders(file: Path) -> Borders:
+    """Return the usable features of a file and the errors of the others. Raises ScenarioError if it is not GeoJSON."""
+    try:
+        return _parsed(str(file), bytes_of(file, str(file), MAX_MAP_BYTES))
+    except ScenarioError as error:
+        remedy = "use a less detailed edition of the map, such as 1:50 million, or simplify it in a GIS"
+        raise ScenarioError(
+            [replace(one, suggestion=remedy) if one.key == "too-large" else one for one in error.faults]
+        ) from None
+
+
 @lru_cache(maxsize=8)  # equal content must give the same documents, which key the cache of loaded scenarios
-def read_borders(name: str, content: bytes) -> tuple[dict[str, Document], tuple[Diagnostic, ...]]:
-    """Parse a GeoJSON file.
-
-    Returns:
-        By id, a document for each usable feature, whose data is its entry and whose location is the feature's; and the errors.
-
-    Raises:
-        ScenarioError: The file is not GeoJSON.
-    """
-    source = source_of(name, decoded(content, name))
-    found: dict[str, Document] = {}
+def _parsed(name: str, content: bytes) -> Borders:
+    source = Source(name, decoded(content, name))
+    features = [(offset, feature, _properties(feature)) for offset, feature in _features(source)]
+    is_published = _is_published([properties for _, _, properties in features])
+    line_starts = [0, *(found.end() for found in re.finditer(r"\r\n?|\n", source.text))]
+    drawn: dict[str, Document] = {}
+    published: list[Feature] = []
     faults: list[Diagnostic] = []
-    for offset, feature in _features(source):
-        place = source.place_at(offset)
+    for offset, feature, properties in features:
+        line = bisect_right(line_starts, offset)
+        place = SourceLocation(name, line, offset - line_starts[line - 1] + 1)
         try:
-            piece, entry = _entry(feature)
-            if piece in found:
-                first = found[piece].place(()).line
+            if not isinstance(feature, dict):
+                raise InvalidFeature(
+                    "a feature must be an object", 'write {"type": "Feature", "properties": ..., "geometry": ...}'
+                )
+            if is_published and not _is_drawn(properties):
+                if outline := _well_known_text("this feature", feature.get("geometry")):
+                    published.append(Feature(_id(properties), _texts(properties), outline, place))
+                continue
+            piece, entry = _entry(properties, feature.get("geometry"))
+            if piece in drawn:
+                first = drawn[piece].place(()).line
                 raise InvalidFeature(f"the id {piece} is already used in line {first}", "join the two into one MultiPolygon")
-            found[piece] = Document(entry, {(): place}, source.lines, {})
+            drawn[piece] = Document(entry, {(): place}, source.lines, {})
         except InvalidFeature as error:
             faults.append(source.fault("bad-border", place, *error.args))
-    return found, tuple(faults[:MAX_FAULTS])
+            if isinstance(error, NotOnEarth):
+                break
+    if not (drawn or published or faults):
+        remedy = "use a map of the countries' areas, not of their boundary lines or capitals"
+        faults.append(source.fault("bad-border", source.place_at(0), "the file has no polygons", remedy))
+    whole = Document(tuple(published), {(): source.place_at(0)}, source.lines, {}) if published and not faults else None
+    return Borders(drawn, whole, tuple(faults[:MAX_FAULTS]))
+
+
+def _properties(feature: Any) -> dict[str, Any]:
+    """Return a feature's id and the properties that have a value, by lower-case key."""
+    if not isinstance(feature, dict):
+        return {}
+    written = feature.get("properties")
+    given = [("id", feature.get("id")), *(written.items() if isinstance(written, dict) else ())]
+    return {key.strip().lower(): value for key, value in given if value not in (None, "")}
+
+
+def _texts(properties: dict[str, Any]) -> tuple[tuple[str, str], ...]:
+    """Return the texts and numbers among some properties as printable text, including names by language."""
+    pairs = ((key, one) for key, value in properties.items() for one in (value.values() if isinstance(value, dict) else [value]))
+    texts = ((key, str(one).removesuffix(".0")) for key, one in pairs if isinstance(one, str | int | float))
+    return tuple((key, "".join(filter(str.isprintable, " ".join(text.split())))) for key, text in texts)
+
+
+def _id(properties: dict[str, Any]) -> str | None:
+    id = properties.get("id")
+    return id if isinstance(id, str) and _ID.fullmatch(id) else None
+
+
+def _is_drawn(properties: dict[str, Any]) -> bool:
+    """Return whether a feature has properties that only a scenario's author would give it."""
+    return "within" in properties or ("owner" in properties and _id(properties) is not None)
+
+
+def _is_published(features: list[dict[str, Any]]) -> bool:
+    """Return whether a file, given the properties of its features, was made without a scenario in mind."""
+    others = [properties for properties in features if not _is_drawn(properties)]
+    without_id = [properties for properties in others if _id(properties) is None]
+    if any(properties.keys() - {"id"} for properties in without_id):
+        return True
+    if len(others) < MANY_COUNTRIES:
+        return False
+    from sim.utils.countries.known_states import ids_by  # deferred: slow to load
+
+    codes = ids_by("id") | ids_by("iso2")
+    return max(len(without_id), sum(str(one.get("id")).casefold() in codes for one in others)) >= MANY_COUNTRIES
 
 
 def _features(source: Source) -> list[tuple[int, Any]]:
@@ -69,7 +162,7 @@ def _features(source: Source) -> list[tuple[int, Any]]:
         return [(0, whole)]
     features = whole.get("features") if isinstance(whole, dict) else None
     if not isinstance(features, list) or not features:
-        remedy = "save the borders as a GeoJSON FeatureCollection of polygons"
+        remedy = "save the borders as a GeoJSON FeatureCollection of polygons; a GIS converts TopoJSON and other formats"
         raise ScenarioError([source.fault("bad-border", source.place_at(0), "the file has no list of `features`", remedy)])
     return list(zip(_offsets(source.text, features), features, strict=True))
 
@@ -88,15 +181,10 @@ def _offsets(text: str, features: list[Any]) -> list[int]:
     return [0] * len(features)
 
 
-def _entry(feature: Any) -> tuple[str, dict[str, Any]]:
-    """Return a feature's id and its entry. Properties that other programs add are ignored. Raises InvalidFeature."""
-    if not isinstance(feature, dict):
-        raise InvalidFeature("a feature must be an object", 'write {"type": "Feature", "properties": ..., "geometry": ...}')
-    written = feature.get("properties")
-    given = written.items() if isinstance(written, dict) else ()
-    properties = {key.strip().lower(): value for key, value in given if value not in (None, "")}
-    piece = properties.get("id", feature.get("id"))
-    if not isinstance(piece, str) or not _ID.fullmatch(piece):
+def _entry(properties: dict[str, Any], geometry: Any) -> tuple[str, dict[str, Any]]:
+    """Return a drawn feature's id and its entry. Properties that other programs add are ignored. Raises InvalidFeature."""
+    piece = properties.get("id")
+    if piece is None or _id(properties) is None:
         cause = "this feature has no id" if piece is None else f"{quote(piece)} is not an id: {ID_RULE}"
         raise InvalidFeature(cause, 'give it "properties": {"id": "DDR"}')
     entry = {key: properties[key] for key in ("name", "owner", "within") if key in properties}
@@ -108,30 +196,36 @@ def _entry(feature: Any) -> tuple[str, dict[str, Any]]:
             )
     if isinstance(entry.get("within"), str):  # the attribute table of a GIS holds no lists
         entry["within"] = entry["within"].replace(",", " ").split()
-    return piece, entry | {"outline": in_parts(_well_known_text(piece, feature.get("geometry")))}
+    outline = _well_known_text(piece, geometry)
+    if not outline:
+        kind = geometry.get("type") if isinstance(geometry, dict) else None
+        found = "no geometry" if kind is None else f"a geometry of type {quote(kind)} that encloses no area"
+        raise InvalidFeature(f"{piece} has {found}", "draw it as a Polygon or a MultiPolygon of at least three different points")
+    return piece, entry | {"outline": in_parts(outline)}
 
 
 def _well_known_text(piece: str, geometry: Any) -> str:
-    """Convert a Polygon or MultiPolygon to well-known text. Raises InvalidFeature."""
-    kind = geometry.get("type") if isinstance(geometry, dict) else None
-    if kind not in ("Polygon", "MultiPolygon"):
-        found = "no geometry" if kind is None else f"a geometry of type {quote(kind)}"
-        raise InvalidFeature(f"{piece} has {found}", "draw it as a Polygon or a MultiPolygon")
-    polygons = [geometry.get("coordinates")] if kind == "Polygon" else geometry.get("coordinates")
-    parts = (", ".join(_ring(piece, ring) for ring in _items(piece, polygon)) for polygon in _items(piece, polygons))
-    return f"MULTIPOLYGON ({', '.join(f'({part})' for part in parts)})"
+    """Convert the polygons of a geometry to well-known text, or "" if it has none. Raises InvalidFeature."""
+    members = geometry.get("geometries") if isinstance(geometry, dict) else None
+    polygons = []
+    for one in members if isinstance(members, list) else [geometry]:
+        if isinstance(one, dict) and one.get("type") in ("Polygon", "MultiPolygon"):
+            polygons += [one.get("coordinates")] if one["type"] == "Polygon" else _items(piece, one.get("coordinates"))
+    ringed = ([_ring(piece, ring) for ring in _items(piece, polygon)] for polygon in polygons)
+    parts = [f"({', '.join(filter(None, rings))})" for rings in ringed if rings and rings[0]]
+    return f"MULTIPOLYGON ({', '.join(parts)})" if parts else ""
 
 
 def _items(piece: str, value: Any) -> list[Any]:
-    """Return a value that must be a list with items. Raises InvalidFeature."""
-    if not isinstance(value, list) or not value:
+    """Return a value that must be a list. Raises InvalidFeature."""
+    if not isinstance(value, list):
         remedy = "a Polygon is a list of rings, each a list of points: [[[10, 50], [15, 50], [15, 54], [10, 50]]]"
-        raise InvalidFeature(f"the coordinates of {piece} are empty or nested wrongly", remedy)
+        raise InvalidFeature(f"the coordinates of {piece} are missing or nested wrongly", remedy)
     return value
 
 
 def _ring(piece: str, ring: Any) -> str:
-    """Convert a ring to well-known text, closing it if necessary. Heights are dropped. Raises InvalidFeature."""
+    """Convert a ring to closed well-known text without heights, or "" if it has under three points. Raises InvalidFeature."""
     points = []
     for point in _items(piece, ring):
         pair = _items(piece, point)[:2]
@@ -139,10 +233,10 @@ def _ring(piece: str, ring: Any) -> str:
             raise InvalidFeature(
                 f"{piece} has the point {quote(json.dumps(point))}", "a point is two numbers, such as [13.4, 52.5]"
             )
-        if not (WEST <= pair[0] <= EAST and abs(pair[1]) <= POLE):
+        if not (abs(round(pair[0], 4)) <= TURN and abs(round(pair[1], 4)) <= POLE):
             remedy = "write longitude, then latitude, in degrees; in a GIS, export with the reference system WGS 84 (EPSG:4326)"
-            raise InvalidFeature(f"the point {quote(json.dumps(pair))} of {piece} is not on Earth", remedy)
+            raise NotOnEarth(f"the point {quote(json.dumps(pair))} of {piece} is not on Earth", remedy)
         points.append(f"{round(pair[0], 4):.10g} {round(pair[1], 4):.10g}")
     if len(set(points)) < 3:
-        raise InvalidFeature(f"a ring of {piece} has fewer than three different points", "add points, or delete the ring")
+        return ""
     return f"({', '.join(points if points[0] == points[-1] else [*points, points[0]])})"

@@ -33,7 +33,7 @@ def rasterised(svg: bytes | str) -> bytes:
     if "viewBox" in root.attrib:  # resvg would round a size such as 1.9 by 1 to whole pixels before scaling it
         root.attrib |= {"width": str(width), "height": str(height), "preserveAspectRatio": "none"}
     try:
-        picture = resvg_py.svg_to_bytes(
+        return resvg_py.svg_to_bytes(
             svg_string=ElementTree.tostring(root, encoding="unicode"),
             width=width,
             height=height,
@@ -45,7 +45,6 @@ def rasterised(svg: bytes | str) -> bytes:
         )
     except ValueError as error:
         raise InvalidPicture(f"the SVG cannot be drawn ({error})", EXPORT_AGAIN) from None
-    return bytes(picture)
 
 
 def _checked(svg: bytes | str) -> ElementTree.Element:

@@ -13,8 +13,8 @@ MAX_LINES = 200_000
 MAX_FAULTS = 100
 
 
-def bytes_of(path: Path, name: str) -> bytes:
-    """Read a regular file of at most `MAX_BYTES`. Raises ScenarioError otherwise.
+def bytes_of(path: Path, name: str, limit: int = MAX_BYTES) -> bytes:
+    """Read a regular file of at most `limit` bytes. Raises ScenarioError otherwise.
 
     Text that begins with a byte-order mark, as Notepad and PowerShell write it, is returned as plain UTF-8.
     """
@@ -23,17 +23,17 @@ def bytes_of(path: Path, name: str) -> bytes:
         if not stat.S_ISREG(status.st_mode):
             kind = "a directory" if stat.S_ISDIR(status.st_mode) else "not a regular file"
             raise ScenarioError([Diagnostic("error", "not-a-file", None, f"{name} is {kind}")])
-        if status.st_size > MAX_BYTES:
-            raise ScenarioError([_too_large(name)])
+        if status.st_size > limit:
+            raise ScenarioError([_too_large(name, f"{limit // 1_000_000} MB")])
         with path.open("rb") as file:
-            content = file.read(MAX_BYTES + 1)
+            content = file.read(limit + 1)
     except FileNotFoundError:
         raise ScenarioError([_missing(path, name)]) from None
     except (OSError, ValueError) as error:
         reason = getattr(error, "strerror", None) or str(error)
         raise ScenarioError([Diagnostic("error", "unreadable-file", None, f"cannot read {name}: {reason}")]) from None
-    if len(content) > MAX_BYTES:
-        raise ScenarioError([_too_large(name)])
+    if len(content) > limit:
+        raise ScenarioError([_too_large(name, f"{limit // 1_000_000} MB")])
     mark, encoding = encoding_of(content)
     if encoding == "utf-8":
         return content[len(mark) :]

@@ -13,7 +13,8 @@ def check_borders(review: ValidationContext) -> None:
     if not regions:
         return
     from sim.scenario.atlas import shipped_atlas  # deferred: these import NumPy and Shapely, and few scenarios need them
-    from sim.scenario.border_cutting import cut, invalidity
+    from sim.scenario.border_cutting import cut
+    from sim.scenario.outline_shapes import invalidity, self_crossing
 
     known, usable = {*shipped_atlas().pieces, *shipped_atlas().owners}, []
     called = {
@@ -22,13 +23,16 @@ def check_borders(review: ValidationContext) -> None:
     for region in regions:
         path, before = ("map", "borders", region.id), len(review.faults)
         if reason := invalidity(region.outline):
-            review.error("bad-border", path, f"the outline is invalid: {reason}", "redraw it so that it never crosses itself")
+            review.error("bad-border", path, f"the outline is invalid: {reason}", "redraw it as a polygon, in degrees")
         for name in region.within:
             if name not in known:
                 hint = called.get(name.casefold()) or did_you_mean(name, known) or "the guide lists the pieces of the map"
                 review.error("unknown-land", path, f"`within` names {quote(name)}, which the shipped map lacks", hint)
         if len(review.faults) == before:
             usable.append(region)
+            if crossing := self_crossing(region.outline):
+                hint = "look at the result on the map, or redraw it so that it never crosses itself"
+                review.warn("bad-border", path, f"the outline was repaired: {crossing}", hint)
     if not usable:
         return
     result = cut(tuple(usable))

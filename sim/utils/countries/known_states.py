@@ -65,7 +65,7 @@ EARLIER_NAMES = {
 @cache
 def known_states() -> dict[str, KnownState]:
     """Return the reference states by id."""
-    text = importlib.resources.files("sim.authoring.table_import").joinpath("states.csv").read_text(encoding="utf-8")
+    text = importlib.resources.files("sim.utils.countries").joinpath("states.csv").read_text(encoding="utf-8")
     return {
         row["id"]: KnownState(
             row["id"], row["cow"], row["abbreviation"], row["name"], row["capital"], float(row["latitude"]),

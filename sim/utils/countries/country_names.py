@@ -10,7 +10,7 @@ from functools import cache
 import pycountry
 from babel import Locale
 
-from sim.authoring.table_import.known_states import EARLIER_NAMES, known_states
+from sim.utils.countries.known_states import EARLIER_NAMES, known_states
 from sim.utils.recognised_words import recognised
 from sim.utils.tables.table import plain
 
@@ -38,18 +38,21 @@ WORLD_BANK_GROUPS = frozenset({
 _GROUP_NAME = re.compile(
     r"^world$|income|european union|euro area|oecd|asia\b|europe\b|saharan|latin america|arab world|^former "
 )
-_ABBREVIATIONS = {"st": "saint", "rep": "republic", "dem": "democratic", "fed": "federal"}
+_ABBREVIATIONS = {
+    "st": "saint", "rep": "republic", "dem": "democratic", "fed": "federal", "n": "north", "s": "south", "is": "islands",
+    "eq": "equatorial", "herz": "herzegovina", "barb": "barbuda", "vin": "vincent", "gren": "grenadines",
+}  # fmt: skip
 _SHARED = frozenset({"congo", "korea", "yemen", "germany", "vietnam", "china", "sudan", "guinea", "palestine", "samoa"})
 """Names whose addition in brackets may change which state is meant."""
 
 
 def state_named(name: str) -> str | None:
     """Return the id of the reference state with a name, or None. `Iran (Persia)` and `Burma/Myanmar` are understood."""
-    id = _ids_by_name().get(_key(name))
+    id = _ids_by_name().get(name_key(name))
     if id is None:
         first, *others = re.split(r"[(/]", name)
-        parts = {_ids_by_name().get(_key(part)) for part in (first, *others)} - {None}
-        id = _ids_by_name().get(_key(first)) if len(parts) == 1 and _key(first) not in _SHARED else None
+        parts = {_ids_by_name().get(name_key(part)) for part in (first, *others)} - {None}
+        id = _ids_by_name().get(name_key(first)) if len(parts) == 1 and name_key(first) not in _SHARED else None
     return id if id in known_states() else None
 
 
@@ -58,11 +61,11 @@ def is_not_a_state(cell: str) -> bool:
     if cell.casefold() in WORLD_BANK_GROUPS or _GROUP_NAME.search(cell.casefold()):
         return True
     country = pycountry.countries.get(alpha_3=cell) or pycountry.countries.get(alpha_2=cell)
-    id = country.alpha_3 if country else _ids_by_name().get(_key(cell))
+    id = country.alpha_3 if country else _ids_by_name().get(name_key(cell))
     return id is not None and id not in known_states()
 
 
-def _key(name: str) -> str:
+def name_key(name: str) -> str:
     """Normalise a name so that `Korea, Rep.` equals `Republic of Korea`."""
     words = plain(re.sub("[.'\u2019]", "", re.sub(r"\.(?=\w\w)", " ", name))).split("_")
     return " ".join(sorted(_ABBREVIATIONS.get(word, word) for word in words if word not in ("the", "of", "and")))
@@ -82,4 +85,4 @@ def _ids_by_name() -> dict[str, str]:
     names += [(name, id) for id, others in OTHER_NAMES.items() for name in others.split("|")]
     names += [(entry[4:], entry[:3]) for entry in recognised("state names")]
     # A plain "Korea" in a table of today means the South; the kingdom is reached by its code.
-    return {_key(name): id for name, id in names} | {"korea": "KOR"}
+    return {name_key(name): id for name, id in names} | {"korea": "KOR"}
