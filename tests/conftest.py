@@ -32,6 +32,14 @@ NEW_OBJECTS = 30_000
 """The number of new objects that triggers a collection between two tests."""
 
 
+@pytest.fixture(autouse=True, scope="session")
+def _no_installed_scenarios(tmp_path_factory):
+    """Keep the developer's own scenarios, settings and saves out of the tests."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("ARTICLE4_HOME", str(tmp_path_factory.mktemp("user")))
+        yield
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection(session):
     """Start each worker's collection at a different file, so that workers reuse each other's cached bytecode.

@@ -29,7 +29,7 @@ from sim.scenario.reader.catalogues import (
     is_usable,
     read_catalogue_file,
 )
-from sim.scenario.reader.discovery import find
+from sim.scenario.reader.discovery import find, path_named
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.strict_yaml import read_text
@@ -86,7 +86,7 @@ def update_scenario_catalogue(scenario: str, language: str, move: bool = False, 
     """
     _check_language(language)
     main = find(scenario)
-    if Path(scenario).is_file() and is_packed(Path(scenario)):
+    if (given := path_named(scenario)).is_file() and is_packed(given):
         raise _refusal("not-a-world", f"{scenario} is a packed scenario, which cannot be changed in place", "unzip it first")
     written, layers = read_with_parents(main)
     if move and read(main).data.get("format") in OLD_FORMATS:

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from sim.scenario.errors import ID_RULE, Diagnostic, ScenarioError, quote
-from sim.scenario.reader.discovery import MAIN_FILE, SCHEMA_FILE, find, scenario_folder
+from sim.scenario.reader.discovery import MAIN_FILE, SCHEMA_FILE, find, path_named, scenario_folder
 from sim.utils.atomic_files import copy_atomically, write_atomically
 
 if TYPE_CHECKING:
@@ -112,6 +112,8 @@ def _within_reach(parent: str) -> tuple[str, dict[Path, Path], "Scenario"]:
     main, home = find(parent).resolve(), scenario_folder().resolve()
     if main.is_relative_to(home):
         return (main.parent.name if main.name == MAIN_FILE else main.stem), {}, without_cards(parent)
+    if path_named(parent) != Path(parent):  # installed, so it needs no copy
+        return parent, {}, without_cards(parent)
     examined = examine(parent)
     if examined.loaded is None:
         raise ScenarioError(examined.faults)

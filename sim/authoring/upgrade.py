@@ -15,7 +15,7 @@ from sim.scenario.migration.upgrade import STEPS as STEPS
 from sim.scenario.migration.upgrade import MigrationStep as MigrationStep
 from sim.scenario.migration.upgrade import format_of as format_of
 from sim.scenario.migration.upgrade import upgrade_texts
-from sim.scenario.reader.discovery import find
+from sim.scenario.reader.discovery import find, path_named
 from sim.scenario.reader.formats import FORMAT
 from sim.scenario.reader.merged_source import included_files
 from sim.scenario.reader.strict_yaml import read
@@ -48,7 +48,7 @@ def upgraded(name_or_path: str) -> list[Upgraded]:
     document = read(main)
     if format_of(document) >= FORMAT:
         return []
-    if Path(name_or_path).is_file() and is_packed(Path(name_or_path)):
+    if (given := path_named(name_or_path)).is_file() and is_packed(given):
         message = f"{name_or_path} is a packed scenario, which cannot be changed in place; it loads without an upgrade"
         raise ScenarioError([Diagnostic("error", "not-a-world", None, message, "to edit it, unzip it and upgrade the folder")])
     documents = {main: document} | {path: read(path) for path in included_files(main)}

@@ -29,7 +29,7 @@ class CommandEntry(NamedTuple):
 
 
 COMMANDS: tuple[CommandEntry, ...] = (
-    CommandEntry("scenarios", "scenarios", "List the shipped scenarios."),
+    CommandEntry("scenarios", "scenarios", "List the shipped and installed scenarios."),
     CommandEntry("run", "run", "Run one simulation and print its chronicle."),
     CommandEntry("batch", "batch", "Run many simulations and summarise them with confidence intervals."),
     CommandEntry("merge", "merge", "Merge the partitions of a batch that was run as an array job."),

@@ -28,10 +28,11 @@ def modernise(arguments: Sequence[str]) -> list[str]:
 def _is_value(command: str, word: str) -> bool:
     """Return whether the word after `--uncertain` is its value, even a misspelt one, and not an option or an argument."""
     from sim.scenario.reader.discovery import find_shipped
+    from sim.scenario.reader.installed import installed
 
     parts = [part.strip() for part in word.split(",")]
     if not word or all(part in SOURCES for part in parts):
         return True
-    if word.startswith("-") or os.path.exists(word) or find_shipped(word):
+    if word.startswith("-") or os.path.exists(word) or find_shipped(word) or any(one.id == word for one in installed()):
         return False
     return command not in TAKE_AN_EVENT or any(get_close_matches(part, SOURCES, cutoff=0.75) for part in parts)

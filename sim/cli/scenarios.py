@@ -1,30 +1,55 @@
-"""`article4 scenarios`: list the shipped scenarios."""
+"""`article4 scenarios`: list the shipped and installed scenarios."""
 
+from contextlib import suppress
 from shutil import get_terminal_size
-from textwrap import wrap
-from typing import Annotated, NamedTuple
+from textwrap import indent, wrap
+from typing import TYPE_CHECKING, Annotated, NamedTuple
 
 import typer
 
-from sim.cli.output import WIDE, show, write_json
-from sim.scenario.reader.discovery import shipped
+from sim.cli.output import WIDE, print_notice, show, write_json
+from sim.scenario.errors import ScenarioError
+from sim.scenario.reader.discovery import path_named, shipped
+from sim.scenario.reader.installed import Installed, installed
+
+if TYPE_CHECKING:
+    from sim.scenario.load import Outline
+    from sim.scenario.models.schema import Scenario
 
 INDENT = " " * 4
 NARROWEST = 40
 
 
 def command(as_json: Annotated[bool, typer.Option("--json", help="as JSON")] = False) -> None:
-    """List the shipped scenarios with their span and story."""
-    found = rows()
+    """List the shipped and installed scenarios with their span and story."""
+    found, faults = rows(), []
+    for one in installed():
+        try:
+            found.append(_installed_row(one))
+        except ScenarioError as error:
+            first = next((fault for fault in error.faults if fault.severity == "error"), error.faults[0])
+            faults.append(f"{one.id}  cannot be loaded: {one.path}\n{indent(first.render(), INDENT)}")
     if as_json:
-        write_json([{"id": s.id, "title": s.title, "from": s.first, "to": s.last, "states": s.states} for s in found])
+        write_json(
+            [
+                {"id": s.id, "title": s.title, "from": s.first, "to": s.last, "states": s.states}
+                | ({"path": s.path} if s.path else {})
+                for s in found
+            ]
+        )
+        for fault in faults:
+            print_notice(fault)
         return
     width = max(NARROWEST, get_terminal_size((WIDE, 0)).columns)
     for scenario in found:
         show(f"{scenario.id}  {scenario.first} to {scenario.last}, {len(scenario.states)} states")
-        for text in (scenario.title, scenario.summary):
+        for text in (scenario.title, scenario.summary, scenario.note):
             for line in wrap(" ".join(text.split()), width - len(INDENT)):
                 show(INDENT + line)
+        if scenario.path:
+            show(f"{INDENT}installed: {scenario.path}")
+    for fault in faults:
+        show(fault)
 
 
 class ScenarioRow(NamedTuple):
@@ -36,15 +61,29 @@ class ScenarioRow(NamedTuple):
     first: str
     last: str
     states: list[str]
+    path: str = ""
+    """Where it is installed, unless it is shipped."""
+    note: str = ""
 
 
 def rows() -> list[ScenarioRow]:
     """Return an entry for each shipped scenario."""
     from sim.scenario.load import outlines
 
-    return [
-        ScenarioRow(
-            s.id, s.title["en"], s.summary["en"] if s.summary else "", str(s.span.first), str(s.span.last), list(s.states)
-        )
-        for s in outlines(shipped())
-    ]
+    return [_row(outline) for outline in outlines(shipped())]
+
+
+def _row(scenario: "Outline | Scenario") -> ScenarioRow:
+    title, summary = (text.get("en") or next(iter(text.values())) if text else "" for text in (scenario.title, scenario.summary))
+    return ScenarioRow(scenario.id, title, summary, str(scenario.span.first), str(scenario.span.last), list(scenario.states))
+
+
+def _installed_row(one: Installed) -> ScenarioRow:
+    """Return an installed scenario's entry. Raises ScenarioError if it does not load."""
+    from sim.scenario.load import load_for_runs
+
+    row = _row(load_for_runs(one.path).scenario)._replace(path=str(one.path))
+    with suppress(ScenarioError):
+        if path_named(row.id).resolve() == one.path.resolve():
+            return row
+    return row._replace(note="Another scenario has the same id, so name this one by its path.")

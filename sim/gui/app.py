@@ -43,7 +43,7 @@ from sim.gui.background import drawing_frame, rank_below_drawing  # noqa: E402
 from sim.gui.display import SMALLEST as SMALLEST  # noqa: E402
 from sim.gui.i18n import choose, translate  # noqa: E402
 from sim.gui.kit.core import Ui  # noqa: E402
-from sim.gui.kit.fonts import can_draw  # noqa: E402
+from sim.gui.kit.fonts import can_draw, forget_measurements  # noqa: E402
 from sim.gui.kit.keys import KeyMap, layout_labels  # noqa: E402
 from sim.gui.kit.press_queue import PressQueue  # noqa: E402
 from sim.gui.kit.theme import Theme  # noqa: E402
@@ -54,6 +54,7 @@ from sim.gui.scaling import fit_canvas, fit_theme  # noqa: E402
 from sim.gui.settings import Settings, load_settings, save_settings  # noqa: E402
 from sim.gui.sound import Sounds  # noqa: E402
 from sim.utils.alphabet import ALPHABET  # noqa: E402
+from sim.utils.translation import text_folders  # noqa: E402
 
 
 class Screen(Protocol):
@@ -95,6 +96,9 @@ class App:
         """Whether a paused game computes slow queries while it draws, so that screenshots and tests get complete frames."""
         self.settings = settings if settings is not None else load_settings()
         ALPHABET.limit_to(can_draw)
+        ALPHABET.add_font_folders(text_folders()[:-1])
+        self._fonts: tuple[object, ...] = ()
+        """The added fonts with which the cached texts were measured."""
         choose(self.settings.language, self.settings.scenario_language)
         if headless:
             os.environ["SDL_VIDEODRIVER"] = "dummy"
@@ -192,6 +196,10 @@ class App:
             rank_below_drawing()
         passed = [display.in_pixels(event, self.density) for event in events if not self.own(event)]
         ui = self.ui
+        if self._fonts != ALPHABET.fonts:
+            self._fonts = ALPHABET.fonts
+            forget_measurements()
+            ui.cache.clear()
         ui.begin(passed, now)
         if self.top is not None:
             self.top.draw(ui)

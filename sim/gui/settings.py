@@ -5,12 +5,10 @@ used. Bad settings therefore never stop the game from starting, and nothing in t
 """
 
 import json
-import os
 from contextlib import suppress
 from pathlib import Path
 from typing import Any, Literal
 
-import pygame
 from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_validator
 
 from sim.scenario.errors import did_you_mean, quote
@@ -19,11 +17,11 @@ from sim.utils.escaping import for_terminal
 from sim.utils.input_warnings import warn_about_input
 from sim.utils.text_layout import decode
 from sim.utils.translation import languages
+from sim.utils.user_folder import user_folder
 
 FILE = "settings.json"
 FORMAT = 2
 """The file format number. A higher one was written by a later version."""
-PLACE = "ARTICLE4_HOME"
 """The environment variable that overrides the directory for settings and saves."""
 
 
@@ -89,11 +87,7 @@ def home() -> Path:
     Raises:
         OSError: If the user has no such directory, as in some services and containers.
     """
-    given = os.environ.get(PLACE)
-    try:
-        folder = Path(given or pygame.system.get_pref_path("article4", "article4"))
-    except pygame.error:
-        raise OSError(f"there is no folder for settings and saves: set {PLACE} to one") from None
+    folder = user_folder()
     folder.mkdir(parents=True, exist_ok=True)
     return folder
 

@@ -15,6 +15,7 @@ from typing import Any, Literal, NamedTuple
 from sim.lint.finding import LIKELY, Finding
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.load import ExaminedScenario
+from sim.scenario.merging.extends import folders_of
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import EventEntry, Scenario
@@ -99,6 +100,8 @@ class LintContext:
     """The scenario's own catalogues, without those of its parents."""
     own: MergedSource | None = field(default=None, kw_only=True)
     """What the scenario itself writes."""
+    folders: tuple[Path, ...] = field(default=(), kw_only=True)
+    """The folders of the scenario and its parents."""
     _rows: dict[str, tuple[Instruction, ...]] = field(default_factory=dict)
 
     @classmethod
@@ -107,7 +110,9 @@ class LintContext:
         if examined.scenario is None or examined.written is None:
             return None
         top = examined.layers[-1]
-        return cls(examined.scenario, examined.written, catalogues=top.catalogues, own=top.written)
+        return cls(
+            examined.scenario, examined.written, catalogues=top.catalogues, own=top.written, folders=folders_of(examined.layers)
+        )
 
     @property
     def named(self) -> str:

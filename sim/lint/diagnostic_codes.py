@@ -32,8 +32,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "unknown-scenario",
         "syntax",
-        "there is no such scenario, shipped or as a path",
-        "`article4 scenarios` lists what is shipped",
+        "there is no such scenario, shipped, installed or as a path",
+        "`article4 scenarios` lists them",
     ),
     CodeInfo(
         "not-a-world",
@@ -47,6 +47,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "a table for `article4 new` has a cell, row or heading that cannot be used",
         "see the message for the location",
     ),
+    CodeInfo("ambiguous-scenario", "syntax", "several installed scenarios have this id", "keep one, or change their ids"),
     CodeInfo("no-main-file", "syntax", "the folder has no `scenario.yaml`", "name the main file `scenario.yaml`"),
     CodeInfo("no-scenarios", "syntax", "the shipped scenarios are missing", "reinstall article4"),
     CodeInfo(
@@ -438,6 +439,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("empty-text", "meaning", "a player-facing text is empty, so its button or name would be blank", "write it"),
     CodeInfo("unknown-placeholder", "meaning", "a text has a `{name}` that nothing fills in", "write the words out"),
     CodeInfo("same-answer", "meaning", "two options of a choice have the same title", "give each a distinct title"),
+    CodeInfo("missing-letters", "meaning", "no font has a letter of this text", "put a font into the folder `fonts`"),
+    CodeInfo("bad-font", "meaning", "a file in `fonts` is damaged, too large or of another format", "use a .ttf or .otf file"),
     CodeInfo("missing-translation", "meaning", "a text lacks a language that most others have", "add it"),
     CodeInfo("stale-translation", "meaning", "a catalogue's entry matches no text of the scenario", "run `article4 translate`"),
     CodeInfo("no-english", "meaning", "a text without English, which readers of other languages fall back to", "add `en`"),

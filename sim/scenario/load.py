@@ -22,6 +22,7 @@ from sim.scenario.merging.extends import (
     Layer,
     ReadContext,
     Resolved,
+    folders_of,
     is_inherited,
     read_extension,
     read_text_with_parents,
@@ -41,8 +42,10 @@ from sim.scenario.reader.attachments import BORDERS, PUBLISHED_MAP
 from sim.scenario.reader.cache import made_once, read
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.formats import FORMAT
+from sim.scenario.reader.installed import installed
 from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
 from sim.scenario.validation.error_grouping import group_diagnostics
+from sim.utils.alphabet import ALPHABET
 from sim.utils.gc_control import gc_paused
 
 
@@ -77,7 +80,7 @@ def load(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ()) ->
     """Load and validate a scenario.
 
     Args:
-        name_or_path: The id of a shipped scenario, or the path of a folder or file.
+        name_or_path: The id of a shipped or installed scenario, or the path of a folder or file.
         overrides: `path=value` texts, as for `--set`.
 
     Returns:
@@ -125,6 +128,13 @@ def without_cards(name_or_path: str | os.PathLike[str]) -> Scenario:
     return load(name_or_path).scenario
 
 
+def use_installed_fonts(id: str) -> None:
+    """Let the window use the fonts of the installed scenarios with an id, for a save, which holds the scenario without them."""
+    for path in (one.path for one in installed() if one.id == id):
+        with suppress(ScenarioError):  # the save still loads, and the window warns of missing letters
+            ALPHABET.add_font_folders(folders_of(read_with_parents(find(path), ReadContext(lambda section: False))[1]))
+
+
 def load_text(text: str, name: str = "scenario", overrides: Iterable[str] = ()) -> LoadedScenario:
     """Load a scenario from a string, like `load`. `name` is the file name in messages. Raises ScenarioError."""
     return _sound(examine_text(text, name, overrides))
@@ -170,6 +180,7 @@ def examine(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = (),
     try:
         file, changes = find(name_or_path), tuple(overrides)
         written, layers = read_with_parents(file)
+        ALPHABET.add_font_folders(folders_of(layers))
         documents = (document for layer in layers for document, _ in layer.written.origins.values())
         is_own = "cards" in layers[-1].written.data or any(change.startswith("cards") for change in changes)
         if not (is_played or is_own or has_hidden_events(written)):

@@ -9,7 +9,9 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.reader.attachments import attached_files
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import catalogue_files
-from sim.scenario.reader.discovery import ENDINGS, MAIN_FILE, can_be_a_name, find, find_beside, find_shipped
+from sim.scenario.reader.discovery import ENDINGS, MAIN_FILE, can_be_a_name, find, find_parent, path_named
+from sim.scenario.reader.installed import installed_paths
+from sim.utils.font_files import font_paths
 
 Stamp = tuple[int, int, int] | None
 
@@ -25,6 +27,7 @@ class WatchedFiles:
         for name in filter(can_be_a_name, scenarios):
             self._add(Path(name), Path(name, MAIN_FILE))
             with suppress(ScenarioError):
+                self._add(path_named(name))
                 self._follow(find(name))
 
     @property
@@ -34,7 +37,7 @@ class WatchedFiles:
 
     def have_changed(self) -> bool:
         """Return whether a file was changed, created or deleted since the snapshot."""
-        is_added = any(file not in self._stamps for main in self._followed.values() for file in catalogue_files(main))
+        is_added = any(file not in self._stamps for main in self._followed.values() for file in _found_beside(main))
         return is_added or any(_stamp(path) != stamp for path, stamp in self._stamps.items())
 
     def _add(self, *paths: Path) -> None:
@@ -47,7 +50,7 @@ class WatchedFiles:
         if main.resolve() in self._followed:
             return
         self._followed[main.resolve()] = main
-        self._add(*catalogue_files(main))
+        self._add(*_found_beside(main))
         data = read(main).data
         if not isinstance(data, dict):
             return
@@ -60,8 +63,14 @@ class WatchedFiles:
         for name in _names(data.get("extends")):
             self._add(*(main.parent / f"{name}{ending}" for ending in ("", f"/{MAIN_FILE}", *ENDINGS)))
             with suppress(ScenarioError):
-                if parent := find_beside(name, main) or find_shipped(name):
+                if parent := find_parent(name, main):
                     self._follow(parent)
+                    self._add(*({path_named(name)} & {*installed_paths()}))  # an archive, which an update replaces
+
+
+def _found_beside(main: Path) -> list[Path]:
+    """Return the files that a scenario uses without naming them."""
+    return [*catalogue_files(main), *font_paths(main.parent)]
 
 
 def _names(value: object) -> list[str]:

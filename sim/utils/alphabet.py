@@ -5,9 +5,11 @@ Nothing is left out while no window is open, because a terminal or a browser has
 
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
+from threading import Lock
 from typing import Any
 
 from sim.utils.catalogues import Catalogue
+from sim.utils.font_files import FOLDER, FontFile, read_fonts
 from sim.utils.input_warnings import warn_about_input
 
 
@@ -18,6 +20,23 @@ class Alphabet:
         self.can_draw: Callable[[str], bool] | None = None
         """Tells whether the fonts have a letter. None allows all letters."""
         self._reported: set[str] = set()
+        self.fonts: tuple[FontFile, ...] = ()
+        """The fonts that scenarios and translations have brought. They are read only while a window is open."""
+        self._unread: dict[Path, None] = {}
+        self._lock = Lock()
+
+    def add_font_folders(self, folders: Iterable[Path]) -> None:
+        """Use the fonts in each folder's `fonts` from now on. An unusable one issues an `InputWarning`."""
+        with self._lock:
+            self._unread |= dict.fromkeys(folder.absolute() for folder in folders if (folder / FOLDER).is_dir())
+            for folder in [*self._unread] if self.can_draw else ():
+                del self._unread[folder]
+                usable, faults = read_fonts(folder)
+                self.fonts += tuple(font for font in usable.values() if all(font.content != one.content for one in self.fonts))
+                for file, error in faults.items():
+                    if str(file) not in self._reported:
+                        self._reported.add(str(file))
+                        warn_about_input(f"{file}: the font is not used: {'; '.join(error.args)}")
 
     def limit_to(self, can_draw: Callable[[str], bool] | None) -> None:
         """Allow only the letters that pass a test, or all again."""
@@ -60,7 +79,8 @@ class Alphabet:
 def _warn(source: str, english: str, letter: str, others: str) -> None:
     warn_about_input(
         f"{source}: entry {english[:80]!r}: the window's fonts lack {letter!r} (U+{ord(letter):04X}). "
-        f"English is shown for this entry{others}. Use other letters, or read the translation in a terminal or browser."
+        f"English is shown for this entry{others}. Put a font with these letters into the folder `{FOLDER}` "
+        "of the scenario or of ARTICLE4_TEXTS."
     )
 
 

@@ -188,13 +188,14 @@ def _as_text(value: object) -> str:
 
 
 @cache
-def _load_language(code: str, _own_folder: str | None, _can_draw: object) -> Language:
+def _load_language(code: str, _own_folder: str | None, _can_draw: object, _fonts: object) -> Language:
     return Language(code)
 
 
 def get_language(code: str) -> Language:
     """Return a language. Its files are read once for each value of `ARTICLE4_TEXTS` and each alphabet."""
-    return _load_language(code, None if code == ENGLISH else os.environ.get("ARTICLE4_TEXTS"), ALPHABET.can_draw)
+    own_folder = None if code == ENGLISH else os.environ.get("ARTICLE4_TEXTS")
+    return _load_language(code, own_folder, ALPHABET.can_draw, own_folder and ALPHABET.fonts)
 
 
 def translate(text: str, language: str, /, *, context: str = "", **values: object) -> str:

@@ -1,4 +1,4 @@
-# expect: extends_of_a_long_name.yaml:5:10: error: extends: there is no scenario "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…", shipped or in the folder of this one [unknown-scenario]
+# expect: extends_of_a_long_name.yaml:5:10: error: extends: there is no scenario "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…", shipped, installed or in this folder [unknown-scenario]
 format: 2
 id: broken
 title: Broken

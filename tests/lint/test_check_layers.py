@@ -105,6 +105,7 @@ CASES = (
     ("unknown-placeholder", changed('{en: "Beta"}', '{en: "Beta {old}"}')),
     ("same-answer", changed("      - leader:", CHOICE.format("Well", "well") + "      - leader:")),
     ("missing-translation", MINIMAL.replace('a"}\n', 'a", ru: "Имя"}\n').replace('an alliance"}', 'an alliance", ru: "Союз"}')),
+    ("missing-letters", changed('{en: "Beta"}', '{en: "Beta", zh: "贝塔"}')),
     ("no-english", changed('{en: "Beta"}', '{ru: "Бета"}')),
     ("bad-ignore", changed("pairs:", "# article4: ignore[no-such-key] because\npairs:")),
     ("card-never-dealt", MINIMAL + CARD),
@@ -149,7 +150,7 @@ def test_a_card_that_is_never_dealt_is_told_with_the_day_that_it_lacks(tmp_path)
 def test_every_sort_of_the_meaning_layer_that_lint_reports_is_shown_by_a_case():
     begin = list(KEYS).index("flag-never-set")
     own = {key for key in list(KEYS)[begin:] if KEYS[key].layer == "meaning"} - {"pass-failed"}
-    own -= {"not-included", "stale-translation"}  # these need a second file, and have their own tests
+    own -= {"not-included", "stale-translation", "bad-font"}  # these need a second file, and have their own tests
     assert own == {key for key, _ in CASES}
 
 

@@ -57,7 +57,7 @@ def _is_panel(table: Table) -> bool:
         return False
     years: dict[str, set[str]] = {}
     for row in table:
-        years.setdefault(row.cells[key], set()).add(row.cells[year])
+        years.setdefault(plain(row.cells[key]), set()).add(row.cells[year])
     has_places = bool(table.columns.keys() & {*PLACE["latitude"]})
     return len(years) > MANY_STATES or (not has_places and median(map(len, years.values())) >= PANEL_YEARS)
 

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from sim.authoring.table_import.codes import Codes
 from sim.authoring.table_import.columns import DateColumns, rows_text, year_of
-from sim.authoring.table_import.headings import BEGINS, MEMBER_SINCE, MEMBER_UNTIL, NAMES, PLACE
+from sim.authoring.table_import.headings import MEMBER_SINCE, MEMBER_UNTIL, NAMES, PLACE
 from sim.authoring.table_import.identities import rows_by_state
 from sim.authoring.table_import.layouts import Layout, layout_of
 from sim.authoring.table_import.lifetimes import Life, lives_of
@@ -47,7 +47,7 @@ def states_of(table: Table, span: Period, notes: Notes) -> States:
     """Read the states that exist within a span. Raises TableError for an invalid table."""
     layout = layout_of(table)
     rows, key, system = rows_by_state(table, layout, span)
-    if layout in (Layout.STATISTICS, Layout.PANEL) and not DateColumns(table, *BEGINS).exists:
+    if layout in (Layout.STATISTICS, Layout.PANEL):
         restore_predecessors(table, rows, span)
     lives, merged = lives_of(table, rows, layout, span, notes)
     series = series_by_state(table, rows, lives, layout, span, notes)

@@ -8,7 +8,8 @@ from datetime import date
 from math import inf
 from typing import NamedTuple
 
-from sim.authoring.table_import.columns import year_of
+from sim.authoring.table_import.columns import DateColumns, year_of
+from sim.authoring.table_import.headings import BEGINS
 from sim.authoring.table_import.identities import names_former_state
 from sim.authoring.table_import.lifetimes import AROUND, Life, overlaps
 from sim.authoring.table_import.notes import Notes
@@ -45,6 +46,8 @@ ADDITIVE = ("population", "gdp", "active_military", "military_spending")
 
 def restore_predecessors(table: Table, states: dict[str, list[Row]], span: Period) -> None:
     """Give a former state that the table lacks the rows of its successor from the years before the succession."""
+    if DateColumns(table, *BEGINS).exists:  # the table says itself when its states exist
+        return
     for former, successor in CONTINUED_BY.items():
         begins = known_states()[successor].periods[0][0].year
         rows = states.get(successor, [])

@@ -42,7 +42,7 @@ from sim.game.storage.world_validation import WorldValidator
 from sim.orders.meter_readings import Meters
 from sim.scenario.build import Start, build
 from sim.scenario.bytecode.compile_script import compile_script
-from sim.scenario.load import load_text
+from sim.scenario.load import load_text, use_installed_fonts
 from sim.scenario.models.goals import GenericGoal, SavedScenario, generic_goals, goal_slots
 from sim.scenario.reader.text_files import decoded
 from sim.world.buffer import StateBuffer
@@ -90,6 +90,7 @@ class _Reader:
         slots = next((table.shape[-1] for table in index.layout if table.name == "goals"), 0)
         if max(slots, len(index.goals or ())) > MOST_GOALS:
             raise ValueError(f"it has more than {MOST_GOALS:,} goals, the limit for a save")
+        use_installed_fonts(header.scenario)
         start = _built(text, header.scenario, header.crises, header.uncertain, json.dumps(index.goals), slots)
         self.same_rules = (header.rules, index.scenario_digest, index.revision) == (rules_digest(), start.digest, REVISION)
         self.migration = MIGRATIONS[index.revision](index, start, Run(start, header.seed).space, self.same_rules)

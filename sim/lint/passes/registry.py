@@ -15,6 +15,7 @@ from sim.lint.passes.coordinates import swapped_outlines, swapped_points
 from sim.lint.passes.effects import clauses_without_use, effects_of_nothing
 from sim.lint.passes.endings import endings_that_never_hold
 from sim.lint.passes.events import always_true_conditions, dead_events, unused_own
+from sim.lint.passes.fonts import letters_without_font
 from sim.lint.passes.goals import goals_that_never_hold
 from sim.lint.passes.impossible_effects import effects_ruled_out
 from sim.lint.passes.lands import (
@@ -91,6 +92,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     answers_that_read_the_same,
     unused_entries,
     missing_translations,
+    letters_without_font,
 )
 """Every pass, in the order in which findings are listed."""
 

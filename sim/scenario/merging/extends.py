@@ -20,7 +20,7 @@ from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import Catalogue, catalogues_of
-from sim.scenario.reader.discovery import MAIN_FILE, find_beside, find_shipped, shipped_id, unknown
+from sim.scenario.reader.discovery import MAIN_FILE, find_parent, shipped_id, unknown
 from sim.scenario.reader.document import FileDocument, KeyPath
 from sim.scenario.reader.formats import FORMAT, NEWEST_FORMAT
 from sim.scenario.reader.merged_source import (
@@ -59,6 +59,7 @@ class Layer(NamedTuple):
     shipped_parents: tuple[str, ...] = ()
     """For a user's file, the shipped scenarios that it extends directly or through other files of the user."""
     catalogues: tuple[Catalogue, ...] = ()
+    file: Path | None = None
 
 
 Resolved = tuple[MergedSource, tuple[Layer, ...]]
@@ -140,6 +141,11 @@ def translate_texts(written: MergedSource, layers: tuple[Layer, ...]) -> list[Di
     return faults + add_translations(places, catalogues)
 
 
+def folders_of(layers: tuple[Layer, ...]) -> tuple[Path, ...]:
+    """Return the folders of a scenario and its parents, its own first."""
+    return tuple(dict.fromkeys(layer.file.parent for layer in reversed(layers) if layer.file))
+
+
 def is_inherited(fault: Diagnostic, layers: tuple[Layer, ...]) -> bool:
     """Return whether a diagnostic is located in a file that the scenario extends."""
     if len(layers) < 2 or fault.place is None:
@@ -166,7 +172,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
         ]
         if faults:
             raise ScenarioError(faults)
-        return own, (Layer(own, (), (), catalogues),)
+        return own, (Layer(own, (), (), catalogues, file),)
     from sim.scenario.merging.overlay import inheritable_copy, join, merge_over  # deferred: only `extends` needs the schema here
 
     base: MergedSource | None = None
@@ -223,7 +229,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     mark_differences(base, own, differs)
     drop_dependents(base, own, gone)
     _refuse_too_large(own, layers)
-    return base, (*layers, Layer(own, cuts, tuple(shipped), catalogues))
+    return base, (*layers, Layer(own, cuts, tuple(shipped), catalogues, file))
 
 
 def _without_game(base: MergedSource, own: MergedSource) -> None:
@@ -300,13 +306,13 @@ def _parent(
 
 
 def _find(name: str, file: Path | None) -> Path:
-    """Find a parent's main file in the scenario's own folder, or else among the shipped scenarios. Nothing else is read."""
-    found = (find_beside(name, file) if file is not None else None) or find_shipped(name)
+    """Find a parent's main file in the scenario's own folder, or else among the shipped and installed scenarios."""
+    found = find_parent(name, file)
     if found is not None:
         return found
     if file is not None and name == file.name:
         raise ScenarioError([Diagnostic("error", "endless-extends", None, f"{quote(name)} is this scenario itself")])
-    where = "shipped (a scenario given as text cannot extend a file)" if file is None else "shipped or in the folder of this one"
+    where = "shipped (a scenario given as text cannot extend a file)" if file is None else "shipped, installed or in this folder"
     raise ScenarioError([unknown(name, where)])
 
 

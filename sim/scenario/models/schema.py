@@ -334,7 +334,8 @@ class Scenario(Strict):
     )
     credit: Text | None = Field(None, description="attribution and licence of adapted material, shown where a game is started")
     extends: Parents = Field(
-        default_factory=list, description="scenarios that this one builds on: shipped ids, or files in the same folder"
+        default_factory=list,
+        description="scenarios that this one builds on: shipped or installed ids, or files in the same folder",
     )
     remove: list[Dotted] = Field(default_factory=list, description="inherited entries to remove, such as `events.osh-2010`")
     replace: list[Dotted] = Field(

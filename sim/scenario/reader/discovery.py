@@ -1,4 +1,4 @@
-"""Locate scenarios: shipped ones by id, and others by path.
+"""Locate scenarios: shipped and installed ones by id, and any by path.
 
 In an installed wheel the shipped scenarios are package data. In a checkout they are in a top-level folder, where authors look for
 them.
@@ -9,11 +9,12 @@ import os
 from pathlib import Path
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
-from sim.scenario.reader.zip_archive import MAIN_FILE as MAIN_FILE
+from sim.scenario.reader.installed import installed, installed_as, own_folder
+from sim.scenario.reader.main_files import ENDINGS as ENDINGS
+from sim.scenario.reader.main_files import MAIN_FILE as MAIN_FILE
+from sim.scenario.reader.zip_archive import OTHER_ARCHIVES, is_packed, unpacked
 from sim.scenario.reader.zip_archive import SCHEMA_FILE as SCHEMA_FILE
-from sim.scenario.reader.zip_archive import is_packed, unpacked
 
-ENDINGS = (".yaml", ".yml")
 SHIPPED = ("_shipped", "scenarios")
 """The scenario folder inside the installed package."""
 
@@ -46,8 +47,8 @@ LONGEST_PATH = 2000
 def find(name_or_path: str | os.PathLike[str]) -> Path:
     """Return the main file of a scenario, given its id, its folder or a file.
 
-    A shipped id takes precedence over a file of the same name in the current directory; write `./name` for the file. Paths inside
-    the current directory stay relative, to keep messages short.
+    A shipped id takes precedence over a file of the same name in the current directory; write `./name` for the file. An installed
+    id comes last. Paths inside the current directory stay relative, to keep messages short.
 
     Raises:
         ScenarioError: There is no such scenario (the closest ids are suggested), or it cannot be read.
@@ -56,10 +57,39 @@ def find(name_or_path: str | os.PathLike[str]) -> Path:
     if not can_be_a_name(text):
         raise ScenarioError([unknown(text)])
     try:
-        return find_shipped(text) or _given(Path(text), text)
+        return find_shipped(text) or _given(path_named(text), text)
     except OSError as error:
         message = f"cannot read {quote(text)}: {error.strerror}"
         raise ScenarioError([Diagnostic("error", "unreadable-file", None, message)]) from None
+
+
+def path_named(text: str) -> Path:
+    """Return the folder, file or archive that an installed id stands for, or else the text as a path.
+
+    Raises:
+        ScenarioError: Several installed scenarios have the id.
+    """
+    path = Path(text)
+    if text != path.name or find_shipped(text) or os.path.isfile(path) or os.path.isfile(path / MAIN_FILE):
+        return path
+    return installed_as(text, installed()) or path
+
+
+def find_parent(name: str, file: Path | None) -> Path | None:
+    """Return the main file that `extends` names in `file`: one beside it, a shipped one or an installed one. None if unknown.
+
+    A scenario without a file, as in a save, can extend only shipped ones.
+
+    Raises:
+        ScenarioError: The name leads outside the folder, or the installed scenario is ambiguous or cannot be opened.
+    """
+    if file is None:
+        return find_shipped(name)
+    if found := find_beside(name, file) or find_shipped(name):
+        return found
+    itself = {file.resolve(), *([file.resolve().parent] if file.name == MAIN_FILE else [])}
+    path = installed_as(name, [one for one in installed() if Path(os.path.realpath(one.path)) not in itself])
+    return find(path) if path else None
 
 
 def can_be_a_name(text: str) -> bool:
@@ -97,9 +127,9 @@ def find_beside(name: str, file: Path) -> Path | None:
     for candidate in (start / name, start / name / MAIN_FILE, *(start / f"{name}{ending}" for ending in ENDINGS)):
         if not candidate.resolve().is_relative_to(start.resolve()):
             message = (
-                f"{quote(name)} is outside this scenario's folder; only files in that folder and shipped scenarios can be read"
+                f"{quote(name)} is outside this scenario's folder; only its files and shipped or installed scenarios are read"
             )
-            hint = "copy it into the folder; `article4 new NAME --from PATH` creates a scenario from a copy of another"
+            hint = "name an installed scenario by its id alone; `article4 new NAME --from PATH` starts from a copy of any other"
             raise ScenarioError([Diagnostic("error", "unknown-scenario", None, message, hint)])
         if candidate.is_file() and candidate.resolve() != file.resolve():
             return candidate
@@ -111,8 +141,11 @@ def _given(path: Path, text: str) -> Path:
     if path.is_dir():
         if (path / MAIN_FILE).is_file():
             return path / MAIN_FILE
-        message = f"the folder {quote(text)} has no {MAIN_FILE}, so it is not a scenario"
-        raise ScenarioError([Diagnostic("error", "no-main-file", None, message)])
+        message = f"the folder {quote(text if Path(text) == path else path.name)} has no {MAIN_FILE}, so it is not a scenario"
+        raise ScenarioError([Diagnostic("error", "no-main-file", None, message, f"name its main file {MAIN_FILE}")])
+    if path.is_file() and path.suffix.lower() in OTHER_ARCHIVES and not is_packed(path):
+        message = f"{path} is not a ZIP archive"
+        raise ScenarioError([Diagnostic("error", "not-a-world", None, message, "unpack it, and use the folder")])
     if path.is_file() and is_packed(path):
         return unpacked(path)
     if path.exists():
@@ -120,10 +153,11 @@ def _given(path: Path, text: str) -> Path:
     raise ScenarioError([unknown(text)])
 
 
-def unknown(text: str, where: str = "shipped or as a path") -> Diagnostic:
+def unknown(text: str, where: str = "shipped, installed or as a path") -> Diagnostic:
     """Return the error for an unknown scenario. `where` describes where it was searched for."""
-    names = shipped()
-    hint = did_you_mean(text, names) or f"shipped: {', '.join(names)}"
+    own, folder = list(dict.fromkeys(one.id for one in installed() if one.id != text)), own_folder()
+    others = f"; installed in {folder}: {', '.join(own) or 'none'}" if folder else ""
+    hint = did_you_mean(text, (*shipped(), *own)) or f"shipped: {', '.join(shipped())}{others}"
     return Diagnostic("error", "unknown-scenario", None, f"there is no scenario {quote(text)}, {where}", hint)
 
 

@@ -12,16 +12,19 @@ from pathlib import Path, PurePosixPath
 from shutil import rmtree
 
 from sim.scenario.errors import Diagnostic, ScenarioError, quote
+from sim.scenario.reader.main_files import MAIN_FILE as MAIN_FILE
+from sim.scenario.reader.main_files import main_files
 from sim.utils.archives import UNREADABLE, UnsupportedArchive, content_entries, member_chunks
 from sim.utils.atomic_files import write_atomically
 from sim.utils.cache_dirs import usable_folder
+from sim.utils.font_files import ENDINGS as FONTS
 
 ENDING = ".article4world"
-MAIN_FILE = "scenario.yaml"
-"""The main file of a scenario folder, which lists the others."""
+OTHER_ARCHIVES = (".rar", ".7z", ".tar", ".gz", ".tgz", ".bz2", ".xz")
+"""Archives that the user has to unpack."""
 SCHEMA_FILE = "scenario.schema.json"
 """The JSON Schema for editors, in the shipped scenario folder and next to each new scenario. It is skipped in an archive."""
-TEXTS = (".yaml", ".yml", ".md", ".po", ".geojson", ".json", ".svg", ".png", ".jpg", ".jpeg", ".webp")
+TEXTS = (".yaml", ".yml", ".md", ".po", ".geojson", ".json", ".svg", ".png", ".jpg", ".jpeg", ".webp", ".txt", *FONTS)
 """Allowed file extensions."""
 LARGEST, MOST = 20_000_000, 300
 """Maximum unpacked size in bytes and maximum number of files: five times the largest shipped scenario."""
@@ -35,7 +38,7 @@ KEPT = 40
 
 def is_packed(path: Path) -> bool:
     """Return whether a file is an archive, regardless of its name: mail programs rename unknown file types."""
-    if path.suffix == ENDING:
+    if path.suffix.lower() in (ENDING, ".zip"):
         return True
     try:
         with path.open("rb") as file:
@@ -47,10 +50,14 @@ def is_packed(path: Path) -> bool:
 def unpacked(path: Path) -> Path:
     """Unpack a scenario into the cache and return its main file. Raises ScenarioError for an invalid archive."""
     if path.stat().st_size > LARGEST:
-        raise _refused(path, f"has more than {LARGEST // 10**6} MB", "a scenario should be much smaller")
+        raise _refused(path, f"has more than {LARGEST // 10**6} MB", "if you trust it, unzip it and use the folder")
     try:
         with zipfile.ZipFile(path) as archive:
             entries = [entry for entry in content_entries(archive, (MAIN_FILE, "README.md")) if entry.filename != SCHEMA_FILE]
+            if any(entry.filename.startswith("results/") for entry in entries):
+                raise _refused(path, "contains results, not a scenario", f"article4 unpack {path}")
+            if path.suffix.lower() != ENDING:
+                entries = [entry for entry in entries if not _is_extra(entry)]
             _check(path, entries)
             texts = {entry.filename: b"".join(member_chunks(archive, entry)) for entry in entries}
     except UnsupportedArchive as error:
@@ -61,6 +68,7 @@ def unpacked(path: Path) -> Path:
     digest = hashlib.sha256(b"".join(name.encode() + b"\0" + text + b"\0" for name, text in sorted(texts.items()))).hexdigest()
     home = usable_folder("worlds")
     folder = home / digest[:32]
+    folder.mkdir(exist_ok=True)
     for name, text in texts.items():
         target = folder.joinpath(*PurePosixPath(name).parts)
         if not target.is_file() or target.read_bytes() != text:
@@ -68,14 +76,17 @@ def unpacked(path: Path) -> Path:
             write_atomically(target, text)
     folder.touch()
     _tidy(home)
-    return folder / MAIN_FILE
+    mains = main_files(folder)
+    if not mains:
+        raise _refused(path, f"contains no {MAIN_FILE}", "article4 pack-world SCENARIO creates such a file")
+    if len(mains) > 1:
+        raise _refused(path, f"contains {len(mains)} scenarios", "unzip it, and use them one by one")
+    return mains[0]
 
 
 def _check(path: Path, entries: list[zipfile.ZipInfo]) -> None:
     """Raise ScenarioError if an archive contains anything but the text files of one scenario."""
     names = [entry.filename for entry in entries]
-    if any(name.startswith("results/") for name in names):
-        raise _refused(path, "contains results, not a scenario", f"article4 unpack {path}")
     if len(entries) > MOST or sum(entry.file_size for entry in entries) > LARGEST:
         raise _refused(
             path, f"would unpack to more than {LARGEST // 10**6} MB or {MOST} files", "no scenario is this large: do not open it"
@@ -85,12 +96,17 @@ def _check(path: Path, entries: list[zipfile.ZipInfo]) -> None:
             raise _refused(
                 path,
                 f"contains {quote(entry.filename)}, which is not a scenario file",
-                "a packed scenario contains only .yaml, .po and .md files, borders and pictures",
+                "a packed scenario contains only .yaml, .po and .md files, borders, pictures and fonts",
             )
     if len({name.casefold() for name in names}) < len(names):
         raise _refused(path, "contains two files with the same name", "pack the scenario again")
-    if MAIN_FILE not in names:
-        raise _refused(path, f"contains no {MAIN_FILE}", "article4 pack-world SCENARIO creates such a file")
+
+
+def _is_extra(entry: zipfile.ZipInfo) -> bool:
+    """Return whether an entry is one of a repository's other files, such as LICENSE or .gitignore. They are not extracted."""
+    name = PurePosixPath(entry.filename)
+    is_unused = name.suffix.lower() not in TEXTS or any(part.startswith(".") for part in name.parts)
+    return is_unused and not name.is_absolute() and ".." not in name.parts
 
 
 def _is_text_of_a_world(entry: zipfile.ZipInfo) -> bool:

@@ -3,6 +3,7 @@
 import secrets
 import threading
 import traceback
+from contextlib import suppress
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING
@@ -23,7 +24,6 @@ from sim.gui.kit.lists import scroll
 from sim.gui.kit.scenes import draw_night, draw_scene
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
-from sim.gui.own_scenarios import own_folder, own_scenarios
 from sim.gui.save_slots import cards_seen
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.map_preview import Previews
@@ -42,7 +42,8 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
-from sim.scenario.reader.discovery import shipped
+from sim.scenario.reader.discovery import path_named, shipped
+from sim.scenario.reader.installed import installed_paths, own_folder
 from sim.vocab.kinds import CRISES_MODES
 
 if TYPE_CHECKING:
@@ -92,9 +93,12 @@ class OpeningScreen:
         """The index of the crisis mode in `CRISES_MODES`, and whether uncertain parameters are sampled."""
         self.dialog = ""
         self.saves: list[SaveInfo] = list_saves()
-        self.own_folder = own_folder()
-        self.own = own_scenarios(self.own_folder)
-        """The paths of the user's own scenarios."""
+        self.own_folder = own_folder(create=True)
+        selected = None
+        with suppress(ScenarioError):  # reported when it is loaded
+            selected = path_named(world)
+        self.own = tuple(world if path == selected else str(path) for path in installed_paths())
+        """The paths of the user's own scenarios. The selected one keeps the name that it was given by."""
         self.worlds = (*self.own, *shipped())
         self.is_listing = False
         """Whether the list of all scenarios is shown instead of the selected one's starts."""

@@ -3,6 +3,7 @@
 import traceback
 from datetime import date
 from itertools import islice
+from pathlib import Path
 from typing import NamedTuple
 
 import yaml
@@ -13,7 +14,7 @@ from sim.gui.kit.flags import flag_code
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.map_preview import PreviewData, land_of
 from sim.report.names import sentence_case
-from sim.scenario.errors import ScenarioError
+from sim.scenario.errors import ScenarioError, quote
 from sim.scenario.load import load_for_runs
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
@@ -105,7 +106,11 @@ class ScenarioList:
                     _known[known] = world
                 self.loaded[id] = world
             except ScenarioError as error:
-                self.faults[id] = str(error).splitlines()[0]
+                first = next((one for one in error.faults if one.severity == "error"), error.faults[0])
+                # A whole path would leave the tile no room for the cause.
+                place = f"{Path(first.place.file).name}:{first.place.line}: " if first.place else ""
+                remedy = f"; {first.suggestion}" if first.suggestion and not first.place else ""
+                self.faults[id] = place + first.message.replace(quote(id), quote(Path(id).name)) + remedy
             except Exception as error:  # keep loading the others
                 traceback.print_exc()
                 self.faults[id] = translate("Something went wrong: {error}", error=repr(error))

@@ -1,5 +1,6 @@
 """The choice of a world on the opening screen: a row of featured scenarios, the list of all, and a scenario's map."""
 
+import re
 from pathlib import Path
 
 from sim.gui.i18n import choose, chosen, language_name, translate, translate_plural
@@ -17,6 +18,7 @@ from sim.gui.screens.flow.scenario_loader import ScenarioList, ScenarioSummary, 
 from sim.gui.settings import save_settings
 from sim.report.names import sentence_case
 from sim.scenario.models.schema import Scenario
+from sim.utils.alphabet import ALPHABET
 from sim.utils.translation import languages
 
 WORLD = "real-timeline"
@@ -76,7 +78,10 @@ def featured_tile(ui: Ui, opening: MenuState, id: str, box: Box) -> None:
 
 def language_choice(ui: Ui, opening: MenuState, scenario: Scenario, row: Box) -> float:
     """Offer the further languages of a scenario's title at the right of a row, and return the width that is left."""
-    codes = ["", *(code for code in scenario.title if code not in languages())]
+    codes = [
+        "",
+        *(code for code, title in scenario.title.items() if code not in languages() and not ALPHABET.find_missing(title)),
+    ]
     if len(codes) == 1:
         return row.w
     settings = opening.app.settings
@@ -160,6 +165,7 @@ def world_tile(ui: Ui, opening: MenuState, worlds: ScenarioList, id: str, box: B
 def summary_line(ui: Ui, world: ScenarioSummary, box: Box) -> None:
     """Draw the first sentence of a scenario's summary, as far as it fits."""
     question = world.story.split(". ")[0].rstrip(".") + "." if world.story else lasting(world)
+    question = re.split("(?<=[\u3002\u0964])", question)[0]  # the Chinese and Indic full stops
     for place, line in enumerate(ui.lines_within(max(1, int(box.h // 18)), question, box.w, 13)):
         ui.text(box.x, box.y + 18 * place, line, 13, ui.colours.second, most=box.w + 2)
 
