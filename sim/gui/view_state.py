@@ -263,8 +263,8 @@ class View(NotificationState):
             self.app.ui.sounds.append("drum" if last.lane == "crises" else "telephone")
         self.note(came.events, came.why == AN_EVENT)
         looked_at = {self.shown} if self.panel == "council" else set()
-        if concerned and (last_vote := self.seen.wars.last_vote()) is not None:
-            looked_at.add(last_vote.serial)
+        if concerned:
+            looked_at.update(vote.serial for vote in self.seen.wars.last_votes())
         counted = next((ruling for ruling in concerned if ruling.serial in looked_at | self.to_be_counted), None)
         if counted is not None:
             self.to_be_counted.discard(counted.serial)

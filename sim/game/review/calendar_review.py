@@ -8,16 +8,21 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.compiler import call
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import is_traceable, leave_to_ministers
 from sim.game.session import Game
 from sim.game.turns.copies import copy_of, reseeded_opening
 from sim.game.view.calendar import AskView, Calendar, Outcomes
+from sim.game.view.wars import NightCall, Wars
 from sim.report.ruling_view import RulingView
+from sim.summits.schedule import cost_of_defeat
 from sim.vocab import calendars, kinds
 
 PLEDGED = ("owed", "kept", "broken", "released")
 """The statuses of an ask that has been pledged."""
+APPEAL_DAYS = 7
+"""The days of the crisis in which its first appeal is looked for."""
 MINISTERS_GAMES = 100
 """The number of games behind "without you"."""
 
@@ -26,12 +31,11 @@ class Expectation(NamedTuple):
     """The chance of allied troops on the morning of the crisis, and the outcomes to expect then.
 
     Attributes:
-        day, standing: That morning, and the outcomes as they stood on it.
+        standing: The outcomes as they stood on that morning.
     """
 
     troops: float
     outcomes: Outcomes
-    day: int
     standing: Outcomes
 
 
@@ -82,6 +86,7 @@ class AllyRecord(NamedTuple):
         arrived: Its troops that arrived before the calendar closed.
         has_sent: Whether it has sent troops, even if they are still on their way.
         lesser: Its vote on the strongest help short of troops that was adopted; "" if none was.
+        call: The telephone call to it in the last night, or None.
     """
 
     state: str
@@ -91,6 +96,7 @@ class AllyRecord(NamedTuple):
     arrived: float
     has_sent: bool
     lesser: str = ""
+    call: NightCall | None = None
 
 
 def graded_seat(game: Game) -> str:
@@ -113,8 +119,16 @@ def crisis_day(game: Game) -> int:
     return int(game.setting.calendar_steps["day"][-1])
 
 
+def cost_in_office(game: Game, security: float) -> float:
+    """Return the office that the announced crisis costs if it leaves this much security."""
+    return float(call(cost_of_defeat, game.setting, security))
+
+
 def expectation_of(game: Game, seat: str) -> Expectation | None:
-    """Rehearse the crisis from its morning. Return None if the game has not passed that morning, or cannot return to it."""
+    """Return the forecast that the player was shown for an appeal for troops or, if none could be made, that of the morning.
+
+    Return None if the game has not passed that morning, or cannot return to it.
+    """
     day = crisis_day(game)
     if not game.first_day <= day < game.day:
         return None
@@ -126,7 +140,13 @@ def expectation_of(game: Game, seat: str) -> Expectation | None:
         return None
     expected, standing = stakes.expected(chance), morning.outcomes()
     outcomes = Outcomes(expected.security, max(0.0, standing.office - expected.office_lost), standing.independence)
-    return Expectation(chance, outcomes, day, standing)
+    for later in range(day + 1, min(game.day, day + 1 + APPEAL_DAYS)):
+        past.rewind(later)
+        wars = Wars(past, seat)
+        if (appeal := wars.appeal()) is not None:
+            outcomes = next(iter(wars.rehearse("appeal", appeal.subject).result().values())).outcomes or outcomes
+            break
+    return Expectation(chance, outcomes, standing)
 
 
 class CalendarReview:
@@ -153,13 +173,14 @@ class CalendarReview:
         pledges = sorted((ask for ask in calendar.asks() if ask.status in PLEDGED), key=lambda ask: ask.since)
         ruling, force = _choices(self.ruling), _choices(self.force)
         arrived, senders = _arrivals(game, self.seat), helpers_of(game, self.seat)
+        calls = Wars(game, self.seat).night_calls()
         known = {*game.snapshot.members(), *ruling, *force, *arrived, *(ask.entry.holder for ask in pledges)} - {self.seat}
         return [
             AllyRecord(
                 state, tuple(ask for ask in pledges if ask.entry.holder == state), ruling.get(state, ""), force.get(state, ""),
-                float(arrived[state]), state in senders, _choices(self.lesser).get(state, ""),
+                float(arrived[state]), state in senders, _choices(self.lesser).get(state, ""), calls.get(state),
             )
-            for state in game.names.states
+            for state in dict.fromkeys((*calendar.members(), *game.names.states))
             if state in known
         ]  # fmt: skip
 

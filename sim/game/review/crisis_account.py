@@ -5,7 +5,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
-from sim.game.battles.battle import given, is_commanded
+from sim.game.battles.battle import given
 from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, ended_fights, fates_of
 from sim.game.session import Game
 from sim.game.view.calendar import Calendar
@@ -32,7 +32,6 @@ class CrisisAccount(NamedTuple):
         after: Its end, or None if it was still going on when the calendar closed.
         fates: Each location's fate (`battle_summary.FATES`).
         terms: What came of the player's offer: "accepted", "refused" or "withdrawn"; "" if none was made.
-        was_commanded: Whether the player had taken command from the General Staff.
         is_spent: Whether the player's side had run out of will or men.
     """
 
@@ -41,7 +40,6 @@ class CrisisAccount(NamedTuple):
     fates: tuple[str, ...]
     terms: str
     loss: SecurityLoss
-    was_commanded: bool
     is_spent: bool
 
 
@@ -60,7 +58,7 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
     return CrisisAccount(
         seen_theatre(world, slot, game.names, game.place_names, game.names.language), after, fates_of(world, slot),
         _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security),
-        is_commanded(game, crisis, seat), bool(own["will"] < SPENT or own["men"] < SPENT * own["start"]),
+        bool(own["will"] < SPENT or own["men"] < SPENT * own["start"]),
     )  # fmt: skip
 
 

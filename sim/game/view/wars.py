@@ -1,8 +1,8 @@
 """The three questions of a war, as one seat knows them: reserves, terms, and the appeal in a calendar's announced crisis."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from operator import attrgetter
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -13,6 +13,7 @@ from sim.game.diplomacy.available_orders import answer_order
 from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.forecasting.war_rehearsals import WarEnds, WarPlan, is_announced, rehearse_war
 from sim.game.view.calendar import Calendar, Outcomes
+from sim.game.view.calendar_records import ENOUGH
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
 from sim.orders.dispatch import OpenDecision
@@ -69,6 +70,7 @@ class WarForecast(NamedTuple):
         granted: The chance that an appeal gets the help that it asks for; None for other answers.
         stakes: The security after a refusal and after a vote for troops, while that vote is open. The rest is then their mean,
             weighted by the calendar's chance of troops.
+        defeat: In the announced crisis, the chance that security ends below `ENOUGH`.
     """
 
     ground: float
@@ -78,6 +80,13 @@ class WarForecast(NamedTuple):
     falls: float
     granted: float | None
     stakes: tuple[float, float] | None = None
+    defeat: float = 0.0
+
+
+class NightCall(NamedTuple):
+    """A telephone call of the last night, with the title of its `price` by language; None for a favour."""
+
+    price: Mapping[Any, str] | None
 
 
 class Wars(Subject):
@@ -94,13 +103,25 @@ class Wars(Subject):
         appeals = (one for one in game.waiting(str(self.seat)) if (one.kind, one.organisation) == ("appeal", alliance))
         return next((one for one in appeals if self.is_announced(one.subject)), None)
 
-    def last_vote(self) -> RulingView | None:
-        """Return the first vote that the alliance has held on the seat's appeal in the announced crisis, or None."""
+    @cached_until_change
+    def last_votes(self) -> tuple[RulingView, ...]:
+        """Return the alliance's votes so far in the announced crisis: the first, and all on the ruling and on troops."""
         game, calendar = self.game, Calendar(self.game, self.seat)
         if not calendar.exists or calendar.stage == "open":
-            return None
+            return ()
         about = calendar.crisis(), game.names.organisations[game.space.world.now["focus"].item(0)]
-        return next((one for one in game.rulings if (one.crisis, one.organisation) == about and one.crisis and one.votes), None)
+        votes = [one for one in game.rulings if (one.crisis, one.organisation) == about and one.crisis and one.votes]
+        return tuple(one for one in votes if one is votes[0] or one.matter == kinds.MATTERS[kinds.USE_OF_FORCE])
+
+    @cached_until_change
+    def night_calls(self) -> dict[str, NightCall]:
+        """Return the seat's telephone calls in the last night of its calendar, by ally."""
+        paid, favour, calls = kinds.EVENT_KINDS[kinds.E_PRICE_PAID], kinds.EVENT_KINDS[kinds.E_FAVOUR_CALLED], {}
+        for event in self.game.events:
+            if event.kind in (paid, favour) and event.who == self.seat:
+                phone = Calendar(self.game, self.seat).entry.allies[str(event.whom)].phone
+                calls[str(event.whom)] = NightCall(phone.title if phone and event.kind == paid else None)
+        return calls
 
     @cached_until_change
     def voting_rule(self) -> RuleInForce:
@@ -140,8 +161,9 @@ class Wars(Subject):
             outcomes = Outcomes(*(mean(attrgetter(name)) for name in Outcomes._fields)) if is_scored else None
             settled, falls = mean(lambda one: one.outcome == words.SETTLED), is_scored * mean(lambda one: one.office <= 0.0)
             stakes = (float(ends[0].security.mean()), float(ends[1].security.mean())) if len(ends) > 1 else None
+            defeat = is_scored * mean(lambda one: one.security < ENOUGH)
             ground = 1.0 - ground if is_challenger else ground
-            return WarForecast(ground, mean(attrgetter("dead")), settled, outcomes, falls, granted, stakes)
+            return WarForecast(ground, mean(attrgetter("dead")), settled, outcomes, falls, granted, stakes, defeat)
 
         def compute() -> dict[str, WarForecast]:
             plans = [plan for weighted in cases for plan in weighted]
@@ -177,7 +199,7 @@ class Wars(Subject):
 
     def _chance_of_troops(self, crisis: int) -> float | None:
         """Return the chance that the calendar has computed exactly, unless the council has already heard the case."""
-        is_new = self.is_announced(crisis) and self.last_vote() is None
+        is_new = self.is_announced(crisis) and not self.last_votes()
         return Calendar(self.game, self.seat).chance_at_crisis() if is_new else None
 
     def _command(self, option: str, crisis: int, value: float = 0.0) -> Order:

@@ -71,9 +71,9 @@ def test_the_appeal_shows_the_chance_of_the_calendar_and_the_planner_asks_friend
 def test_a_ruling_that_is_upheld_and_followed_by_no_troops_says_so():
     table = at_the_appeal(FRIENDS, "organisations.PACT.charter.in_case_of={attack: defence, border: statement}")
     game, seen = table.game, SeatView(table.game, "CEL")
-    while seen.wars.last_vote() is None:
+    while not seen.wars.last_votes():
         game.pass_time(game.day + 1, answers=False)
-    assert seen.wars.last_vote().passed and seen.relief.turning_point() is None
+    assert seen.wars.last_votes()[0].passed and seen.relief.turning_point() is None
     decisions = game.space.world.decisions
     for _ in range(10):
         decisions["option"][decisions["kind"] == kinds.VOTE] = kinds.NO

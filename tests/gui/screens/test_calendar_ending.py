@@ -2,10 +2,12 @@
 
 from functools import cache
 from statistics import fmean
+from types import SimpleNamespace
 
 import pytest
 from gui.stage import Stage
 
+from sim.game.cards.ledger import CardResult
 from sim.game.review.alternatives import leave_to_ministers
 from sim.game.review.calendar_review import crisis_day, helpers_of
 from sim.game.session import Game
@@ -14,6 +16,7 @@ from sim.game.view.calendar import Calendar
 from sim.game.view.seat import SeatView
 from sim.gui.i18n import choose, translate
 from sim.gui.kit.painter import CUT
+from sim.gui.screens.cards.results import Results
 from sim.gui.screens.flow.calendar_ending import CalendarEnding
 from sim.gui.screens.flow.calendar_ending_allies import GRANTED_WORDS
 from sim.gui.screens.flow.downfall import Downfall, ending_of
@@ -32,6 +35,7 @@ SEAT = "ARM"
 def own_home(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     monkeypatch.setattr("sim.game.review.calendar_review.MINISTERS_GAMES", 3)
+    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 4)
 
 
 def new_game() -> Game:
@@ -69,9 +73,10 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     game = copy_of(eve_of_crisis())
     idle = [reseeded_opening(game, sample) for sample in range(3)]
     morning = Calendar(game, SEAT)
-    standing, chance = morning.outcomes(), morning.outlook().troops
-    cost = morning.stakes().result().expected(chance)
-    expected = standing._replace(security=cost.security, office=standing.office - cost.office_lost)
+    chance, wars = morning.outlook().troops, SeatView(game, SEAT).wars
+    while wars.appeal() is None:
+        game.pass_time(game.day + 1, answers=False)
+    expected = wars.rehearse("appeal", morning.crisis()).result()["appeal:collective_defence"].outcomes
     for one in (game, *idle):
         leave_to_ministers(one, one.last_day + 1)
     digest, stage, calendar = game.digest(), shown(game), Calendar(game, SEAT)
@@ -85,7 +90,10 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     assert stage.has(f"troops came in {percent(helped)} of 3 games")
     assert stage.note("ending.score.yours").text == f"Your score: {game.score(SEAT):.0f}"
     assert ending.expected.troops == pytest.approx(chance, abs=0.02)
-    assert ending.expected.outcomes == pytest.approx(expected, abs=1.5)
+    assert ending.expected.outcomes == expected
+    called = {state for state, ally in calendar.allies().items() if ally.has_spoken}
+    assert called and called == {ally.state for ally in ending.review.allies if ally.call is not None}
+    assert sum(map(stage.ui.texts().count, ("Paid on the last night", "On the last night"))) == len(called)
     assert stage.has(game.named_ending.title["en"]) and not stage.has("missed")
     pledges = [ask for ally in ending.review.allies for ask in ally.pledges]
     assert len(pledges) == sum(event.kind == "pledge made" for event in game.events) > 0
@@ -144,6 +152,14 @@ def test_a_fight_that_outlasts_the_government_is_counted_as_it_stands():
     stage.key("escape")
     assert stage.has("The government falls") and stage.has("is counted as it stands")
     stage.app.close()
+
+
+def test_a_fight_does_not_repeat_the_results_of_old_cards():
+    game = copy_of(eve_of_crisis())
+    results = Results(SimpleNamespace(game=game, seen=SeatView(game, SEAT)), None, game.cabinets[SEAT])
+    old, new = (CardResult(day, "card", "works", {}, "", (0.0, 0.0, 0.0), {}) for day in (game.day - 30, game.day))
+    game.cabinets[SEAT].ledger.told += [old, new]
+    assert results.take_fresh() == [new] and not results.take_fresh()
 
 
 def test_rounded_shares_add_up():

@@ -8,7 +8,8 @@ from sim.game.battles.battle import given
 from sim.game.turns.table import Table
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.voting.council import blocker_text, rule_words
-from sim.gui.screens.war.last_vote import BEAT
+from sim.gui.screens.war.last_vote import BEAT, LastVote
+from sim.gui.screens.war.relief import ReliefScene
 from sim.gui.view_state import WAR
 
 
@@ -68,24 +69,28 @@ def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monk
 def test_a_won_vote_follows_the_amended_rule_and_shows_the_troops_before_the_ending(monkeypatch, deterrence, title):
     monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
     overrides = f"parameters.escalate_deterrence={deterrence}", "parameters.contribute_habit=4"
-    play = Play(FRIENDS, *overrides).answer("summit:table:one-veto")
+    needs_ruling = "organisations.PACT.charter.in_case_of.border=statement"
+    play = Play(FRIENDS, needs_ruling, *overrides).answer("summit:table:one-veto")
     while play.table.question.answers[-1].category != "appeal":
         play.table.play("pass")
     stage = Stage(lambda app: GameScreen(app, play.game), size=(1280, 720), nightly_orders=False)
     screen = stage.app.top
-    view, rules = screen.view, set()
+    view, rules, counted = screen.view, set(), {}
     try:
         view.paused = False
         for _ in range(200):
             stage.step(seconds=0.25)
             for motion in (view.motion(serial) for serial in view.motions()):
                 rules |= {rule_words(motion.rule), blocker_text(view, motion)} if motion.matter == "use_of_force" else set()
-            if screen.war.relief is not None:
+            if isinstance(screen.war.scene, ReliefScene):
                 break
+            if isinstance(screen.war.scene, LastVote):
+                counted[screen.war.scene.ruling.serial] = screen.war.scene.step
             if screen.war.scene is not None:
                 stage.step(count=2, seconds=0.5)
                 stage.key("1")
                 stage.key("return")
+        assert [*counted.values()] == ["ruling", "troops"]
         assert rules == {"2 nays block", "It takes 2 nays to block it. Veto: Ardia."}
         stage.step(count=3, seconds=0.5)
         sent = view.seen.relief.turning_point().contingents["ARD"]

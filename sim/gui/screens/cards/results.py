@@ -67,10 +67,7 @@ class Results:
         if self.view.dialog is not None or self.view.count is not None:
             self.shown = [one._replace(since=ui.instant) for one in self.shown]
             return
-        results = self.cabinet.ledger.told
-        fresh = [one for one in results[self.known :] if one.part != LEFT]
-        self.known = len(results)
-        self.shown += [ShownResult(one, self.place_of(one), ui.instant) for one in fresh]
+        self.shown += [ShownResult(one, self.place_of(one), ui.instant) for one in self.take_fresh()]
         self.shown = [one for one in self.shown if ui.instant - one.since < SECONDS][-MOST:]
         taken: list[Box] = []
         for place, one in enumerate(self.shown):
@@ -78,13 +75,16 @@ class Results:
 
     def tell(self) -> None:
         """Show results as notifications while a battle covers the map, where they would expire unseen."""
-        results = self.cabinet.ledger.told
-        for one in results[self.known :]:
-            if one.part != LEFT:
-                changes = format_meter_changes(one.moves, one.season)
-                words = f"{asked_for(self.cabinet, one)}: {result_words(self.view, one)} {changes}"
-                self.view.tell(words, "info" if went_well(one) else "refusal")
-        self.known = len(results)
+        for one in self.take_fresh():
+            changes = format_meter_changes(one.moves, one.season)
+            words = f"{asked_for(self.cabinet, one)}: {result_words(self.view, one)} {changes}"
+            self.view.tell(words, "info" if went_well(one) else "refusal")
+
+    def take_fresh(self) -> list[CardResult]:
+        """Return the results since the last call, without those that have grown old behind a calendar's own screen."""
+        results, oldest = self.cabinet.ledger.told, self.view.game.day - 1 if self.view.seen.calendar.exists else 0
+        fresh, self.known = results[self.known :], len(results)
+        return [one for one in fresh if one.part != LEFT and one.day >= oldest]
 
     def place_of(self, result: CardResult) -> tuple[float, float]:
         """Return the (longitude, latitude) of a card: its own location, or else the capital of its subject state."""

@@ -80,7 +80,9 @@ LOSS_MEANINGS = {
 
 def loss_words(kind: str) -> str:
     """Return what losing a location means for its holder."""
-    return translate(LOSS_MEANINGS.get(kind, "Your people there close the shutters, and wait."))
+    return (
+        translate(LOSS_MEANINGS[kind]) if kind in LOSS_MEANINGS else translate("Your people there close the shutters, and wait.")
+    )
 
 
 STORY_WORDS = {

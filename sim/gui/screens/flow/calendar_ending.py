@@ -14,7 +14,7 @@ from sim.game.view.situation import goal_text
 from sim.gui.background import give_way, start_background_thread
 from sim.gui.date_format import format_day
 from sim.gui.game_reader import GameQueries
-from sim.gui.i18n import translate
+from sim.gui.i18n import translate, translate_plural
 from sim.gui.illustration_choice import bookmark_scene
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -33,7 +33,7 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.records import record_with
 from sim.gui.screens.flow.routes import game_screen
-from sim.gui.screens.war.account import AccountPage, Foresight
+from sim.gui.screens.war.account import AccountPage
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -87,10 +87,10 @@ class CalendarEnding:
         except (ValueError, RuntimeError) as error:
             self.ministers, self.error = None, str(error)
 
-    def begin_with_account(self, foresight: Foresight | None) -> None:
-        """Show how the fight ended first, if there was one. `foresight` is the last forecast that the player has answered by."""
+    def begin_with_account(self) -> None:
+        """Show how the fight ended first, if there was one."""
         if self.account is not None:
-            self.account.foresight, self.shows_account = foresight, True
+            self.shows_account = True
             self.app.ui.sounds.append("held" if self.account.outcomes.security >= ENOUGH else "lost")
 
     def wait(self) -> None:
@@ -197,7 +197,7 @@ class CalendarEnding:
             bar(ui, Box(inner.x, inner.y + 54 * k, inner.w, 4 * k), value, c.third)
             ui.text(inner.x, inner.y + 62 * k, without, 15 * k, c.second, most=inner.w)
         if not self.review.yours.is_forfeited and (closing := goal.won if goal.is_won else goal.lost) is not None:
-            ui.paragraph(Box(inner.x, inner.y + 88 * k, inner.w, 80 * k), goal_text(names, goal, closing), 15 * k, c.text)
+            ui.paragraph(Box(inner.x, inner.y + 88 * k, inner.w, 86 * k), goal_text(names, goal, closing), 16 * k, c.text)
 
     def verdict(self, is_comparing: bool) -> str:
         """Return the line below the scores."""
@@ -219,7 +219,8 @@ class CalendarEnding:
     def draw_buttons(self, ui: Ui, box: Box) -> None:
         """Draw the ways on: another game, the full comparison of histories, and the main menu."""
         size = 17 * zoom_of(ui)
-        first, second, history, menu = box.columns(4, GAP)
+        first = box._replace(w=box.w * 0.36)
+        second, history, menu = box._replace(x=first.right + GAP, w=box.w - first.w - GAP).columns(3, GAP)
         is_tutorial = self.game.setup.scenario == TUTORIAL  # the featured starts come next
         if is_tutorial:
             if button(ui, "ending.again", first, translate("Play again"), "rotate-ccw", size=size):
@@ -240,6 +241,8 @@ class CalendarEnding:
             translate("The same start with a new seed: other moods among the allies, and other chance events."),
         )
         tell = partial(Tip, words, note=note)
+        if left := len(self.game.scenario.endings.keys() - set(self.record.endings)):
+            words = translate_plural("Play a new deal: {n} ending to find", "Play a new deal: {n} endings to find", left)
         if button(ui, "ending.again", first, words, "shuffle", primary=True, default=True, tell=tell, size=size):
             self.play_again(secrets.randbelow(10**9))
         words, note = (

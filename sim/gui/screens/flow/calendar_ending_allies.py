@@ -8,10 +8,12 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.flags import flag_code
 from sim.gui.kit.lists import scroll
 from sim.gui.kit.portraits import draw_face
+from sim.gui.kit.scenes import draw_scene
 from sim.gui.number_format import format_number
-from sim.gui.portrait_choice import government_of
+from sim.gui.portrait_choice import government_in
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.page_zoom import zoom_of
+from sim.gui.screens.war.allies import Entry, entry_of
 
 VOTE_WORDS = {"yes": "for", "no": "against", "abstain": "abstained", "absent": "absent", "barred": "had no vote"}
 PLEDGE_WORDS = {"kept": "Pledge kept", "broken": "Pledge broken", "owed": "Never called", "released": "Pledge released"}
@@ -19,8 +21,10 @@ LESSER_WORDS = {"mission": "On observers", "material_aid": "On supplies", "state
 GRANTED_WORDS = {
     "mission": "It approved observers.", "material_aid": "It approved supplies.", "statement": "It issued a statement.",
 }  # fmt: skip
-GAP, NARROWEST, HEAD, VOTE_ROW, TITLE = 12.0, 180.0, 72.0, 21.0, 28.0
+GAP, NARROWEST, HEAD, VOTE_ROW, TITLE = 12.0, 180.0, 56.0, 19.0, 28.0
 """The gap between cards, their least width, and the heights of a card's head, of one vote in it and of the title."""
+LEAST_PICTURE = 40.0
+"""The spare height from which a card shows the ally's country."""
 
 
 def council_words(review: CalendarReview) -> str:
@@ -61,11 +65,28 @@ def votes_of(review: CalendarReview, ally: AllyRecord) -> list[tuple[str, str]]:
     return [(subject, choice) for subject, choice in votes if choice in VOTE_WORDS]
 
 
+def entries_of(ally: AllyRecord) -> list[Entry]:
+    """Return what became of each pledge to an ally, and its telephone call."""
+    hues = {"kept": "good", "broken": "bad"}
+    entries = [
+        Entry(translate(PLEDGE_WORDS[ask.status]), hues.get(ask.status, "violet"), scenario_text(ask.entry.title))
+        for ask in ally.pledges
+    ]
+    if ally.call is not None:
+        entries.append(entry_of(ally.call))
+    return entries or [Entry(translate("You pledged nothing"), "third")]
+
+
+def entries_height(ui: Ui, ally: AllyRecord, wide: float) -> float:
+    """Return the height of `entries_of` on a card of this width."""
+    k = zoom_of(ui)
+    return sum(17 * k + (ui.paragraph_height(wide - 28 * k, one.title, 14 * k) if one.title else 0) for one in entries_of(ally))
+
+
 def card_height(ui: Ui, review: CalendarReview, ally: AllyRecord, wide: float) -> float:
     """Return the height that an ally's card needs."""
     k = zoom_of(ui)
-    pledges = sum(21 * k + ui.paragraph_height(wide - 28 * k, scenario_text(ask.entry.title), 14 * k) for ask in ally.pledges)
-    return (HEAD + VOTE_ROW * len(votes_of(review, ally)) + 18) * k + max(24 * k, pledges)
+    return (HEAD + VOTE_ROW * len(votes_of(review, ally)) + 14) * k + entries_height(ui, ally, wide)
 
 
 def grid_of(ui: Ui, review: CalendarReview, wide: float) -> tuple[int, int, float]:
@@ -100,18 +121,19 @@ def draw_allies(ui: Ui, queries: GameQueries, review: CalendarReview, box: Box) 
 def draw_ally(ui: Ui, queries: GameQueries, review: CalendarReview, ally: AllyRecord, box: Box) -> None:
     """Draw one ally's card."""
     k = zoom_of(ui)
-    c, game, inner, id = ui.colours, queries.game, box.inset(14 * k, 12 * k), f"ending.ally.{ally.state}"
+    c, game, inner, id = ui.colours, queries.game, box.inset(14 * k, 6 * k), f"ending.ally.{ally.state}"
     name, troops = queries.state_name(ally.state), "" if review.yours.is_forfeited else troop_words(ally)
     ui.panel(box, 8, line=c.good if ally.has_sent else None)
     ui.hit(id, box, text=f"{name}: {troops}" if troops else name, group="ending.allies")
     ui.focus_ring(id, box, 8)
-    office, hue = government_of(game.scenario, ally.state, game.setup.bookmark)
-    draw_face(ui, office, getattr(c, hue), inner.x, inner.y, 50 * k, flag_code(ally.state, game.names.words("flags", ally.state)))
+    mood = "pleased" if ally.has_sent else "angry" if "no" in (ally.ruling, ally.force) else "neutral"
+    face, hue = government_in(game, ally.state, mood)
+    draw_face(ui, face, getattr(c, hue), inner.x, inner.y, 46 * k, flag_code(ally.state, game.names.words("flags", ally.state)))
     x, room = inner.x + 60 * k, inner.w - 56 * k
     ui.text(x, inner.y + 1, name, ui.fitting(name, 19 * k, room, "medium"), c.text, "medium", most=room)
     ui.text(
         x,
-        inner.y + 27 * k,
+        inner.y + 25 * k,
         troops,
         ui.fitting(troops, 14 * k, room, least=12 * k),
         c.good if ally.has_sent else c.second,
@@ -124,10 +146,11 @@ def draw_ally(ui: Ui, queries: GameQueries, review: CalendarReview, ally: AllyRe
         ui.text(inner.x, y, subject, 15 * k, c.second, most=inner.w - used - 6 * k)
         y += VOTE_ROW * k
     ui.line(inner.x, y + 5 * k, inner.right, y + 5 * k)
-    y += 11 * k
-    if not ally.pledges:
-        ui.text(inner.x, y, translate("You pledged nothing"), 14 * k, c.third, most=inner.w)
-    for ask in ally.pledges:
-        colour = {"kept": c.good, "broken": c.bad}.get(ask.status, c.violet)
-        ui.text(inner.x, y, translate(PLEDGE_WORDS[ask.status]), 13 * k, colour, "bold", most=inner.w)
-        y += 21 * k + ui.paragraph(Box(inner.x, y + 17 * k, inner.w, 40 * k), scenario_text(ask.entry.title), 14 * k, c.text)
+    y += 8 * k
+    for label, colour, title in entries_of(ally):
+        ui.text(inner.x, y, label, ui.fitting(label, 13 * k, inner.w, "bold"), getattr(c, colour), "bold", most=inner.w)
+        y += 17 * k + (ui.paragraph(Box(inner.x, y + 15 * k, inner.w, 40 * k), title, 14 * k, c.text) if title else 0)
+    entry = game.scenario.calendar.allies.get(ally.state) if game.scenario.calendar else None
+    rest = Box(box.x + 2, y + 8 * k, box.w - 4, box.bottom - y - 8 * k - 2)
+    if entry is not None and entry.scene and rest.h >= LEAST_PICTURE * k:
+        draw_scene(ui, entry.scene, rest, 6, 0.0, None, 0.1 if ally.has_sent else 0.4)

@@ -83,8 +83,8 @@ def meaning_of(step: ScoreStep) -> str:
         )
     if step.id == "expected":
         return translate(
-            "The mean of rehearsals from the first morning of the crisis, with and without allied troops, weighted by their "
-            "chance. It says most about your play, although chance had a part before the crisis too."
+            "The forecast for an appeal for troops: the mean of help and refusal, weighted by their chances. It says most about "
+            "your play, although chance had a part before the crisis too."
         )
     return translate("The mean of the three outcomes, after the last vote, the fight and your decisions in it.")
 

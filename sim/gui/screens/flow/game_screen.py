@@ -218,7 +218,7 @@ class GameScreen:
         ending = ending_of(self.app, self.view.game)
         self.app.push(ending)
         if isinstance(ending, CalendarEnding):
-            ending.begin_with_account(self.war.foresight)
+            ending.begin_with_account()
 
     def layout(self, ui: Ui) -> dict[str, Box]:
         """Return the boxes of the screen's parts by name, omitting those that do not fit the window."""

@@ -1,65 +1,125 @@
-"""An ally's card in a calendar's crisis: what it was pledged, what came of that, and how it votes."""
+"""The allies' cards in a calendar's crisis: who they are, what they do now, and what the player has done for them."""
 
-from sim.game.view.calendar import AskView
+from collections.abc import Mapping
+from functools import partial
+from typing import NamedTuple
+
+from sim.game.view.wars import NightCall
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
+from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.kit.theme import mix_colours
+from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
-from sim.gui.screens.summit.members import ROOMY, SCENE_HEIGHT, VOTE_HUES, VOTE_WORDS, ally_scene, line_of
+from sim.gui.screens.summit.members import ally_scene, line_of
 from sim.gui.screens.summit.slips import STATUS_HUES, STATUS_WORDS
 from sim.gui.screens.voting.council_members import face_of
+from sim.gui.screens.war.page import Page
 from sim.gui.view_state import View
 
-ABSENCE_WORDS = {"absent": "Stays away", "barred": "Has no vote"}
-ENTRY, WITH_SCENE = 58.0, 112.0
-"""The height of an ask on a card, and that from which it also tells what followed."""
+MOODS: dict[str, Mood] = {"good": "pleased", "bad": "angry", "second": "worried"}
+"""The leader's expression for each colour of its card."""
+ENTRY, QUOTE, NAME = 52.0, 54.0, 30.0
+"""The heights of an entry of the record, of an ally's own words, and of its name."""
+LEAST_PICTURE, TALL_PICTURE = 52.0, 120.0
+"""The least height of the picture, and that from which the name stands below the portrait."""
 
 
-def record_of(board: Board, state: str) -> list[AskView]:
-    """Return an ally's asks that were pledged or that the rival took, oldest first."""
-    asks = (ask for ask in board.asks if ask.entry.holder == state and ask.status not in ("offered", "withdrawn"))
-    return sorted(asks, key=lambda ask: ask.since)
+class Stand(NamedTuple):
+    """What an ally does, as the band across its card says it.
+
+    Attributes:
+        hue: The name of the card's colour; "" until the ally has acted.
+        chance: The share of the band that is filled until then.
+    """
+
+    words: str
+    note: str = ""
+    hue: str = ""
+    chance: float = 0.0
 
 
-def draw_ally(canvas: Canvas, view: View, board: Board, state: str, box: Box, odds: str, vote: str = "") -> None:
-    """Draw an ally's card. `odds` is its chance of a yes in words, and `vote` one of `kinds.CHOICES` once it is revealed."""
-    c, inner = canvas.colours, box.inset(12 if box.w >= ROOMY else 8, 10)
-    hue, ballot = getattr(c, VOTE_HUES.get(vote, "second")), translate((VOTE_WORDS | ABSENCE_WORDS)[vote]) if vote else ""
-    canvas.box(box, mix_colours(c.bar, hue, 0.1) if vote else c.bar, 8, hue if vote else c.line, 2 if vote else 1)
-    if scene := ally_scene(board, state):
-        canvas.scene(scene, Box(box.x + 2, box.y + 2, box.w - 4, SCENE_HEIGHT), 0.62, 6, c.bar)
-    canvas.hit(f"war.ally.{state}", box, f"{view.state_name(state)}: {ballot or odds}", focusable=False)
-    (office, tint), side = face_of(view, state), 54.0 if box.w >= ROOMY else 36.0
-    canvas.face(office, getattr(c, tint), inner.x, inner.y, side, view.flag(state))
-    beside = Box(inner.x + side + 12, inner.y + side / 2 - 23, inner.w - side - 12, 26)
-    canvas.text(beside, view.state_name(state), 20, c.text, "bold")
-    canvas.text(beside._replace(y=beside.bottom, h=19), odds, 15, c.text)
-    y = inner.y + side + 8
-    if box.h >= 300:
-        banner = Box(inner.x, y, inner.w, 44)
-        canvas.box(banner, mix_colours(c.bar, hue, 0.4) if vote else c.raised, 6)
-        canvas.text(banner.inset(4, 0), ballot or "?", 24, c.text if vote else c.third, "bold", "middle")
-        y = banner.bottom + 10
-    draw_record(canvas, board, state, Box(inner.x, y, inner.w, inner.bottom - y))
+class Entry(NamedTuple):
+    """One item of an ally's record, with the name of its label's colour."""
+
+    label: str
+    hue: str
+    title: str = ""
 
 
-def draw_record(canvas: Canvas, board: Board, state: str, box: Box) -> None:
-    """Draw what became of each of an ally's asks. One that was pledged nothing says why it hesitates."""
-    c, say, asks = canvas.colours, board.calendar.say, record_of(board, state)
-    if all(ask.status == "taken" for ask in asks):
-        canvas.text(box._replace(h=17), translate("You pledged nothing").upper(), 13, c.third, "bold")
-        room = Box(box.x, box.y + 20, box.w, box.h - 20 - ENTRY * len(asks))
-        used = 26 + (canvas.paragraph(room, line_of(board, state), 16, c.second) if room.h >= 50 else 0.0)
-        box = Box(box.x, box.y + used, box.w, box.h - used)
-    for left, ask in zip(range(len(asks), 0, -1), asks, strict=True):
-        high, y = box.h / left, box.y
-        label = translate("Taken by {rival}", rival=say(board.calendar.entry.rival.name))
-        label = label if ask.status == "taken" else translate(STATUS_WORDS[ask.status])
-        canvas.text(box._replace(h=17), label.upper(), 13, getattr(c, STATUS_HUES[ask.status]), "bold")
-        y += 18 + canvas.paragraph(Box(box.x, y + 18, box.w, min(42.0, high - 20)), say(ask.entry.title), 16, c.text, "medium")
-        scene = {"kept": ask.entry.kept, "broken": ask.entry.broken, "taken": ask.entry.taken}.get(ask.status)
-        if high >= WITH_SCENE:
-            y += 2 + canvas.paragraph(Box(box.x, y + 2, box.w, box.y + high - y - 6), say(scene), 14, c.second)
-        y = min(y + 8, box.y + high)
-        box = Box(box.x, y, box.w, box.bottom - y)
+def entry_of(call: NightCall) -> Entry:
+    """Return a telephone call as an item of the record."""
+    if call.price is None:
+        return Entry(translate("On the last night"), "gold", translate("You called in a favour"))
+    return Entry(translate("Paid on the last night"), "gold", scenario_text(call.price))
+
+
+def record_of(view: View, board: Board, state: str) -> list[Entry]:
+    """Return an ally's pledges, oldest first, or else the last ask that the rival took, and then its telephone call."""
+    say, asks = board.calendar.say, sorted((ask for ask in board.asks if ask.entry.holder == state), key=lambda ask: ask.since)
+    pledges = [ask for ask in asks if ask.status not in ("offered", "withdrawn", "taken")]
+    entries = [Entry(translate(STATUS_WORDS[ask.status]), STATUS_HUES[ask.status], say(ask.entry.title)) for ask in pledges]
+    if not entries and (taken := [ask for ask in asks if ask.status == "taken"]):
+        entries = [Entry(translate("Taken by {rival}", rival=board.rival()), STATUS_HUES["taken"], say(taken[-1].entry.title))]
+    if call := view.seen.wars.night_calls().get(state):
+        entries.append(entry_of(call))
+    return entries or [Entry(translate("You pledged nothing"), "third")]
+
+
+def show_allies(page: Page, board: Board, stands: Mapping[str, Stand], row: Box, band: float) -> None:
+    """Show a card for each ally, with a band of this height. The pictures take the room that the longest record leaves."""
+    records = {state: record_of(page.view, board, state) for state in stands}
+    longest = max(ENTRY + QUOTE + 6, ENTRY * max(map(len, records.values()), default=0))
+    picture = max(LEAST_PICTURE, row.h - band - longest - 14)
+
+    def draw(state: str, box: Box) -> None:
+        canvas, stand, c = page.canvas, stands[state], page.canvas.colours
+        hue = getattr(c, stand.hue or "line")
+        canvas.box(box, mix_colours(c.bar, hue, 0.1), 8, hue, 2)
+        canvas.hit(f"war.ally.{state}", box, f"{page.view.state_name(state)}: {stand.words}", focusable=False)
+        top = box.inset(2, 2)._replace(h=picture)
+        draw_portrait(canvas, page.view, state, ally_scene(board, state), MOODS.get(stand.hue, "neutral"), top)
+        draw_stand(canvas, stand, top._replace(y=top.bottom, h=band))
+        y = top.bottom + band + 7
+        draw_record(canvas, records[state], line_of(board, state), Box(box.x + 10, y, box.w - 20, box.bottom - y - 4))
+
+    for state, box in zip(stands, page.columns(row, len(stands)), strict=True):
+        # A card that changes its colour is a new part, so that new portraits are drawn one in a frame.
+        page.stay(f"{state}.{stands[state].hue}", box, partial(draw, state, box), stands[state])
+
+
+def draw_portrait(canvas: Canvas, view: View, state: str, scene: str, mood: Mood, box: Box) -> None:
+    """Draw an ally's leader and name before its country."""
+    c, is_tall = canvas.colours, box.h >= TALL_PICTURE
+    if scene:
+        canvas.scene(scene, box, 0.15 if is_tall else 0.55, 6, c.bar)
+    side = min(box.h - NAME - 14, box.w * 0.6) if is_tall else min(box.h - 10, box.w * 0.33)
+    x, y = (box.centre[0] - side / 2, box.bottom - NAME - side - 4) if is_tall else (box.x + 8, box.centre[1] - side / 2)
+    face, tint = face_of(view, state, mood)
+    canvas.face(face, getattr(c, tint), x, y, side, view.flag(state))
+    name = box._replace(y=box.bottom - NAME - 2, h=NAME) if is_tall else box._replace(x=x + side + 10, w=box.w - side - 22)
+    canvas.text(name, view.state_name(state), 21, c.text, "bold", "middle" if is_tall else "left")
+
+
+def draw_stand(canvas: Canvas, stand: Stand, box: Box) -> None:
+    """Draw the band with an ally's odds, its ballot or its troops."""
+    c, line = canvas.colours, box.inset(6, 2)
+    canvas.fill(box, mix_colours(c.bar, getattr(c, stand.hue), 0.5) if stand.hue else c.raised)
+    if stand.chance:
+        canvas.fill(Box(box.x, box.bottom - 4, box.w * stand.chance, 4), c.good if stand.chance >= 0.5 else c.bad)
+    if stand.note:
+        line = line._replace(h=line.h - 19)
+        canvas.text(line._replace(y=line.bottom - 2, h=19), stand.note, 14, c.text, align="middle")
+    canvas.text(line, stand.words, 24 if stand.hue else 17, c.text, "bold", "middle")
+
+
+def draw_record(canvas: Canvas, entries: list[Entry], words: str, box: Box) -> None:
+    """Draw an ally's record and, if there is room, its own words."""
+    c, y = canvas.colours, box.y
+    for index, entry in enumerate(entries):
+        high = min(ENTRY + 6, (box.bottom - y) / (len(entries) - index))
+        canvas.text(Box(box.x, y, box.w, 16), entry.label.upper(), 13, getattr(c, entry.hue), "bold")
+        y += min(high, 21 + canvas.paragraph(Box(box.x, y + 16, box.w, high - 16), entry.title, 15, c.text, "medium"))
+    if box.bottom - y >= QUOTE:
+        canvas.paragraph(Box(box.x, y, box.w, box.bottom - y), words, 16, c.second)

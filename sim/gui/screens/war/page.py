@@ -17,7 +17,7 @@ from sim.gui.view_state import View
 
 MARGIN, HEADER, HEADING, FOOT = 24.0, 66.0, 46.0, 62.0
 """Lengths in page units."""
-TALL_BANNER = 120.0
+TALL_BANNER = 76.0
 """The height of the banner on a page without answers."""
 WIDEST_CARD = 400.0
 
@@ -68,7 +68,7 @@ class Page:
         canvas, box = self.canvas, Box(0, heading.y, self.canvas.page.w, heading.h - 8)
 
         def draw() -> None:
-            canvas.scene(scene, box, 0.15)
+            canvas.scene(scene, box, 0.55)
             line = heading._replace(h=box.h)
             plate = Box(line.x - 10, box.centre[1] - size * 0.8, min(line.w, canvas.width(text, size, "bold")) + 20, size * 1.6)
             canvas.box(plate, (*NIGHT, 190), 6)

@@ -4,7 +4,9 @@ from functools import partial
 
 from sim.game.battles.battle import TAKEN_OVER
 from sim.game.view.battlefield import Battlefield
+from sim.game.view.calendar_records import ENOUGH
 from sim.game.view.wars import HEADINGS, WarAnswer, WarForecast
+from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.illustration_choice import in_climate
 from sim.gui.kit.boxes import Box
@@ -15,12 +17,12 @@ from sim.gui.screens.battle.result import SCENES
 from sim.gui.screens.battle.screen import can_lead
 from sim.gui.screens.battle.side_panels import look_of
 from sim.gui.screens.common.battle_text import PLACE_MEANINGS, format_troops, status_label
-from sim.gui.screens.common.calendar_text import OUTCOME_WORDS, UNKNOWN
+from sim.gui.screens.common.calendar_text import UNKNOWN
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.screens.summit.tiles import Tile, draw_tile, place_tiles
-from sim.gui.screens.war.account import Foresight
-from sim.gui.screens.war.allies import draw_ally
+from sim.gui.screens.war.allies import Stand, show_allies
+from sim.gui.screens.war.gauges import ROOM, draw_outcomes
 from sim.gui.screens.war.page import FOOT, HEADING, Page
 from sim.gui.screens.war.places import PlaceCard, draw_place, scenes_of, shares_of
 from sim.gui.view_state import View
@@ -29,10 +31,10 @@ from sim.report.names import sentence_case
 from sim.vocab.number_format import percent
 from sim.vocab.theatre import HELD, LOST
 
-TILES = 196.0
-"""The height of the answers."""
+TILES = {"appeal": 184.0, "reserves": 204.0, "terms": 156.0}
+"""The height of the answers to each question."""
 NOTABLE = 0.05
-"""The chance from which the fall of the government is shown as a warning."""
+"""The chance from which a defeat or the fall of the government is shown as a warning."""
 
 
 class WarQuestion:
@@ -40,14 +42,12 @@ class WarQuestion:
 
     Attributes:
         left_for: How the player has left it: "answer", "command" or "map"; "" while it is open.
-        foresight: The forecast of the answer that was given in a calendar's crisis, if it had arrived.
     """
 
     def __init__(self, view: View, topic: str, crisis: int) -> None:
         """Put a question on one of `wars.TOPICS` about the crisis with this serial."""
         self.view, self.topic, self.crisis = view, topic, crisis
         self.selected, self.left_for = "", ""
-        self.foresight: Foresight | None = None
 
     @property
     def answers(self) -> tuple[WarAnswer, ...]:
@@ -80,32 +80,33 @@ class WarQuestion:
             expected = next((forecast.outcomes for forecast in forecasts.values()), None)
             board = board._replace(readings=board.readings._replace(expected=expected))
         page.header(view.crisis_title(view.crisis_place(self.crisis)), board, after)
-        heading, cards, lower = page.divide(HEADING + TILES - 12)
+        heading, cards, lower = page.divide(HEADING + TILES[self.topic] - 12)
         field = view.seen.fights.battlefield(self.crisis) if can_lead(view, self.crisis) else None
         if field is not None:
             scene = in_climate(SCENES.get(field.theatre.aim, "night"), field.theatre.places[0].at[1])
             page.banner("summary", heading, translate_term(field.summary), scene)
         if board is not None and (self.topic == "appeal" or field is None):
-            allies = [state for state, is_member in board.members.items() if is_member]
-            for state, box in zip(allies, page.columns(cards, len(allies)), strict=True):
-                page.stay(state, box, partial(self.draw_ally, page.canvas, board, state, box))
+            show_allies(page, board, self.stands(board), cards, 32.0)
         elif field is not None:
             for place, box in zip(field.locations, page.columns(cards, len(field.locations)), strict=True):
                 page.stay(f"place.{place}", box, partial(draw_location, page.canvas, field, place, box))
         draw = partial(self.draw_answers, page, forecasts, lower, field is not None and self.topic != "appeal")
         page.stay("answers", lower, draw, (self.selected, bool(forecasts)))
 
-    def draw_ally(self, canvas: Canvas, board: Board, state: str, box: Box) -> None:
-        """Draw an ally with its odds on the ruling, as long as that has not been voted on."""
+    def stands(self, board: Board) -> dict[str, Stand]:
+        """Return each ally's odds on the ruling, as long as that has not been voted on."""
         prospects = self.view.latest(board.calendar.prospects()) if board.readings.is_upheld is None else None
-        odds = prospects.outlook.odds.get(state) if prospects is not None else None
-        words = translate("yes {chance}", chance=percent(odds.yes)) if odds else translate("Stays away") if prospects else ""
-        draw_ally(canvas, self.view, board, state, box, words)
+        odds, other = (prospects.outlook.odds, Stand(translate("Stays away"))) if prospects is not None else ({}, Stand(""))
+        voters = {
+            state: Stand(translate("yes {yes} · no {no}", yes=percent(one.yes), no=percent(one.no)), chance=one.yes)
+            for state, one in odds.items()
+        }
+        return {state: voters.get(state, other) for state, is_member in board.members.items() if is_member}
 
     def draw_answers(self, page: Page, forecasts: dict[str, WarForecast], box: Box, can_command: bool) -> None:
         """Draw the question, its answers and the buttons."""
         canvas, view, answers = page.canvas, self.view, self.answers
-        line, row = box._replace(h=HEADING - 18), Box(box.x, box.y + HEADING - 12, box.w, TILES)
+        line, row = box._replace(h=HEADING - 18), Box(box.x, box.y + HEADING - 12, box.w, TILES[self.topic])
         used = canvas.text(line, translate_term(HEADINGS[self.topic]), 22, canvas.colours.gold, "bold") + 24
         stakes = next((forecast.stakes for forecast in forecasts.values()), None)
         if self.topic == "appeal" and stakes is not None:
@@ -115,13 +116,13 @@ class WarQuestion:
         for tile, place in zip(tiles, place_tiles(tiles, row), strict=True):
             if draw_tile(canvas, tile, place, tile.move == self.selected):
                 self.selected, canvas.ui.focus = tile.move, None  # so that Enter gives the answer
+            if tile.move in forecasts and (outcomes := forecasts[tile.move].outcomes) is not None:
+                draw_outcomes(canvas, outcomes, place)
         chosen = next((answer for answer in answers if answer.id == self.selected), None)
         reason = "" if chosen else translate("Choose an answer first: click it, or use the arrow keys.")
         label = translate_term(chosen.title) if chosen else translate("Give your answer")
         if page.main_button(box, label, reason) and chosen is not None and view.give(chosen.order):
             self.left_for = "answer"
-            if (forecast := forecasts.get(chosen.id)) is not None and forecast.outcomes is not None:
-                self.foresight = Foresight(view.game.day, forecast.outcomes.security, forecast.falls)
         side = Box(box.x, box.bottom - FOOT + 14, 84, 34)
         tell = partial(Tip, translate("Map"), canvas.ui.hint("menu"), note=translate("You are asked again when time goes on."))
         if canvas.button("war.map", side, translate("Map"), tell=tell):
@@ -134,6 +135,9 @@ class WarQuestion:
         note = translate("The figures are what to expect at the end, if ministers and the General Staff do the rest.")
         if self.topic == "appeal" and stakes is not None:
             note = translate("The figures for troops are the mean of help and refusal, weighted by their chances.")
+        if view.seen.wars.is_announced(self.crisis):
+            last, enough = format_day(view.seen.calendar.entry.crisis.until, False), round(ENOUGH)
+            note += " " + translate("A defeat is security below {n} when the fight ends, or on {day}.", n=enough, day=last)
         canvas.paragraph(Box(side.right + 16, side.y, box.w - 340 - 314, 40), note, 15, canvas.colours.second)
 
 
@@ -144,7 +148,7 @@ def describe_stakes(view: View, alone: float, helped: float) -> str:
     if before is None or (round(before.alone.security), round(before.helped.security)) == (round(alone), round(helped)):
         return words
     return translate(
-        "{stakes} ({alone} and {helped} before the real strength of both sides was known)", stakes=words,
+        "{stakes} (estimated before the fight: {alone} and {helped})", stakes=words,
         alone=round(before.alone.security), helped=round(before.helped.security),
     )  # fmt: skip
 
@@ -157,7 +161,7 @@ def describe_difference(answer: WarAnswer, forecasts: dict[str, WarForecast]) ->
     if answer.order.kind == "appeal" and [*map(round, before)] == [*map(round, after)]:
         return translate("Here it makes next to no difference.")
     regained = round(answer.office) - (round(before.office) - round(after.office))
-    if round(answer.office) and regained > 0:
+    if round(answer.office) and regained > 0 and after.security > before.security:
         return translate("The fight then costs {n} less office on average.", n=regained)
     return ""
 
@@ -165,11 +169,12 @@ def describe_difference(answer: WarAnswer, forecasts: dict[str, WarForecast]) ->
 def tile_of(answer: WarAnswer, forecast: WarForecast | None, note: str) -> Tile:
     """Return an answer's tile, with what a calendar scores or else with the course of the fight. `note` follows its text."""
     figures, warning = [(UNKNOWN, "")], ""
-    if forecast is not None and (outcomes := forecast.outcomes) is not None:
-        figures = [(f"{getattr(outcomes, name):.0f}", translate(words).lower()) for name, words in OUTCOME_WORDS.items()]
-        figures.append((format_number(outcomes.score, 1), translate("score")))
+    if forecast is not None and forecast.outcomes is not None:
+        figures, defeat = [*ROOM], percent(forecast.defeat)
         if forecast.falls >= NOTABLE:
-            warning = translate("Your government falls with a chance of {chance}.", chance=percent(forecast.falls))
+            warning = translate("Risk of defeat {defeat}, of losing office {falls}", defeat=defeat, falls=percent(forecast.falls))
+        elif forecast.defeat >= NOTABLE:
+            warning = translate("Risk of defeat {defeat}", defeat=defeat)
     elif forecast is not None:
         figures = [
             (percent(forecast.ground), translate("ground held")), (format_number(forecast.dead), translate("more deaths")),
@@ -177,7 +182,7 @@ def tile_of(answer: WarAnswer, forecast: WarForecast | None, note: str) -> Tile:
         ]  # fmt: skip
     title = translate_term(answer.title)
     if forecast is not None and forecast.granted is not None:
-        title = translate("{request}: {chance}", request=title, chance=percent(forecast.granted))
+        title = translate("{request} ({chance} chance)", request=title, chance=percent(forecast.granted))
     return Tile(title, f"{translate_term(answer.text)} {note}".strip(), figures, answer.id, warning)
 
 

@@ -7,22 +7,18 @@ from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.theme import mix_colours
 from sim.gui.number_format import format_number
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board
-from sim.gui.screens.summit.canvas import Canvas
-from sim.gui.screens.summit.members import SCENE_HEIGHT, ally_scene
-from sim.gui.screens.summit.tiles import GAP, Tile, draw_tile
-from sim.gui.screens.voting.council_members import face_of
-from sim.gui.screens.war.allies import draw_record
-from sim.gui.screens.war.last_vote import LastVote
+from sim.gui.screens.summit.tiles import Tile
+from sim.gui.screens.war.allies import Stand, show_allies
+from sim.gui.screens.war.last_vote import BAND, LastVote
 from sim.gui.screens.war.page import TALL_BANNER, Page
 from sim.gui.view_state import View
 from sim.vocab.calendar import NEVER
 
-SUMMARY, PICTURE = 140.0, 340.0
-"""The height of the tile below the allies, and the width of the picture beside it."""
+SUMMARY = 136.0
+"""The height of the tile below the allies."""
 TITLE_WORDS = {
     "arrived": "They have come", "deterred": "The attacker backs down", "late": "The troops come too late",
     "spared": "It is over before they are needed", "unsent": "Nobody has come", "refused": "A ruling, but no troops",
@@ -53,6 +49,7 @@ class ReliefScene(LastVote):
         super().__init__(view, point.vote, now)
         self.point, self.is_good, self.revealed = point, point.kind in GOOD, len(self.votes) + 1
         self.hue = "good" if self.is_good else "danger"
+        self.step = "arrival" if point.kind in ("arrived", "late", "unsent") else "troops"
 
     def draw(self, ui: Ui, board: Board) -> None:
         """Draw the scene. Enter, Space or Esc closes it."""
@@ -63,8 +60,7 @@ class ReliefScene(LastVote):
         heading, cards, lower = page.divide(SUMMARY, TALL_BANNER)
         page.banner("turn", heading, translate(TITLE_WORDS[self.point.kind]), "masts", 30, self.hue)
         allies = [*dict.fromkeys((*filter(board.members.get, board.members), *self.point.contingents))]
-        for state, box in zip(allies, page.columns(cards, len(allies)), strict=True):
-            page.stay(f"sent.{state}", box, partial(draw_sender, page.canvas, view, board, self.point, state, box))
+        show_allies(page, board, {state: troops_of(view, self.point, state) for state in allies}, cards, BAND)
         page.stay("relief", lower, partial(self.draw_summary, page, board, lower))
 
     def draw_summary(self, page: Page, board: Board, box: Box) -> None:
@@ -79,11 +75,7 @@ class ReliefScene(LastVote):
         if point.kind == "arrived" and point.attacker:
             stays = translate("{state} has not backed down, so there will be a fight.", state=view.state_name(point.attacker))
             story = f"{story} {stays}"
-        tile = box._replace(w=box.w - PICTURE - GAP, h=SUMMARY)
-        draw_tile(page.canvas, Tile(format_day(point.day), story, figures, hue=self.hue), tile, False)
-        page.canvas.scene("airfield" if sent else "office", tile._replace(x=tile.right + GAP, w=PICTURE), 0.0, 8)
-        if page.main_button(box, translate("Go on")):
-            self.press(page.canvas.ui)
+        self.draw_foot(page, Tile(format_day(point.day), story, figures, hue=self.hue), box)
 
 
 def describe_journey(view: View, sent: Contingent) -> str:
@@ -97,28 +89,11 @@ def describe_journey(view: View, sent: Contingent) -> str:
     return translate("Due on {day}", day=format_day(sent.day, False))
 
 
-def draw_sender(canvas: Canvas, view: View, board: Board, point: TurningPoint, state: str, box: Box) -> None:
-    """Draw an ally's card with its troops, and what became of its asks."""
-    c, inner, sent = canvas.colours, box.inset(12, 10), point.contingents.get(state)
-    hue = c.third if sent is None else c.good if point.kind in GOOD else c.gold
+def troops_of(view: View, point: TurningPoint, state: str) -> Stand:
+    """Return what an ally has sent, or how it voted if it has sent nothing."""
+    sent = point.contingents.get(state)
     if sent is None:
         vote = next((one.choice for one in point.vote.votes if one.state == state), "")
-        troops, note = translate("No troops"), translate(REASON_WORDS[vote]) if vote in REASON_WORDS else ""
-    else:
-        count = round(sent.troops)
-        troops, note = (
-            translate_plural("{n} soldier", "{n} soldiers", count, n=format_number(count)),
-            describe_journey(view, sent),
-        )
-    canvas.box(box, mix_colours(c.bar, hue, 0.1) if sent else c.bar, 8, hue if sent else c.line, 2 if sent else 1)
-    canvas.hit(f"war.ally.{state}", box, f"{view.state_name(state)}: {troops}", focusable=False)
-    if scene := ally_scene(board, state):
-        canvas.scene(scene, Box(box.x + 2, box.y + 2, box.w - 4, SCENE_HEIGHT), 0.55, 6, c.bar)
-    office, tint = face_of(view, state)
-    canvas.face(office, getattr(c, tint), inner.x, inner.y, 54.0, view.flag(state))
-    canvas.text(Box(inner.x + 66, inner.y + 14, inner.w - 66, 26), view.state_name(state), 20, c.text, "bold")
-    banner = Box(inner.x, inner.y + 62, inner.w, 66)
-    canvas.box(banner, mix_colours(c.bar, hue, 0.4) if sent else c.raised, 6)
-    canvas.text(Box(banner.x + 4, banner.y + 5, banner.w - 8, 34), troops, 24, c.text if sent else c.second, "bold", "middle")
-    canvas.text(Box(banner.x + 4, banner.y + 39, banner.w - 8, 20), note, 15, c.text if sent else c.second, align="middle")
-    draw_record(canvas, board, state, Box(inner.x, banner.bottom + 10, inner.w, inner.bottom - banner.bottom - 10))
+        return Stand(translate("No troops"), translate(REASON_WORDS[vote]) if vote in REASON_WORDS else "")
+    troops = translate_plural("{n} soldier", "{n} soldiers", round(sent.troops), n=format_number(round(sent.troops)))
+    return Stand(troops, describe_journey(view, sent), "good" if point.kind in GOOD else "gold")

@@ -5,7 +5,6 @@ from functools import partial
 from sim.gui.kit.core import Ui
 from sim.gui.screens.battle.screen import PANEL, Operations, can_lead
 from sim.gui.screens.summit.board import read_board
-from sim.gui.screens.war.account import Foresight
 from sim.gui.screens.war.last_vote import LastVote
 from sim.gui.screens.war.question import WarQuestion
 from sim.gui.screens.war.relief import ReliefScene
@@ -13,13 +12,12 @@ from sim.gui.view_state import WAR, View
 
 
 class WarScreen:
-    """Presents `view.dialog` if it is a war's question, and `view.count` if it is a calendar's last vote or its sequel.
+    """Presents `view.dialog` if it is a war's question, and `view.count` if it is a vote in a calendar's crisis or its sequel.
 
     Attributes:
         relief: The scene that follows a vote for troops, from the day of its turning point until it has been read.
         heard: The branch, the number of events and the day at which `listen` last looked.
         was_in_crisis: Whether the calendar's crisis was under way then. One that the window never showed gets no scene.
-        foresight: The forecast of the player's last answer in that crisis, if it had arrived.
     """
 
     def __init__(self, view: View, operations: Operations) -> None:
@@ -29,7 +27,6 @@ class WarScreen:
         self.relief: ReliefScene | None = None
         self.heard = (view.game.branch.number, view.game.seen_events, view.game.day)
         self.was_in_crisis = False
-        self.foresight: Foresight | None = None
 
     def listen(self, ui: Ui) -> None:
         """Begin the scene of the allied troops when the days that have just passed include its turning point."""
@@ -38,7 +35,6 @@ class WarScreen:
         is_same_history = branch == game.branch.number and not game.is_past
         if not is_same_history or (self.relief is not None and self.relief.is_closed):
             self.relief = None
-        self.foresight = self.foresight if is_same_history else None
         has_news = is_same_history and self.was_in_crisis and events < game.seen_events
         self.was_in_crisis = view.seen.calendar.stage == "crisis"
         if has_news and (point := view.seen.relief.turning_point()) and point.day >= day:
@@ -53,11 +49,14 @@ class WarScreen:
         view, scene = self.view, self.scene
         if isinstance(scene, LastVote) and scene.is_closed:
             view.count = None
-            self.go_on(scene.ruling.crisis)
+            later = [vote for vote in view.seen.wars.last_votes() if vote.serial > scene.ruling.serial]
+            if later and not isinstance(scene, ReliefScene):  # it was held on the same day
+                view.show_count(later[0])
+            elif self.relief is None or self.relief.is_closed:
+                self.go_on(scene.ruling.crisis)
         elif isinstance(scene, WarQuestion) and (scene.left_for or not scene.answers):
             view.dialog = None
             if scene.left_for == "answer":
-                self.foresight = scene.foresight
                 self.go_on(scene.crisis)
             elif scene.left_for == "command":
                 view.open(PANEL, scene.crisis)
@@ -65,7 +64,7 @@ class WarScreen:
         if view.count is not None:
             if isinstance(scene, LastVote) and scene.ruling is view.count:
                 self.scene = scene
-            elif view.count == view.seen.wars.last_vote():
+            elif view.count in view.seen.wars.last_votes():
                 self.scene = LastVote(view, view.count, ui.instant)
         elif view.dialog is not None and view.dialog[0] == WAR:
             is_same = isinstance(scene, WarQuestion) and (scene.topic, scene.crisis) == view.dialog[1] and not scene.left_for
